@@ -187,7 +187,7 @@ export const CODES = {
   'trace.truncated': 'an event refers to a truncated slot',
   'trace.protocol': 'a line or header field belongs to the other protocol',
   'trace.order': 'the lines cannot be ordered as the header specifies',
-  'trace.start': 'the servers in an etcd trace do not start with the same log',
+  'trace.start': 'a Raft log or an etcd trace does not start where the checker expects',
   'trace.term-decreased':
     "a server acts in a term lower than its previous term or its entry's term",
   'trace.voted-twice': 'a server votes for two candidates in one term',

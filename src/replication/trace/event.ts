@@ -159,8 +159,11 @@ export interface TraceHeader extends TraceVoting {
   readonly order?: 'servers' | 'received';
   /** Raft: the initial voters. Default: all servers. */
   readonly voters?: RaftVoters;
-  /** Raft: the last committed entry that all servers have when the log starts. */
-  readonly start?: { readonly index: number; readonly term: TermName };
+  /**
+   * Raft: the last committed entry that all servers have when the log starts. With `leader`, the
+   * log is an excerpt in which that server already leads `term`.
+   */
+  readonly start?: { readonly index: number; readonly term: TermName; readonly leader?: string };
   /** Raft: the events that this log never contains. */
   readonly without?: readonly RaftEvent['event'][];
   /**

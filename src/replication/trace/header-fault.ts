@@ -27,6 +27,7 @@ export function headerFault(header: TraceHeader): TraceFault | undefined {
     parserFault(header) ??
     unknownServerFault(servers, header.voters?.flat(), ['voters']) ??
     unknownServerFault(servers, [serverIn(header.start?.term) ?? []].flat(), ['start', 'term']) ??
+    unknownServerFault(servers, [header.start?.leader ?? []].flat(), ['start', 'leader']) ??
     votersFault(servers, header) ??
     unknownServerFault(servers, header.roles?.proposers, ['roles', 'proposers']) ??
     firstBallotFault(header)

@@ -236,6 +236,8 @@ export class TraceReader implements Reader<ReadTrace> {
     const { code, message } = fault;
     const at = fieldPosition(record, this.#eventReader!.pathOf(event, fault.path));
     if (!isRule(code)) return invalid(code, at, message);
+    const excerpt = this.#mistakes?.lateStart.advice(fault);
+    if (excerpt) return invalid('trace.start', at, excerpt.message, excerpt.hint);
     const lines = `${plural(others.length, 'line')} ${list(others.map(String))}`;
     const also =
       others.length > 0 ? `; the cause may be at ${lines}, where other servers are blocked` : '';

@@ -57,3 +57,8 @@ export class TracedServer {
 export function inLine(line: number): string {
   return line === 0 ? 'at the start' : `on line ${line}`;
 }
+
+/** Since when something has been the case. Line 0 is the start of the log. */
+export function sinceLine(line: number): string {
+  return line === 0 ? 'since before the log starts' : `since line ${line}`;
+}

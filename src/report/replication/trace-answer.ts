@@ -31,6 +31,8 @@ function textOf(file: string, verdict: TraceVerdict, style: Style): string {
   const diagnostic = renderDiagnostic(verdict.diagnostic, file, style);
   if (verdict.kind === 'incomplete')
     return `${diagnostic}\n${style.warning('incomplete')}: nothing was checked.\n`;
+  if (verdict.diagnostic.code === 'trace.start')
+    return `${diagnostic}\n${style.warning('not checked')}: the log's beginning is missing.\n`;
   if (verdict.kind === 'invalid')
     return `${diagnostic}\n${style.bad('not a trace')}: no events were checked.\n`;
   const { summary, remarks = [] } = verdict;

@@ -13,6 +13,7 @@ import { checkCommit } from './commitment.js';
 import { checkPersist, notingAssumedLoss, parallelWriteHint } from './durability.js';
 import { checkLead, checkVote } from './election.js';
 import type { RaftTerm } from './entry.js';
+import { withinExcerpt } from './excerpt.js';
 import {
   checkExecute,
   checkInstall,
@@ -50,7 +51,7 @@ export class RaftChecker {
     const broken =
       unknownName(this.state, event) ??
       server.actsWhileDown(event.event) ??
-      check({ state: this.state, server, line }, event);
+      checkKnownPart({ state: this.state, server, line }, event);
     this.history?.add(this.state, event, line, broken !== undefined);
     if (broken) return notingAssumedLoss(broken, server);
     this.#events++;
@@ -77,6 +78,13 @@ export class RaftChecker {
       executed,
     };
   }
+}
+
+function checkKnownPart(context: RaftContext, event: RaftEvent): TraceFault | undefined {
+  const known = withinExcerpt(context.state, event);
+  if (known !== undefined) return 'code' in known ? known : check(context, known);
+  context.state.eventsAboutPast++;
+  return undefined;
 }
 
 function check(context: RaftContext, event: RaftEvent): TraceFault | undefined {
@@ -148,6 +156,9 @@ export function raftVerifier(header: TraceHeader, checker: RaftChecker): TraceVe
 
 /** Describes the checks that were skipped because the events so far lack detail. */
 function* uncheckedSoFar(state: RaftState): Generator<string> {
+  if (state.eventsAboutPast > 0)
+    yield `Not checked: ${groupedCount(state.eventsAboutPast, 'event')} about entries or ` +
+      'elections from before the excerpt.';
   if (state.uncomparedVotes > 0)
     yield `Not checked in ${groupedCount(state.uncomparedVotes, 'vote')}: whether the ` +
       `candidate's log is up to date. Log "lastIndex", "lastTerm", "voterLastIndex" and ` +

@@ -110,9 +110,15 @@ function uncommittedFault(
       `${plural(unwritten.length, 'has', 'have')} appended it but not persisted it`;
     return earlyFault('trace.commit-without-quorum', ['index'], message);
   }
-  return earlyFault(
-    entry.term.isBelow(server.term) ? 'trace.commit-old-term' : 'trace.commit-without-quorum',
-    ['index'],
-    `${words}, which ${have}, but no majority stored it during that term`,
-  );
+  const late = `${words}, which ${have}, but no majority stored it during that term`;
+  if (entry.term.isBelow(server.term)) return earlyFault('trace.commit-old-term', ['index'], late);
+  const movedOn = holders
+    .map((name) => state.servers.get(name)!)
+    .filter(({ name, term }) => {
+      const isCounted = (entry.term.leader?.stored.get(name) ?? 0) >= entry.index;
+      return !isCounted && entry.term.isBelow(term);
+    })
+    .map(({ name, term }) => `${name} has moved on to term ${term.name}`);
+  const why = movedOn.length === 0 ? '' : `; a copy does not count because ${list(movedOn)}`;
+  return earlyFault('trace.commit-without-quorum', ['index'], late + why);
 }

@@ -2,7 +2,7 @@ import { list } from '../../../text/list.js';
 import type { RaftEventOf, TermName } from '../event.js';
 import { serverIn } from '../rank.js';
 import { earlyFault, fault, type TraceFault } from '../rule.js';
-import { inLine } from '../traced-server.js';
+import { inLine, sinceLine } from '../traced-server.js';
 import { isOlder, type LogEnd, type RaftTerm, showEntry } from './entry.js';
 import type { RaftServer } from './server.js';
 import type { RaftContext, RaftState } from './state.js';
@@ -44,7 +44,7 @@ export function checkLead(
   const { state, server, line } = context;
   const term = state.term(event.term);
   if (server.leads(term)) return undefined;
-  const { name, log } = server;
+  const { name } = server;
   const broken =
     termDecreases(server, term, 'leads', 'term') ??
     votesTwice(server, term, name, 'leads', 'term') ??
@@ -52,17 +52,7 @@ export function checkLead(
     secondLeaderFault(server, term) ??
     lacksEntry(context, term);
   if (broken) return broken;
-  server.vote(term, name, line);
-  const voters = state.votersOf(server);
-  term.leader = {
-    server: name,
-    line,
-    log,
-    voters,
-    entries: new Map(),
-    stored: new Map(),
-    hasCommitted: false,
-  };
+  state.elect(server, term, line);
   return undefined;
 }
 
@@ -178,7 +168,7 @@ function lacksVotes({ state, server }: RaftContext, term: RaftTerm): TraceFault 
 function secondLeaderFault({ name }: RaftServer, term: RaftTerm): TraceFault | undefined {
   const rival = term.leader?.server ?? serverIn(term.name) ?? name;
   if (rival === name) return undefined;
-  const why = term.leader ? `has led it since line ${term.leader.line}` : 'owns this term';
+  const why = term.leader ? `has led it ${sinceLine(term.leader.line)}` : 'owns this term';
   return fault(
     'trace.two-leaders',
     ['term'],

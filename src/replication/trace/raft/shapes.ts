@@ -107,8 +107,10 @@ export const OPT_IN_EVENTS = ['persist', 'restore'] as const;
 export const RAFT_HEADER = {
   voters: voters.schema,
   start: {
-    description: 'The last committed entry that all servers have when the log starts.',
-    ...object({ index: through, term }),
+    description:
+      'The last committed entry that all servers have when the log starts. With "leader", the ' +
+      'log is an excerpt in which that server already leads the term.',
+    ...object({ index: through, term, leader: name }, ['leader']),
   },
   without: {
     type: 'array',

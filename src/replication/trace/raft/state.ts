@@ -1,7 +1,7 @@
 import { bisect } from '../../../collections/bisect.js';
 import type { TermName, TraceHeader, TraceValue } from '../event.js';
 import { RaftDisk } from './disk.js';
-import { type LoggedValue, RaftEntry, RaftTerm } from './entry.js';
+import { type Leadership, type LoggedValue, RaftEntry, RaftTerm } from './entry.js';
 import { announces } from './opt-in.js';
 import { RaftServer } from './server.js';
 import { type VoterSets, voterSets } from './voters.js';
@@ -26,6 +26,8 @@ export class RaftState {
   readonly hasRestores: boolean;
   /** How many votes were accepted without comparing the voter's log with the candidate's. */
   uncomparedVotes = 0;
+  /** How many events of an excerpt were accepted unchecked, because they concern its past. */
+  eventsAboutPast = 0;
   /** The log with which every server starts. */
   readonly root: RaftEntry;
   /** The log of all committed entries, whether or not a server knows that they are. */
@@ -49,6 +51,18 @@ export class RaftState {
     this.root = new RaftEntry(start?.index ?? 0, this.term(start?.index ? start.term : 0));
     this.committed = this.root;
     for (const name of servers) this.serverNamed(name);
+    if (start?.leader !== undefined)
+      this.elect(this.serverNamed(start.leader), this.term(start.term), 0).hasCommitted = true;
+  }
+
+  /** Makes a server the leader of a term. */
+  elect(server: RaftServer, term: RaftTerm, line: number): Leadership {
+    const { name, log } = server;
+    server.vote(term, name, line);
+    const voters = this.votersOf(server);
+    const [entries, stored] = [new Map(), new Map()];
+    term.leader = { server: name, line, log, voters, entries, stored, hasCommitted: false };
+    return term.leader;
   }
 
   /** Returns the server with this name, creating it with the common initial log if needed. */

@@ -1,6 +1,6 @@
 import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
 import { earlyFault, fault, type TraceFault } from '../rule.js';
-import { inLine } from '../traced-server.js';
+import { inLine, sinceLine } from '../traced-server.js';
 import { advanceCommit, recordDurableCopy } from './commitment.js';
 import { termDecreases } from './election.js';
 import { RaftEntry, type RaftTerm, showEntry } from './entry.js';
@@ -100,7 +100,7 @@ function createEntry(
   const why = server.leads(entryTerm)
     ? `it has moved on to term ${term.name} without creating such an entry`
     : leader
-      ? `${leader.server} has led that term since line ${leader.line} and has no such entry`
+      ? `${leader.server} has led that term ${sinceLine(leader.line)} and has no such entry`
       : 'no server leads that term';
   const message = `${server.name} stores entry ${index} of term ${entryTerm.name}, but ${why}`;
   return earlyFault('trace.append-unknown', ['term'], message);
@@ -183,7 +183,7 @@ function removalFault(
     );
   const { leader, name } = term;
   if (leader === undefined) return needless(earlyFault, `no server leads term ${name}`);
-  const leads = `has led term ${name} since line ${leader.line}`;
+  const leads = `has led term ${name} ${sinceLine(leader.line)}`;
   if (server.leads(term)) return needless(fault, `it ${leads}`);
   return leader.log.has(firstRemoved)
     ? needless(fault, `${leader.server}, which ${leads}, also has that entry`)
