@@ -11,6 +11,11 @@ export interface NamedRun {
   readonly first?: number;
   /** An event's position in the file. Omitted if the format does not list events. */
   readonly placeOf?: (event: EventPosition) => Position;
+  /**
+   * For a log: a value that identifies the logged event from which this one comes. One logged event
+   * can receive and send several messages, which have no names in the log.
+   */
+  readonly loggedAs?: (event: EventPosition) => unknown;
 }
 
 /**

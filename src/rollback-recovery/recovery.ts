@@ -1,4 +1,4 @@
-import type { Event, Run } from '../events/run.js';
+import type { Event, EventPosition, Run } from '../events/run.js';
 import { type Cut, crossing, presentCut } from './cut.js';
 import { uselessCheckpoints } from './garbage.js';
 import { type CheckpointPattern, patternOf } from './pattern.js';
@@ -97,26 +97,40 @@ export function isTotal({ events, of }: Loss): boolean {
   return events === of;
 }
 
-function lossOf({ run, states }: CheckpointPattern, p: number, state: number): Loss {
-  const [log, from, to] = [run.events[p]!, states[p]!.at(-1)!, states[p]![state]!];
-  const done = workIn(run, log, 0, to.kept);
-  const events = workIn(run, log, to.kept, from.kept);
-  return { events, of: done + events, checkpoints: from.checkpoint - to.checkpoint };
+/**
+ * What a process loses by returning to a state.
+ * @param unitOf gives equal values for consecutive events that count as one
+ */
+export function lossOf(
+  { run, states }: CheckpointPattern,
+  p: number,
+  state: number,
+  unitOf: (event: EventPosition) => unknown = () => undefined,
+): Loss {
+  const [from, to] = [states[p]!.at(-1)!, states[p]![state]!];
+  // Counts the application events, which exclude checkpoints and control messages.
+  const workFrom = (start: number): number => {
+    let count = 0;
+    let previous: unknown;
+    for (let index = start; index < from.kept; index++) {
+      if (!isWork(run, run.events[p]![index]!)) continue;
+      const unit = unitOf({ process: p, index });
+      if (unit === undefined || unit !== previous) count++;
+      previous = unit;
+    }
+    return count;
+  };
+  return {
+    events: workFrom(to.kept),
+    of: workFrom(0),
+    checkpoints: from.checkpoint - to.checkpoint,
+  };
 }
 
-/**
- * Counts the application events from index `from` up to `to`, excluding checkpoints and control
- * messages.
- */
-function workIn(run: Run, log: readonly Event[], from: number, to: number): number {
-  let count = 0;
-  for (let i = from; i < to; i++) {
-    const event = log[i] as Event;
-    const isMessage = event.kind === 'send' || event.kind === 'receive';
-    if (isMessage && !run.messages[event.message]!.control) count++;
-    else if (event.kind === 'compute' || event.kind === 'decide') count++;
-  }
-  return count;
+function isWork(run: Run, event: Event): boolean {
+  if (event.kind === 'send' || event.kind === 'receive')
+    return !run.messages[event.message]!.control;
+  return event.kind === 'compute' || event.kind === 'decide';
 }
 
 function inTransit(

@@ -322,3 +322,10 @@ refuses('recover simulate', '', [
   ['--format run', 'choose one with --policy'],
   ['--format dot', 'Allowed choices are text, svg, json, run'],
 ]);
+
+test('a log’s events are counted as it has them, and its messages get their lines', async () => {
+  const log = 'a {"a":1} asks both\nb {"a":1,"b":1} is asked\nc {"a":1,"c":1} is asked\n';
+  const { stdout } = await recover('- --log --crash a', log);
+  expect(stdout).toContain('undoing 3 of 3 application events');
+  expect(stdout).toContain('c rolls back to its initial state (before it received m2 on line 3)');
+});

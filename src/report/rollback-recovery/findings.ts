@@ -9,10 +9,11 @@ import type { Finding } from '../answer.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import {
+  asLogged,
   checkpointList,
   EXTENT_WORDS,
+  messageList,
   rollbackText,
-  shortList,
   stateText,
   verdictText,
 } from './text.js';
@@ -41,7 +42,7 @@ export function recoveryText(findings: Findings, style: Style): string {
   const verdict = `${colour(EXTENT_WORDS[extent])}: ${verdictText(subject, recovery)}\n`;
   const parts = [
     verdict,
-    lineText(subject, recovery),
+    lineText(subject, asLogged(subject, recovery)),
     stepsText(subject, recovery),
     remarks(findings),
   ];
@@ -77,8 +78,7 @@ function overflowText(length: number, noun: string): string {
 
 function remarks({ subject, recovery, useless, garbage }: Findings): string {
   const { lost, replayed, underway } = recovery.inTransit;
-  const names = (messages: readonly number[]) =>
-    shortList(messages.map((m) => nameOf(subject.run, m)));
+  const names = (messages: readonly number[]) => messageList(subject, recovery.pattern, messages);
   const checkpoints = (states: readonly Checkpoint[]) => checkpointList(subject, states);
   const entries: readonly (readonly [readonly unknown[], string])[] = [
     [
@@ -103,7 +103,7 @@ function remarks({ subject, recovery, useless, garbage }: Findings): string {
  * initial state. Messages are given by name.
  */
 export function recoveryData({ subject, recovery, useless, garbage }: Findings): object {
-  const { pattern, steps, line, losses, inTransit, extent } = recovery;
+  const { pattern, steps, line, losses, inTransit, extent } = asLogged(subject, recovery);
   const name = (process: number) => subject.names[process];
   const messages = (numbers: readonly number[]) => numbers.map((m) => nameOf(subject.run, m));
   const state = (process: number, index: number) => {

@@ -2,6 +2,7 @@ import { checkpointLabels, type NamedRun, nameOf } from '../../events/named-run.
 import type { Checkpoint, CheckpointPattern } from '../../rollback-recovery/pattern.js';
 import {
   dominoSteps,
+  lossOf,
   type Recovery,
   type Rollback,
   totalLoss,
@@ -59,6 +60,30 @@ function labelOf({ run }: NamedRun, process: number, checkpoint: number): string
   return label === undefined ? '' : ` (${label})`;
 }
 
+/** A message's name. In a log, whose messages have no names, it includes the receipt's line. */
+function messageText(subject: NamedRun, pattern: CheckpointPattern, message: number): string {
+  const { run, loggedAs, placeOf } = subject;
+  const receipt = { process: run.messages[message]!.to, index: pattern.receivedAt[message]! };
+  const line = loggedAs?.(receipt) === undefined ? '' : ` on line ${placeOf!(receipt).line}`;
+  return nameOf(run, message) + line;
+}
+
+/** The same recovery, with a log's events counted as the log has them. */
+export function asLogged({ loggedAs }: NamedRun, recovery: Recovery): Recovery {
+  if (loggedAs === undefined) return recovery;
+  const losses = recovery.line.map((state, p) => lossOf(recovery.pattern, p, state, loggedAs));
+  return { ...recovery, losses };
+}
+
+/** Like `shortList`, for messages. */
+export function messageList(
+  subject: NamedRun,
+  pattern: CheckpointPattern,
+  all: readonly number[],
+): string {
+  return shortList(all.map((it, i) => (i < MAX_LISTED ? messageText(subject, pattern, it) : '')));
+}
+
 /** Describes one rollback step: how far a process rolls back, and why. */
 export function rollbackText(
   subject: NamedRun,
@@ -74,7 +99,8 @@ export function rollbackText(
   // The description of a replayed state already names the message at which the replay stops.
   const isNamed =
     kind === 'replayed' && next?.kind === 'receive' && nameOf(subject.run, next.message) === name;
-  const before = isNamed ? '' : ` (before it received ${name})`;
+  const received = messageText(subject, pattern, reason.message);
+  const before = isNamed ? '' : ` (before it received ${received})`;
   return `${rollsBack}${before} because ${subject.names[reason.sender]} undid the send`;
 }
 
@@ -82,7 +108,7 @@ export function rollbackText(
 export function verdictText(subject: NamedRun, recovery: Recovery): string {
   const { extent, line, pattern, steps } = recovery;
   if (extent === 'none') return 'no process crashes, so nothing is rolled back.';
-  const { processes: goBack, lost: undone, of: all } = totalLoss(recovery);
+  const { processes: goBack, lost: undone, of: all } = totalLoss(asLogged(subject, recovery));
   const sum =
     `${goBack.length} of ${count(line.length, 'process')} ` +
     `${plural(goBack.length, 'rolls', 'roll')} back, undoing ${undone} of ` +

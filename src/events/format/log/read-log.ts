@@ -1,6 +1,6 @@
 import { type Invalid, invalid, type Position, toInvalid } from '../../../input/diagnostic.js';
 import type { Reading } from '../../../input/reading.js';
-import type { Run } from '../../run.js';
+import type { EventPosition, Run } from '../../run.js';
 import { CHECKPOINT } from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
 import { catchTimeout, searchEach, timed } from '../time-limit.js';
@@ -130,7 +130,15 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
     ...ignoredNotes(entries.ignored, text),
   ];
   const outside = run.events.length > hosts.size ? [externalName(hosts)] : [];
-  return { kind: 'run', run, names: [...hosts.keys(), ...outside], notes };
+  const entryAt = ({ process, index }: EventPosition) => drafts[process]?.[index]?.entry;
+  return {
+    kind: 'run',
+    run,
+    names: [...hosts.keys(), ...outside],
+    notes,
+    placeOf: (event) => text.inFile(positionIn(logText, entryAt(event)?.start ?? 0)),
+    loggedAs: entryAt,
+  };
 }
 
 /** Tries a user's expression on all events at once, within the time limit. */
