@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_OPTIONS } from '../../src/isolation/external/options.js';
 import { loadWith } from '../../src/isolation/load/load.js';
@@ -10,10 +10,12 @@ import { limitsFor } from '../../src/refute/search/extent.js';
 import { StageRunner } from '../../src/refute/stages/runner.js';
 import type { Shortcut, Stage } from '../../src/refute/stages/stage.js';
 import { runToEnd } from '../../src/work.js';
+import { sameview } from '../cli/sameview.js';
 import { ROOT, sharedFolder, writerIn } from '../folder.js';
 import { slowCases } from '../law.js';
 import { tool } from '../tool.js';
 import { floodset as program } from './exec/commands.js';
+import { MODULE_CASES } from './module-cases.js';
 
 const folder = sharedFolder();
 const write = writerIn(folder);
@@ -107,4 +109,13 @@ describe.each(WAYS)('FloodSet run as %s', (way, referenceOf, mode, states) => {
       }
     },
   );
+});
+
+// test/playground/page.e2e.test.ts runs the same cases in a browser.
+test.each(slowCases(...MODULE_CASES))('a module can import %s', async (name, files, expected) => {
+  const prefix = name.replace(/\W/g, '-');
+  mkdirSync(`${folder}/${prefix}`);
+  const [main] = Object.entries(files).map(([file, text]) => write(`${prefix}/${file}`, text));
+  const { stdout, stderr } = await sameview(['refute', main!, '-n3', '-f1']);
+  expect(stdout + stderr).toMatch(expected);
 });

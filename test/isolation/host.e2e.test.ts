@@ -2,9 +2,15 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { hostLine, REPORT_FD, readHostLine } from '../../src/isolation/node/host-report.js';
+import {
+  type HostReport,
+  hostLine,
+  REPORT_FD,
+  readHostLine,
+} from '../../src/isolation/node/host-report.js';
 import { MARKER_VARIABLE } from '../../src/isolation/node/kill-processes.js';
 import { x } from '../notation.js';
 import { isRunning } from './is-running.js';
@@ -24,18 +30,19 @@ test.runIf(process.platform === 'linux')(
       reference: './bad.mjs#detachesAndWaits',
       directory: fileURLToPath(new URL('modules', import.meta.url)),
       job: { kind: 'replay', execution: x('01'), setting: { n: 2, f: 1 } },
-    };
-    host.stdin.write(hostLine({ task, timeout: 1_000_000, memory: 1024 }));
+    } as const;
+    const reports = host.stdio[REPORT_FD] as Readable;
+    host.stdin!.write(hostLine({ task, timeout: 1_000_000, memory: 1024 }));
     let child = 0;
-    for await (const line of createInterface(host.stdio[REPORT_FD])) {
-      const report = readHostLine(line);
+    for await (const line of createInterface(reports)) {
+      const report = readHostLine<HostReport>(line)!;
       if (report.kind !== 'printed') continue;
       child = Number.parseInt(report.text, 10);
       break;
     }
     expect(isRunning(child)).toBe(true);
 
-    host.stdio[REPORT_FD].destroy();
+    reports.destroy();
     await once(host, 'exit');
     await expect.poll(() => isRunning(child), { timeout: 10_000 }).toBe(false);
   },

@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { formatSession, type Session } from '../../src/playground/session.js';
 import { sharedChromium, type Visit } from '../explorer/browser/chromium.js';
+import { MODULE_CASES } from '../isolation/module-cases.js';
 import { largest } from '../law.js';
 
 const PAGE = fileURLToPath(new URL('../../dist/playground.html', import.meta.url));
@@ -249,4 +250,9 @@ test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const
 
 test('is smaller than 1.3 MiB when it is compressed', () => {
   expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.3 * 2 ** 20);
+});
+
+test.each(MODULE_CASES)('as in a terminal, a module can import %s', async (_, files, expected) => {
+  const visit = await open({ line: 'refute mine.ts -n 3 -f 1', files });
+  expect(await visit.text('.report')).toMatch(expected);
 });

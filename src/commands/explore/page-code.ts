@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { platform } from '#platform';
-import { assertModule } from '../../explorer/algorithm/assert.js';
 import type { AlgorithmSubject } from '../../explorer/algorithm/place.js';
+import { isBuiltIn } from '../../isolation/load/built-in-modules.js';
 import { moduleGraph } from '../../isolation/load/module-graph.js';
 import { isExternal } from '../../isolation/load/modules.js';
 import { readReference } from '../../isolation/load/reference.js';
@@ -21,7 +21,7 @@ export function pageCode(reference: string, directory: string): PageCode {
   const { modules, missing } = moduleGraph(platform, path, directory);
   // Packages often import optional modules, so their missing imports are ignored.
   const needed = missing.find(
-    ({ name, from }) => !assertModule(name) && !from.includes('node_modules'),
+    ({ name, from }) => !isBuiltIn(name) && !from.includes('node_modules'),
   );
   if (needed) return { obstacle: `${basename(needed.from)} imports ${quote(needed.name)}` };
   const unsupportedModule = modules.find(({ code }) => !isFunctionBody(code));

@@ -1,13 +1,12 @@
+import { builtInModule } from '../../isolation/load/built-in-modules.js';
 import { chooseAlgorithm } from '../../isolation/load/choose-algorithm.js';
 import { type ModuleFactory, runModules } from '../../isolation/load/link.js';
-import { isSameview } from '../../isolation/load/modules.js';
 import { type Algorithm, always, sometimes } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
 import { diagnose } from '../../refute/algorithm/diagnose.js';
 import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { guarded } from '../../refute/runtime/guarded.js';
-import { assertModule } from './assert.js';
 import type { AlgorithmSubject } from './place.js';
 import { QUESTIONS } from './questions.js';
 import type { RunnerReply, RunnerRequest } from './runner.js';
@@ -49,11 +48,9 @@ export function errorReply(error: unknown): RunnerReply {
 
 function algorithmOf({ reference, exported, modules }: AlgorithmSubject): Algorithm {
   if (modules[0] === undefined) return bundled.get(reference)!;
-  const exports = runModules(modules, MODULES, (name) => {
-    const found = isSameview(name) ? { always, sometimes, bundled } : assertModule(name);
-    if (found) return found;
-    throw new Error(`the module ${name} is not bundled with this page`);
-  });
+  const exports = runModules(modules, MODULES, (name) =>
+    builtInModule(name, { always, sometimes, bundled }),
+  );
   const choice = chooseAlgorithm(exports, exported, modules[0].file);
   if ('reason' in choice) throw new Error(choice.reason);
   return choice.algorithm;

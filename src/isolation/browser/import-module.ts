@@ -1,34 +1,27 @@
-import { dirname, isAbsolute, join, relative, resolve } from 'pathe';
+import { dirname, isAbsolute, join, relative } from 'pathe';
 import { transform } from 'sucrase';
 import { readableText } from '../../input/bytes.js';
 import { sourceLines, sourcePlaces, ThrownByAlgorithm } from '../../refute/algorithm/describe.js';
-import * as refute from '../index.js';
-import { type Exports, isFile } from '../load/modules.js';
+import * as sameview from '../index.js';
+import { builtInModule, isBuiltIn } from '../load/built-in-modules.js';
+import { type ModuleFactory, runModules } from '../load/link.js';
+import { jsonModule, moduleGraph } from '../load/module-graph.js';
+import type { Exports } from '../load/modules.js';
 import type { ModuleReader } from '../platform.js';
 import { existsSync, workerContext } from './worker-context.js';
 
-/** Packages that a module may import. */
-const PACKAGES: Readonly<Record<string, Exports>> = { sameview: refute, 'sameview/refute': refute };
-
 /** Runs a user's JavaScript or TypeScript module from an in-memory file. */
 export async function importModule(path: string, directory: string): Promise<Exports> {
-  return load(isFile(path) ? resolve(directory, path) : path, directory, new Map());
-}
-
-/** Each module runs once, even with circular imports. */
-function load(id: string, directory: string, known: Map<string, { exports: Exports }>): Exports {
-  const ownPackage = PACKAGES[id];
-  if (ownPackage !== undefined) return ownPackage;
-  const file = fileOf(id);
-  const before = known.get(file);
-  if (before !== undefined) return before.exports;
-  const module = { exports: {} };
-  known.set(file, module);
-  const near = (name: string) =>
-    load(name.startsWith('.') ? join(dirname(file), name) : name, directory, known);
-  const code = codeWithLocation(file, relative(directory, file));
-  new Function('module', 'exports', 'require', code)(module, module.exports, near);
-  return module.exports;
+  const { modules, missing } = moduleGraph({ moduleReader }, path, directory);
+  if (modules.length === 0) throw missing[0]!.error;
+  const factories = modules.map(
+    ({ code }) => new Function('module', 'exports', 'require', code) as ModuleFactory,
+  );
+  return runModules(modules, factories, (name, from) => {
+    const unread = missing.find((it) => it.name === name && it.from === from);
+    if (unread && !isBuiltIn(name)) throw unread.error;
+    return builtInModule(name, sameview);
+  });
 }
 
 /** The lines that `new Function` puts before the code. The translation itself moves no line. */
@@ -54,21 +47,25 @@ function codeWithLocation(file: string, name: string): string {
 }
 
 function fileOf(id: string): string {
-  const file = [id, `${id}.ts`, `${id}.js`, id.replace(/\.js$/, '.ts')].find(existsSync);
+  const file = [id, `${id}.ts`, `${id}.js`, `${id}.json`, id.replace(/\.js$/, '.ts')].find(
+    existsSync,
+  );
   if (file === undefined || !isAbsolute(id)) throw new Error(`Cannot find module '${id}'`);
   return file;
 }
 
 /** Resolves and transpiles modules without running them. */
-export function moduleReader(): ModuleReader {
+export function moduleReader(_id: string, directory: string): ModuleReader {
   const find = (name: string, from: string) =>
     fileOf(name.startsWith('.') ? join(dirname(from), name) : name);
-  return { find, toCommonJs: transpile };
+  return { find, toCommonJs: (file) => codeWithLocation(file, relative(directory, file)) };
 }
 
 /** Strips the types and wraps the code as a CommonJS function. */
 function transpile(file: string): string {
-  const { code } = transform(readableText(workerContext.files.get(file)!), {
+  const source = readableText(workerContext.files.get(file)!);
+  if (file.endsWith('.json')) return jsonModule(source);
+  const { code } = transform(source, {
     transforms: ['typescript', 'imports'],
     filePath: file,
     production: true,

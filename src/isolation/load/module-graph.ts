@@ -13,7 +13,14 @@ export interface TranslatedModule {
 export interface ModuleGraph {
   readonly modules: readonly TranslatedModule[];
   /** Imports that do not resolve to a file: Node built-ins, or mistakes. */
-  readonly missing: readonly { readonly name: string; readonly from: string }[];
+  readonly missing: readonly MissingImport[];
+}
+
+interface MissingImport {
+  readonly name: string;
+  readonly from: string;
+  /** What the reader threw. */
+  readonly error: unknown;
 }
 
 /** Comments and strings are matched, too, so that a `require` inside them is skipped. */
@@ -30,15 +37,15 @@ export function moduleGraph(
   const reader = moduleReader(id, directory);
   const modules: (TranslatedModule & { imports: Record<string, number> })[] = [];
   const indices = new Map<string, number>();
-  const missing: { name: string; from: string }[] = [];
+  const missing: MissingImport[] = [];
   const indexOf = (name: string, from: string): number | undefined => {
     try {
       const file = reader.find(name, from);
       if (!indices.has(file) && wanted(file))
         indices.set(file, modules.push({ file, code: reader.toCommonJs(file), imports: {} }) - 1);
       return indices.get(file);
-    } catch {
-      missing.push({ name, from });
+    } catch (error) {
+      missing.push({ name, from, error });
       return undefined;
     }
   };
@@ -50,4 +57,9 @@ export function moduleGraph(
       if (index !== undefined) imports[name!] = index;
     }
   return { modules, missing };
+}
+
+/** The code of a module that exports the data in a JSON file. */
+export function jsonModule(source: string): string {
+  return `module.exports = JSON.parse(${JSON.stringify(source.replace(/^\uFEFF/, ''))});`;
 }

@@ -8,6 +8,7 @@ import type { Jiti, JitiOptions } from 'jiti';
 import { INSTANCE_SUFFIX, sourceLines } from '../../refute/algorithm/describe.js';
 import type { ModuleFactory } from '../load/link.js';
 import { runModules } from '../load/link.js';
+import { jsonModule } from '../load/module-graph.js';
 import { type Exports, isFile, type Translations } from '../load/modules.js';
 import type { ModuleReader } from '../platform.js';
 import { selfContainedFile } from './self-contained.js';
@@ -134,13 +135,16 @@ function entryPointAliases(file: string): Record<string, string> {
 
 /** Resolves and transpiles modules as `importModule` does for `id`, without running them. */
 export function moduleReader(id: string, directory: string): ModuleReader {
+  // Most algorithms import nothing, and need no transpiler.
+  const alone = selfContainedFile(id);
+  if (alone !== undefined) return { find: (name) => name, toCommonJs: () => alone };
   const jiti = jitiFor(id, directory);
   return {
     find: (name: string, from: string) =>
       fileURLToPath(jiti.esmResolve(name, { parentURL: pathToFileURL(from).href })),
     toCommonJs(filename: string): string {
       const source = readFileSync(filename, 'utf8');
-      if (filename.endsWith('.json')) return `module.exports = ${source}`;
+      if (filename.endsWith('.json')) return jsonModule(source);
       const code = jiti.transform({
         source,
         filename,

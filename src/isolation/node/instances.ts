@@ -1,13 +1,12 @@
 import { statSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, resolve } from 'node:path';
+import { dirname } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { INSTANCE_SUFFIX } from '../../refute/algorithm/describe.js';
 import { type ModuleFactory, runModules } from '../load/link.js';
 import { moduleGraph, type TranslatedModule } from '../load/module-graph.js';
 import { type Exports, isSameview } from '../load/modules.js';
 import { moduleReader, packageOf } from './import-module.js';
-import { selfContainedFile } from './self-contained.js';
 
 const PARAMETERS = ['module', 'exports', 'require', '__filename', '__dirname'];
 
@@ -20,8 +19,7 @@ const MAX_PACKAGE_BYTES = 32_000;
  * them. Large packages other than the module's own are loaded only once.
  */
 export function instantiator(path: string, directory: string): () => Exports {
-  const modules =
-    selfContainedModules(resolve(directory, path)) ?? transpileModules(path, directory);
+  const modules = transpileModules(path, directory);
   const factories = modules.map(compileModule);
   const packages = new Map<string, unknown>();
   const external = (name: string, from: string): unknown => {
@@ -31,11 +29,6 @@ export function instantiator(path: string, directory: string): () => Exports {
     return packages.get(key);
   };
   return () => silently(() => runModules(modules, factories, external));
-}
-
-function selfContainedModules(file: string): readonly TranslatedModule[] | undefined {
-  const code = selfContainedFile(file);
-  return code === undefined ? undefined : [{ file, code, imports: {} }];
 }
 
 function transpileModules(path: string, directory: string): readonly TranslatedModule[] {
