@@ -41,6 +41,7 @@ const STARTERS = {
   java: ['floodset/FloodSet.java'],
   c: ['floodset/floodset.c'],
   'signed-broadcast': ['signed-broadcast/broadcast.py', 'signed-broadcast/broadcast.ts'],
+  'two-phase-commit': ['two-phase-commit/commit.py'],
   chain: ['starters/mine.chain'],
   assignment: ['starters/homework.json'],
   run: ['starters/domino.run'],
@@ -65,6 +66,7 @@ const HELP = `
 Starters:
   python, typescript, java, c  FloodSet, to edit into your own algorithm
   signed-broadcast             Dolev–Strong, with signatures
+  two-phase-commit             a coordinator and participants, in Python
   chain                        the first links of a proof, for "check" and "draw"
   assignment                   a proof and an algorithm to hand in, for "grade"
   run                          checkpoints with a domino effect, for "recover"

@@ -33,7 +33,9 @@ interface PythonFailure {
   readonly reason: string;
   readonly hint: string;
   /** More fields of the fault. */
-  readonly facts: Pick<UnloadableFault, 'isSyntaxError'> & Pick<ShapeFault, 'choices'>;
+  readonly facts: Pick<UnloadableFault, 'isSyntaxError'> &
+    Pick<ShapeFault, 'choices'> &
+    Pick<AlgorithmFault, 'details'>;
   readonly place: SourcePlace | null;
   /** Outermost first. */
   readonly frames: readonly {

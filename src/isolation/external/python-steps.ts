@@ -11,6 +11,8 @@ import type { PythonSession } from './python-session.js';
  */
 export interface PythonClass {
   readonly name: string;
+  /** Whether a function creates the processes, in place of one class. */
+  readonly hasRoles: boolean;
   readonly early: boolean;
   readonly usesCoin: boolean;
   readonly addsMessages: boolean;

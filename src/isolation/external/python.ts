@@ -37,7 +37,7 @@ export function loadPython(
   const noteChange = () => Object.assign(effects, { sendChangesState: true });
   const tested = {
     file: path,
-    kind: 'class',
+    kind: found.hasRoles ? 'function' : 'class',
     name: found.className,
     others: found.otherClasses,
   } as const;

@@ -2,7 +2,7 @@
 export interface TestedCode {
   /** The path or package name, as the caller wrote it. */
   readonly file: string;
-  readonly kind: 'class' | 'export';
+  readonly kind: 'class' | 'function' | 'export';
   /** Missing if the module exports the algorithm's functions individually. */
   readonly name?: string;
   /** The other algorithms in the file, which were not tested. */

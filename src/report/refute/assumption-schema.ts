@@ -25,7 +25,7 @@ const KINDS = [
 /** The fields of any verdict that say what it is about, and what it depends on. */
 export const verdictBasisFields = {
   tested: object(
-    { file: text, kind: { enum: ['class', 'export'] }, others: texts },
+    { file: text, kind: { enum: ['class', 'function', 'export'] }, others: texts },
     { name: text },
     { description: "The class or export that was tested, and the file's other algorithms." },
   ),

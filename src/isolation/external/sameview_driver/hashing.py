@@ -17,6 +17,7 @@ MAKES_SET = {"set", "frozenset", "keys"}
 ONLY_ITERATES = set("all any enumerate iter len list max min reversed sorted sum tuple zip".split())
 MAKES_TEXT = {"str", "repr", "chr", "bytes", "hex", "bin", "dumps", "Enum", "Flag", "StrEnum"}
 OUTPUT = {"print", "debug", "info", "warning", "error", "getLogger"}
+CHECK_TABLES = {"properties", "always", "sometimes"}
 MAX_TREES = 2000
 
 
@@ -95,13 +96,20 @@ def is_numeric(tree: Tree) -> bool:
 
 
 def has_text(nodes: list[ast.AST]) -> bool:
-    """Whether there is a string that is not a docstring, output or an error message."""
+    """Whether there is a string that is not a docstring, output, an error or a check's name."""
     shown = {id(part) for it in nodes if is_only_shown(it) for part in ast.walk(it)}
+    shown.update(id(name) for it in nodes for name in names_of_checks(it))
     return any(
         isinstance(it, ast.JoinedStr) or isinstance(getattr(it, "value", None), (str, bytes))
         for it in nodes
         if id(it) not in shown
     )
+
+
+def names_of_checks(node: ast.AST) -> list[ast.expr | None]:
+    if not isinstance(node, ast.Assign) or not isinstance(node.value, ast.Dict):
+        return []
+    return node.value.keys if word_in(node.targets[0]) in CHECK_TABLES else []
 
 
 def is_only_shown(node: ast.AST) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ast
 import inspect
 import os
+import re
 import sys
 import textwrap
 import types
@@ -25,13 +26,18 @@ METHODS = {
     "decide": "self",
 }
 STARTER = '"sameview new python" prints a starter file'
+LEADER = re.compile("coordinator|leader|master|manager|commander", re.IGNORECASE)
+FOLLOWER = re.compile("participant|cohort|follower|worker|replica|lieutenant", re.IGNORECASE)
 
 Problem = dict[str, int]
 """`k` and `values`, which the user's functions can take as additional parameters."""
 
 
 class Definition:
-    """A class with the four methods, and the settings in that class or in its module."""
+    """A class with the four methods, and the settings in that class or in its module.
+
+    `kind` may also be a function that returns each process, as an instance of one of its roles.
+    """
 
     def __init__(self, path: str, name: str | None) -> None:
         self.path, self.module = path, import_file(path)
@@ -39,9 +45,13 @@ class Definition:
         self.kind = getattr(self.module, self.name)
         self.others = [] if name else untested(self.module, self.kind)
         self.uses_coin = takes_coin(self.kind)
-        for method, parameters in METHODS.items():
-            extra = ", coin" if method == "__init__" and self.uses_coin else ""
-            check_method(self.kind, method, parameters + extra)
+        self.has_roles = not isinstance(self.kind, type)
+        coin = ", coin" if self.uses_coin else ""
+        if self.has_roles:
+            check_roles(self.module, self.kind, coin)
+        else:
+            for method, parameters in METHODS.items():
+                check_method(self.kind, method, parameters + (coin if method == "__init__" else ""))
         self.rounds = self.function("rounds")
         if self.rounds is None:
             hint = 'add "def rounds(n, f): return f + 1" after the class'
@@ -61,7 +71,7 @@ class Definition:
         field or a method of a process, and then the module comes first.
         """
         owners = [self.kind, self.module]
-        if is_data(self.kind, name) or is_method(self.kind, name):
+        if self.has_roles or is_data(self.kind, name) or is_method(self.kind, name):
             owners.reverse()
         return [getattr(owner, name) for owner in owners if hasattr(owner, name)]
 
@@ -84,7 +94,7 @@ class Definition:
 
     def is_field(self, name: str, value: object) -> bool:
         """Whether `value` is what the class holds for a field of a process, such as its default."""
-        is_in_class = value is getattr(self.kind, name, None)
+        is_in_class = not self.has_roles and value is getattr(self.kind, name, None)
         return is_in_class and not callable(value) and is_data(self.kind, name)
 
     def table(self, name: str) -> dict[str, Callable[[object], object]]:
@@ -103,6 +113,9 @@ def choose_class(module: types.ModuleType, name: str | None) -> str:
     classes = {key: it for key, it in vars(module).items() if isinstance(it, type)}
     defined_here = [key for key, it in classes.items() if it.__module__ == module.__name__]
     complete = [key for key in defined_here if all(hasattr(classes[key], it) for it in METHODS)]
+    # With a single class, the file may have been written for that class to be tested.
+    if is_factory(module, name or "Process") and (name or len(roles_in(module)) != 1):
+        return name or "Process"
     if name is not None:
         if name in classes:
             return name
@@ -122,9 +135,56 @@ def choose_class(module: types.ModuleType, name: str | None) -> str:
         return candidates[0]
     if not candidates:
         raise Failure("shape", "the file has no class with send, receive and decide", STARTER)
+    if lines := factory_for(candidates):
+        reason = f"{' and '.join(candidates)} look like the two roles of one algorithm"
+        hint = "add these lines to give each process its role:"
+        raise Failure("shape", reason, hint).adding(details=lines)
     example = f"{os.path.basename(module.__file__ or '')}#{candidates[0]}"
     reason = f"the file has several algorithms: {', '.join(candidates)}"
     raise Failure("shape", reason, f"choose one, for example {example}").adding(choices=candidates)
+
+
+def is_factory(module: types.ModuleType, name: str) -> bool:
+    function = vars(module).get(name)
+    return isinstance(function, types.FunctionType) and (name == "Process" or accepts(function, 4))
+
+
+def roles_in(module: types.ModuleType) -> list[type]:
+    classes = [it for it in vars(module).values() if isinstance(it, type)]
+    return [it for it in classes if all(hasattr(it, name) for name in METHODS)]
+
+
+def factory_for(names: list[str]) -> list[str] | None:
+    """The function that combines two classes, if their names are those of roles."""
+    leaders = [it for it in names if LEADER.search(it)]
+    others = [it for it in names if FOLLOWER.search(it) and it not in leaders]
+    if len(names) != 2 or len(leaders) != 1 or len(others) != 1:
+        return None
+    return [
+        "def Process(p, n, f, value):",
+        f"    return ({leaders[0]} if p == 0 else {others[0]})(p, n, f, value)",
+    ]
+
+
+def check_roles(module: types.ModuleType, factory: Any, coin: str) -> None:
+    """A role's settings would be ignored, because they apply to all processes."""
+    if not accepts(factory, 5 if coin else 4):
+        hint = f'write "def {factory.__name__}(p, n, f, value{coin}):"'
+        raise Failure("shape", f"{factory.__name__} has the wrong parameters", hint)
+    for role in roles_in(module):
+        for name in ("early", "properties", "always", "sometimes", "byzantine_messages"):
+            if hasattr(role, name) and not is_data(role, name) and not is_method(role, name):
+                reason = f'"{name}" is set in the role {role.__name__}'
+                raise Failure("shape", reason, "move it out of the class")
+
+
+def checked_process(created: object) -> object:
+    """What the constructor or the function for roles has returned, if that is a process."""
+    for name in list(METHODS)[1:]:
+        if not hasattr(created, name):
+            reason = f'a process of type {type(created).__name__} has no method "{name}"'
+            raise Failure("shape", reason, f'write "def {name}({METHODS[name]}):" in its class')
+    return created
 
 
 def is_interface(kind: type) -> bool:
@@ -150,7 +210,7 @@ def untested(module: types.ModuleType, kind: type) -> list[str]:
     """The file's other classes that look like processes, except those that `kind` builds on."""
     return [
         name
-        for name, it in vars(module).items()
+        for name, it in (vars(module) if isinstance(kind, type) else {}).items()
         if isinstance(it, type) and it.__module__ == module.__name__ and it not in kind.__mro__
         if all(hasattr(it, method) for method in METHODS)
     ]

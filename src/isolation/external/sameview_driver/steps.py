@@ -22,7 +22,7 @@ from .assumptions import Reach
 from .decisions import Decisions, normalised
 from .failure import Failure, call, raised
 from .hashing import SetUse
-from .load import Definition, Problem, untested, with_problem
+from .load import Definition, Problem, checked_process, untested, with_problem
 from .message_text import MessageText, NoText
 from .names import Names
 from .plain import Host, PlainSteps
@@ -84,9 +84,10 @@ class Steps:
             "usesCoin": algorithm.uses_coin,
             "addsMessages": algorithm.byzantine_messages is not None,
             "showsMessages": algorithm.show["message"] is not None,
-            "ignoresReceiver": source.ignores_receiver(kind.send),
-            "ignoresSenders": source.ignores_senders(kind.receive),
+            "ignoresReceiver": source.ignores_receiver(getattr(kind, "send", None)),
+            "ignoresSenders": source.ignores_senders(getattr(kind, "receive", None)),
             "className": algorithm.name,
+            "hasRoles": algorithm.has_roles,
             "otherClasses": algorithm.others,
             "assumptions": [*self._reach.assumptions, *self._shared.opaque],
             **{key: list(table) for key, table in algorithm.predicates.items()},
@@ -109,7 +110,11 @@ class Steps:
 
     def init(self, problem: Problem, *arguments: float) -> int:
         kind = with_problem(self._algorithm.kind, problem)
-        return self._number(self._repeat("__init__", lambda: self._freeze(call(kind, *arguments))))
+
+        def create() -> Tree:
+            return self._freeze(checked_process(call(kind, *arguments)))
+
+        return self._number(self._repeat("__init__", create))
 
     def send(self, state: int, round: int, to: int) -> object:
         def run(process: Any) -> Tree:
