@@ -107,8 +107,7 @@ function* searchMerged(
   // Unless malformed messages were requested, a list that is too long or a message that makes the
   // algorithm throw counts as ill-formed, and is left out.
   const kinds = EDIT_KINDS.filter((kind) => kind !== 'longer' || forge === 'malformed');
-  const batches = kinds.map((kind) => ({ kind, from: 0, to: Number.POSITIVE_INFINITY }));
-  const edited = edits && { edits: edits.byRound(batches), skipsExceptions: forge !== 'malformed' };
+  const edited = edits && { edits: edits.byRound(kinds), skipsExceptions: forge !== 'malformed' };
   const options = searchOptions(tables, {
     problem,
     maxStates,

@@ -63,6 +63,7 @@ function pathsTo({ n, f }: State, from: number, to: number, round: number): read
 }
 
 function resolveValue(state: State, path: Path): Value {
+  if (path.length > state.f) return state.orders[`${path}`] ?? 0;
   const longer = processesNotOn([...path, state.p], state.n).map((q) => [...path, q]);
   const relayed = longer
     .filter((it) => `${it}` in state.orders)

@@ -1,65 +1,44 @@
 /*
- * The order in which to search the edited messages, which a Byzantine process makes by changing a
- * correct (whole) message in one place (`../messages/edits.ts`). An execution has at most one, so
- * they can be searched in separate batches. Each pass takes the same share of every kind from a
- * shuffled list, which makes an unfinished search a fair sample.
+ * How to search the edited messages, which a Byzantine process makes by changing a correct (whole)
+ * message in one place (`../messages/edits.ts`). An execution has at most one, so each kind of edit
+ * is searched on its own.
+ *
+ * A proof needs every edit in every context. If that is out of reach, a sample that is spread over
+ * all edits is more likely to find a bug than one that is spent on a few.
  */
 
-import { EDIT_KINDS, type EditKind } from '../messages/edits.js';
+import { EDIT_KINDS } from '../messages/edits.js';
 import type { EditBatch, EditCounts } from '../search/forgeries/edit-list.js';
 import type { StageResult } from '../stages/stage.js';
 import { isFinding, type StagePolicy } from './question.js';
 
-/** Amounts of work, which is counted from the start of the search with whole messages. */
+/** The estimate counts a step twice if two contexts share it, so it may be a little too high. */
+const SLACK = 1.5;
+
+/** Amounts of work for all kinds together: to try every context, and to try a sample of them. */
 interface EditBudget {
-  readonly start: number;
-  readonly end: number;
-  /** What the first pass should take. */
-  readonly first: number;
+  readonly full: number;
+  readonly sample: number;
 }
 
 /**
- * Returns a counterexample or a misbehaviour, or undefined once the edits or the budget have run
- * out.
+ * Returns a counterexample or a misbehaviour, or undefined if there is none.
  * @param countsLonger whether a list with extra items can refute the algorithm. Textbooks take the
  * length of a vector for granted
  */
-export function* searchInBatches(
-  { byKind, whole }: EditCounts,
-  { start, end, first }: EditBudget,
+export function* searchEdits(
+  { byKind, isAll, leastWork }: EditCounts,
+  budget: EditBudget,
   countsLonger: boolean,
   search: (batch: EditBatch) => StagePolicy,
 ): StagePolicy<StageResult | undefined> {
-  const kinds = new Set(EDIT_KINDS);
-  const total = EDIT_KINDS.reduce((sum, kind) => sum + byKind[kind], 0);
-  let spent = start;
-  // An edited message is expected to cost as much as a whole one.
-  let share = Math.max(1 / total, (first * whole) / (start * total));
-  for (let done = 0; done < 1 && total > 0; ) {
-    const next = done + 1.5 * share < 1 ? done + share : 1;
-    const stop = yield* searchPass(done, next);
-    if (stop) return isFinding(stop) ? stop : undefined;
-    done = next;
-    // A batch that reaches the limit counts for nothing, so the last ones get smaller.
-    const affordable = (done * (end - spent)) / (spent - start);
-    share = Math.min(4 * done, Math.max(affordable / 1.5, done / 4));
+  const kinds = EDIT_KINDS.filter((kind) => byKind[kind] > 0);
+  let fits = isAll && leastWork <= SLACK * budget.full;
+  for (const kind of kinds) {
+    const full: StageResult | undefined = fits ? yield* search({ kind }) : undefined;
+    fits &&= full!.kind === 'passed' || isFinding(full!);
+    const result = fits ? full! : yield* search({ kind, sampleWork: budget.sample / kinds.length });
+    if (isFinding(result) && (kind !== 'longer' || countsLonger)) return result;
   }
   return undefined;
-
-  /** Returns the result that ends the search, if any. */
-  function* searchPass(done: number, next: number): StagePolicy<StageResult | undefined> {
-    for (const batch of [...kinds].flatMap((kind) => batchOf(kind, byKind[kind], done, next))) {
-      const result = yield* search(batch);
-      spent = result.work ?? spent;
-      if (batch.kind === 'longer' && !countsLonger && isFinding(result)) kinds.delete('longer');
-      else if (result.kind !== 'passed') return result;
-    }
-    return undefined;
-  }
-}
-
-/** The edits of one kind between two shares of their list, unless there are none. */
-function batchOf(kind: EditKind, count: number, done: number, next: number): readonly EditBatch[] {
-  const [from, to] = [Math.ceil(done * count), Math.ceil(next * count)];
-  return from < to ? [{ kind, from, to }] : [];
 }

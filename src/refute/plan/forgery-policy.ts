@@ -19,14 +19,14 @@ import type { SearchLimits } from '../search/extent.js';
 import type { EditBatch, EditCounts } from '../search/forgeries/edit-list.js';
 import { OWN_MESSAGES } from '../search/forgeries/repertoire.js';
 import type { MergedStage, SearchRole, StageForgeries, StageResult } from '../stages/stage.js';
-import { searchInBatches } from './edit-policy.js';
+import { searchEdits } from './edit-policy.js';
 import type { StagePolicy } from './question.js';
 import { isFinding } from './question.js';
 
 type Search = Omit<MergedStage, 'tables'>;
 
-/** Shares of the limit: for all mixtures, and for the first batch of edits. */
-const SHARE = { mixtures: 0.25, firstBatch: 0.05 };
+/** Shares of the limit: for all mixtures, and for a sample of the edits' contexts. */
+const SHARE = { mixtures: 0.25, sample: 0.1 };
 
 /** A search without a limit takes its shares from this much work. */
 const MAX_SHARED = 80 * SECOND_OF_WORK;
@@ -57,16 +57,21 @@ export function* withForgeries(
   if (whole.kind !== 'passed') return whole;
   const cost = spent;
   return (
-    (yield* searchEdits(whole.edits!)) ??
+    (yield* searchEdited(whole.edits!)) ??
     (yield* searchMixtures()) ??
     (yield* searchDamaged()) ??
     whole
   );
 
-  function searchEdits(counts: EditCounts): StagePolicy<StageResult | undefined> {
-    const end = spent + limits.work;
-    const work = { start: spent, end, first: SHARE.firstBatch * shared };
-    return searchInBatches(counts, work, forge === 'malformed', (batch) => searchBatch(batch, end));
+  function searchEdited(counts: EditCounts): StagePolicy<StageResult | undefined> {
+    const budget = { full: limits.work, sample: SHARE.sample * shared };
+    const end = spent + budget.full;
+    // The samples have an allowance of their own, because they may follow a search that used it up.
+    let sampleEnd: number | undefined;
+    return searchEdits(counts, budget, forge === 'malformed', (batch) => {
+      if (batch.sampleWork !== undefined) sampleEnd ??= spent + limits.work;
+      return searchBatch(batch, sampleEnd ?? end);
+    });
   }
 
   /** If an added item makes the algorithm throw, that message is ill-formed and out of scope. */

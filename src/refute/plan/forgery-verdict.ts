@@ -64,17 +64,20 @@ function editsIn(
   const counts = attempts.findLast(({ result }) => result.edits)?.result.edits;
   if (!counts) return undefined;
   const isCounted = (kind: string) => !(assumesLength && kind === 'longer');
-  let [searched, total] = [0, 0];
+  let [searched, sampled, total] = [0, 0, 0];
   for (const { stage, result } of attempts) {
     const batch = stage.kind === 'merged' && result.kind === 'passed' && stage.forgeries?.batch;
-    if (batch && isCounted(batch.kind)) searched += batch.to - batch.from;
+    if (!batch || !isCounted(batch.kind)) continue;
+    if (batch.sampleWork === undefined) searched += counts.byKind[batch.kind];
+    else sampled += result.sampledEdits ?? 0;
   }
   for (const [kind, count] of Object.entries(counts.byKind)) if (isCounted(kind)) total += count;
-  return { searched, ...(counts.isAll && { total }) };
+  return { searched, ...(sampled > 0 && { sampled }), ...(counts.isAll && { total }) };
 }
 
-function unfinishedEditsAssumption({ searched, total }: EditCoverage): Assumption {
-  const all = total === undefined ? 'them' : grouped(total);
-  const detail = `a random ${grouped(searched)} of ${all}`;
+function unfinishedEditsAssumption({ searched, sampled = 0, total }: EditCoverage): Assumption {
+  const tried = grouped(searched + sampled);
+  const some = total === undefined ? `${tried} of the` : `${tried} of ${grouped(total)}`;
+  const detail = `${searched + sampled === total ? `all ${tried}` : some} edits`;
   return { kind: 'whole-messages', subject: 'edited messages', detail };
 }

@@ -30,10 +30,12 @@ export function forgeryFindings(
   // A damaged message that its language cannot have is no message at all.
   const isDamaged = forgeries?.isDamaged || forgeries?.batch?.kind === 'damaged';
   const unbuildable = isDamaged ? undefined : menus.find((it) => it.unbuildable)?.unbuildable;
+  const sampledEdits = menus.reduce((sum, it) => sum + (it.sample?.tried.size ?? 0), 0);
   return {
     forgeries: { ...scope, ...(example && { leftOut: example }) },
     menus: costsOf(menus, forgeries?.maxGrowth === 1 ? menus : []),
     ...(unbuildable && { unbuildable: termText(unbuildable) }),
+    sampledEdits,
   };
 }
 

@@ -13,7 +13,7 @@
  * With Byzantine failures there are several searches. Each has a repertoire, which says how forged
  * messages are made, and builds menus from it: the messages that can be forged in each round. A
  * `required` search with `whole` sources forges from the messages of correct processes. Once it has
- * passed, their one-edit variants are listed, and `edits` searches try them in batches. An `attack`
+ * passed, their one-edit variants are listed, and `edits` searches try each kind. An `attack`
  * search can refute the algorithm, but adds nothing to a proof.
  */
 
@@ -176,7 +176,7 @@ export class MergedSearches {
 
   #newSearch(tables: StepTables, { limits, forgeries }: MergedStage): FullSearch {
     const damaged = forgeries?.isDamaged && { damaged: damagedMessages(this.edits!.searched) };
-    const edits = forgeries?.batch && { edits: this.edits!.byRound([forgeries.batch]) };
+    const edits = forgeries?.batch && this.edits!.repertoireFor(forgeries.batch);
     const search = new FullSearch(tables, {
       problem: this.subject.problem,
       maxStates: limits.states,

@@ -1,4 +1,5 @@
 import type { Assumption } from '../../refute/algorithm/assumption.js';
+import { capitalize } from '../../text/capitalize.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 
@@ -24,8 +25,8 @@ const STATEMENTS: Readonly<
     'a real process discards a Byzantine message that makes the algorithm throw, because those ' +
     `executions were left out. For example, ${example}.`,
   'whole-messages': (_, progress) =>
-    `the edited messages that were not searched do no harm. The search covered ${progress}, and ` +
-    '--exhaustive without --limit covers them all.',
+    `a correct message with one part edited does no harm. ${capitalize(progress!)} were tried, ` +
+    'but not in every execution, which takes --exhaustive without --limit.',
   'own-messages': () =>
     'a Byzantine process only sends what it would send if it were correct. The search with the ' +
     'messages of other processes reached its limit, and random attacks with them found nothing.',

@@ -1,3 +1,4 @@
+import { groupBy } from '../../collections/groups.js';
 import { propertyName } from '../../refute/explanation.js';
 import type { AttemptRecord } from '../../refute/plan/attempt-record.js';
 import type { Judgement } from '../../refute/plan/refutation.js';
@@ -38,7 +39,11 @@ const FORGED: Readonly<Record<string, string>> = {
 
 /** What was tried on the way to a verdict, as a numbered list. */
 export function attemptLines({ attempts = [] }: Pick<Judgement, 'attempts'>): readonly string[] {
-  return ['What was tried, in order:', ...attempts.map((it, i) => `  ${i + 1}. ${lineOf(it)}`)];
+  const repeats = [...groupBy(attempts, lineOf)];
+  const lines = repeats.map(([line, { length }]) =>
+    length > 1 ? `${line} (${length} times)` : line,
+  );
+  return ['What was tried, in order:', ...lines.map((line, i) => `  ${i + 1}. ${line}`)];
 }
 
 function lineOf(attempt: AttemptRecord): string {
@@ -50,7 +55,9 @@ function lineOf(attempt: AttemptRecord): string {
   const name = METHODS[method] ?? `confirming the ${method}`;
   if (['watched', 'separate', 'shared'].includes(method) && result === 'passed')
     return `starting again with ${name}`;
-  return `${name}${detail ? `, ${FORGED[detail]}` : ''}: ${resultText(attempt)}`;
+  const [, forged, sampled] = /^(.*?)(-sampled)?$/.exec(detail ?? '')!;
+  const how = sampled ? 'sampled search' : name;
+  return `${how}${forged ? `, ${FORGED[forged]}` : ''}: ${resultText(attempt)}`;
 }
 
 function resultText({ method, result, reason = '' }: AttemptRecord): string {

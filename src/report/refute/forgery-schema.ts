@@ -24,7 +24,7 @@ export const forgeries = object(
     isOpaque: { const: true, description: "A program's messages are neither mixed nor damaged." },
     edits: object(
       { searched: number },
-      { total: number },
+      { sampled: number, total: number },
       { description: 'The messages with one edit, of which an execution has at most one.' },
     ),
     opaqueField: { ...text, description: 'The path to a hash or a tag in a signature.' },

@@ -21,7 +21,11 @@ const counterexample = {
 };
 const menus = { exceedOwn: true, leastGrowth: 2 };
 
-const edits = { byKind: { replaced: 0, added: 0, longer: 0, damaged: 0 }, isAll: true, whole: 2 };
+const edits = {
+  byKind: { replaced: 0, added: 0, longer: 0, damaged: 0 },
+  isAll: true,
+  leastWork: 2,
+};
 
 const PASSED = { kind: 'passed', extent, work: 1, menus };
 const LIMIT = { ...PASSED, kind: 'limit' };
@@ -46,9 +50,8 @@ function nameOf(stage: Stage): string {
   const { sources, maxGrowth, batch, isDamaged, skipsExceptions } = stage.forgeries ?? {};
   if (sources === undefined) return stage.tables;
   if (isDamaged) return 'much-damage';
-  return (
-    (batch?.kind ?? (maxGrowth! > 1 ? 'mixed' : sources)) + (skipsExceptions ? '-skipping' : '')
-  );
+  const name = batch?.kind ?? (maxGrowth! > 1 ? 'mixed' : sources);
+  return name + (batch?.sampleWork ? '-sampled' : '') + (skipsExceptions ? '-skipping' : '');
 }
 
 /**
@@ -245,7 +248,13 @@ describe('with Byzantine failures', () => {
     [
       'a proof is conditional if the search of edited messages reaches its limit',
       { whole: withEdits({ replaced: 9, added: 9 }), replaced: [LIMIT] },
-      'whole replaced mixed edited',
+      'whole replaced replaced-sampled added-sampled-skipping mixed edited',
+      ['whole-messages'],
+    ],
+    [
+      'only a sample of contexts is tried if all of them would take too long',
+      { whole: withEdits({}, { edits: { ...edits, byKind: { replaced: 9 }, leastWork: 1e9 } }) },
+      'whole replaced-sampled mixed edited',
       ['whole-messages'],
     ],
     [
@@ -321,11 +330,22 @@ describe('with Byzantine failures', () => {
     );
   });
 
-  test('edited copies of real messages are forged in growing batches, and are counted', () => {
-    const whole = withEdits({ replaced: 1000 }, { work: 200_000 });
-    const passed = { ...PASSED, work: 300_000 };
-    const { verdict } = planned({ whole, replaced: [passed, passed, LIMIT] }, BYZANTINE);
-    expect(verdict).toMatchObject({ forgeries: { edits: { searched: 50, total: 1000 } } });
+  test('edits that were only sampled never count as searched', () => {
+    const script = {
+      whole: withEdits({ replaced: 50, added: 950 }),
+      'added-skipping': [LIMIT],
+      'added-sampled-skipping': [{ ...PASSED, sampledEdits: 950 }],
+    };
+    expect(planned(script, BYZANTINE).verdict).toMatchObject({
+      forgeries: { edits: { searched: 50, sampled: 950, total: 1000 } },
+      assumptions: [{ kind: 'whole-messages', detail: 'all 1,000 edits' }],
+    });
+  });
+
+  test('an exhaustive search without a limit tries every context, however long it takes', () => {
+    const whole = withEdits({}, { edits: { ...edits, byKind: { replaced: 9 }, leastWork: 1e15 } });
+    const { line } = planned({ whole }, { ...BYZANTINE, method: { kind: 'exhaustive' } });
+    expect(line).toContain('whole replaced mixed');
   });
 
   test('the impossibility proof comes first if n ≤ 3f', () => {

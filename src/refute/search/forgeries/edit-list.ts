@@ -8,15 +8,18 @@ import { Random } from '../../../random.js';
 import type { Work } from '../../../work.js';
 import { EDIT_KINDS, type EditKind, type MessageEdit, MessageEdits } from '../../messages/edits.js';
 import { outOfTurn } from '../../messages/out-of-turn.js';
+import { unforgeableIn } from '../../messages/signatures.js';
 import { distinctTerms, type MessageTerm } from '../../messages/term.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { Menus } from './menus.js';
+import type { Repertoire } from './repertoire.js';
+import type { SampleSizes } from './round-sample.js';
 
-/** A range of the edits of one kind, in their seeded order. */
+/** The edits of one kind. */
 export interface EditBatch {
   readonly kind: EditKind;
-  readonly from: number;
-  readonly to: number;
+  /** If set, each edit is only tried in as many contexts as this much work allows. */
+  readonly sampleWork?: number;
 }
 
 /** How many edited messages there are. */
@@ -24,8 +27,8 @@ export interface EditCounts {
   readonly byKind: Readonly<Record<EditKind, number>>;
   /** False if there are more, which were too many to list. */
   readonly isAll: boolean;
-  /** The number of whole messages, added up over the rounds. */
-  readonly whole: number;
+  /** A low estimate of the work that it takes to try each of them in every context. */
+  readonly leastWork: number;
 }
 
 interface ListedEdit {
@@ -34,6 +37,15 @@ interface ListedEdit {
 }
 
 const SEED = 1;
+
+/** The least and the usual work for one step with a new message, besides the call itself. */
+const STEP_WORK = { least: 3, usual: 15 };
+
+/** The bounds on a sample's configurations per round, and on its contexts per edit. */
+const SAMPLE_BOUNDS = { configurations: [16, 512], tries: [2, 256] } as const;
+
+/** The number of the adversary's powers for which the estimate counts the signable edits. */
+const POWERS_COUNTED = 16;
 
 /** The distinct edits of a complete search's whole messages, in a seeded random order. */
 export class EditList {
@@ -45,19 +57,58 @@ export class EditList {
 
   get counts(): EditCounts {
     const entries = EDIT_KINDS.map((kind) => [kind, this.#byKind.get(kind)!.length]);
-    const whole = this.searched.reduce((sum, it) => sum + it.whole().length, 0);
-    return { byKind: Object.fromEntries(entries), isAll: this.#isAll, whole };
+    const steps = this.searched.reduce((sum, it) => sum + this.#stepsIn(it), 0);
+    const leastWork = steps * (this.searched[0]!.space.tables.meter.perCall + STEP_WORK.least);
+    return { byKind: Object.fromEntries(entries), isAll: this.#isAll, leastWork };
   }
 
-  /** The edited messages of some batches, indexed by round. */
-  byRound(batches: readonly EditBatch[]): readonly (readonly MessageTerm[] | undefined)[] {
+  /** What a search needs in order to try a batch. */
+  repertoireFor({ kind, sampleWork }: EditBatch): Pick<Repertoire, 'edits' | 'sample'> {
+    const edits = this.byRound([kind]);
+    return { edits, ...(sampleWork !== undefined && { sample: this.#sizes(edits, sampleWork) }) };
+  }
+
+  /** The edited messages of some kinds, indexed by round. */
+  byRound(kinds: readonly EditKind[]): readonly (readonly MessageTerm[] | undefined)[] {
     const byRound: MessageTerm[][] = [];
-    for (const { kind, from, to } of batches)
-      for (const { round, term } of this.#byKind.get(kind)!.slice(from, to)) {
-        byRound[round] ??= [];
-        byRound[round].push(term);
-      }
+    for (const { round, term } of kinds.flatMap((kind) => this.#byKind.get(kind)!)) {
+      byRound[round] ??= [];
+      byRound[round].push(term);
+    }
     return byRound;
+  }
+
+  /** The number of pairs of a context and an edit that can be sent in it. */
+  #stepsIn({ round, contexts, space: { signatures } }: Menus): number {
+    const edits = [...this.#byKind.values()].flat().filter((it) => it.round === round);
+    const all = [...contexts.values()];
+    const counted = new Random(SEED).shuffled(all).slice(0, POWERS_COUNTED);
+    let signable = 0;
+    for (const { byzantine, sentSet } of counted) {
+      const power = signatures && { byzantine, known: signatures.at(sentSet) };
+      signable += edits.filter(({ term }) => !(power && unforgeableIn(term, power))).length;
+    }
+    return all.reduce((sum, { count }) => sum + (count * signable) / counted.length, 0);
+  }
+
+  /** Divides the work among the rounds, and in each between whole messages and edits. */
+  #sizes(edits: readonly (readonly MessageTerm[] | undefined)[], work: number): SampleSizes {
+    const { model, meter } = this.searched[0]!.space.tables;
+    const steps = work / (2 * model.rounds * (meter.perCall + STEP_WORK.usual));
+    const perConfiguration = this.searched.map(
+      (it) => model.n * (it.whole().length + 1) ** model.f,
+    );
+    const within = ([least, most]: readonly [number, number], count: number): number =>
+      Math.max(least, Math.min(most, Math.floor(count)));
+    const sizes: SampleSizes[number][] = [];
+    for (const { round } of this.searched) {
+      const perTry = perConfiguration.slice(round).reduce((sum, it) => sum + it, 1);
+      sizes[round] = {
+        configurations: within(SAMPLE_BOUNDS.configurations, steps / perConfiguration[round - 1]!),
+        tries: within(SAMPLE_BOUNDS.tries, steps / (perTry * (edits[round]?.length ?? 1))),
+      };
+    }
+    return sizes;
   }
 
   /** Lists the edits, or those of as many random messages as `maxWork` allows. */

@@ -14,9 +14,16 @@ import { type SigningPower, unforgeableIn } from '../../messages/signatures.js';
 import { isSendable, type MessageTerm } from '../../messages/term.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { SearchSpace } from '../products/space.js';
+import type { RoundSample } from './round-sample.js';
 
 /** Maximum number of mixtures of one form: without signatures, and with them. */
 const MAX_MIXTURES = { plain: 4096, signed: 20_000 };
+
+interface ContextCount {
+  readonly byzantine: readonly number[];
+  readonly sentSet: number;
+  count: number;
+}
 
 /**
  * The messages that a Byzantine process can choose from in one round. Menu p is that of process p.
@@ -34,12 +41,19 @@ export class Menus {
   readonly #editsByCoalition = new Map<string, readonly MessageTerm[]>();
   readonly #editMenus = new Set<number>();
   readonly #numbers = new WeakMap<MessageTerm, number | undefined>();
+  readonly #editsByContext = new Map<string, number>();
+  /**
+   * How many local states have been offered a menu with each set of other messages, by the
+   * adversary's power. An edit has to be tried in each of these contexts.
+   */
+  readonly contexts = new Map<string, ContextCount>();
   /** An invented message that was left out, because its language cannot build it. */
   unbuildable: MessageTerm | undefined;
 
   constructor(
     readonly space: SearchSpace,
     readonly round: number,
+    readonly sample?: RoundSample,
   ) {}
 
   /** For each process, the messages that it sends in this round if it is correct. */
@@ -126,19 +140,42 @@ export class Menus {
    * signatures has been sent. Undefined if there are none.
    */
   edited(byzantine: readonly number[], sentSet: number): number | undefined {
-    const key = this.space.signatures ? `${sentSet} ${byzantine}` : '';
+    const key = this.#powerKey(byzantine, sentSet);
     if (!this.#editsByPower.has(key)) {
       const edits = this.#numbered(this.#signableEdits(byzantine, sentSet));
-      const menu = edits.length > 0 ? this.#numberOf([...edits, 0], 'edits') : undefined;
-      if (menu !== undefined) this.#editMenus.add(menu);
-      this.#editsByPower.set(key, menu);
+      this.#editsByPower.set(key, edits.length > 0 ? this.#editMenuOf(edits) : undefined);
     }
     return this.#editsByPower.get(key);
+  }
+
+  /** In a search with a sample, the part of a menu of edits that is tried in one context. */
+  shareOf(menu: number, context: string): number {
+    if (!this.#editsByContext.has(context)) {
+      const share = this.sample!.shareOf(this.at(menu).slice(0, -1));
+      this.#editsByContext.set(context, this.#editMenuOf(share));
+    }
+    return this.#editsByContext.get(context)!;
+  }
+
+  noteContexts(byzantine: readonly number[], sentSet: number, count: number): void {
+    const key = this.#powerKey(byzantine, sentSet);
+    if (!this.contexts.has(key)) this.contexts.set(key, { byzantine, sentSet, count: 0 });
+    this.contexts.get(key)!.count += count;
   }
 
   /** Whether the other Byzantine processes are silent in an inbox with a message of this menu. */
   isEdited(menu: number): boolean {
     return this.#editMenus.has(menu);
+  }
+
+  #powerKey(byzantine: readonly number[], sentSet: number): string {
+    return this.space.signatures ? `${sentSet} ${byzantine}` : '';
+  }
+
+  #editMenuOf(edits: readonly number[]): number {
+    const menu = this.#numberOf([...edits, 0], 'edits');
+    this.#editMenus.add(menu);
+    return menu;
   }
 
   /** Most edits need a signature that is never sent, so those are removed once per coalition. */

@@ -1,4 +1,5 @@
 import type { MessageTerm } from '../../messages/term.js';
+import type { SampleSizes } from './round-sample.js';
 
 /**
  * Which messages the Byzantine processes of one search can send, besides those that the algorithm
@@ -23,6 +24,8 @@ export interface Repertoire {
    * `SearchSpace.copySent`.
    */
   readonly edits?: readonly (readonly MessageTerm[] | undefined)[];
+  /** Set if each edit is only tried in a few contexts, so that the search is not exhaustive. */
+  readonly sample?: SampleSizes;
   /** Whether a local state includes the signatures that it has received. See `SignedTables`. */
   readonly tracksSignatures?: boolean;
   /** Whether the executions in which the algorithm throws are left out. */

@@ -40,7 +40,10 @@ export interface ForgeryScope {
 
 /** How many edited messages were searched. */
 export interface EditCoverage {
+  /** Those that were tried in every execution in which they can be sent. */
   readonly searched: number;
+  /** The others that were tried, but only in a few random executions. */
+  readonly sampled?: number;
   /** Missing if they were too many to count. */
   readonly total?: number;
 }

@@ -28,7 +28,8 @@ import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import { LimitReached, type Work } from '../../../work.js';
 import { catchMisbehaviour, type Misbehaviour } from '../../algorithm/misbehaviour.js';
 import { COST } from '../../runtime/work-meter.js';
-import type { Menus } from '../forgeries/menus.js';
+import { Menus } from '../forgeries/menus.js';
+import { RoundSample } from '../forgeries/round-sample.js';
 import { type ExecutionSuffix, executionAlong, type SearchedRound } from './backtrack.js';
 import { leastFaultyIn } from './configurations.js';
 import { DecisionStatistics } from './decision-statistics.js';
@@ -119,9 +120,18 @@ export class ProductSearch {
   *#nextRound(): Work<FindingEnd | undefined> {
     const { space, budget, countsMessages = false } = this.options;
     const { model, meter, isAnonymous } = space.tables;
+    const sample =
+      space.repertoire.sample &&
+      new RoundSample(space, this.#maxFaulty, this.products, this.#rounds.at(-1));
+    if (sample) this.products = sample.products;
     const { progress, products: from } = this;
     Object.assign(progress, { round: progress.round + 1, spentBefore: meter.spent });
-    const round = new Round(space, progress.round, budget);
+    const round = new Round(
+      space,
+      progress.round,
+      budget,
+      new Menus(space, progress.round, sample),
+    );
     const failedSend = yield* this.#send(round);
     if (failedSend) return failedSend;
     if (space.adversary.forging) this.menus.push(round.menus);
@@ -143,7 +153,8 @@ export class ProductSearch {
     }
     this.#rounds.push({ round: progress.round, from, menus: round.menus, reached, parents });
     meter.spend(reached.length * model.n * COST.lookup);
-    this.#complete(progress.round === model.rounds ? reached : yield* this.#joined(reached));
+    const isJoined = progress.round < model.rounds && !sample;
+    this.#complete(isJoined ? yield* this.#joined(reached) : reached);
     progress.joinedShare = this.products.length / reached.length;
     return undefined;
   }

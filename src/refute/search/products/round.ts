@@ -178,7 +178,7 @@ export class Round {
       moves.find(({ after }) => after === member) ?? moves[0]!;
     const isStopped = target !== undefined && target !== MISBEHAVED && !isRunning(statusOf(target));
     if (isStopped || !receives) return { move: moveTo(target) };
-    const set = this.#loadOffers(branch, p, p === edited ? branch.editMenu : undefined);
+    const set = this.#loadOffers(branch, p, p === edited ? this.#editsTo(branch, p) : undefined);
     const question = [p, set, losses?.[p] ?? 0] as const;
     const { inbox, member } = this.receivers.inboxLeadingTo(target, question);
     return { move: moveTo(member), inbox };
@@ -274,13 +274,28 @@ export class Round {
   /** Appends one receiver's nodes to the branch. They are `NONE` if it does not receive. */
   #ask(branch: Branch, to: number, levels: number): void {
     const set = branch.classes[to]!.receives ? this.#loadOffers(branch, to) : NONE;
+    const asked = this.receivers.size;
     for (let losses = 0; losses < levels; losses++)
       branch.nodes.push(set === NONE ? NONE : this.receivers.ask(to, set, losses));
+    if (this.space.adversary.forging && this.receivers.size > asked)
+      this.#noteContexts(branch, set);
     branch.editNodes?.push(
       set === NONE
         ? NONE
-        : this.receivers.ask(to, this.#loadOffers(branch, to, branch.editMenu), 0),
+        : this.receivers.ask(to, this.#loadOffers(branch, to, this.#editsTo(branch, to)), 0),
     );
+  }
+
+  #noteContexts({ classes, known }: Branch, set: number): void {
+    const byzantine = byzantineAmong(classes);
+    if (byzantine.length > 0)
+      this.menus.noteContexts(byzantine, signaturesOf(known), this.space.sets.sizeOf(set));
+  }
+
+  /** The menu of edits for one receiver in a branch that has any. */
+  #editsTo({ editMenu, classes, known }: Branch, to: number): number {
+    if (!this.menus.sample) return editMenu!;
+    return this.menus.shareOf(editMenu!, `${to} ${known} ${classes.map(({ set }) => set)}`);
   }
 
   /**
