@@ -9,8 +9,14 @@ import type { Method } from '../refute/plan/request.js';
 import { whyUnmerged } from '../refute/runtime/side-effects.js';
 import { ordinaryExecution } from '../refute/stages/overview.js';
 import { judgementAnswer } from '../report/refute/answer.js';
+import type { ReachedCheck } from '../report/refute/coverage.js';
 import { isVacuous } from '../report/refute/judgement.js';
-import { malformedReproduction, reproductionOf, runCommand } from '../report/refute/reproduce.js';
+import {
+  malformedReproduction,
+  reachedReproduction,
+  reproductionOf,
+  runCommand,
+} from '../report/refute/reproduce.js';
 import { mayFinish } from '../report/refute/stop.js';
 import { trialsPlot } from '../report/refute/trials.js';
 import {
@@ -253,6 +259,8 @@ async function reply(
     why: options.why ?? false,
     reproduce,
     reproduceMalformed: attack && runCommand(reference, attack, context.shell, options),
+    reproduceReached: (reached: ReachedCheck) =>
+      runCommand(reference, reachedReproduction(asked, judgement, reached), context.shell, options),
     acceptUnproven: options.acceptUnproven ?? false,
     unconditional: options.unconditional ?? false,
   };

@@ -8,7 +8,13 @@ import { diagnose } from '../refute/algorithm/diagnose.js';
 import type { Replayed, ReplaySetting } from '../refute/replay.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { replayAnswer } from '../report/refute/answer.js';
-import { type FigureOptions, figureReply, isDrawn, reportForm } from './algorithm/figure.js';
+import {
+  type FigureOptions,
+  figureReply,
+  isDrawn,
+  MAX_TRACED_PROCESSES,
+  reportForm,
+} from './algorithm/figure.js';
 import { warnOfNameClash } from './algorithm/name-clash.js';
 import { nonUniformWarnings } from './algorithm/option-warnings.js';
 import { algorithmError, performIsolated, settingError } from './algorithm/run-search.js';
@@ -219,9 +225,6 @@ async function replay(
       return result;
   }
 }
-
-/** With more processes, finding the messages that cause a violation takes too long for a figure. */
-const MAX_TRACED_PROCESSES = 100;
 
 /** What the report or figure adds to the outcome. */
 function detailsOf(

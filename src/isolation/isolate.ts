@@ -7,7 +7,7 @@ import type { Algorithm } from '../refute/algorithm/algorithm.js';
 import type { Limits } from '../refute/algorithm/limits.js';
 import { modelOf } from '../refute/algorithm/setting-model.js';
 import { bundled } from '../refute/bundled/bundled.js';
-import { excludesMalformed } from '../refute/counterexample/malformed.js';
+import { refutationJobs } from '../refute/plan/follow-up.js';
 import type { Refutation } from '../refute/plan/refutation.js';
 import type { Method, Request } from '../refute/plan/request.js';
 import type { Replay, ReplaySetting } from '../refute/replay.js';
@@ -27,13 +27,13 @@ export async function refuteIsolated(
   request: Request,
   limits: Limits,
 ): Promise<Refutation> {
-  const job = { kind: 'refute', setting: request } as const;
-  const result = (await performIsolatedTask({ reference, directory, job }, limits)) as Refutation;
-  if (!excludesMalformed(result)) return result;
-  const more = await followUp({ reference, directory, job: { ...job, kind: 'malformed' } }, limits);
-  return more.kind === 'malformed' && more.malformed
-    ? { ...result, malformed: more.malformed }
-    : result;
+  const jobs = refutationJobs();
+  let job = jobs.next();
+  while (!job.done) {
+    const task = { reference, directory, job: { kind: job.value, setting: request } };
+    job = jobs.next(await (job.value === 'refute' ? performIsolatedTask : followUp)(task, limits));
+  }
+  return job.value;
 }
 
 /** Runs `replay` on the algorithm that `reference` names, in a separate process. */

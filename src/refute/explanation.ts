@@ -1,4 +1,4 @@
-import type { Execution } from '../kernel/model/execution.js';
+import type { Execution, Value } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { omittingText } from '../lower-bound/chain/explain-difference.js';
 import { quotedExecution } from '../lower-bound/chain/notation.js';
@@ -71,20 +71,21 @@ export function explainViolation(
   }
 }
 
-const NOT_ALLOWED: Readonly<Record<Exclude<Validity, 'sender'>, string>> = {
+const NOT_ALLOWED: Readonly<Record<Exclude<Validity, 'sender' | 'commit'>, string>> = {
   proposed: "which is not any process's input",
   unanimous: 'although the inputs are unanimous for another value',
-  commit: 'which the votes do not allow',
   weak: 'although the inputs are unanimous for another value and nothing fails',
 };
 
 /** If all inputs together allow the decision, it is invalid because only correct ones count. */
 function whyInvalid(
-  { validity, value }: Extract<Violation, { readonly property: 'validity' }>,
+  { validity, value, isOutOfRange }: Extract<Violation, { readonly property: 'validity' }>,
   execution: Execution,
   first: number,
 ): string {
   const { inputs } = execution;
+  if (isOutOfRange) return 'which is not a possible input';
+  if (validity === 'commit') return whyNotAllowed(value, execution, first);
   if (validity === 'sender')
     return `although the sender p${first} is correct and has input ${inputs[0]}`;
   const faulty = faultyIn(execution);
@@ -94,6 +95,16 @@ function whyInvalid(
   if (validity === 'unanimous' && (hasByzantine || new Set(inputs).size > 1))
     return `although every correct process has input ${inputs.find((_, p) => !faulty.has(p))}`;
   return NOT_ALLOWED[validity];
+}
+
+/** Why the votes of atomic commit rule out a decision. A Byzantine process has no vote. */
+function whyNotAllowed(value: Value, execution: Execution, first: number): string {
+  if (value === 0) return 'although every process votes yes (1) and nothing fails';
+  const byzantine = byzantineIn(execution);
+  const voter = execution.inputs.findIndex((vote, p) => vote !== 1 && !byzantine.has(p));
+  return value === 1
+    ? `although p${voter + first} votes no (${execution.inputs[voter]})`
+    : 'which is neither commit nor abort';
 }
 
 function failingText(process: number, execution: Execution): string {

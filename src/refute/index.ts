@@ -90,7 +90,6 @@ export type {
 } from './algorithm/property.js';
 export type { NoModel, Setting } from './algorithm/setting-model.js';
 export { bundled } from './bundled/bundled.js';
-export type { MalformedAttack } from './counterexample/malformed.js';
 export type { Shrunk } from './counterexample/shrink.js';
 export type { OptionSuggestion } from './counterexample/suggestions.js';
 export type { UncountedAnswer } from './counterexample/uncounted-answer.js';
@@ -121,6 +120,7 @@ export type {
 export type { TestedCode } from './runtime/tested-code.js';
 export type { SearchExtent, SearchStop } from './search/extent.js';
 export type { EditCoverage, ForgedRound, ForgeryScope } from './search/forgeries/scope.js';
+export type { MalformedAttack } from './stages/malformed.js';
 export type { DecisionRounds, ProvenOverview } from './stages/overview.js';
 export type { Tipping } from './stages/tipping.js';
 export type { ChainTrials, Trials } from './stages/trials.js';

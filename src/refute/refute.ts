@@ -1,26 +1,19 @@
 import { runToEnd, type Work } from '../work.js';
-import { problemFor, toNamedProblem } from './adversary/problem.js';
 import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
-import type { Unjudged } from './algorithm/fault.js';
-import { CONSENSUS } from './algorithm/property.js';
 import { modelOf } from './algorithm/setting-model.js';
-import { excludesMalformed, tryMalformed } from './counterexample/malformed.js';
 import { withEachCoin } from './plan/coins.js';
-import { followPlan, withInstances } from './plan/follow-plan.js';
-import type { NotFound, Refutation, Refuted, SystemSize, TooSlow } from './plan/refutation.js';
+import { followPlan } from './plan/follow-plan.js';
+import { refutationJobs, tryMalformed } from './plan/follow-up.js';
+import type { NotFound, Refutation, Refuted, SystemSize } from './plan/refutation.js';
 import type { Request } from './plan/request.js';
 import { provableSize } from './plan/smaller-size.js';
 import { smallestSize } from './plan/smallest.js';
 import { adapted } from './runtime/guarded.js';
-import { Instances } from './runtime/instances.js';
 import { languageOf } from './runtime/language.js';
 import type { Recorder } from './runtime/recorder.js';
 import { Simulator } from './runtime/simulator/simulator.js';
 import { SECOND_OF_WORK } from './runtime/work-meter.js';
 import { DEFAULT_LIMITS, type SearchLimits } from './search/extent.js';
-import { whyProofDoesNotApply } from './stages/chain.js';
-import type { ChainTrials } from './stages/trials.js';
-import { trialsAlongChain } from './stages/trials.js';
 
 /** The default limits for each size that `smallest` tries, and for each size to suggest. */
 const SMALLEST_LIMITS: SearchLimits = { ...DEFAULT_LIMITS, work: 5 * SECOND_OF_WORK };
@@ -31,10 +24,13 @@ const SHORT_LIMITS: SearchLimits = { ...DEFAULT_LIMITS, work: SECOND_OF_WORK };
  * consensus, or the properties in the request.
  */
 export function refute(algorithm: AnyAlgorithm, request: Request, recorder?: Recorder): Refutation {
-  const result = runToEnd(refuteInSteps(algorithm, request, recorder));
-  if (!excludesMalformed(result)) return result;
-  const { malformed } = runToEnd(tryMalformed(algorithm, request, recorder));
-  return { ...result, ...(malformed && { malformed }) };
+  const jobs = refutationJobs();
+  let job = jobs.next();
+  while (!job.done) {
+    const run = job.value === 'refute' ? refuteInSteps : tryMalformed;
+    job = jobs.next(runToEnd<object>(run(algorithm, request, recorder)));
+  }
+  return job.value;
 }
 
 /** Like `refute` without its try of malformed messages, in interruptible steps. */
@@ -97,34 +93,6 @@ function* refuteAtSize(
   const model = modelOf(algorithm, request);
   if ('kind' in model) return model;
   const given = new Simulator(algorithm, model, recorder);
-  const counted = yield* trialsFor(given, request);
-  if (counted && counted.kind !== 'trials') return counted;
   const question = { request, model, limits };
-  const found = yield* algorithm.usesCoin
-    ? withEachCoin(given, question)
-    : followPlan(given, question);
-  return counted && found.kind === 'refuted' ? { ...found, trials: counted.trials } : found;
-}
-
-type CountedTrials = { readonly kind: 'trials'; readonly trials: ChainTrials };
-
-/** Returns undefined if no trials were requested or there is no chain. */
-function* trialsFor(
-  given: Simulator,
-  request: Request,
-): Work<CountedTrials | TooSlow | Unjudged | undefined> {
-  const { algorithm, model } = given;
-  const { method, agreement = 1 } = request;
-  if (method?.kind !== 'proof' || method.trials === undefined) return undefined;
-  if (whyProofDoesNotApply(algorithm.name, model, agreement)) return undefined;
-  const coins = { count: method.trials, seed: method.seed ?? 1 };
-  const job = function* (simulator: Simulator): Work<CountedTrials | TooSlow> {
-    const problem = problemFor(simulator, request);
-    const consensus = { ...problem, properties: CONSENSUS.properties };
-    const trials = trialsAlongChain(simulator, consensus, coins);
-    yield 0;
-    if (!('kind' in trials)) return { kind: 'trials', trials };
-    return { ...trials, algorithm: algorithm.name, model, problem: toNamedProblem(problem) };
-  };
-  return yield* withInstances(new Instances(given, request), 'watched', job);
+  return yield* algorithm.usesCoin ? withEachCoin(given, question) : followPlan(given, question);
 }

@@ -1,9 +1,12 @@
+import { replayIsolated } from '../../isolation/isolate.js';
 import { problemName } from '../../lower-bound/problem/describe.js';
+import { propertyName } from '../../refute/explanation.js';
 import type { Judgement, Refuted } from '../../refute/plan/refutation.js';
 import type { Answer } from '../../report/answer.js';
 import { modelPhrase } from '../../report/chain/conclusion.js';
 import { PICTURE_FORMATS } from '../../report/pictures/render.js';
 import type { DrawnOutcome } from '../../report/refute/figure.js';
+import { reachedReproduction } from '../../report/refute/reproduce.js';
 import { visible } from '../../text/escape.js';
 import { tooFewProcesses } from '../explore/too-few-processes.js';
 import { usageError } from '../framework/command-error.js';
@@ -14,6 +17,7 @@ import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { highlightedProcess, type OptionalPicture } from '../options/picture.js';
 import type { Reporter } from '../reporters/report.js';
+import { performIsolated } from './run-search.js';
 
 /*
  * The figure or page that `run` and `refute` write on request. A `reference` names an algorithm: a
@@ -49,13 +53,16 @@ export function reportForm(options: FigureOptions): OutputForm {
   return isReportFile(options) ? { reporter, output } : { reporter };
 }
 
+/** With more processes, finding the messages that cause a violation takes too long for a figure. */
+export const MAX_TRACED_PROCESSES = 100;
+
 export const COUNTEREXAMPLE_FORMATS = [...PICTURE_FORMATS, 'html'] as const;
 
 type CounterexampleOptions = FigureOptions & SettingOptions & LimitOptions;
 
 /**
- * Adds the counterexample to a verdict, as a figure or a page. If that takes standard output, the
- * verdict goes to standard error.
+ * Adds the counterexample to a verdict, as a figure or a page, or else an execution that a
+ * `sometimes` check has found. If that takes standard output, the verdict goes to standard error.
  */
 export async function withCounterexample(
   context: Context,
@@ -65,14 +72,40 @@ export async function withCounterexample(
   options: CounterexampleOptions,
 ): Promise<Reply> {
   const { output = '-' } = options;
-  if (judgement.kind !== 'refuted') {
+  const figure =
+    judgement.kind === 'refuted'
+      ? await counterexampleReply(context, reference, judgement, options)
+      : await reachedReply(context, reference, judgement, options);
+  if (figure === undefined) {
     const file = output === '-' ? 'no diagram was written' : `${visible(output)} was not written`;
     await context.note(`note: there is no counterexample, so ${file}\n`);
     return verdict;
   }
-  const figure = await counterexampleReply(context, reference, judgement, options);
   const all = { ...figure, ...(verdict.attachment && { attachment: verdict.attachment }) };
-  return output === '-' ? { ...all, error: verdict.text! } : { ...verdict, attachment: all };
+  return output === '-'
+    ? { ...all, outcome: verdict.outcome, error: verdict.text! }
+    : { ...verdict, attachment: all };
+}
+
+/** The figure for the first `sometimes` check that is reached. A page needs a counterexample. */
+async function reachedReply(
+  context: Context,
+  reference: string,
+  judgement: Judgement,
+  options: CounterexampleOptions,
+): Promise<Reply | undefined> {
+  const { format, output = '-' } = options;
+  const reached = judgement.sometimes?.find((it) => it.status === 'reached');
+  if (!reached || formatOf<string>(COUNTEREXAMPLE_FORMATS, { format, output }) === 'html')
+    return undefined;
+  const { execution, setting } = reachedReproduction(settingFrom(options), judgement, reached);
+  const run = { ...setting, execution, isTraced: execution.inputs.length <= MAX_TRACED_PROCESSES };
+  const replayed = await performIsolated(context, reference, options, (limits) =>
+    replayIsolated(reference, context.files.directory, run, limits),
+  );
+  if (replayed.kind !== 'replayed') return undefined;
+  const title = options.title ?? `${judgement.algorithm} reaches ${propertyName(reached.name)}`;
+  return figureReply('holds', { ...replayed, violation: undefined }, { ...options, title });
 }
 
 async function counterexampleReply(

@@ -30,7 +30,9 @@ export function roundLanes(
   toGlyphs: (text: string) => string,
 ): Lanes {
   const widths = senderLabelWidths(diagram, toGlyphs);
-  const edges = [0];
+  // Decisions before round 1 get a place of their own, to the left of it.
+  const initial = diagram.marks.filter(isInitialDecision);
+  const edges = [initial.length > 0 ? textWidth(initial) + 2 : 0];
   const lanes = new Map<string, number>();
   const breaks: number[] = [];
   for (const [i, column] of diagram.columns.entries()) {
@@ -39,7 +41,7 @@ export function roundLanes(
     // The width of the lanes so far. A round has 2 characters of padding on each side, and a panel
     // may break just before any lane but the first.
     let used = 0;
-    breaks.push(start);
+    breaks.push(i === 0 ? 0 : start);
     for (const row of senders) {
       if (used > 0) breaks.push(start + used + 1);
       lanes.set(`${row} ${i}`, start + 2 + used);
@@ -58,6 +60,11 @@ export function roundLanes(
   };
 }
 
+/** In a diagram with rounds, every other decision is at the end of its round. */
+export function isInitialDecision({ kind, at }: Mark): boolean {
+  return kind === 'decide' && at.column === 0 && at.side !== 'end';
+}
+
 /** Like `labelWidths`, but counts each message's label only at its sender. */
 function senderLabelWidths(diagram: Diagram, toGlyphs: (text: string) => string) {
   const arrows = diagram.arrows.map((it) => ({
@@ -70,10 +77,13 @@ function senderLabelWidths(diagram: Diagram, toGlyphs: (text: string) => string)
 
 /** Space for a decision or a checkpoint name at the end of a round. */
 function endWidth({ marks }: Diagram, column: number): number {
-  const texts = marks.flatMap((mark) =>
-    mark.at.column === column && mark.text !== undefined ? [mark] : [],
+  return textWidth(marks.filter((it) => it.at.column === column && !isInitialDecision(it)));
+}
+
+function textWidth(marks: readonly Mark[]): number {
+  const widths = marks.flatMap(({ text, isWrong }) =>
+    text === undefined ? [] : stringWidth(text) + (isWrong ? 2 : 1),
   );
-  const widths = texts.map(({ text = '', isWrong }) => stringWidth(text) + (isWrong ? 2 : 1));
   return Math.max(0, ...widths);
 }
 

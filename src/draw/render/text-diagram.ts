@@ -15,6 +15,7 @@ import { Canvas } from './canvas.js';
 import type { Glyphs } from './glyphs.js';
 import {
   eventLanes,
+  isInitialDecision,
   isRouted,
   type Lanes,
   roundLanes,
@@ -204,7 +205,8 @@ export class TextDiagram {
   #mark(mark: Mark): void {
     const { kind, at, text = '' } = mark;
     const { glyphs } = this;
-    const x = kind === 'crash' ? this.#crashX(at) : this.#lanes.x(at);
+    const isInitial = isInitialDecision(mark) && this.diagram.columns[0]?.kind === 'round';
+    const x = kind === 'crash' ? this.#crashX(at) : isInitial ? 1 : this.#lanes.x(at);
     if (isBoxed(this.diagram, mark)) {
       const { lines, width } = textBox(mark, glyphs.text);
       for (const [i, line] of lines.entries())

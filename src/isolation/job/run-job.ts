@@ -3,7 +3,7 @@ import { checkForms } from '../../refute/adversary/byzantine/ill-formed.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
 import { AlgorithmFaultError, type StoppedFault } from '../../refute/algorithm/fault.js';
-import { tryMalformed } from '../../refute/counterexample/malformed.js';
+import { tryMalformed } from '../../refute/plan/follow-up.js';
 import { refuteInSteps } from '../../refute/refute.js';
 import { replayInSteps } from '../../refute/replay.js';
 import { languageOf } from '../../refute/runtime/language.js';

@@ -5,7 +5,7 @@ import type { FormCheck } from '../../refute/adversary/byzantine/ill-formed.js';
 import type { StoppedFault, Unjudged } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import { modelWith, type Setting } from '../../refute/algorithm/setting-model.js';
-import type { MalformedResult } from '../../refute/counterexample/malformed.js';
+import type { MalformedResult } from '../../refute/plan/follow-up.js';
 import type { Refutation } from '../../refute/plan/refutation.js';
 import type { Request } from '../../refute/plan/request.js';
 import type { Replay, ReplaySetting } from '../../refute/replay.js';

@@ -32,7 +32,7 @@ export interface AlgorithmModel extends Model {
   /** A selected custom property, if there is one. A decision may then be any plain data. */
   readonly customProperty?: string;
   /**
-   * The problem, if the user has stated any part of it. It is only used to describe results,
+   * The problem, if the user has stated any part of it. It describes results and names decisions,
    * whereas `problem` would change what the kernel accepts.
    */
   readonly statedProblem?: AgreementProblem;

@@ -1,4 +1,5 @@
 import type { Algorithm, Predicate } from '../algorithm/algorithm.js';
+import { allowsAnyData } from '../algorithm/decided-value.js';
 import { AlgorithmFaultError, evaluateProperty } from '../algorithm/fault.js';
 import type { Demands } from '../algorithm/property.js';
 import {
@@ -59,10 +60,12 @@ export function problemFor(
     .filter((name) => invariants.every((it) => it.name !== name))
     .map((name) => (isStandardProperty(name) ? name : ownProperty(algorithm, name)));
   const invariantProperties = invariants.map((it) => propertyOfCheck(it, simulator));
-  const { defaults } = adversaryOf(simulator.model);
+  const { model } = simulator;
+  const { defaults, forging } = adversaryOf(model);
   return {
     ...defaults,
     ...(validity && { validity }),
+    ...(forging && !allowsAnyData(model) && { values: model.values ?? 2 }),
     ...(deadline && { deadline, ignoresEarlyDecisions: !algorithm.early }),
     agreement,
     properties: [...asked, ...invariantProperties],

@@ -12,7 +12,7 @@ export interface Assumption {
    * - `printed-state`: the state that such a program prints is complete.
    * - `hash-seed`: every Python process has the same hash seed as in the search.
    * - `exception`: a process discards a Byzantine message that makes the algorithm throw.
-   * - `whole-messages`: the edited messages that were not searched do no harm.
+   * - `whole-messages`: the edited messages do no harm in the executions that were not searched.
    * - `own-messages`: a Byzantine process only sends what it would send if it were correct.
    * - `vector-length`: a process discards a list that is longer than any correct one.
    * - `opaque-signature`: it does no harm that a Byzantine process can compute new hashes or tags.

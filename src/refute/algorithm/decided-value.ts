@@ -11,15 +11,27 @@ import { copyMessage, NotPlainData } from './message.js';
  * `valueText`.
  */
 
+const OUTCOMES: readonly string[] = ['abort', 'commit'];
+
 /** Whether this is one of the model's input values. */
 export function isValue(value: unknown, { values = 2 }: Model): value is Value {
   return typeof value === 'number' && isWithin(value, 0, values - 1);
 }
 
-/** The decision for a result of `decide`, or undefined if that result is not allowed. */
+/** Whether the problem allows decisions that are not input values. */
+export function allowsAnyData({ customProperty, isBroadcast }: AlgorithmModel): boolean {
+  return customProperty !== undefined || isBroadcast === true;
+}
+
+/**
+ * The decision for a result of `decide`, or undefined if that result is not allowed. With Byzantine
+ * failures any data is a decision, because a forged message may be the cause. It violates validity.
+ */
 export function decidedValue(answer: unknown, model: AlgorithmModel): Value | undefined {
   if (isValue(answer, model)) return Math.abs(answer);
-  if (model.customProperty === undefined && !model.isBroadcast) return undefined;
+  const spelled = spelledValue(answer, model);
+  if (spelled !== undefined) return spelled;
+  if (!allowsAnyData(model) && model.adversary !== 'byzantine') return undefined;
   const source = answer instanceof ForeignValue ? answer.source : undefined;
   try {
     return normalized(copyMessage(source === undefined ? answer : { $text: source })) as Value;
@@ -27,6 +39,16 @@ export function decidedValue(answer: unknown, model: AlgorithmModel): Value | un
     if (error instanceof NotPlainData) return undefined;
     throw error;
   }
+}
+
+/** The value that a boolean or, in atomic commit, a word stands for, unless it is other data. */
+function spelledValue(answer: unknown, model: AlgorithmModel): Value | undefined {
+  const isCommit = model.statedProblem?.validity === 'commit';
+  if (typeof answer === 'boolean')
+    return isCommit || !allowsAnyData(model) ? Number(answer) : undefined;
+  const value =
+    isCommit && typeof answer === 'string' ? OUTCOMES.indexOf(answer.toLowerCase()) : -1;
+  return value < 0 ? undefined : value;
 }
 
 /** A frozen copy that depends only on the content, not on the order of fields or the sign of 0. */

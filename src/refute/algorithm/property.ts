@@ -1,4 +1,5 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
+import { isWithin } from '../../kernel/model/model.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
 import { allows, type Validity } from '../../lower-bound/problem/problem.js';
 import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
@@ -52,6 +53,8 @@ export interface Problem {
   readonly ignoresEarlyDecisions?: boolean;
   /** Whether validity only counts the inputs of correct processes, as with Byzantine failures. */
   readonly ignoresFaultyInputs?: boolean;
+  /** If set, validity also requires every decision to be one of this many input values. */
+  readonly values?: number;
   /** @deprecated No search reads this any more. */
   readonly within?: RoundInvariant['holdsAfter'];
 }
@@ -90,6 +93,8 @@ export type Violation =
       readonly validity: Validity;
       readonly process: number;
       readonly value: Value;
+      /** Whether the decision is not even a possible input. */
+      readonly isOutOfRange?: boolean;
     }
   | {
       readonly property: 'termination';
@@ -156,7 +161,7 @@ const VIOLATIONS: Readonly<
   agreement: (summary, { agreement }) =>
     disagreement(summary, 'agreement', agreement, (p) => summary.isCorrect[p]!),
   uniform: (summary, { agreement }) => disagreement(summary, 'uniform', agreement, () => true),
-  validity: (summary, { validity, ignoresFaultyInputs }) => {
+  validity: (summary, { validity, ignoresFaultyInputs, values }) => {
     const { inputs, decisions, isCorrect, isMessageLost = false } = summary;
     const facts = {
       inputs: inputs.filter((_, p) => !ignoresFaultyInputs || isCorrect[p]),
@@ -165,12 +170,18 @@ const VIOLATIONS: Readonly<
     };
     // Only a broadcast leaves faulty processes free to decide anything.
     const isBound = (p: number): boolean => validity !== 'sender' || isCorrect[p]!;
+    const isOutOfRange = (value: Value): boolean =>
+      values !== undefined && !isWithin(value, 0, values - 1);
     const process = decisions.findIndex(
-      (value, p) => value !== undefined && isBound(p) && !allows(validity, facts, value),
+      (value, p) =>
+        value !== undefined &&
+        isBound(p) &&
+        (isOutOfRange(value) || !allows(validity, facts, value)),
     );
-    return process < 0
-      ? undefined
-      : { property: 'validity', validity, process, value: decisions[process]! };
+    if (process < 0) return undefined;
+    const value = decisions[process]!;
+    const note = isOutOfRange(value) && { isOutOfRange: true };
+    return { property: 'validity', validity, process, value, ...note };
   },
   termination: ({ decisions, isCorrect }, problem, decided) => {
     const property = 'termination';

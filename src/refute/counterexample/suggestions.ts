@@ -1,7 +1,8 @@
 import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
-import { isFailureFree } from '../../lower-bound/failures/omissions.js';
+import { allPropose, isFailureFree } from '../../lower-bound/failures/omissions.js';
 import { adversaryOf } from '../adversary/adversaries.js';
+import { copyMessage } from '../algorithm/message.js';
 import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';
 import type { MessageTerm } from '../messages/term.js';
 import { readMessage, termOf } from '../runtime/message-text.js';
@@ -13,7 +14,7 @@ import { runWatched } from '../runtime/simulator/watched.js';
  * - `signatures`, `sender`: the user has probably forgotten that option, or that validity.
  * - `signature-field`: a forged message has a field such as `signers`, which is no signature.
  * - `empty-signatures`: every signature consists of its signer alone.
- * - `own-message`: nothing fails, so the algorithm may expect a process to hear from itself.
+ * - `own-message`: nothing fails, and the algorithm works if each process hears from itself.
  */
 export type OptionSuggestion =
   | 'signatures'
@@ -35,7 +36,48 @@ export function suggestionsFor(
   const signing = signatureSuggestions(simulator, found);
   if (isBroadcast(simulator, problem, found)) return [...signing, 'sender'];
   if ('deadline' in found.violation) return signing;
-  return isFailureFree(found.execution) && sent.length > 0 ? ['own-message'] : signing;
+  const isCause =
+    isFailureFree(found.execution) &&
+    sent.length > 0 &&
+    needsOwnMessages(simulator, problem, found);
+  return isCause ? ['own-message'] : signing;
+}
+
+/** Whether the algorithm works here, and for equal inputs, if each process hears from itself. */
+function needsOwnMessages(simulator: Simulator, problem: Problem, found: Counterexample): boolean {
+  const { recorder, model } = simulator;
+  const repaired = simulator.watchedBy((algorithm) => {
+    const own = new Map<string, unknown>();
+    return {
+      ...algorithm,
+      send(state, round, to) {
+        const { process } = recorder.call!;
+        const key = `${process} ${round}`;
+        if (!own.has(key)) own.set(key, copyMessage(algorithm.send(state, round, process)));
+        return algorithm.send(state, round, to);
+      },
+      receive(state, round, inbox) {
+        const { process: from } = recorder.call!;
+        const message = own.get(`${from} ${round}`);
+        const all = message === undefined ? inbox : [...inbox, { from, message }];
+        return algorithm.receive(
+          state,
+          round,
+          all.toSorted((a, b) => a.from - b.from),
+        );
+      },
+    };
+  });
+  // An invariant would run the algorithm again, without the repair.
+  const properties = problem.properties.filter((it) => typeof it === 'string' || !it.invariant);
+  const unanimous = [0, 1].map((value) => allPropose(model.n, value));
+  return (
+    counterexample(found, { ...problem, properties }) !== undefined &&
+    [found.execution, ...unanimous].every((execution) => {
+      const trial = repaired.observe(execution);
+      return trial.kind === 'ran' && !counterexample(trial, { ...problem, properties });
+    })
+  );
 }
 
 function signatureSuggestions(

@@ -16,6 +16,7 @@ export interface AttemptRecord {
 export function recordOf({ stage, result }: StageAttempt): readonly AttemptRecord[] {
   const isRoutine =
     stage.kind === 'summary' ||
+    stage.kind === 'trials' ||
     (stage.kind === 'load' && stage.mode === 'watched' && !stage.known.changes);
   if (isRoutine && result.kind === 'passed') return [];
   const [detail, reason] = [detailOf(stage), reasonIn(result)];
@@ -29,7 +30,7 @@ function detailOf(stage: Stage): string | undefined {
   if (stage.kind === 'random' && stage.isEdited) return 'edited';
   if (stage.kind !== 'merged' || !stage.forgeries) return undefined;
   const { sources, maxGrowth, batch, isDamaged } = stage.forgeries;
-  if (batch) return `edit-${batch.kind}`;
+  if (batch) return `edit-${batch.kind}${batch.sampleWork === undefined ? '' : '-sampled'}`;
   if (isDamaged) return 'damaged';
   return maxGrowth > 1 ? 'mixed' : sources;
 }

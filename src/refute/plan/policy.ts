@@ -50,8 +50,13 @@ export function nextStage(
 }
 
 function* wholePlan(question: PlanQuestion, instances: InstanceChoice): StagePolicy<void> {
-  const { shrinkLimit = 1000 } = question.request;
+  const { shrinkLimit = 1000, method } = question.request;
   const load = yield { kind: 'load', ...instances };
+  if (load.loaded && method?.kind === 'proof' && method.trials !== undefined) {
+    const counted = yield { kind: 'trials', count: method.trials, seed: method.seed ?? 1 };
+    // A fault in a trial has a coin of its own, so it cannot be confirmed with this plan's coin.
+    if (counted.kind !== 'passed') return;
+  }
   const result = load.loaded ? yield* allChecks({ ...question, loaded: load.loaded }) : load;
   if (result.kind === 'faulty') yield { kind: 'fault', fault: result.fault, shrinkLimit };
 }
@@ -121,7 +126,7 @@ function* searchSometimes(asked: LoadedQuestion, name: string): StagePolicy {
   const isExhaustive = request.method === undefined || request.method.kind === 'exhaustive';
   const searched =
     drawn.kind === 'limit' && isExhaustive ? yield* exhaustiveSearch(question) : drawn;
-  return yield* confirmResult(question, searched, { shrinkLimit: 200 });
+  return yield* confirmResult(question, searched, { shrinkLimit: 200, isExample: true });
 }
 
 function randomStage({ method }: Request, draws: number): RandomStage {

@@ -44,7 +44,7 @@ export function verdictOf(
   if (last.kind !== 'violated' && !decidingSearch(forProperties))
     return {
       kind: 'too-slow',
-      because: reasonOf('chain', forProperties)!,
+      because: reasonOf('trials', forProperties) ?? reasonOf('chain', forProperties)!,
       algorithm,
       model,
       problem,
@@ -66,6 +66,7 @@ export function verdictOf(
   };
   if (last.kind !== 'violated') return withoutCounterexample(checked, forProperties, last);
   const { found, runs, counterexample, confirmed } = last;
+  const trials = resultOf('trials', forProperties)?.trials;
   return {
     kind: 'refuted',
     ...checked,
@@ -74,6 +75,7 @@ export function verdictOf(
     counterexample,
     ...confirmed!,
     smallest: 'not-asked',
+    ...(trials && { trials }),
   };
 }
 

@@ -22,7 +22,7 @@ import { algorithmSummary, isSmallModel } from './subject.js';
  */
 export function* confirmCounterexample(
   asked: StageSubject,
-  { violated, shrinkLimit, explain, isTraced }: CounterexampleStage,
+  { violated, shrinkLimit, explain, isTraced, isExample }: CounterexampleStage,
 ): Work<StageResult> {
   const { simulator } = asked;
   const { found, counterexample: first } = violated;
@@ -43,7 +43,7 @@ export function* confirmCounterexample(
   // Even in plain runs, the processes may share an installed library.
   const assumptions = [
     ...(simulator.effects.unknown ?? []).filter(({ kind }) => kind === 'library'),
-    ...(yield* assumptionsFromVariants(simulator, () => [simplest])),
+    ...(isExample ? [] : yield* assumptionsFromVariants(simulator, () => [simplest])),
   ];
   const confirmed = {
     shrunk,

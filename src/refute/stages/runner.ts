@@ -16,6 +16,7 @@ import { Simulator } from '../runtime/simulator/simulator.js';
 import { withTables } from '../search/tables/table-runner.js';
 import { searchByImpossibility, searchChain } from './chain.js';
 import { confirmCounterexample } from './counterexample.js';
+import { attackWithMalformed } from './malformed.js';
 import type { PassedSearch } from './merged.js';
 import { MergedSearches } from './merged.js';
 import { searchAtRandom, searchEach, searchSuggested } from './one-by-one.js';
@@ -23,6 +24,7 @@ import { overviewOf } from './overview.js';
 import type { Stage, StageResult } from './stage.js';
 import type { StageSubject } from './subject.js';
 import { algorithmFacts, algorithmSummary, violatedInSearch } from './subject.js';
+import { countTrials } from './trials.js';
 
 /**
  * Runs the stages of testing an algorithm, for one model and one value of the common coin. The plan
@@ -33,6 +35,7 @@ import { algorithmFacts, algorithmSummary, violatedInSearch } from './subject.js
  *   later stages.
  * - `impossibility` and `chain` look for a counterexample by following a proof: that no number of
  *   rounds is enough, or that the algorithm has too few.
+ * - `trials` counts how often a randomised algorithm fails along that chain.
  * - `random` runs random executions.
  * - `merged` searches all executions, and merges those that reach the same state. It caches the
  *   algorithm's steps in tables.
@@ -43,11 +46,14 @@ import { algorithmFacts, algorithmSummary, violatedInSearch } from './subject.js
  * - `counterexample` shrinks and confirms a violation. `fault` does so for an error in the user's
  *   code, such as an exception.
  * - `sometimes` makes the later stages look for an execution that reaches a given condition.
+ * - `malformed` attacks a proven algorithm with damaged messages.
  * - `summary` collects what a verdict without a counterexample reports.
  */
 export class StageRunner {
   /** The loaded copies of the user's program: one for all processes, or one for each. */
   readonly #instances: Instances;
+  /** The simulator for those copies, before the coin is fixed. */
+  #opened: Simulator | undefined;
   /** The subject that the user asked about, and the one that the searches work on now. */
   #requested: StageSubject | undefined;
   #current: StageSubject | undefined;
@@ -83,6 +89,10 @@ export class StageRunner {
         return searchByImpossibility(subject);
       case 'chain':
         return searchChain(subject, stage.samples);
+      case 'trials':
+        return countTrials(this.#opened!, subject.problem, stage);
+      case 'malformed':
+        return { kind: 'passed', malformed: yield* attackWithMalformed(subject) };
       case 'random':
         return yield* searchAtRandom(subject, stage);
       case 'merged':
@@ -114,6 +124,7 @@ export class StageRunner {
     this.#requested = this.#current = undefined;
     const opened = this.#instances.open(choice);
     if (!(opened instanceof Simulator)) return opened;
+    this.#opened = opened;
     const simulator = withTables(opened.withCoin(() => this.setting.coin));
     this.#requested = { simulator, problem: problemFor(simulator, this.setting) };
     this.#current = this.#requested;

@@ -29,8 +29,10 @@ import type { EditBatch, EditCounts } from '../search/forgeries/edit-list.js';
 import type { Repertoire } from '../search/forgeries/repertoire.js';
 import type { ForgeryScope } from '../search/forgeries/scope.js';
 import type { Unfit } from '../search/full-search.js';
+import type { MalformedAttack } from './malformed.js';
 import type { ProvenOverview } from './overview.js';
 import type { Sample, Tipping } from './tipping.js';
+import type { ChainTrials } from './trials.js';
 
 /** One thing to do with an algorithm. `plan/policy.ts` picks them, and `runner.ts` runs them. */
 export type Stage =
@@ -40,6 +42,8 @@ export type Stage =
   | { readonly kind: 'impossibility' }
   /** Follows the lower bound's chain. `samples` also reports that many decisions along it. */
   | { readonly kind: 'chain'; readonly samples?: number | undefined }
+  /** Runs each execution of that chain with `count` coins, if the chain applies. */
+  | { readonly kind: 'trials'; readonly count: number; readonly seed: number }
   | RandomStage
   | MergedStage
   | OneByOneStage
@@ -50,14 +54,16 @@ export type Stage =
   | { readonly kind: 'fault'; readonly fault: AlgorithmFault; readonly shrinkLimit: number }
   /** Makes the later stages look for an execution that reaches this `sometimes` check. */
   | { readonly kind: 'sometimes'; readonly name: string }
+  /** Tries a few damaged messages, which a proof does not cover. */
+  | { readonly kind: 'malformed' }
   /** Collects what a verdict without a counterexample reports. */
   | { readonly kind: 'summary'; readonly hasOverview: boolean };
 
 /**
  * What a search contributes to a proof. A `required` search must pass. An `optional` one widens the
  * scope if it passes, and is ignored if it reaches its limit. An `attack` can only refute. An
- * `edits` search tries one batch of edited messages, and the proof is conditional unless all
- * batches pass.
+ * `edits` search tries one kind of edited message, and the proof is conditional unless each kind
+ * passes in every context.
  */
 export type SearchRole = 'required' | 'optional' | 'edits' | 'attack';
 
@@ -105,7 +111,7 @@ export interface MergedStage {
 }
 
 /** The repertoire of a search. It damages or edits the messages that an earlier search has seen. */
-export interface StageForgeries extends Omit<Repertoire, 'damaged' | 'edits'> {
+export interface StageForgeries extends Omit<Repertoire, 'damaged' | 'edits' | 'sample'> {
   readonly isDamaged?: boolean;
   readonly batch?: EditBatch;
 }
@@ -128,6 +134,8 @@ export interface CounterexampleStage {
   readonly shrinkLimit: number;
   readonly explain?: boolean | undefined;
   readonly isTraced?: boolean | undefined;
+  /** Set if the execution only shows that a `sometimes` check is reached. */
+  readonly isExample?: boolean;
 }
 
 /** A stage and what came of it. */
@@ -179,10 +187,16 @@ export interface StageFindings {
   readonly forgeries?: ForgeryScope;
   readonly menus?: { readonly exceedOwn: boolean; readonly leastGrowth: number };
   readonly edits?: EditCounts;
+  /** `merged` with a sample of contexts: the number of edits that were tried in any of them */
+  readonly sampledEdits?: number;
   /** `merged`: a well-formed message that could not be built */
   readonly unbuildable?: string;
   /** `merged`: a violation that needs an overlong list, in words that a conditional proof quotes */
   readonly example?: string;
+  /** `trials` */
+  readonly trials?: ChainTrials;
+  /** `malformed` */
+  readonly malformed?: MalformedAttack | undefined;
   /** `plain-runs` */
   readonly plainRuns?: PlainRuns | undefined;
   readonly assumptions?: readonly Assumption[];

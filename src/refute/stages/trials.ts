@@ -9,10 +9,11 @@ import { length } from '../../lower-bound/chain/derivation.js';
 import { textbook } from '../../lower-bound/chain/textbook.js';
 import { Random } from '../../random.js';
 import { abbreviated, grouped } from '../../text/count.js';
-import type { NotApplicable } from '../adversary/not-applicable.js';
 import { AlgorithmFaultError } from '../algorithm/fault.js';
-import { counterexample, type Problem } from '../algorithm/property.js';
+import { CONSENSUS, counterexample, type Problem } from '../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
+import type { Unfit } from '../search/full-search.js';
+import { whyProofDoesNotApply } from './chain.js';
 
 /** How often an algorithm violated a property in one execution, over `count` coins from `seed`. */
 export interface Trials {
@@ -72,19 +73,25 @@ export function runTrials(
  * Runs all executions of the chain with the same coins. Each coin fails in at least one of them, so
  * the worst failure rate is at least 1/(L+1) in every sample, not just on average.
  */
-export function trialsAlongChain(
+export function countTrials(
   simulator: Simulator,
-  problem: Problem,
-  coins: Coins,
-): ChainTrials | NotApplicable {
-  if (problem.agreement > 1) return { kind: 'too-slow', because: 'k-set agreement has no chain' };
+  asked: Problem,
+  { count, seed }: Coins,
+): { readonly kind: 'passed'; readonly trials?: ChainTrials } | Unfit {
+  const [coins, problem] = [
+    { count, seed },
+    { ...asked, properties: CONSENSUS.properties },
+  ];
+  if (whyProofDoesNotApply(simulator.algorithm.name, simulator.model, problem.agreement))
+    return { kind: 'passed' };
+  if (problem.agreement > 1) return { kind: 'unfit', reason: 'k-set agreement has no chain' };
   const chain = textbook(simulator.model);
   const links = length(chain.derivation);
   if (links > MAX_LINKS) {
-    const because =
+    const reason =
       `the chain has ${abbreviated(links)} links and the limit for trials is ` +
       `${grouped(MAX_LINKS)} (use fewer rounds or processes)`;
-    return { kind: 'too-slow', because };
+    return { kind: 'unfit', reason };
   }
   const executionAt = (index: number) => at(chain, BigInt(index)).execution;
   const along = Array.from(
@@ -93,5 +100,6 @@ export function trialsAlongChain(
   );
   const failures = Math.max(...along);
   const index = along.indexOf(failures);
-  return { ...coins, failures, along, worst: { index, execution: executionAt(index) } };
+  const worst = { index, execution: executionAt(index) };
+  return { kind: 'passed', trials: { ...coins, failures, along, worst } };
 }

@@ -13,6 +13,7 @@ import type { Answer, Finding } from '../answer.js';
 import type { Style } from '../style.js';
 import { assumptionSentences, conditionText } from './assumptions.js';
 import { describeByzantineSends } from './byzantine-sends.js';
+import type { ReachedCheck } from './coverage.js';
 import { renderDecisions } from './decisions.js';
 import { illFormedWords, malformedText, SUGGESTIONS } from './forgeries.js';
 import { judgementData, replayData } from './json.js';
@@ -60,6 +61,8 @@ export interface JudgementRemarks {
   readonly reproduce: (refuted: Refuted, isPiped?: boolean) => string;
   /** The command that reproduces a proof's attack with malformed messages, if it has one. */
   readonly reproduceMalformed?: string | undefined;
+  /** Returns the command that runs an execution that a `sometimes` check has found. */
+  readonly reproduceReached?: ((reached: ReachedCheck) => string) | undefined;
   /** Whether finding no counterexample counts as success, even without a proof. */
   readonly acceptUnproven: boolean;
   /** Whether a proof only counts as success if it has no assumptions. */
@@ -104,6 +107,7 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
     remark,
     why,
     reproduceMalformed,
+    reproduceReached: given.reproduceReached,
   };
   // Vacuous means that no execution reaches one of the algorithm's `sometimes` checks.
   const outcome = isVacuous(judgement) || judgement.kind === 'refuted' ? 'fails' : 'incomplete';

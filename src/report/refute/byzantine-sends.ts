@@ -23,9 +23,14 @@ export function describeByzantineSends(
     .filter(({ forged, peers }) => forged && peers.length > 0)
     .toSorted((a, b) => a.round - b.round || a.process - b.process);
   const byzantine = byzantineIn(execution);
-  const sentences = forgeries
+  const listed = forgeries
     .slice(0, LIMITS.sentences)
-    .map((it) => sentence(it, textsIn(it, sent, byzantine), first));
+    .map((forgery) => ({ forgery, texts: textsIn(forgery, sent, byzantine) }));
+  const codes = [...new Set(listed.flatMap(({ forgery, texts }) => codesIn(forgery, texts)))];
+  const sentences = [
+    ...listed.map(({ forgery, texts }) => sentence(forgery, texts, first)),
+    ...(codes.length > 0 ? [`In the execution, ${list(codes.slice(0, LIMITS.messages))}.`] : []),
+  ];
   const rest = forgeries.slice(LIMITS.sentences).reduce((sum, it) => sum + it.peers.length, 0);
   if (rest === 0) return sentences;
   return [
@@ -47,6 +52,15 @@ function textsIn(
   for (const { to, text } of sent?.filter((it) => it.from === process && it.round === round) ?? [])
     if (texts.has(to) || !byzantine.has(to)) texts.set(to, text);
   return texts;
+}
+
+/** Explains the numbers that an algorithm shows as something else, such as a set of bits. */
+function codesIn({ peers, forged }: Forgery, texts: Texts): readonly string[] {
+  return peers.flatMap((to) => {
+    const [code = '', text] = [forged?.[to], texts.get(to)];
+    const isCode = /^\d+$/.test(code) && text !== undefined && text !== code;
+    return isCode ? `${code} stands for ${content(text)}` : [];
+  });
 }
 
 function sentence({ process, round }: Forgery, texts: Texts, first: number): string {

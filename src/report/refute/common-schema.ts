@@ -106,13 +106,16 @@ export const violation = {
       { property: { enum: ['agreement', 'uniform'] }, processes, ...explanation },
       { first: { ...number, deprecated: true }, second: { ...number, deprecated: true } },
     ),
-    object({
-      property: { const: 'validity' },
-      validity: { enum: VALIDITIES },
-      process: number,
-      value: decided,
-      ...explanation,
-    }),
+    object(
+      {
+        property: { const: 'validity' },
+        validity: { enum: VALIDITIES },
+        process: number,
+        value: decided,
+        ...explanation,
+      },
+      { isOutOfRange: { const: true, description: 'The decision is not a possible input.' } },
+    ),
     object(
       { property: { const: 'termination' }, process: number, ...explanation },
       { deadline: number, ignoresEarlyDecisions: { type: 'boolean' } },

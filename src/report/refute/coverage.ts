@@ -19,9 +19,18 @@ import { percent } from './trials.js';
  */
 
 /** A line for each `sometimes` check. */
-export function sometimesLines({ sometimes = [] }: Judgement): readonly string[] {
-  return sometimes.map((it) => `  sometimes ${propertyName(it.name)}: ${reachText(it)}`);
+export function sometimesLines(
+  { sometimes = [] }: Judgement,
+  reproduce?: (reached: ReachedCheck) => string,
+): readonly string[] {
+  return sometimes.flatMap((it) => [
+    `  sometimes ${propertyName(it.name)}: ${reachText(it)}`,
+    ...(reproduce && it.status === 'reached' ? [`    ${reproduce(it)}`] : []),
+  ]);
 }
+
+/** A `sometimes` check, and an execution that reaches it. */
+export type ReachedCheck = Reachability & { readonly status: 'reached' };
 
 function reachText(it: Reachability): string {
   if (it.status !== 'reached')

@@ -4,7 +4,6 @@ import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import { type Forge, forgeOf } from '../../lower-bound/failures/adversary.js';
 import type { IllFormedMessage } from '../../refute/adversary/byzantine/ill-formed.js';
 import { diagnose } from '../../refute/algorithm/diagnose.js';
-import type { MalformedAttack } from '../../refute/counterexample/malformed.js';
 import type { OptionSuggestion } from '../../refute/counterexample/suggestions.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
 import type {
@@ -12,6 +11,7 @@ import type {
   ForgedRound,
   ForgeryScope,
 } from '../../refute/search/forgeries/scope.js';
+import type { MalformedAttack } from '../../refute/stages/malformed.js';
 import { grouped, groupedCount, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
@@ -37,7 +37,7 @@ const LIMITS = { rounds: 8, warnings: 3 };
  * differ, each group of them gets a line.
  */
 export function forgedMessageText({ forge, rounds, edits }: ForgeryScope, { f }: Model): string {
-  const edited = edits ? `\n${editText(edits, forge, f)}` : '';
+  const edited = edits?.searched ? `\n${editText(edits, forge, f)}` : '';
   const heading = `each Byzantine message is ${KINDS[forge]}:`;
   const groups = [...groupBy(rounds, (it) => messagesText(it, forge))];
   if (groups.length === 1) return `${heading} ${groups[0]![0]}.${edited}`;
@@ -61,7 +61,7 @@ function messagesText({ whole, hasMixtures, messages }: ForgedRound, forge: Forg
   if (whole === 0) return 'none, because no correct process sends any';
   if (hasMixtures || whole === 1) return messages;
   const some = `one of ${grouped(whole)} messages such as ${messages}`;
-  return forge === 'own' ? some : `${some}, unmixed`;
+  return forge === 'own' ? some : `${some} (their mixtures were too many to search)`;
 }
 
 function roundsText(all: readonly ForgedRound[]): string {
@@ -70,7 +70,7 @@ function roundsText(all: readonly ForgedRound[]): string {
 
 /** What a complete search leaves out. */
 export function uncoveredWords(
-  { forge, uncovered, rounds, isOpaque }: ForgeryScope,
+  { forge, uncovered, isOpaque }: ForgeryScope,
   model: Model,
 ): readonly string[] {
   const example = uncovered && `, such as ${uncovered.message} in round ${uncovered.round},`;
@@ -79,14 +79,10 @@ export function uncoveredWords(
     'well-formed': ' Use --forge malformed to add some.',
     malformed: '',
   }[forge];
-  const skipsMixtures = forge !== 'own' && rounds.some((it) => !it.hasMixtures);
   return [
     `Other messages${example ?? ''} are not covered.${uncovered || forge === 'own' ? more : ''}`,
     ...(isOpaque
       ? ["A program's messages are opaque, so they were neither mixed nor damaged."]
-      : []),
-    ...(skipsMixtures
-      ? ['Where messages are unmixed, their mixtures were too many to search.']
       : []),
   ];
 }
@@ -122,7 +118,7 @@ export const SUGGESTIONS: Readonly<Record<OptionSuggestion, string>> = {
   'empty-signatures':
     'Each signature has no other field than "signer", so it signs nothing and can be copied onto ' +
     'any value. Put the value inside the signature, as in "sameview new signed-broadcast".',
-  'own-message': `No process fails in this execution. ${OWN_MESSAGE}`,
+  'own-message': OWN_MESSAGE,
 };
 
 /** The options that follow a suggestion, if it needs no change to the code. */

@@ -9,12 +9,12 @@ import {
   type Violation,
 } from '../../refute/algorithm/property.js';
 import { type RunSetting, settingOf } from '../../refute/algorithm/setting.js';
-import type { MalformedAttack } from '../../refute/counterexample/malformed.js';
 import { explainRefutation, explainViolation } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Refuted } from '../../refute/plan/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
 import type { SearchExtent, SearchStop } from '../../refute/search/extent.js';
 import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
+import type { MalformedAttack } from '../../refute/stages/malformed.js';
 import type { ProvenOverview } from '../../refute/stages/overview.js';
 import type { Trials } from '../../refute/stages/trials.js';
 import { exactNumber } from '../../text/json.js';

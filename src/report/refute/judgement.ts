@@ -14,7 +14,7 @@ import { abbreviated, count, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
 import { assumptionSentences, conditionText } from './assumptions.js';
-import { lastDecisionWords, sometimesLines } from './coverage.js';
+import { lastDecisionWords, type ReachedCheck, sometimesLines } from './coverage.js';
 import { renderCounterexample } from './decisions.js';
 import {
   forgedMessageText,
@@ -23,6 +23,7 @@ import {
   SUGGESTIONS,
   uncoveredWords,
 } from './forgeries.js';
+import { ruledOutWords } from './ruled-out.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
 import { testedWords } from './tested-code.js';
@@ -51,6 +52,8 @@ interface Extras {
   readonly waiver?: string;
   /** The command that reproduces a proof's attack with malformed messages. */
   readonly reproduceMalformed?: string | undefined;
+  /** Returns the command that runs an execution that a `sometimes` check has found. */
+  readonly reproduceReached?: ((reached: ReachedCheck) => string) | undefined;
 }
 
 /** Renders a judgement as text: the verdict, then what limits it, then the evidence. */
@@ -82,6 +85,7 @@ function refutedParagraphs(refuted: Refuted, style: Style, extras: Extras): read
   const broken = `${style.bad(property)}: ${how}.`;
   const heading = [
     `${style.bad('refuted')}: ${refutedText(refuted)}`,
+    ...ruledOutWords(refuted),
     ...problemWords(refuted),
     ...suggestions.filter(isAboutOptions).map((it) => suggestionText(it, extras)),
     ...(extras.warnings ?? []),
@@ -156,7 +160,7 @@ function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonl
     ...testedWords(proven),
     ...(why ? sideEffectWords(proven, waiver) : []),
     ...lastDecisionWords(proven),
-    ...sometimesLines(proven),
+    ...sometimesLines(proven, extras.reproduceReached),
   ];
   const reproduceText =
     reproduceMalformed === undefined ? '' : `\nReproduce: ${reproduceMalformed}`;
@@ -228,7 +232,7 @@ function notFoundParagraphs(notFound: NotFound, style: Style, extras: Extras): r
     ...testedWords(notFound),
     ...searchScope(notFound),
     ...sideEffectWords(notFound, extras.waiver),
-    ...sometimesLines(notFound),
+    ...sometimesLines(notFound, extras.reproduceReached),
   ];
   return [heading.join('\n'), stopWords(notFound).join('\n')];
 }

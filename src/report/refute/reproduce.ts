@@ -10,8 +10,9 @@ import {
   type RunSetting,
   settingOf,
 } from '../../refute/algorithm/setting.js';
-import type { Proven, Refuted } from '../../refute/plan/refutation.js';
+import type { Judgement, Proven, Refuted } from '../../refute/plan/refutation.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
+import type { ReachedCheck } from './coverage.js';
 
 /** Everything needed to reproduce an execution of an algorithm. */
 export interface Reproduction {
@@ -27,6 +28,15 @@ export function reproductionOf(asked: Partial<RunSetting>, refuted: Refuted): Re
   const { customProperty }: AlgorithmModel = refuted.model;
   const names = [isUsual ? [] : nameOfProperty(violation), customProperty ?? []].flat();
   return { execution, setting: settingOf({ ...asked, properties: [...new Set(names)] }, refuted) };
+}
+
+/** An execution that reaches a `sometimes` check. */
+export function reachedReproduction(
+  asked: Partial<RunSetting>,
+  { model }: Judgement,
+  { execution, coin }: ReachedCheck,
+): Reproduction {
+  return { execution, setting: settingOf(asked, { model, ...(coin !== undefined && { coin }) }) };
 }
 
 /** The attack with malformed messages that a proof mentions, if there is one. */

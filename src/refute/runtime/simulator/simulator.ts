@@ -10,7 +10,7 @@ import {
 import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { withCoin } from '../../algorithm/coin.js';
-import { decidedValue } from '../../algorithm/decided-value.js';
+import { allowsAnyData, decidedValue, isValue } from '../../algorithm/decided-value.js';
 import { describe, ReturnedPromise, ThrownByAlgorithm } from '../../algorithm/describe.js';
 import {
   AlgorithmFaultError,
@@ -338,7 +338,10 @@ export class Simulator {
       const answer: unknown = this.#calls.decide(this.#states[p]);
       if (answer === undefined) continue;
       const value = decidedValue(answer, this.model);
-      if (value === undefined) throw new InvalidDecisionError(describe(answer));
+      // If nothing is forged, an impossible decision is a mistake in the code.
+      const mayBeData = allowsAnyData(this.model) || this.#byzantine.size > 0;
+      if (value === undefined || !(mayBeData || isValue(value, this.model)))
+        throw new InvalidDecisionError(describe(answer));
       decisions[p] = { value, round };
     }
   }

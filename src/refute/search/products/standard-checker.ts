@@ -186,7 +186,9 @@ export class StandardChecker implements PropertyChecker {
     const inputs = tally & VALUES;
     if (this.#isBroadcast)
       return (tally & FAILURE) === 0 && ((tally >> BY_CORRECT) & VALUES & ~inputs) !== 0;
-    return ((tally >> BY_ANY) & VALUES & ~this.#allowed(inputs, (tally & FAILURE) !== 0)) !== 0;
+    const possible = fullSet(this.problem.values ?? MAX_VALUES);
+    const allowed = possible & this.#allowed(inputs, (tally & FAILURE) !== 0);
+    return ((tally >> BY_ANY) & VALUES & ~allowed) !== 0;
   }
 
   /**

@@ -1,5 +1,5 @@
 /*
- * By default, a proof with Byzantine failures only covers well-formed messages. This file also
+ * By default, a proof with Byzantine failures only covers well-formed messages. This stage also
  * tries a few damaged ones, such as a wrong type or a missing field, so that the report can warn
  * about them.
  */
@@ -7,18 +7,13 @@
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
 import type { Work } from '../../work.js';
 import { Attacker } from '../adversary/byzantine/random-attacks.js';
-import { sideSimulator } from '../adversary/byzantine/side-simulator.js';
 import { affordableSample } from '../adversary/executions/sample.js';
-import { problemFor } from '../adversary/problem.js';
-import type { Algorithm } from '../algorithm/algorithm.js';
-import { catchFault, type MisbehaviourFault } from '../algorithm/fault.js';
+import type { MisbehaviourFault } from '../algorithm/fault.js';
 import { type Counterexample, counterexample } from '../algorithm/property.js';
-import type { RunSetting } from '../algorithm/setting.js';
-import type { Recorder } from '../runtime/recorder.js';
+import { shrink, shrinkExecution } from '../counterexample/shrink.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { runRecordingSent } from '../runtime/simulator/watched.js';
-import type { ForgeryScope } from '../search/forgeries/scope.js';
-import { shrink, shrinkExecution } from './shrink.js';
+import type { StageSubject } from './subject.js';
 
 type InvalidDecision = Extract<MisbehaviourFault, { readonly code: 'algorithm.decision' }>;
 
@@ -30,36 +25,14 @@ export type MalformedAttack =
   | { readonly counterexample: Counterexample; readonly sent: readonly SentMessage[] | undefined }
   | { readonly fault: Extract<MisbehaviourFault, { readonly code: 'algorithm.decision' }> };
 
-/** The result of `tryMalformed`. */
-export interface MalformedResult {
-  readonly kind: 'malformed';
-  readonly malformed?: MalformedAttack | undefined;
-}
-
 /** Maximum numbers of attacks, and of executions for shrinking one. */
 const LIMITS = { attacks: 200, shrinking: 300 };
 
-/** Whether a result is a proof that only covers well-formed messages, which can be damaged. */
-export function excludesMalformed<T extends { readonly kind: string }>(
-  result: T & { readonly forgeries?: ForgeryScope },
-): result is Extract<T, { readonly kind: 'proven' }> {
-  const { forge, isOpaque } = result.forgeries ?? {};
-  return result.kind === 'proven' && forge === 'well-formed' && !isOpaque;
-}
-
 /** Briefly attacks a proven algorithm with damaged messages. Exceptions are ignored. */
-export function* tryMalformed(
-  algorithm: Algorithm,
-  setting: RunSetting,
-  recorder?: Recorder,
-): Work<MalformedResult> {
-  const simulator = sideSimulator(algorithm, { ...setting, forge: 'malformed' }, recorder);
-  const found = simulator && (yield* catchFault(findAttack(simulator, setting)));
-  return { kind: 'malformed', malformed: found && 'kind' in found ? undefined : found };
-}
-
-function* findAttack(simulator: Simulator, setting: RunSetting): Work<MalformedAttack | undefined> {
-  const problem = problemFor(simulator, setting);
+export function* attackWithMalformed({
+  simulator,
+  problem,
+}: StageSubject): Work<MalformedAttack | undefined> {
   const attacker = new Attacker(simulator, 1);
   for (const _ of attacker.warmUp()) yield 0;
   let invalid: InvalidDecision | undefined;
