@@ -120,10 +120,9 @@ export type {
 export type { TestedCode } from './runtime/tested-code.js';
 export type { SearchExtent, SearchStop } from './search/extent.js';
 export type { EditCoverage, ForgedRound, ForgeryScope } from './search/forgeries/scope.js';
-export type { MalformedAttack } from './stages/malformed.js';
+export type { ChainTrials, MalformedAttack, Trials } from './stages/follow-up-results.js';
 export type { DecisionRounds, ProvenOverview } from './stages/overview.js';
 export type { Tipping } from './stages/tipping.js';
-export type { ChainTrials, Trials } from './stages/trials.js';
 export type { RoundConfiguration } from './valence/graph.js';
 export type { BivalenceProof } from './valence/proof.js';
 export type { ValenceLevel } from './valence/tree.js';

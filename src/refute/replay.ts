@@ -28,7 +28,8 @@ import { checkForgedMessages } from './runtime/simulator/forged-messages.js';
 import { Simulator } from './runtime/simulator/simulator.js';
 import { type TracedRound, trace } from './runtime/simulator/trace.js';
 import { runRecordingSent } from './runtime/simulator/watched.js';
-import { runTrials, type Trials } from './stages/trials.js';
+import type { Trials } from './stages/follow-up-results.js';
+import { runTrials } from './stages/trials.js';
 
 /** The outcome of one execution, and every property that it violates. */
 export interface Replayed {

@@ -11,7 +11,7 @@ import { modelOf } from '../algorithm/setting-model.js';
 import { adapted } from '../runtime/guarded.js';
 import type { Recorder } from '../runtime/recorder.js';
 import { Simulator } from '../runtime/simulator/simulator.js';
-import type { MalformedAttack } from '../stages/malformed.js';
+import type { MalformedAttack } from '../stages/follow-up-results.js';
 import { StageRunner } from '../stages/runner.js';
 import type { Refutation } from './refutation.js';
 import type { Request } from './request.js';

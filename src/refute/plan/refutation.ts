@@ -16,10 +16,9 @@ import type { TracedRound } from '../runtime/simulator/trace.js';
 import type { TestedCode } from '../runtime/tested-code.js';
 import type { SearchExtent } from '../search/extent.js';
 import type { ForgeryScope } from '../search/forgeries/scope.js';
-import type { MalformedAttack } from '../stages/malformed.js';
+import type { ChainTrials, MalformedAttack } from '../stages/follow-up-results.js';
 import type { ProvenOverview } from '../stages/overview.js';
 import type { WhereFound } from '../stages/stage.js';
-import type { ChainTrials } from '../stages/trials.js';
 import type { AttemptRecord } from './attempt-record.js';
 
 /** The algorithm that was checked, with its model and problem. */

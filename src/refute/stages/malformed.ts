@@ -4,26 +4,18 @@
  * about them.
  */
 
-import type { SentMessage } from '../../lower-bound/failures/delivery.js';
 import type { Work } from '../../work.js';
 import { Attacker } from '../adversary/byzantine/random-attacks.js';
 import { affordableSample } from '../adversary/executions/sample.js';
 import type { MisbehaviourFault } from '../algorithm/fault.js';
-import { type Counterexample, counterexample } from '../algorithm/property.js';
+import { counterexample } from '../algorithm/property.js';
 import { shrink, shrinkExecution } from '../counterexample/shrink.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { runRecordingSent } from '../runtime/simulator/watched.js';
+import type { MalformedAttack } from './follow-up-results.js';
 import type { StageSubject } from './subject.js';
 
 type InvalidDecision = Extract<MisbehaviourFault, { readonly code: 'algorithm.decision' }>;
-
-/**
- * An execution in which damaged messages lead to a wrong decision: one that violates a property, or
- * one that is not even a possible input.
- */
-export type MalformedAttack =
-  | { readonly counterexample: Counterexample; readonly sent: readonly SentMessage[] | undefined }
-  | { readonly fault: Extract<MisbehaviourFault, { readonly code: 'algorithm.decision' }> };
 
 /** Maximum numbers of attacks, and of executions for shrinking one. */
 const LIMITS = { attacks: 200, shrinking: 300 };

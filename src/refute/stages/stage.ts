@@ -29,10 +29,9 @@ import type { EditBatch, EditCounts } from '../search/forgeries/edit-list.js';
 import type { Repertoire } from '../search/forgeries/repertoire.js';
 import type { ForgeryScope } from '../search/forgeries/scope.js';
 import type { Unfit } from '../search/full-search.js';
-import type { MalformedAttack } from './malformed.js';
+import type { ChainTrials, MalformedAttack } from './follow-up-results.js';
 import type { ProvenOverview } from './overview.js';
 import type { Sample, Tipping } from './tipping.js';
-import type { ChainTrials } from './trials.js';
 
 /** One thing to do with an algorithm. `plan/policy.ts` picks them, and `runner.ts` runs them. */
 export type Stage =

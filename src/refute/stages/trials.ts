@@ -14,20 +14,7 @@ import { CONSENSUS, counterexample, type Problem } from '../algorithm/property.j
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import type { Unfit } from '../search/full-search.js';
 import { whyProofDoesNotApply } from './chain.js';
-
-/** How often an algorithm violated a property in one execution, over `count` coins from `seed`. */
-export interface Trials {
-  readonly count: number;
-  readonly seed: number;
-  readonly failures: number;
-}
-
-/** Trials in every execution of the textbook chain. `failures` refers to the worst execution. */
-export interface ChainTrials extends Trials {
-  /** The failure count for each execution, α^0 first. A chain of L links has L+1 executions. */
-  readonly along: readonly number[];
-  readonly worst: { readonly index: number; readonly execution: Execution };
-}
+import type { ChainTrials, Trials } from './follow-up-results.js';
 
 type Coins = Omit<Trials, 'failures'>;
 

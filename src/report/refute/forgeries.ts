@@ -11,7 +11,7 @@ import type {
   ForgedRound,
   ForgeryScope,
 } from '../../refute/search/forgeries/scope.js';
-import type { MalformedAttack } from '../../refute/stages/malformed.js';
+import type { MalformedAttack } from '../../refute/stages/follow-up-results.js';
 import { grouped, groupedCount, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';

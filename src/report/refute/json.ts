@@ -14,9 +14,8 @@ import type { Judgement, NotFound, Refuted } from '../../refute/plan/refutation.
 import type { Replayed } from '../../refute/replay.js';
 import type { SearchExtent, SearchStop } from '../../refute/search/extent.js';
 import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
-import type { MalformedAttack } from '../../refute/stages/malformed.js';
+import type { MalformedAttack, Trials } from '../../refute/stages/follow-up-results.js';
 import type { ProvenOverview } from '../../refute/stages/overview.js';
-import type { Trials } from '../../refute/stages/trials.js';
 import { exactNumber } from '../../text/json.js';
 import { assumptionsData } from './assumptions.js';
 import { describeByzantineSends } from './byzantine-sends.js';

@@ -1,7 +1,7 @@
 import type { Figure, Item } from '../../draw/layout/figure.js';
 import { line, text } from '../../draw/layout/items.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
-import type { ChainTrials, Trials } from '../../refute/stages/trials.js';
+import type { ChainTrials, Trials } from '../../refute/stages/follow-up-results.js';
 import { grouped, groupedCount } from '../../text/count.js';
 
 /*

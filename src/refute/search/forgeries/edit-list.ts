@@ -12,8 +12,7 @@ import { unforgeableIn } from '../../messages/signatures.js';
 import { distinctTerms, type MessageTerm } from '../../messages/term.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { Menus } from './menus.js';
-import type { Repertoire } from './repertoire.js';
-import type { SampleSizes } from './round-sample.js';
+import type { Repertoire, SampleSizes } from './repertoire.js';
 
 /** The edits of one kind. */
 export interface EditBatch {

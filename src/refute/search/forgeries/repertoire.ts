@@ -1,5 +1,4 @@
 import type { MessageTerm } from '../../messages/term.js';
-import type { SampleSizes } from './round-sample.js';
 
 /**
  * Which messages the Byzantine processes of one search can send, besides those that the algorithm
@@ -33,3 +32,11 @@ export interface Repertoire {
 }
 
 export const OWN_MESSAGES: Repertoire = { sources: 'own', maxGrowth: 1 };
+
+/** The size of a sample, indexed by round. */
+export type SampleSizes = readonly {
+  /** The number of configurations without an edit that the round starts from. */
+  readonly configurations: number;
+  /** The number of contexts for each edit. */
+  readonly tries: number;
+}[];

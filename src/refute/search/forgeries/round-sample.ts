@@ -7,20 +7,19 @@
  * message, but only its own share of the edits.
  */
 
+import type { IntList } from '../../../collections/int-list.js';
 import { Random } from '../../../random.js';
-import type { SearchedRound } from '../products/backtrack.js';
 import type { Product, Products } from '../products/layer.js';
 import { isFaulty, type Member } from '../products/members.js';
 import type { SearchSpace } from '../products/space.js';
 import { hasEdited } from './adversary-state.js';
 
-/** The size of a sample, indexed by round. */
-export type SampleSizes = readonly {
-  /** The number of configurations without an edit that the round starts from. */
-  readonly configurations: number;
-  /** The number of contexts for each edit. */
-  readonly tries: number;
-}[];
+/** A completed round: the products that it started from, and the parent of each successor. */
+interface PreviousRound {
+  readonly round: number;
+  readonly from: Products;
+  readonly parents: IntList;
+}
 
 /** The seeded sample for one round. */
 export class RoundSample {
@@ -38,7 +37,7 @@ export class RoundSample {
     readonly space: SearchSpace,
     readonly maxFaulty: number,
     from: Products,
-    previous: SearchedRound | undefined,
+    previous: PreviousRound | undefined,
   ) {
     const round = (previous?.round ?? 0) + 1;
     const { edits, sample } = space.repertoire;
