@@ -3,6 +3,7 @@ import type { ErrorMark } from '../editor/editor.js';
 import { embeddedText } from '../explorer/browser/embedded.js';
 import type { PageAssets } from '../explorer/html.js';
 import type { PythonAssets } from '../isolation/browser/python-assets.js';
+import { WorkerSupervisor } from '../isolation/browser/supervisor.js';
 import type { TracedRound } from '../refute/runtime/simulator/trace.js';
 
 /** A command pipeline: each command's arguments, and the files available to the commands. */
@@ -34,6 +35,8 @@ export interface ProgramOutput {
   readonly printed?: string;
   /** The verdict in a word or two, if the command gives one. */
   readonly verdict?: string | undefined;
+  /** If the input is valid but unfinished, what it lacks. */
+  readonly missing?: string | undefined;
   readonly remarks?: readonly FileRemark[];
   readonly counterexample?: CounterexampleData | undefined;
   /** The files that the commands wrote, as text. */
@@ -53,15 +56,12 @@ export interface FileRemark extends ErrorMark {
   readonly file: string;
 }
 
-/** A worker reports its progress any number of times, and then its output. */
-export type ProgramMessage = ProgramOutput | { readonly progress: string };
-
 /** Runs a pipeline. If the job is stopped, the promise never settles. */
 export type RunPipeline = (input: ProgramInput) => Promise<ProgramOutput>;
 
 /**
- * Runs command lines in a worker, which can be terminated at any time. A spare worker is always
- * ready, because starting one takes longer than checking a chain.
+ * Runs command lines in a worker, which can be terminated at any time. A spare worker waits for the
+ * next job, because starting one takes longer than checking a chain.
  */
 export class PlaygroundProgram {
   readonly #scripts: ProgramScripts = {
@@ -77,30 +77,24 @@ export class PlaygroundProgram {
   readonly #scriptUrl = URL.createObjectURL(
     new Blob([this.#scripts.script], { type: 'text/javascript' }),
   );
-  #spare = new Worker(this.#scriptUrl);
-  #running: Worker | undefined;
+  readonly #supervisor = new WorkerSupervisor(() => new Worker(this.#scriptUrl));
 
   /** Stops the current job, and begins one that runs its pipelines one at a time. */
   begin(onProgress: (words: string) => void): RunPipeline {
-    const worker = this.#spare;
-    this.stop();
-    this.#running = worker;
-    this.#spare = new Worker(this.#scriptUrl);
-    return (input) =>
-      new Promise((resolve) => {
-        const hear = (message: ProgramMessage): void => {
-          if (worker !== this.#running) return;
-          if ('progress' in message) onProgress(message.progress);
-          else resolve(message);
-        };
-        worker.onerror = ({ message }) => hear({ exit: EXIT.bug, stdout: '', stderr: message });
-        worker.onmessage = ({ data }: MessageEvent<ProgramMessage>) => hear(data);
-        worker.postMessage({ ...input, ...this.#scripts });
+    this.#supervisor.begin();
+    return async (input) => {
+      const request = { ...input, ...this.#scripts };
+      const end = await this.#supervisor.ask<string, ProgramOutput>(request, {
+        onReport: onProgress,
       });
+      if (end.kind === 'answer') return end.answer;
+      return { exit: EXIT.bug, stdout: '', stderr: 'message' in end ? end.message : '' };
+    };
   }
 
-  stop(): void {
-    this.#running?.terminate();
-    this.#running = undefined;
+  /** Stops the current job, and prepares for the next. `python` also starts an interpreter. */
+  stop(python?: PythonAssets): void {
+    this.#supervisor.stop();
+    this.#supervisor.prepare(python && { prepare: python });
   }
 }

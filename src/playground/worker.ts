@@ -5,6 +5,8 @@ import { MemoryFiles } from '../commands/framework/memory-files.js';
 import { serveQuestion } from '../explorer/algorithm/serve-question.js';
 import { readableText } from '../input/bytes.js';
 import { serveAlgorithm } from '../isolation/browser/algorithm-worker.js';
+import { preparePython } from '../isolation/browser/run-in-worker.js';
+import { postToSupervisor } from '../isolation/browser/supervisor.js';
 import { workerContext } from '../isolation/browser/worker-context.js';
 import { progressText } from '../report/progress.js';
 import type { TaskDescription } from '../work.js';
@@ -12,11 +14,10 @@ import type {
   CounterexampleData,
   FileRemark,
   ProgramInput,
-  ProgramMessage,
   ProgramOutput,
   ProgramScripts,
 } from './program.js';
-import { verdictOf } from './result/verdict.js';
+import { missingFrom, verdictOf } from './result/verdict.js';
 
 /*
  * The script for every playground worker. It checks an algorithm, runs a pipeline, or answers an
@@ -26,10 +27,12 @@ import { verdictOf } from './result/verdict.js';
 self.onmessage = async ({ data }: MessageEvent) => {
   if ('task' in data) await serveAlgorithm(data);
   else if ('question' in data) serveQuestion(data);
-  else say(await serveProgram(data));
+  else if ('prepare' in data) preparePython(data.prepare);
+  else say({ kind: 'answer', answer: await serveProgram(data) });
 };
 
-const say = (message: ProgramMessage): void => self.postMessage(message);
+/** A report describes the progress. */
+const say = postToSupervisor<string, ProgramOutput>();
 
 const nothing = async (): Promise<void> => undefined;
 
@@ -66,6 +69,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
       stderr,
       printed,
       verdict: verdictOf(result),
+      missing: missingFrom(result),
       remarks: remarksOf(result),
       counterexample:
         input.commands.at(-1)?.[0] === 'refute' ? counterexampleOf(result) : undefined,
@@ -86,7 +90,7 @@ function progressOf(task: TaskDescription): Progress {
     async at(done, unit = task.unit) {
       if (Date.now() - last < INTERVAL) return;
       last = Date.now();
-      say({ progress: progressText({ ...task, unit }, done, (last - start) / 1000) });
+      say({ kind: 'report', report: progressText({ ...task, unit }, done, (last - start) / 1000) });
     },
     end: nothing,
   };

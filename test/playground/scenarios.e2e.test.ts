@@ -70,7 +70,7 @@ function startProgram(texts: readonly (readonly [path: string, bytes: string])[]
   return (input: Omit<ProgramInput, 'files'>) =>
     new Promise((resolve, reject) => {
       worker.onerror = ({ message }) => reject(new Error(message));
-      worker.onmessage = ({ data }) => 'progress' in data || resolve(data);
+      worker.onmessage = ({ data }) => data.kind === 'answer' && resolve(data.answer);
       worker.postMessage({ ...input, script, assets, files });
     });
 }

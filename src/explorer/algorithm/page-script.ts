@@ -8,7 +8,7 @@ import { embeddedText } from '../browser/embedded.js';
 import { AlgorithmPage } from './algorithm-page.js';
 import { type AlgorithmSubject, hashOf, placeAt, type RunPlace, readRun } from './place.js';
 import type { AnswerSource, OfferingFrame } from './runner.js';
-import { WorkerRunner } from './worker-runner.js';
+import { moduleRunner } from './worker-runner.js';
 
 /*
  * The script for an algorithm's page. If the proof refutes the algorithm, the file also contains
@@ -52,7 +52,7 @@ follow();
 
 function answerSource(): AnswerSource {
   const { recording } = subject;
-  if (!recording) return { newRunner: () => new WorkerRunner(subject, embeddedText('worker')) };
+  if (!recording) return { newRunner: () => moduleRunner(subject, embeddedText('worker')) };
   const offer = (frameElement as OfferingFrame | null)?.runners;
   return offer ? { newRunner: () => offer.newRunner(subject) } : { recording };
 }

@@ -1,3 +1,4 @@
+import { postToSupervisor } from '../../isolation/browser/supervisor.js';
 import { builtInModule } from '../../isolation/load/built-in-modules.js';
 import { chooseAlgorithm } from '../../isolation/load/choose-algorithm.js';
 import { type ModuleFactory, runModules } from '../../isolation/load/link.js';
@@ -16,11 +17,13 @@ declare const MODULES: readonly ModuleFactory[];
 
 const REPORT_EVERY_MS = 200;
 
-const post: (reply: RunnerReply) => void = self.postMessage.bind(self);
+/** A report is the number of steps so far. */
+export const postReply = postToSupervisor<number, RunnerReply>();
 
 /** Runs the algorithm in this worker, and posts the progress and the answer to the page. */
 export function serveQuestion(request: RunnerRequest): void {
-  post(replyTo(request, () => algorithmOf(request.subject)));
+  postReply({ kind: 'alive' });
+  postReply({ kind: 'answer', answer: replyTo(request, () => algorithmOf(request.subject)) });
 }
 
 /** Answers a question about the algorithm that `load` returns, and posts the progress. */
@@ -32,7 +35,7 @@ export function replyTo(request: RunnerRequest, load: () => Algorithm): RunnerRe
     for (let [steps, reportedAt] = [0, Date.now()]; !step.done; steps++, step = work.next()) {
       if (Date.now() - reportedAt < REPORT_EVERY_MS) continue;
       reportedAt = Date.now();
-      post({ steps });
+      postReply({ kind: 'report', report: steps });
     }
     return { answer: step.value };
   } catch (error) {

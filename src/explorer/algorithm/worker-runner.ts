@@ -1,3 +1,4 @@
+import { WorkerSupervisor } from '../../isolation/browser/supervisor.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
 import type {
   AlgorithmRunner,
@@ -10,24 +11,16 @@ import type {
 const SEARCHES: readonly PageQuestion[] = ['fromHere', 'anywhere'];
 
 /**
- * Runs the user's code off the main thread. Each request terminates the previous worker and starts
+ * Runs the user's code off the main thread. Each request terminates the previous worker and takes
  * a new one, so an infinite loop cannot freeze the page and no module state carries over.
  */
 export class WorkerRunner implements AlgorithmRunner {
-  readonly #url: string;
-  #worker: Worker | undefined;
-  #timer: number | undefined;
-
+  /** @param extras what each request contains besides the question */
   constructor(
     readonly subject: AlgorithmSubject,
-    script: string,
-  ) {
-    const functions = subject.modules.map(
-      ({ code }) => `function(module,exports,require){${code}\n}`,
-    );
-    const parts = [`const MODULES=[${functions.join(',\n')}];\n`, script];
-    this.#url = URL.createObjectURL(new Blob(parts, { type: 'text/javascript' }));
-  }
+    readonly supervisor: WorkerSupervisor,
+    readonly extras: object = {},
+  ) {}
 
   /** A search goes on until it is stopped. Every other request has a time limit. */
   ask<Q extends PageQuestion>(
@@ -35,26 +28,36 @@ export class WorkerRunner implements AlgorithmRunner {
     place: RunPlace,
     onReply: (reply: RunnerReply<AnswerTo<Q>>) => void,
   ): void {
-    this.stop();
-    const { subject } = this;
-    const end: typeof onReply = (reply) => {
-      this.stop();
-      onReply(reply);
-    };
-    const worker = new Worker(this.#url);
-    this.#worker = worker;
-    worker.onmessage = ({ data }) => ('steps' in data ? onReply : end)(data);
-    worker.onerror = ({ message }) => end({ error: message });
-    worker.postMessage({ question, subject, place } satisfies RunnerRequest);
-    const error = `it did not finish within ${subject.timeout} s`;
-    if (!SEARCHES.includes(question))
-      this.#timer = window.setTimeout(end, Math.min(1000 * subject.timeout, 2 ** 31 - 1), {
-        error,
+    const { subject, supervisor } = this;
+    const request: RunnerRequest = { ...this.extras, question, subject, place };
+    // Python reports that it is alive during a search too, so each of its calls can have a limit.
+    const isLimited = !SEARCHES.includes(question) || subject.recording !== undefined;
+    const timeout = isLimited ? 1000 * subject.timeout : undefined;
+    supervisor.begin();
+    void supervisor
+      .ask<number, RunnerReply<AnswerTo<Q>>>(request, {
+        onReport: (steps) => onReply({ steps }),
+        timeout,
+      })
+      .then((end) => {
+        supervisor.stop();
+        if (end.kind === 'answer') return onReply(end.answer);
+        const late = `it did not finish within ${subject.timeout} s`;
+        onReply({ error: end.kind === 'crash' ? end.message : late });
       });
   }
 
   stop(): void {
-    this.#worker?.terminate();
-    window.clearTimeout(this.#timer);
+    this.supervisor.stop();
   }
+}
+
+/** A runner for the modules that the page contains. `script` is the worker's own code. */
+export function moduleRunner(subject: AlgorithmSubject, script: string): AlgorithmRunner {
+  const functions = subject.modules.map(
+    ({ code }) => `function(module,exports,require){${code}\n}`,
+  );
+  const parts = [`const MODULES=[${functions.join(',\n')}];\n`, script];
+  const url = URL.createObjectURL(new Blob(parts, { type: 'text/javascript' }));
+  return new WorkerRunner(subject, new WorkerSupervisor(() => new Worker(url)));
 }

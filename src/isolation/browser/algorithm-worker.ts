@@ -7,6 +7,7 @@ import { runJob, watchBuiltIns } from '../job/run-job.js';
 import { largestModel, type Task, type TaskResult } from '../job/task.js';
 import { loadTask } from '../load/load-task.js';
 import type { PythonAssets } from './python-assets.js';
+import { postToSupervisor } from './supervisor.js';
 import { workerContext } from './worker-context.js';
 
 /** The worker's input, including every file that the module may import. */
@@ -18,40 +19,34 @@ export interface AlgorithmInput {
   readonly python: PythonAssets | undefined;
 }
 
-/**
- * A message from the worker. `started` means that sameview has loaded, `paused` that it is loading
- * more, and `progress` reports progress.
- */
-export type AlgorithmMessage =
-  | { readonly kind: 'started' | 'paused' }
-  | {
-      readonly kind: 'progress';
-      readonly searched: SearchProgress;
-      readonly current: CurrentCall | undefined;
-    }
-  | { readonly kind: 'printed'; readonly text: string }
-  | { readonly kind: 'answer'; readonly answer: TaskResult };
+/** What the worker reports while it runs. */
+export type AlgorithmReport =
+  | { readonly searched: SearchProgress; readonly current: CurrentCall | undefined }
+  | { readonly printed: string };
 
-/** Bound before any user code can replace it. */
-export const post: (message: AlgorithmMessage) => void = self.postMessage.bind(self);
+export const post = postToSupervisor<AlgorithmReport, TaskResult>();
+
+export function reportPrinted(printed: string): void {
+  post({ kind: 'report', report: { printed } });
+}
 
 /** Checks one algorithm in this worker and reports the result. */
 export async function serveAlgorithm(input: AlgorithmInput): Promise<void> {
   workerContext.files = input.files;
   for (const name of ['log', 'info', 'warn', 'error', 'debug'] as const)
-    console[name] = (...words) =>
-      post({ kind: 'printed', text: `${words.map(String).join(' ')}\n` });
+    console[name] = (...words) => reportPrinted(`${words.map(String).join(' ')}\n`);
   post({ kind: 'answer', answer: await performTask(input) });
 }
 
 /** Loads the algorithm and runs the job, while reporting progress. */
 export async function performTask({ task, timeout }: AlgorithmInput): Promise<TaskResult> {
   const { job } = task;
-  post({ kind: 'started' });
+  // Our own start-up time does not count towards the limit.
+  post({ kind: 'alive' });
   const changedBuiltIn = watchBuiltIns();
   const { cells } = Recorder.sized(largestModel(job));
   const recorder = new ReportingRecorder(cells, (searched, current) =>
-    post({ kind: 'progress', searched, current }),
+    post({ kind: 'report', report: { searched, current } }),
   );
   const loaded = await loadTask(task, new Map(), {
     ...DEFAULT_OPTIONS,

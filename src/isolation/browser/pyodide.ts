@@ -2,11 +2,15 @@ import { dirname } from 'pathe';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { PythonInterpreter } from '../external/python-host.js';
 import { timeLimit } from '../stopwatch.js';
-import type { PythonAssets } from './python-assets.js';
+import { type PythonAssets, tellPage } from './python-assets.js';
 
 /*
  * Runs sameview's Python driver (`../external/sameview_driver/`) in Pyodide, a WebAssembly build of
  * Python. The driver calls the user's class on request.
+ *
+ * Every task gets new interpreters. Restoring a snapshot of a new interpreter's memory is several
+ * times faster than starting one. Pyodide's interface for that is unstable, so any failure leads to
+ * a normal start. A snapshot includes the hash seed, so there is one for each seed.
  */
 
 /** What all interpreters of a task have in common. */
@@ -40,7 +44,25 @@ interface Pyodide {
   pyimport(name: 'sameview_driver.embedded'): {
     start(onCall: (number: number) => void, reply: (json: string) => void): (json: string) => void;
   };
+  runPython(code: string): void;
+  makeMemorySnapshot(): Uint8Array<ArrayBuffer>;
   setInterruptBuffer(buffer: { 0: number }): void;
+  setStdout(options: { batched(line: string): void }): void;
+  setStderr(options: { batched(line: string): void }): void;
+}
+
+/** The interpreters that were started in advance, and have not been taken. */
+let spares: { readonly seed: number; readonly started: Promise<Pyodide> }[] | undefined;
+
+/** Starts the interpreters that the next task is likely to need. */
+export function prepareInterpreters(assets: PythonAssets): void {
+  spares ??= assets.seeds.map((seed) => ({ seed, started: cleanInterpreter(assets, seed) }));
+  // The task reports a failure.
+  for (const { started } of spares) started.catch(() => undefined);
+}
+
+export function preparedSeeds(): readonly number[] {
+  return spares?.map(({ seed }) => seed) ?? [];
 }
 
 const SIGINT = 2;
@@ -53,8 +75,9 @@ export async function startPyodide(
   { assets, files, directory, timeout }: PyodideSetup,
   hashSeed: number,
 ): Promise<(listener: PyodideListener) => PythonInterpreter> {
-  let onLine = (_: string): void => undefined;
-  const pyodide = await load(assets, hashSeed, (line) => onLine(line));
+  const index = preparedSeeds().indexOf(hashSeed);
+  const [prepared] = index < 0 ? [] : spares!.splice(index, 1);
+  const pyodide = await (prepared?.started ?? cleanInterpreter(assets, hashSeed));
   for (const [path, content] of files) {
     pyodide.FS.mkdirTree(dirname(path));
     pyodide.FS.writeFile(path, content);
@@ -63,7 +86,9 @@ export async function startPyodide(
   pyodide.FS.chdir(directory);
   const driver = pyodide.pyimport('sameview_driver.embedded');
   return ({ onOutput, keepAlive }) => {
-    onLine = (line) => onOutput(`${line}\n`);
+    const output = { batched: (line: string) => onOutput(`${line}\n`) };
+    pyodide.setStdout(output);
+    pyodide.setStderr(output);
     let hasTimedOut: (() => boolean) | undefined;
     let onCall: ((number: number) => void) | undefined;
     let reply: string | undefined;
@@ -104,26 +129,38 @@ export async function startPyodide(
   };
 }
 
-async function load(
-  assets: PythonAssets,
-  hashSeed: number,
-  print: (line: string) => void,
-): Promise<Pyodide> {
+/** A new interpreter that has imported the driver. */
+async function cleanInterpreter(assets: PythonAssets, hashSeed: number): Promise<Pyodide> {
+  const snapshot = assets.snapshots.get(hashSeed);
+  try {
+    if (snapshot)
+      return await load(assets, hashSeed, { _loadSnapshot: await snapshot.arrayBuffer() });
+    const pyodide = await load(assets, hashSeed, { _makeSnapshot: true });
+    pyodide.runPython('import sameview_driver.embedded');
+    const made = new Blob([pyodide.makeMemorySnapshot()]);
+    assets.snapshots.set(hashSeed, made);
+    tellPage(assets, { snapshot: [hashSeed, made] });
+    return pyodide;
+  } catch {
+    return load(assets, hashSeed, {});
+  }
+}
+
+async function load({ urls }: PythonAssets, hashSeed: number, options: object): Promise<Pyodide> {
   const [{ loadPyodide }, runtime] = await Promise.all([
-    import(assets.loader) as Promise<{ loadPyodide(options: object): Promise<Pyodide> }>,
-    import(assets.runtime) as Promise<{ readonly default: unknown }>,
+    import(urls.loader) as Promise<{ loadPyodide(options: object): Promise<Pyodide> }>,
+    import(urls.runtime) as Promise<{ readonly default: unknown }>,
   ]);
   return loadPyodide({
     // There is no option for the WebAssembly file, whose name is appended to this URL.
-    indexURL: `${assets.wasm}#/`,
+    indexURL: `${urls.wasm}#/`,
     createPyodideModule: runtime.default,
-    lockFileURL: assets.lock,
-    stdLibURL: assets.library,
+    lockFileURL: urls.lock,
+    stdLibURL: urls.library,
     env: { PYTHONHASHSEED: String(hashSeed) },
     jsglobals: {},
     stdin: () => null,
-    stdout: print,
-    stderr: print,
+    ...options,
   });
 }
 

@@ -5,7 +5,7 @@ import type { PythonHost } from '../external/python-host.js';
 import { MAX_INTERPRETERS } from '../external/python-per-process.js';
 import { OTHER_HASH_SEEDS } from '../external/python-plain.js';
 import { readReference } from '../load/reference.js';
-import { type PyodideSetup, startPyodide } from './pyodide.js';
+import { type PyodideSetup, preparedSeeds, startPyodide } from './pyodide.js';
 import { existsSync, workerContext } from './worker-context.js';
 
 /** What `withPython` tells its caller. */
@@ -14,6 +14,8 @@ export interface PythonObserver {
   readonly print: (text: string) => void;
   /** Called before interpreters start, which must not count towards a time limit. */
   readonly pause: () => void;
+  /** Receives the hash seed of each interpreter that the job has used. */
+  readonly needed?: (seeds: readonly number[]) => void;
 }
 
 /**
@@ -31,15 +33,19 @@ export async function withPython<T>(
 ): Promise<T> {
   workerContext.files = setup.files;
   const printer = skipRepeatedOutput(observer.print);
-  for (const seeds = [0]; ; ) {
+  for (let seeds = preparedSeeds().length > 0 ? preparedSeeds() : [0]; ; ) {
     observer.pause();
     const ready = await interpretersFor(setup, seeds);
     const print = printer();
+    const taken: number[] = [];
     let missing: readonly number[] | undefined;
     workerContext.loadPython = (reference, directory, options) => {
       const start: PythonHost['start'] = (seed, onOutput) => {
         const index = ready.findIndex((it) => it.seed === seed);
-        if (index >= 0) return ready.splice(index, 1)[0]!.take({ ...options, onOutput });
+        if (index >= 0) {
+          taken.push(seed);
+          return ready.splice(index, 1)[0]!.take({ ...options, onOutput });
+        }
         const hosts = Math.min(options.size.n, MAX_INTERPRETERS);
         missing ??= seed === 0 ? Array.from({ length: hosts }, () => 0) : OTHER_HASH_SEEDS;
         throw new AlgorithmFaultError({
@@ -51,8 +57,11 @@ export async function withPython<T>(
       return loadPython(readReference(reference, directory), directory, options, host);
     };
     const result = await job();
-    if (missing === undefined) return result;
-    seeds.push(...missing);
+    if (missing === undefined) {
+      if (taken.length > 0) observer.needed?.(taken);
+      return result;
+    }
+    seeds = [...seeds, ...missing];
   }
 }
 

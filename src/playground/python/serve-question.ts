@@ -1,30 +1,23 @@
 import type { RunnerReply, RunnerRequest } from '../../explorer/algorithm/runner.js';
-import { errorReply, replyTo } from '../../explorer/algorithm/serve-question.js';
+import { errorReply, postReply, replyTo } from '../../explorer/algorithm/serve-question.js';
 import type { PyodideSetup } from '../../isolation/browser/pyodide.js';
 import { withPython } from '../../isolation/browser/with-python.js';
 import { DEFAULT_OPTIONS } from '../../isolation/external/options.js';
 import { loadWith } from '../../isolation/load/load.js';
 import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
-import type { QuestionMessage } from './runners.js';
+import type { PythonRequest } from './runners.js';
 
 const ALIVE_EVERY_MS = 100;
 
-const say: (message: QuestionMessage) => void = self.postMessage.bind(self);
-
 /**
- * Starts Python in this worker, and answers one request from an algorithm's page, such as running
- * an execution or searching for a counterexample. The request may arrive after Python has started.
+ * Answers one request from an algorithm's page, such as running an execution or searching for a
+ * counterexample.
  */
-export async function servePythonQuestion(
-  setup: PyodideSetup,
-  request: Promise<RunnerRequest>,
-): Promise<void> {
-  const observer = { print: () => undefined, pause: () => say({ state: 'paused' }) };
-  const job = async () => answerTo(await request, setup);
-  const reply = await withPython(setup, observer, job).catch(errorReply);
-  // The page listens only once it has asked.
-  await request;
-  say(reply);
+export async function servePythonQuestion(request: PythonRequest): Promise<void> {
+  const setup = { ...request.setup, timeout: 1000 * request.subject.timeout };
+  const observer = { print: () => undefined, pause: () => postReply({ kind: 'paused' }) };
+  const job = () => answerTo(request, setup);
+  postReply({ kind: 'answer', answer: await withPython(setup, observer, job).catch(errorReply) });
 }
 
 async function answerTo(
@@ -36,7 +29,7 @@ async function answerTo(
   const keepAlive = (): void => {
     if (performance.now() - told < ALIVE_EVERY_MS) return;
     told = performance.now();
-    say({ state: 'alive' });
+    postReply({ kind: 'alive' });
   };
   const isSearch = request.question !== 'run';
   const options = { ...DEFAULT_OPTIONS, timeout, size: model, isSearch, keepAlive };

@@ -1,31 +1,36 @@
-import type { RunnerRequest } from '../../explorer/algorithm/runner.js';
 import {
   type AlgorithmInput,
   performTask,
   post,
+  reportPrinted,
 } from '../../isolation/browser/algorithm-worker.js';
+import { prepareInterpreters } from '../../isolation/browser/pyodide.js';
+import { type PythonPreparation, tellPage } from '../../isolation/browser/python-assets.js';
 import { withPython } from '../../isolation/browser/with-python.js';
 import type { TaskResult } from '../../isolation/job/task.js';
 import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
-import type { QuestionSetup } from './runners.js';
+import type { PythonRequest } from './runners.js';
 import { servePythonQuestion } from './serve-question.js';
 
 /* The script of a worker that runs Python, for one task or one request from an explorer page. */
 
-self.onmessage = async ({ data }: MessageEvent<AlgorithmInput | QuestionSetup>) => {
-  if ('task' in data) return post({ kind: 'answer', answer: await resultOf(data) });
-  const request = new Promise<RunnerRequest>((resolve) => {
-    self.onmessage = (next) => resolve(next.data);
-  });
-  await servePythonQuestion(data.setup, request);
+type PythonInput = PythonPreparation | AlgorithmInput | PythonRequest;
+
+self.onmessage = async ({ data }: MessageEvent<PythonInput>) => {
+  if ('prepare' in data) prepareInterpreters(data.prepare);
+  else if ('task' in data) post({ kind: 'answer', answer: await resultOf(data) });
+  else await servePythonQuestion(data);
 };
 
 async function resultOf(input: AlgorithmInput): Promise<TaskResult> {
   const { task, files, timeout, python } = input;
   const setup = { assets: python!, files, directory: task.directory, timeout };
   const observer = {
-    print: (text: string) => post({ kind: 'printed', text }),
+    print: reportPrinted,
     pause: () => post({ kind: 'paused' }),
+    needed(seeds: readonly number[]): void {
+      if (task.job.kind === 'refute') tellPage(setup.assets, { seeds });
+    },
   };
   try {
     return await withPython(setup, observer, () => performTask(input));

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import signal
+import sys
 import traceback
 import types
 from collections.abc import Callable
@@ -23,6 +24,9 @@ def start(begin_call: Callable[[int], None], reply: Callable[[str], None]) -> Ca
         reply(encoded({"failure": failure.as_reply()}))
         os._exit(1)
 
+    # All interpreters that are restored from one snapshot would draw the same numbers.
+    if "random" in sys.modules:
+        sys.modules["random"].seed()
     collect_output()
     signal.signal(signal.SIGINT, on_time_limit)
     return Dispatcher(begin_call, lambda content: reply(encoded(content))).answer
