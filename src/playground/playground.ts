@@ -29,10 +29,14 @@ export function openPlayground(python?: PythonSupport): void {
   document.body.append(playground.element);
   playground.follow();
   window.addEventListener('hashchange', () => playground.follow());
+  window.addEventListener('storage', () => playground.catchUp());
 }
 
 /** The delay between the last keystroke and the run, in milliseconds. */
-const DELAY = { algorithm: 600, other: 150 };
+const DELAY = { algorithm: 400, other: 150 };
+
+/** The parts of a tab, of which a phone shows one at a time. */
+const PANES = ['Input', 'Settings', 'Result'] as const;
 
 /** Even naming `localStorage` throws if the user has blocked it. */
 const STORE: SessionStore = {
@@ -48,6 +52,10 @@ class Playground {
   readonly #source = new SourcePanel({
     type: (session) => this.#onTyped(session),
     change: (session) => this.#load(this.#tab, session),
+    ask: (line) => {
+      this.#load(this.#tab, { line, files: {} });
+      this.#showPane('Result');
+    },
     undo: () => this.#undoOrRedo('undo'),
     redo: () => this.#undoOrRedo('redo'),
     open: (files) => void this.#open(files),
@@ -61,6 +69,12 @@ class Playground {
     oninput: () => this.#onTyped({ ...this.#session, line: this.#line.value }),
   });
   readonly #tabButtons = TABS.map((tab) => textButton(tab.title, () => this.#show(tab)));
+  readonly #tabMenu: HTMLSelectElement = h(
+    'select',
+    { 'aria-label': 'Tab', onchange: () => this.#show(TABS[this.#tabMenu.selectedIndex]!) },
+    TABS.map(({ title }) => h('option', {}, title)),
+  );
+  readonly #paneButtons = PANES.map((pane) => textButton(pane, () => this.#showPane(pane)));
   readonly #explore = textButton(
     'Explore',
     () =>
@@ -80,8 +94,13 @@ class Playground {
       TABS.map((tab) => [tab, new TabHistory(STORE, `sameview/${tab.id}`, this.#startOf(tab))]),
     );
     this.#options = new OptionFields(options, (line) => this.#onTyped({ ...this.#session, line }));
-    this.#runner = new SessionRunner(python, (remarks) => this.#source.mark(remarks));
+    this.#runner = new SessionRunner(
+      python,
+      (remarks) => this.#source.mark(remarks),
+      (session) => this.#load(tabFor(session), session, 'The algorithm'),
+    );
     this.element = this.#build();
+    this.#showPane('Input');
   }
 
   /** Opens the tab that the URL names, or loads the session that it contains. */
@@ -95,52 +114,67 @@ class Playground {
       this.#source.tell('The link is incomplete, so its content could not be loaded.');
   }
 
+  /** Keeps this window in step with another one that has saved its work. */
+  catchUp(): void {
+    for (const [tab, versions] of this.#histories) {
+      if (!versions.catchUp() || tab !== this.#tab) continue;
+      this.#show(tab, DELAY.algorithm);
+      this.#source.tell('This tab was changed in another window. Undo takes that change back.');
+    }
+  }
+
   get #session(): Session {
     return this.#histories.get(this.#tab)!.current;
   }
 
   #build(): HTMLElement {
-    const { status, result, explorer } = this.#runner;
+    const { status, result, explorer, saveFigure } = this.#runner;
     const prompt = h('span', { 'aria-hidden': 'true' }, 'sameview');
     const command = h('div', { class: 'command' }, prompt, this.#line);
     const settings = h('div', { class: 'settings' }, command, this.#options.element);
-    // On a phone, the settings would push the result out of view.
-    const toggle = textButton(
-      'Settings',
-      () => set(toggle, 'aria-expanded', String(settings.classList.toggle('open'))),
-      { class: 'toggle', 'aria-expanded': 'false' },
-    );
-    status.element.append(toggle, this.#explore);
+    const panes = h('span', { class: 'panes group' }, this.#paneButtons);
+    status.element.append(h('span', { class: 'actions' }, saveFigure, this.#explore), panes);
     const answer = [settings, status.element, result.element];
     return h(
       'div',
       { class: 'playground' },
       this.#header(),
-      h('nav', { 'aria-label': 'What to try' }, this.#tabButtons),
+      h('nav', { 'aria-label': 'What to try' }, this.#tabButtons, this.#tabMenu, this.#tools()),
       h('main', {}, this.#source.element, h('div', { class: 'answer' }, answer)),
       explorer.element,
     );
   }
 
+  /** The site's copy has the site's header instead. */
   #header(): HTMLElement {
-    // Only the copy on the website has a link to the documentation.
-    const docs = document.querySelector<HTMLLinkElement>('link[rel=help]')?.href;
+    return h(
+      'header',
+      { class: 'own-header' },
+      h('h1', {}, 'sameview'),
+      h('p', {}, 'Checked as you type, and saved in your browser. Nothing is uploaded.'),
+      textButton('Lesson', () => void this.#runner.explore(this.#session, [['lesson', '-o', '-']])),
+      themeButton(),
+    );
+  }
+
+  #tools(): HTMLElement {
     const offered = EXAMPLES.filter(({ example }) => this.#examples.has(example));
     const choose = ({ example }: (typeof EXAMPLES)[number]): void => {
       const session = this.#examples.get(example)!;
       this.#load(tabFor(session), session, 'The example');
     };
     return h(
-      'header',
-      {},
-      h('h1', {}, docs ? h('a', { href: './' }, 'sameview') : 'sameview'),
-      h('p', {}, 'Checked as you type, and saved in your browser. Nothing is uploaded.'),
-      textButton('Lesson', () => void this.#runner.explore(this.#session, [['lesson', '-o', '-']])),
-      docs && h('a', { href: docs }, 'Docs'),
+      'span',
+      { class: 'tools' },
       menu('Examples', 'Examples', offered, (it) => it.title, choose),
       textButton('Copy URL', () => void this.#share(), { title: 'Copy a link to your work' }),
-      themeButton(),
     );
+  }
+
+  #showPane(pane: (typeof PANES)[number]): void {
+    set(this.element, 'data-pane', pane);
+    for (const [i, it] of this.#paneButtons.entries())
+      set(it, 'aria-pressed', String(PANES[i] === pane));
   }
 
   #startOf({ starts = [], questions = [] }: Tab): Example {
@@ -153,8 +187,10 @@ class Playground {
     if (tab !== this.#tab) {
       this.#runner.result.show(undefined);
       this.#source.mark([]);
+      this.#showPane('Input');
     }
     this.#tab = tab;
+    this.#tabMenu.selectedIndex = TABS.indexOf(tab);
     if (location.hash !== `#${tab.id}`) history.replaceState(undefined, '', `#${tab.id}`);
     for (const [i, it] of this.#tabButtons.entries())
       set(it, 'aria-pressed', String(TABS[i] === tab));

@@ -1,4 +1,5 @@
 import { commandsOf } from '../scenario/command-line.js';
+import { BOUNDS } from './bounds-table.js';
 import { type Example, mainFile, type Session } from './session.js';
 
 /** A tab of the playground. Each has its own files, command line and undo history. */
@@ -11,11 +12,7 @@ export interface Tab {
   /** Examples to start with, each with a task. The first that the page contains is used. */
   readonly starts?: readonly { readonly example: string; readonly hint: string }[];
   /** Command lines that need no file. A tab without examples starts with the first. */
-  readonly questions?: readonly {
-    readonly title: string;
-    readonly line: string;
-    readonly note?: string;
-  }[];
+  readonly questions?: readonly { readonly title: string; readonly line: string }[];
   /** Matches the commands that belong in the tab. */
   readonly commands?: RegExp;
   /** Matches the names of the files that belong in the tab. */
@@ -71,40 +68,9 @@ export const TABS: readonly Tab[] = [
     id: 'bounds',
     title: 'Bounds',
     about:
-      'How many rounds does a problem need? A chain shows that fewer are impossible, and an ' +
-      'algorithm that they are enough. Pick a problem, then change one assumption in the menus.',
-    questions: [
-      {
-        title: 'Consensus',
-        note: 'All correct processes decide the same input. With n ≥ f+2, that takes f+1 rounds.',
-        line: 'solve -n 3 -f 1',
-      },
-      {
-        title: 'Broadcast',
-        note: 'They agree, on p0’s input if p0 is correct. With n ≥ f+2, that takes f+1 rounds.',
-        line: 'solve -n 3 -f 1 --problem broadcast',
-      },
-      {
-        title: 'Atomic commit',
-        note: 'All abort if any vote is abort, and commit if all vote commit and nothing fails.',
-        line: 'solve -n 4 -f 2 --problem commit',
-      },
-      {
-        title: 'Deciding early',
-        note: 'How soon can consensus be reached if fewer than f processes actually crash?',
-        line: 'solve -n 4 -f 2 --early',
-      },
-      {
-        title: 'Two generals',
-        note: 'No process fails, but one message per round may be lost.',
-        line: 'solve -n 2 -f 1 --failures message-loss',
-      },
-      {
-        title: 'Byzantine agreement',
-        note: 'One process out of three may send whatever it likes.',
-        line: 'solve -n 3 -f 1 --failures byzantine',
-      },
-    ],
+      'How many rounds does a problem need, with n ≥ f+2 processes? Choose a cell to get a chain ' +
+      'that rules out fewer, and an algorithm that needs no more. Then change n and f.',
+    questions: BOUNDS.flatMap(({ cells }) => cells.filter((it) => it !== undefined)),
     commands: /^solve$/,
   },
   {

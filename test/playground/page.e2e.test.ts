@@ -3,7 +3,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { formatSession, type Session } from '../../src/playground/session.js';
-import { sharedChromium, type Visit } from '../explorer/browser/chromium.js';
+import { sharedChromium, Visit } from '../explorer/browser/chromium.js';
 import { MODULE_CASES } from '../isolation/module-cases.js';
 import { largest } from '../law.js';
 
@@ -22,7 +22,7 @@ async function open(session?: Session, options = {}): Promise<Visit> {
 
 /** Waits until the result belongs to the current input. */
 async function answered({ page }: Visit): Promise<void> {
-  await page.locator('.result:not([aria-busy]) > *').first().waitFor();
+  await page.locator('.result:not([aria-busy]) > *').first().waitFor({ state: 'attached' });
 }
 
 const verdict = (visit: Visit) => visit.text('.verdict');
@@ -231,12 +231,87 @@ test('a long search shows its progress, and can be stopped', async () => {
   await expect.poll(() => visit.page.workers().length).toBe(1);
 });
 
+test('Stop ends a loop that is running, and labels the result of the earlier code', async () => {
+  const line = 'refute ./mine.js -n 3 -f 1 --timeout 600';
+  const visit = await open({ ...mine(MINE), line });
+  const { page } = visit;
+  await page.locator('.cm-content').focus();
+  await visit.press('Control+A');
+  // The playground captures the usual functions for output, but not this one.
+  const running = page.waitForEvent('console');
+  await page.keyboard.insertText(LOOPS.replace('for (;;);', "console.dir('looping'); for (;;);"));
+  await running;
+  expect(visit.complaints.splice(0)).toEqual(['dir: looping']);
+  await visit.click('Stop');
+  expect(await verdict(visit)).toBe('Stopped');
+  expect(await visit.text('.result > details > summary')).toBe('Result for an earlier version');
+  expect(await page.locator('.picture').isVisible()).toBe(false);
+  await expect.poll(() => page.workers().length).toBe(1);
+});
+
+test('an unfinished proof is only valid so far, and its figure can be saved', async () => {
+  const files = { 'mine.chain': 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n' };
+  const visit = await open({ line: 'check mine.chain', files });
+  expect(await visit.text('.verdict.open')).toBe('Valid so far');
+  expect(await visit.text('.missing')).toBe('For a proof, continue from 000 p0@1-p2 to 111.');
+  expect(await visit.violations()).toEqual([]);
+  const figure = { name: 'figure.svg', text: expect.stringMatching(/^<svg/) };
+  expect(await visit.saved('Save figure')).toEqual(figure);
+});
+
+test('two windows stay in step, so that neither can erase the other’s work', async () => {
+  const first = await open(mine(MINE));
+  const opened = first.page.waitForEvent('popup');
+  await first.page.evaluate(() => void window.open(location.href));
+  const second = new Visit(await opened);
+  await second.page.locator('.cm-content').focus();
+  await second.press('Control+End');
+  await second.page.keyboard.insertText('// homework');
+  await second.click('Reset');
+  await first.sees('changed in another window');
+  await expect.poll(() => code(first)).toBe(await code(second));
+  await first.page.locator('.cm-content').focus();
+  await first.press('x');
+  await second.page.reload();
+  for (const _ of ['the key', 'Reset']) await second.click('Undo');
+  expect(await code(second)).toBe(`${MINE}// homework`);
+  await second.page.close();
+});
+
+test('a cell of the table of bounds gives an algorithm that the Algorithm tab proves', async () => {
+  const visit = await open();
+  await visit.click('Bounds');
+  await visit.page
+    .getByRole('row', { name: /^Crashes/ })
+    .getByRole('button')
+    .last()
+    .click();
+  await visit.sees('solved: atomic commit needs exactly 2 rounds');
+  expect(await visit.text('.algorithm')).toContain('Atomic commit with crashes');
+  expect(await visit.violations()).toEqual([]);
+  await visit.click('Open in the Algorithm tab');
+  await visit.sees('proven: commit bit satisfies');
+  expect(await visit.text('.report')).toContain('The problem is atomic commit');
+});
+
+test('on a phone, the result is a pane of its own, in which carets stay aligned', async () => {
+  const text = MINE.replace('send: (own) => own', `send: (own) => ${'own + '.repeat(8)}own own`);
+  const { page } = await open(mine(text), { viewport: { width: 390, height: 760 } });
+  expect((await page.locator('.editor').boundingBox())!.y).toBeLessThan(160);
+  await page.getByRole('button', { name: 'Result' }).click();
+  expect(await page.locator('.editor').isVisible()).toBe(false);
+  const quoted = page.locator('.aligned');
+  const lines = (await quoted.textContent())!.trimEnd().split('\n');
+  expect(lines.at(-1)).toContain('^');
+  expect((await quoted.boundingBox())!.height).toBeLessThan(lines.length * 20);
+});
+
 test('on a phone, the verdict is in view below a long text', async () => {
   const files = { 'mine.chain': `sameview/chain 1\nn=3 f=1 rounds=1\n${'\n'.repeat(400)}000\n` };
   const line = 'check mine.chain';
   const { page } = await open({ line, files }, { viewport: { width: 390, height: 760 } });
   const box = await page.locator('.verdict').boundingBox();
-  expect(box?.y).toBeLessThan(720);
+  expect(box?.y).toBeLessThan(740);
 });
 
 test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const)(

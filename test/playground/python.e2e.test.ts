@@ -158,6 +158,7 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
     expect(await code(visit)).toBe(looping);
     await paste(visit, looping.replace('        while True: pass\n', ''));
     await badge('Refuted');
+    await output(visit);
     expect(await visit.count('.picture svg')).toBe(1);
     expect(await visit.text('.trace')).toContain('(missing)');
     expect(await visit.text('.printed')).toMatch(/^(p\d receives\n){2}$/);
@@ -211,6 +212,10 @@ print("loaded")`);
       /^(proven|refuted).*This assumes.*with PYTHONHASHSEED=\d it decides/s,
     );
     expect(await visit.text('.printed')).toMatch(/^loaded\n/);
+    // The second run restores each seed's snapshot.
+    const first = await output(visit);
+    await paste(visit, `${await code(visit)}\n`);
+    expect(await output(visit)).toBe(first);
   });
 
   test('"sameview run" gives each process its own os.environ', async () => {
@@ -220,6 +225,41 @@ print("loaded")`);
 import os`;
     const visit = await testing(code, 'run mine.py 011 -f 1');
     expect(await output(visit)).toContain('p0 decides 0 and p1 decides 1');
+  });
+
+  test('runs share neither their built-in modules nor their random numbers', async () => {
+    const drawing = (code: string) => `import builtins, math, random\n${code}
+print(random.random(), hasattr(math, "mine"))\n${floodSet(' pass')}`;
+    const spoiling = 'math.mine = 1; builtins.min = builtins.max';
+    const visit = await open({ line: 'run mine.py 011 -f 1', files: { 'mine.py': drawing('') } });
+    const printed: string[] = [];
+    for (const [code, decision] of [
+      [spoiling, 1],
+      ['', 0],
+      ['pass', 0],
+    ] as const) {
+      await output(visit);
+      await paste(visit, drawing(code));
+      expect(await output(visit)).toContain(`decides ${decision} after round 2`);
+      printed.push((await visit.text('.printed')).split('\n')[0]!);
+    }
+    expect(printed.map((it) => it.split(' ')[1])).toEqual(['True', 'False', 'False']);
+    expect(new Set(printed).size).toBe(3);
+  });
+
+  test('Python still runs if its memory snapshots cannot be restored', async () => {
+    const visit = await open();
+    // The page receives each snapshot on a channel, and passes it to the next worker.
+    await visit.page.evaluate(() => {
+      const { set } = Map.prototype;
+      Map.prototype.set = function (key, value) {
+        return set.call(this, key, value instanceof Blob ? new Blob(['damaged']) : value);
+      };
+    });
+    await visit.click('Algorithm');
+    expect(await output(visit)).toMatch(/^refuted/);
+    await paste(visit, floodSet(' pass'));
+    expect(await output(visit)).toMatch(/^proven/);
   });
 
   test('a failed download is reported, and the next edit tries again', async () => {

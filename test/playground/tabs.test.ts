@@ -73,9 +73,13 @@ test('the fix that the Algorithm tab suggests, keeping the minimum, needs f+1 ro
 });
 
 slowTest.each(TABS.find(({ id }) => id === 'bounds')!.questions!)(
-  'the preset question "$title" gets the verdict "solved" or "impossible"',
-  async ({ line }) => {
-    expect(['solved', 'impossible']).toContain((await sameview(line)).data?.['verdict']);
+  'the table of bounds says "$title" for $line, and so does the command',
+  async ({ title, line }) => {
+    const { data = {} } = await sameview(line);
+    expect(data['verdict']).toBe(title === 'never' ? 'impossible' : 'solved');
+    if (title.startsWith('f+1')) expect(data['rounds']).toBe(Object(data['model']).f + 1);
+    // With no crash at all, e is 0.
+    if (title.startsWith('e+')) expect(Object(data['deadline'])[0]).toBe(Number(title.slice(2)));
   },
 );
 

@@ -1,9 +1,13 @@
-import { commandsOf } from '../../scenario/command-line.js';
+import { commandsOf, lineOf } from '../../scenario/command-line.js';
+import type { Session } from '../session.js';
 
 type Words = readonly string[];
 
 /** Draws only the first executions of a long chain, so that they stay legible. */
 const BEGINNING = ['--count', '24'] as const;
+
+/** The file to which `solve` writes its algorithm. */
+const ALGORITHM = 'solved.ts';
 
 /** Both names of the failure model whose proofs are not chains, and so cannot be cut short. */
 const BYZANTINE = /^(?:--failures=)?(?:byzantine|lying)$/;
@@ -49,7 +53,7 @@ function plainDrawing(
     case 'solve':
       // `draw` fits a chain to the width. The figure of `solve` itself is for a proof with lemmas.
       return [
-        [name, ...rest, '--chain', 'solved.chain', '-o', 'solved.svg'],
+        [name, ...rest, '--chain', 'solved.chain', '--algorithm', ALGORITHM, '-o', 'solved.svg'],
         ['draw', 'solved.chain'],
       ];
     case 'similar':
@@ -62,6 +66,17 @@ function plainDrawing(
     default:
       return undefined;
   }
+}
+
+/** The algorithm among the files that the drawing commands of `solve` have written. */
+export function solvedAlgorithm(
+  commands: readonly Words[],
+  written: Readonly<Record<string, string>>,
+): Session | undefined {
+  const [, source] = Object.entries(written).find(([path]) => path.endsWith(ALGORITHM)) ?? [];
+  if (source === undefined) return undefined;
+  const options = withoutFormat(commands.at(-1)!.slice(1)).filter((it) => it !== '--early');
+  return { line: lineOf([['refute', ALGORITHM, ...options]]), files: { [ALGORITHM]: source } };
 }
 
 /** The commands that write an explorer page for a command line's subject. */

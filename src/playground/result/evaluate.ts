@@ -1,6 +1,7 @@
 import { commandsOf } from '../../scenario/command-line.js';
 import type { ProgramOutput } from '../program.js';
-import { drawCommands, withoutFormat } from './drawing.js';
+import type { Session } from '../session.js';
+import { drawCommands, solvedAlgorithm, withoutFormat } from './drawing.js';
 
 type Commands = readonly (readonly string[])[];
 
@@ -8,6 +9,8 @@ type Commands = readonly (readonly string[])[];
 export interface Evaluation extends ProgramOutput {
   /** An SVG diagram. */
   readonly figure?: string | undefined;
+  /** The algorithm that `solve` has found, with a command line that tests it. */
+  readonly algorithm?: Session | undefined;
 }
 
 /**
@@ -32,7 +35,8 @@ export async function* evaluate(
   // The search printed from many executions, so the counterexample runs once more on its own.
   const alone = again && output.printed ? await run(commandsOf(again).map(withoutFormat)) : output;
   const figure = [stdout, ...Object.values(written)].find((it) => it.startsWith('<svg'));
-  yield { ...output, printed: alone.printed ?? '', figure };
+  const algorithm = solvedAlgorithm(commands, written);
+  yield { ...output, printed: alone.printed ?? '', figure, algorithm };
 }
 
 /** Makes `refute` record the messages and states of its counterexample. */

@@ -1,6 +1,8 @@
 import { properties } from '../../draw/render/svg-style.js';
+import { textButton } from '../../explorer/browser/controls.js';
 import { type Child, fill, h, set } from '../../explorer/browser/dom.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
+import type { Session } from '../session.js';
 import type { Evaluation } from './evaluate.js';
 import { traceTable } from './trace-table.js';
 
@@ -15,10 +17,14 @@ const MAX_LEADING_LINES = 10;
 /** Shows a command's report and its diagram. */
 export class ResultPanel {
   readonly element = h('section', { class: 'result', 'aria-label': 'Result' });
+  #shown: Evaluation | undefined;
 
-  /** The maximum width of a diagram, in pixels. */
+  /** `open` is called with an algorithm that the reader wants to edit. */
+  constructor(readonly open: (session: Session) => void) {}
+
+  /** The maximum width of a diagram, in pixels. On a phone, the panel itself may be hidden. */
   get width(): number {
-    return this.element.clientWidth - 2 * MARGIN;
+    return (this.element.clientWidth || document.body.clientWidth) - 2 * MARGIN;
   }
 
   /** Dims the result, which stays in place until there is a new one. */
@@ -26,16 +32,40 @@ export class ResultPanel {
     set(this.element, 'aria-busy', 'true');
   }
 
-  show(evaluation: Evaluation | undefined): void {
+  /** Folds the last result away, because no new one will replace it. */
+  showStopped(): void {
+    const earlier = this.#shown && folded('Result for an earlier version', partsOf(this.#shown));
     set(this.element, 'aria-busy', undefined);
-    fill(this.element, evaluation && partsOf(evaluation));
+    fill(this.element, h('p', { class: 'note' }, 'This version has no result yet.'), earlier);
+  }
+
+  show(evaluation: Evaluation | undefined): void {
+    const { missing, algorithm } = evaluation ?? {};
+    this.#shown = evaluation;
+    set(this.element, 'aria-busy', undefined);
+    fill(
+      this.element,
+      missing && h('p', { class: 'note missing' }, missing),
+      evaluation && partsOf(evaluation),
+      algorithm && this.#sourceOf(algorithm),
+    );
+  }
+
+  #sourceOf(algorithm: Session): Child {
+    const source = Object.values(algorithm.files).join('');
+    return [
+      h('h2', {}, 'The algorithm'),
+      textButton('Open in the Algorithm tab', () => this.open(algorithm)),
+      scrolling('pre', 'algorithm', 'Source code', source),
+    ];
   }
 }
 
 function partsOf(evaluation: Evaluation): Child {
   const { stdout, stderr, printed, figure, counterexample } = evaluation;
   const text = stderr + stdout;
-  const report = text === '' ? undefined : scrolling('pre', 'report', 'Command output', text);
+  const report =
+    text === '' ? undefined : scrolling('pre', 'report', 'Command output', linesOf(text));
   const picture = figure === undefined ? undefined : pictureOf(figure);
   const prints = printed ? scrolling('pre', 'printed', 'Printed output', printed) : undefined;
   if (counterexample && picture)
@@ -51,6 +81,13 @@ function partsOf(evaluation: Evaluation): Child {
     isShort ? [report, picture] : [picture, report],
     prints && [h('h2', {}, 'Printed by your algorithm'), prints],
   ];
+}
+
+/** Sentences wrap, but a diagram or a source line with its carets scrolls instead. */
+function linesOf(text: string): Child {
+  return text
+    .split(/((?:^.*[│─].*\n)+)/m)
+    .map((part, i) => (i % 2 === 0 ? part : h('span', { class: 'aligned', tabindex: 0 }, part)));
 }
 
 function traceOf(trace: readonly TracedRound[]): Child {

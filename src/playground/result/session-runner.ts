@@ -1,5 +1,8 @@
 import { EXIT } from '../../commands/framework/host.js';
 import type { RunnerOffer } from '../../explorer/algorithm/runner.js';
+import { textButton } from '../../explorer/browser/controls.js';
+import { set } from '../../explorer/browser/dom.js';
+import { save, svgBlob } from '../../explorer/browser/download.js';
 import type { PythonAssets } from '../../isolation/browser/python-assets.js';
 import { isPython } from '../../isolation/load/modules.js';
 import { commandLineFault, commandsOf } from '../../scenario/command-line.js';
@@ -12,12 +15,14 @@ import { StatusLine } from './status-line.js';
 
 /** What the site's playground adds to run Python. */
 export interface PythonSupport {
-  download(): Promise<PythonAssets>;
+  download(onProgress: (bytes: number) => void): Promise<PythonAssets>;
   /** Runs the algorithm of the explorer's page that these commands write. */
   runners(input: ProgramInput, assets: PythonAssets): RunnerOffer;
 }
 
 type Commands = ProgramInput['commands'];
+
+const PYTHON_MEGABYTES = 16;
 
 /** The virtual directory that contains the files. */
 const FOLDER = '/playground/here';
@@ -28,27 +33,38 @@ const FOLDER = '/playground/here';
  */
 export class SessionRunner {
   readonly status = new StatusLine();
-  readonly result = new ResultPanel();
+  readonly result: ResultPanel;
+  readonly saveFigure = textButton(
+    'Save figure',
+    () => save('figure.svg', svgBlob(this.#figure!)),
+    {
+      hidden: true,
+    },
+  );
   readonly explorer = new ExplorerDialog();
   readonly #program = new PlaygroundProgram();
   /** Going back to a session, by switching tabs or by undoing, needs no second run. */
   readonly #results = new WeakMap<Session, Evaluation>();
   #pythonAssets: PythonAssets | undefined;
+  #figure: string | undefined;
   #timer: number | undefined;
   /** Changes whenever a job is stopped, so that the job can tell after it has waited. */
   #job = 0;
   /** The result of the current job, while its diagram is still being drawn. */
   #undrawn: Evaluation | undefined;
 
-  /** `mark` is called with the errors of each result. */
+  /** `mark` is called with the errors of each result, and `open` with an algorithm to edit. */
   constructor(
     readonly python: PythonSupport | undefined,
     readonly mark: (remarks: readonly FileRemark[]) => void,
-  ) {}
+    open: (session: Session) => void,
+  ) {
+    this.result = new ResultPanel(open);
+  }
 
   /** Shows a session's result. If that needs a run, the run starts after `delay` milliseconds. */
   run(session: Session, delay = 0): void {
-    this.#stop();
+    this.#stop(session);
     const known = this.#results.get(session);
     if (known) {
       this.#show(known);
@@ -61,7 +77,7 @@ export class SessionRunner {
 
   /** Opens the page that the commands write. */
   async explore(session: Session, commands: Commands): Promise<void> {
-    this.#stop();
+    this.#stop(session);
     this.#showWorking('Opening …', session);
     const run = await this.#begin(session, commands);
     const page = await run?.(commands);
@@ -78,9 +94,14 @@ export class SessionRunner {
     const commands = commandsOf(session.line);
     const run = await this.#begin(session, commands);
     if (run === undefined) return;
-    for await (const result of evaluate(commands, run, this.result.width)) this.#undrawn = result;
+    for await (const result of evaluate(commands, run, this.result.width)) {
+      this.#undrawn = result;
+      // In Python, drawing takes another run, for which the verdict should not wait.
+      if (usesPython(commands)) this.status.showDrawing(result);
+    }
     this.#results.set(session, this.#undrawn!);
     this.#show(this.#undrawn!);
+    this.#stop(session);
   }
 
   /** Downloads Python when a job first needs it. Undefined if that fails or the job is stopped. */
@@ -90,9 +111,13 @@ export class SessionRunner {
   ): Promise<((commands: Commands) => Promise<Evaluation>) | undefined> {
     const job = this.#job;
     if (this.python && !this.#pythonAssets && usesPython(commands)) {
-      this.status.showProgress('downloading Python, which is needed only once');
+      const onProgress = (bytes: number): void => {
+        const done = `${Math.floor(bytes / 1e6)} of about ${PYTHON_MEGABYTES} MB`;
+        if (job === this.#job) this.status.showProgress(`downloading Python once: ${done}`);
+      };
+      onProgress(0);
       try {
-        this.#pythonAssets = await this.python.download();
+        this.#pythonAssets = await this.python.download(onProgress);
       } catch (error) {
         const reason = `Cannot download Python (${(error as Error).message}).`;
         if (job === this.#job) this.#show(errorOf(`${reason} Check your connection.`));
@@ -100,7 +125,10 @@ export class SessionRunner {
       }
       if (job !== this.#job) return undefined;
     }
-    if (this.python && usesPython(commands)) this.status.showProgress('running Python');
+    if (this.#pythonAssets && usesPython(commands)) {
+      const hasStarted = this.#pythonAssets.snapshots.size > 0;
+      this.status.showProgress(hasStarted ? 'running Python' : 'starting and running Python');
+    }
     const run = this.#program.begin((words) => this.status.showProgress(words));
     return (its) => run(this.#input(session, its));
   }
@@ -108,23 +136,29 @@ export class SessionRunner {
   #showWorking(words: string, session: Session): void {
     this.status.showWorking(words, () => {
       const result = this.#undrawn;
-      this.#stop();
-      if (result) this.#show(result);
-      else this.status.showStopped(() => this.run(session));
+      this.#stop(session);
+      if (result) return this.#show(result);
+      this.status.showStopped(() => this.run(session));
+      this.result.showStopped();
+      this.mark([]);
     });
+    set(this.saveFigure, 'hidden', true);
   }
 
   #show(evaluation: Evaluation): void {
     this.status.showVerdict(evaluation);
     this.result.show(evaluation);
+    this.#figure = evaluation.figure;
+    set(this.saveFigure, 'hidden', this.#figure === undefined);
     this.mark(evaluation.remarks ?? []);
   }
 
-  #stop(): void {
+  /** Stops the job, and prepares for another run of a session like this one. */
+  #stop({ line }: Session): void {
     this.#job++;
     this.#undrawn = undefined;
     clearTimeout(this.#timer);
-    this.#program.stop();
+    this.#program.stop(usesPython(commandsOf(line)) ? this.#pythonAssets : undefined);
   }
 
   #input(session: Session, commands: Commands): ProgramInput {

@@ -1,12 +1,14 @@
 import { EXIT } from '../../commands/framework/host.js';
 import { textButton } from '../../explorer/browser/controls.js';
 import { fill, h, set } from '../../explorer/browser/dom.js';
+import { capitalize } from '../../text/capitalize.js';
 import type { ProgramOutput } from '../program.js';
 
 const COLOURS: Readonly<Record<number, string>> = {
   [EXIT.holds]: 'good',
   [EXIT.fails]: 'bad',
   [EXIT.invalid]: 'bad',
+  [EXIT.incomplete]: 'open',
 };
 
 /** The verdict as a badge or, during a run, its progress and a button that stops it. */
@@ -29,12 +31,14 @@ export class StatusLine {
     this.#show('Stopped', '', ['Run again', runAgain]);
   }
 
-  showVerdict({ exit, verdict = 'done' }: ProgramOutput): void {
-    const words = exit === EXIT.bug ? 'This is a bug in sameview' : verdict;
-    this.#show(
-      words.replace(/^./, (it) => it.toUpperCase()),
-      COLOURS[exit] ?? '',
-    );
+  showVerdict(output: ProgramOutput): void {
+    this.#show(...badgeOf(output));
+  }
+
+  /** Shows the verdict of a job that can still be stopped. */
+  showDrawing(output: ProgramOutput): void {
+    this.#show(...badgeOf(output), ['Stop', this.#act!]);
+    this.showProgress('drawing');
   }
 
   #show(words: string, kind: string, action?: readonly [string, () => void]): void {
@@ -45,4 +49,13 @@ export class StatusLine {
     set(this.#button, 'hidden', action === undefined);
     this.#act = action?.[1];
   }
+}
+
+function badgeOf({
+  exit,
+  verdict = 'done',
+  missing,
+}: ProgramOutput): [words: string, kind: string] {
+  const words = exit === EXIT.bug ? 'This is a bug in sameview' : verdict;
+  return [capitalize(words), missing ? 'open' : (COLOURS[exit] ?? '')];
 }

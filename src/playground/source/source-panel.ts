@@ -6,6 +6,7 @@ import type { FileRemark } from '../program.js';
 import { type Example, mainFile, type Session, textFiles, withRenamed } from '../session.js';
 import { hintFor, type Tab } from '../tabs.js';
 import { languageIn } from './languages.js';
+import { questionButtons } from './questions.js';
 import type { TabHistory } from './tab-history.js';
 
 /**
@@ -17,6 +18,8 @@ export interface SourceActions extends UndoHistory {
   type(session: Session): void;
   /** An edit that is an undo step of its own, such as renaming a file. */
   change(session: Session): void;
+  /** Runs one of the tab's ready-made command lines. */
+  readonly ask: (line: string) => void;
   open(files: readonly File[]): void;
   reset(): void;
 }
@@ -26,7 +29,11 @@ export interface SourceActions extends UndoHistory {
  * shows its questions instead, which are ready-made command lines.
  */
 export class SourcePanel {
-  readonly #hint = h('p', { class: 'hint' });
+  readonly #hint = h('p', {
+    class: 'hint',
+    // A phone shows only its first line until it is tapped.
+    onclick: (): boolean => this.#hint.classList.toggle('open'),
+  });
   readonly #notice = h('p', { class: 'notice', role: 'status' });
   readonly #name = h('input', {
     class: 'name',
@@ -47,7 +54,7 @@ export class SourcePanel {
   readonly #undo = textButton('Undo', () => this.actions.undo());
   readonly #redo = textButton('Redo', () => this.actions.redo());
   readonly #toolbar = h('div', { class: 'toolbar' });
-  readonly #questions = h('ul', { class: 'questions' });
+  readonly #questions = h('div', { class: 'questions' });
   readonly #remarks = h('ul', { class: 'remarks' });
   readonly #editor: Editor;
   readonly element: HTMLElement;
@@ -91,7 +98,7 @@ export class SourcePanel {
     this.#session = session;
     if (isSameFile) this.#editor.update(session.files[this.#file] as string);
     else this.#showFile(mainFile(session) ?? '');
-    if (tab !== this.#tab) this.#listQuestions(tab);
+    if (tab !== this.#tab) fill(this.#questions, questionButtons(tab, this.actions.ask));
     this.#tab = tab;
     fill(this.#hint, withCode(hintFor(tab, start, session)));
     fill(this.#files, ...names.map((it) => new Option(it, it, false, it === this.#file)));
@@ -130,19 +137,6 @@ export class SourcePanel {
       h('span', {}, it.message),
     ]);
     fill(this.#remarks, each('li', items));
-  }
-
-  #listQuestions({ questions = [] }: Tab): void {
-    const buttons = questions.map(({ title, line, note }) =>
-      textButton(
-        [title, h('small', {}, note ?? h('code', {}, line))],
-        () => this.actions.change({ line, files: {} }),
-        {
-          value: line,
-        },
-      ),
-    );
-    fill(this.#questions, each('li', buttons));
   }
 
   #showFile(name: string): void {

@@ -70,10 +70,22 @@ export class TabHistory {
     this.#save({ past: [...past, current], current: future[0]!, future: future.slice(1) });
   }
 
+  /** Takes over what another window has saved. Returns whether there was anything new. */
+  catchUp(): boolean {
+    // Work that the browser has refused to store exists only in this window.
+    const other = this.isSaved ? this.#readNew() : undefined;
+    if (other === undefined) return false;
+    this.#versions = other;
+    this.#lastTyped = Number.NEGATIVE_INFINITY;
+    return true;
+  }
+
   #save(versions: Versions): void {
-    // What another window has saved in the meantime becomes an undo step, so that it is not lost.
-    const other = this.#readNew()?.current;
-    this.#versions = other ? { ...versions, past: [...versions.past, other] } : versions;
+    // What another window has saved in the meantime becomes undo steps, so that it is not lost.
+    const own = allIn(versions);
+    const other = this.#readNew();
+    const unseen = other ? allIn(other).filter((it) => !own.some((x) => isSameSession(it, x))) : [];
+    this.#versions = { ...versions, past: [...versions.past, ...unseen] };
     this.#lastTyped = Number.NEGATIVE_INFINITY;
     try {
       const text = JSON.stringify(withinLimit(this.#versions));
@@ -97,6 +109,10 @@ export class TabHistory {
       return undefined;
     }
   }
+}
+
+function allIn({ past, current, future }: Versions): readonly Session[] {
+  return [...past, ...future, current];
 }
 
 function withinLimit({ past, current, future }: Versions): Versions {

@@ -68,6 +68,19 @@ test('text saved by a second browser window can be recovered with undo', () => {
   expect(later.current).toEqual(session('homework'));
 });
 
+test('a window that has missed a change keeps the other window’s undo steps too', () => {
+  const store = memory();
+  const [older, newer] = [opened(store), opened(store)];
+  newer.change(session('homework'));
+  newer.change(session('reset'));
+  older.change(session('one key'));
+  expect(newer.catchUp()).toBe(true);
+  expect(newer.current).toEqual(session('one key'));
+  newer.undo();
+  newer.undo();
+  expect(newer.current).toEqual(session('homework'));
+});
+
 test('a long history is truncated in storage, keeping the latest steps', () => {
   const store = memory();
   const history = opened(store);
