@@ -15,6 +15,7 @@ import { header, type Mode, mainPane } from './page-frame.js';
 import { type ChainContext, type Panel, type ShownLink, Tabs } from './panel.js';
 import { PositionBar } from './position-bar.js';
 import { ReasonPanel } from './reason-panel.js';
+import { sizePicker } from './size-picker.js';
 import type { Track } from './slider.js';
 import { verdictLine } from './verdict-line.js';
 import { counterexamplePanel } from './views/counterexample-panel.js';
@@ -148,6 +149,7 @@ export class ChainPage implements Mode, ChainContext {
 
   #build(): HTMLElement {
     const { subject } = this;
+    const picker = sizePicker(subject);
     const headerItems = [this.#linkTitle, this.#tabs.element, this.#viewerLabel];
     const main = mainPane(headerItems, this.#summary, this.#tabs.elements, this.#announcement);
     const kind = this.#outline === undefined ? 'columns bare' : 'columns';
@@ -155,11 +157,16 @@ export class ChainPage implements Mode, ChainContext {
     return h(
       'div',
       { class: 'mode' },
-      h('a', { class: 'skip', href: '#stage', onclick: skip }, 'Skip to the diagrams'),
+      h(
+        'nav',
+        { 'aria-label': 'Shortcut' },
+        h('a', { class: 'skip', href: '#stage', onclick: skip }, 'Skip to the diagrams'),
+      ),
       header({
         title: subject.kind === 'generated' ? subject.theorem : subject.file,
         verdict: verdictLine(subject),
-        facts: factsOf(subject, this.chain.last),
+        picker,
+        facts: factsOf(subject, this.chain.last).slice(picker ? 2 : 0),
         help: 'chain',
         picture: () => ({
           name: `link-${positionText(this.link).replaceAll(',', '').replace('…', '--')}`,

@@ -1,4 +1,5 @@
 import { type Child, type DomAttributes, each, fill, h, set, svgElement } from './dom.js';
+import { followTheme, switchTheme, type Theme } from './theme.js';
 
 export function textButton(
   content: Child,
@@ -53,27 +54,17 @@ export function sidePane(side: 'left' | 'right', title: string, body: HTMLElemen
   return pane;
 }
 
-const THEMES = ['auto', 'light', 'dark'] as const;
-
-type Theme = (typeof THEMES)[number];
-
 const NAMES: Readonly<Record<Theme, string>> = {
   auto: 'System',
   light: 'Light',
   dark: 'Dark',
 };
 
-/** A button that cycles through the system, light and dark themes. Each mode has its own. */
+/** A button that cycles through the system, light and dark themes. */
 export function themeButton(): HTMLElement {
-  const root = document.documentElement;
-  const current = () => (root.dataset['theme'] ?? 'auto') as Theme;
-  const show = (it: HTMLButtonElement) =>
-    relabel(it, icon(current()), `Colours: ${NAMES[current()]}`);
-  const turn = (): void => {
-    set(root, 'data-theme', THEMES[THEMES.indexOf(current()) + 1]);
-    for (const it of document.querySelectorAll<HTMLButtonElement>('.theme')) show(it);
-  };
-  return show(textButton('', turn, { class: 'theme' }));
+  const it = textButton('', switchTheme, { class: 'theme' });
+  followTheme((theme) => relabel(it, icon(theme), `Colours: ${NAMES[theme]}`));
+  return it;
 }
 
 /** The icons are 16×16 SVG paths, because not every font has these characters. */

@@ -31,6 +31,8 @@ export function hasEditor(): boolean {
 export interface Heading {
   readonly title: string;
   readonly verdict: HTMLElement;
+  /** Fields that choose another subject. */
+  readonly picker?: HTMLElement | undefined;
   readonly facts: readonly string[];
   readonly help: HelpPage;
   readonly picture: () => Downloadable;
@@ -39,7 +41,8 @@ export interface Heading {
 }
 
 /** The header: the page's subject and verdict, with the page-wide tools on the right. */
-export function header({ title, verdict, facts, help, picture, hasLesson }: Heading): HTMLElement {
+export function header(heading: Heading): HTMLElement {
+  const { title, verdict, picker, facts, help, picture, hasLesson } = heading;
   document.title = `sameview: ${title}`;
   const list = each('li', facts.map(label));
   const tools = [
@@ -56,7 +59,13 @@ export function header({ title, verdict, facts, help, picture, hasLesson }: Head
     h(
       'div',
       { class: 'claim' },
-      h('div', { class: 'brand' }, 'sameview', h('ul', { class: 'facts row minor' }, ...list)),
+      h(
+        'div',
+        { class: 'brand' },
+        h('span', { class: 'product' }, 'sameview'),
+        picker,
+        h('ul', { class: 'facts row minor' }, ...list),
+      ),
       h('h1', {}, label(title)),
       verdict,
     ),

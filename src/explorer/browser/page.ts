@@ -8,6 +8,7 @@ import { set } from './dom.js';
 import { EditPage } from './edit-page.js';
 import { LessonPage } from './lesson/lesson-page.js';
 import { hasEditor, type Mode, modeLink, openPage } from './page-frame.js';
+import { pickedSubject } from './size-picker.js';
 import { serve } from './verdict-line.js';
 
 /* The script for a chain page. It also runs in the worker, which has no document. */
@@ -20,8 +21,9 @@ else open();
  * first use.
  */
 function open(): void {
-  const subject = openPage();
-  if ('steps' in subject) return;
+  const embedded = openPage();
+  if ('steps' in embedded) return;
+  const subject = pickedSubject(embedded);
   const addressBar = new AddressBar((hash) => currentFragment(hash, failureHash(subject)));
   const builders = modesOf(subject, addressBar);
   const start = subject.kind === 'generated' ? subject.opensOn : undefined;

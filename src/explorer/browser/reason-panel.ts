@@ -82,7 +82,7 @@ function purposeBox(lemmas: ChainPart, { after, comparison }: ShownLink): HTMLEl
     'div',
     { class: 'purpose' },
     h('p', {}, h('b', {}, 'Purpose: '), label(purpose)),
-    h('p', { class: 'place minor' }, label(shown.join(' ⊃ '))),
+    h('p', { class: 'place minor' }, label(`Part of: ${shown.join(', and within that ')}`)),
     h(
       'p',
       { class: 'place minor' },

@@ -23,8 +23,8 @@ const MISSING = '–';
 
 const KEYS = [
   `A view is a process’s own input and the inputs it received. ${MISSING} is a missing message.`,
-  'Each box lists the inputs that its column’s process knew after round 1. ' +
-    `${MISSING} marks a missing input or report.`,
+  'Each box is a round-2 message from its column’s process. It lists the inputs that this sender ' +
+    `heard in round 1, starting with p0’s. ${MISSING} marks a missing input or message.`,
 ];
 
 const NAMED_KEY =

@@ -164,7 +164,7 @@ test.each([
     for (const [place, selector] of [
       ['generals', '.both'],
       ['crashes-3', '.collapsed'],
-      ['crashes-4&trick=&crashes-4=1-0-1-0-1-0-1-0-0', '.between table'],
+      ['crashes-4&trick=&crashes-4=1-0-1-0-1-0-1-0-0', '.both[data-large]'],
       ['contradiction&trick=&contradiction=15-done', '.contradiction'],
     ] as const) {
       await visit.page.goto(visit.page.url().replace(/#.*/, `#lesson=${place}`));
@@ -192,4 +192,15 @@ test('a proof that is still playing does not change the URL of the lesson', asyn
   await visit.sees('1. How many rounds');
   await visit.page.clock.runFor(2000);
   expect(await visit.page.evaluate(() => location.hash)).toBe('#lesson');
+});
+
+test('a scene with four processes shows the views only on request', async () => {
+  const visit = await chromium.visit(await lesson('#lesson=trick'));
+  const shown = () =>
+    Promise.all(['.previous', 'td .boxes'].map((it) => visit.count(`${it}:visible`)));
+  await visit.click('Show a move');
+  expect(await shown()).toEqual([0, 0]);
+  expect(await visit.text('.current')).toContain('notices');
+  await visit.click('Compare the views');
+  expect(await shown()).toEqual([1, 6]);
 });

@@ -2,7 +2,7 @@ import { handleName } from '../../../draw/board/board.js';
 import { stripPoster } from '../../../draw/board/strip-svg.js';
 import type { LessonProgress } from '../../lesson/game.js';
 import { chainFile } from '../../lesson/own-chain.js';
-import { trick } from '../../lesson/scenes/two-crashes.js';
+import { TEXTBOOK_LINKS, trick, WHY_SHORTER } from '../../lesson/scenes/two-crashes.js';
 import { BONUS, ENDING, LARGER } from '../../lesson/scenes.js';
 import { ChainWalkthrough } from '../../lesson/walkthrough.js';
 import { textButton } from '../controls.js';
@@ -51,6 +51,7 @@ export function endingView(
     {},
     h('h2', {}, progress.play(trick).isDone && !isShared ? 'Your proof' : 'The proof'),
     h('p', {}, summary),
+    steps < TEXTBOOK_LINKS ? h('p', {}, WHY_SHORTER) : undefined,
     poster.element,
     tools,
     note,

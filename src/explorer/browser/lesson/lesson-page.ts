@@ -14,7 +14,6 @@ import { emphasised } from './emphasised.js';
 import { endingView } from './ending-view.js';
 import { LevelsView } from './levels-view.js';
 import { PuzzleView } from './puzzle-view.js';
-import { siteUrl } from './site.js';
 import type { LessonStage, SceneView } from './stage.js';
 import { WalkthroughView } from './walkthrough-view.js';
 
@@ -49,10 +48,8 @@ export class LessonPage implements Mode, LessonStage {
     const presenter = presenterKeys(this.element, () => this.#go(this.#scene));
     const present = textButton('Present', presenter.p);
     const forKeys = h('span', { class: 'for-keys row' }, present, helpButton('lesson'));
-    const home = siteUrl('home');
-    const brand = home && h('a', { class: 'home', href: home, target: '_top' }, 'sameview');
     this.element.append(
-      h('header', { class: 'row' }, brand, this.#scenes, links, forKeys, themeButton()),
+      h('header', { class: 'row' }, this.#scenes, links, forKeys, themeButton()),
       h(
         'main',
         {},

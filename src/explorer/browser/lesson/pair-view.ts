@@ -3,18 +3,29 @@ import { grouped } from '../../../text/count.js';
 import type { BoardPair } from '../../lesson/pair.js';
 import type { ViewsRow, ViewsTable } from '../../lesson/views.js';
 import { BoardView } from '../board-view.js';
+import { textButton } from '../controls.js';
 import { type Child, each, fill, h, set } from '../dom.js';
 import { emphasised } from './emphasised.js';
 
 const VERDICTS = { '': '', '=': 'witness', '≠': 'notices' } as const;
 
-/** The previous and the current execution, with every process's view in both between them. */
+/** The reader's request for details lasts from scene to scene. */
+let showsDetails = false;
+
+/**
+ * The previous and the current execution, with every process's view in both between them. Where
+ * that is too much at once, the style sheet shows only the current execution and who notices the
+ * change, until the reader asks for the rest.
+ */
 export class PairView {
   readonly #before: BoardView;
   readonly #after: BoardView;
   readonly #captions = [h('figcaption'), h('figcaption')] as const;
   readonly #between = h('div', { class: 'between' });
   readonly #key = h('p');
+  readonly #compare = textButton('Compare the views', () => this.#showDetails(!showsDetails), {
+    class: 'compare',
+  });
   readonly element: HTMLElement;
   readonly legend: HTMLElement;
 
@@ -32,7 +43,8 @@ export class PairView {
       this.#between,
       h('figure', { class: 'current' }, this.#captions[1], this.#after.element),
     );
-    this.legend = h('div', { class: 'keys' }, this.#key, this.#after.legend);
+    this.legend = h('div', { class: 'keys' }, this.#compare, this.#key, this.#after.legend);
+    this.#showDetails(showsDetails);
   }
 
   show(pair: BoardPair, motion?: Parameters<BoardView['show']>[1]): void {
@@ -46,10 +58,17 @@ export class PairView {
     set(this.element, 'data-outcome', outcome);
     set(this.element, 'data-end', isEnd);
     set(this.element, 'data-deep', !isEnd && rounds > 1 && between.senders.length > 0);
+    set(this.element, 'data-large', !isEnd && rounds > 1 && n > 3);
     set(this.element, 'data-playable', after.handles && (rounds > 1 ? 'crowded' : true));
     this.element.style.setProperty('--n', String(n));
     this.#after.show({ ...after, omitsSigns: true }, motion);
     this.#before.show({ ...before, omitsSigns: true });
+  }
+
+  #showDetails(isShown: boolean): void {
+    showsDetails = isShown;
+    set(this.element, 'data-brief', !isShown);
+    set(this.#compare, 'aria-expanded', String(isShown));
   }
 
   /** Puts each row of the table at the height of its process's line. */

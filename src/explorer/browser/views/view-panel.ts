@@ -70,7 +70,11 @@ export class ViewPanel implements Panel {
       'table',
       { class: 'view' },
       h('caption', { class: 'hidden' }, `p${process}’s view`),
-      h('thead', {}, headerRow([h('span', { class: 'hidden' }, 'when'), 'first', 'second'])),
+      h(
+        'thead',
+        {},
+        headerRow([h('span', { class: 'hidden' }, 'when'), 'first execution', 'second execution']),
+      ),
       h('tbody', {}, startRow(comparison, process), ...rows),
     );
   }
@@ -181,7 +185,7 @@ function startRow(comparison: Comparison, process: number): HTMLElement {
   return tableRow('start', isDifferent ? 'parts' : 'same', 'initial state', cells);
 }
 
-/** If there is only one cell, it spans both executions. */
+/** If there is only one cell, it applies to both executions. */
 function tableRow(
   kind: string,
   status: ViewRow['status'],
@@ -190,7 +194,9 @@ function tableRow(
 ): HTMLElement {
   const meaning = h('span', { class: 'hidden' }, MEANINGS[status]);
   const symbol = h('span', { class: 'sign', title: MEANINGS[status] }, SYMBOLS[status], meaning);
-  const columns = cells.map((cell) => h('td', { colspan: cells.length === 1 ? 2 : 1 }, cell));
+  const columns = [cells[0], cells[1] ?? h('span', { class: 'minor' }, 'the same')].map((cell) =>
+    h('td', {}, cell),
+  );
   return h(
     'tr',
     { class: `${kind} ${status}` },

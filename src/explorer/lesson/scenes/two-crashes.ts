@@ -125,6 +125,14 @@ function trickFor(receiver: number, moves: readonly Handle[]): readonly Handle[]
   return moves.map((move) => renamed(move, (p) => names[p]!));
 }
 
+export const TEXTBOOK_LINKS = 148;
+
+/** The chain uses the trick 24 times, so each of its links counts 24 times. */
+export const WHY_SHORTER =
+  `The full proof has ${TEXTBOOK_LINKS} links, because its trick stops all of the receiver’s ` +
+  'reports and takes 5 links. Stopping one report leaves a witness too, and takes 3. The trick ' +
+  'is used 24 times, which makes 100 links instead.';
+
 export const wholeChain: Walkthrough = {
   name: 'chain',
   title: 'The whole chain',
@@ -137,7 +145,7 @@ export const wholeChain: Walkthrough = {
     'press Play.',
   more:
     'In the strip, each process fades out as 0 and comes back as 1. No execution has more than ' +
-    'two crashes.',
+    `two crashes. ${WHY_SHORTER}`,
   chain(solutions) {
     const receivers = [3, 2, 1];
     const moves = solutions(trick);
