@@ -56,25 +56,25 @@ function messageTextOf(session: PythonSession): NonNullable<Algorithm['messageTe
   const ask = <T>(method: string, given: unknown) =>
     session.requestCached<T>(`${method} ${given}`, () => [method, given]);
   return {
-    write: (id) => ask('write_message', id),
+    write: (id) => ask('messages.write', id),
     read(text) {
-      const { number, error } = ask<{ number?: number; error?: string }>('read_message', text);
+      const { number, error } = ask<{ number?: number; error?: string }>('messages.read', text);
       if (error !== undefined) throw new SyntaxError(error);
       return number;
     },
   };
 }
 
-/** Parts of messages are numbered like messages. See `parts.py`. */
+/** Parts of messages are numbered like messages. See `messages.py`. */
 export function messageStructureOf({ session, found }: LoadedClass): MessageStructure {
   const ask = <T>(...request: readonly [string, ...unknown[]]) =>
     session.requestCached<T>(JSON.stringify(request), () => request);
   return {
-    open: (id) => ask('open_message', id),
+    open: (id) => ask('messages.open', id),
     builder: {
-      rebuilt: (id, parts, dropped) => ask('rebuild_message', id, parts, dropped) ?? undefined,
-      extended: (id, donor, index) => ask('extend_message', id, donor, index) ?? undefined,
-      literal: (value) => ask('literal_message', value),
+      rebuilt: (id, parts, dropped) => ask('messages.rebuild', id, parts, dropped) ?? undefined,
+      extended: (id, donor, index) => ask('messages.extend', id, donor, index) ?? undefined,
+      literal: (value) => ask('messages.literal', value),
     },
     hasDefaultText: !found.showsMessages,
   };

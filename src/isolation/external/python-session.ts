@@ -10,7 +10,7 @@ import { NotPlainData } from '../../refute/algorithm/message.js';
 import type { ExternalOptions } from './options.js';
 import type { PythonHost, PythonInterpreter } from './python-host.js';
 
-/** A request to the driver: the name of a method in `steps.py`, and its arguments. */
+/** A request to the driver: a method of `steps.py`, such as `messages.open`, and its arguments. */
 type PythonRequest = readonly [string, ...unknown[]];
 
 interface PythonReply {

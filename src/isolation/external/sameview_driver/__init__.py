@@ -11,8 +11,10 @@ varying.py       finds the variables that get a new value in each instance
 store.py         numbers states and messages
 values.py        copies and compares Python values
 copier.py        copies frequently used values faster
+results.py       turns return values into JSON data
 decisions.py     normalises decisions, so that equal ones have the same text
-parts.py         splits and rebuilds messages, so that a Byzantine process can forge them
+messages.py      answers the requests with which a Byzantine process forges messages
+parts.py         splits and rebuilds containers
 message_text.py  writes and reads messages as text
 names.py         names the classes and constants that such a text can refer to
 shared.py        detects changes to globals, class variables and default arguments

@@ -9,7 +9,6 @@ copies a process.
 from __future__ import annotations
 
 import contextlib
-import operator
 import os
 import types
 import warnings
@@ -17,19 +16,18 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from . import parts, source
+from . import source
 from .assumptions import Reach
-from .decisions import Decisions, normalised
-from .failure import Failure, call, raised
+from .failure import Failure, call
 from .hashing import SetUse
 from .load import Definition, Problem, checked_process, untested, with_problem
-from .message_text import MessageText, NoText
-from .names import Names
+from .messages import Messages
 from .plain import Host, PlainSteps
 from .printed import unprinted
+from .results import Results
 from .shared import SharedData
 from .store import PLAIN_DATA, Store, frozen, shown
-from .values import Freezer, Thawer, Tree, Uncopyable, leaves_of
+from .values import Thawer, Tree, leaves_of
 from .varying import ImportedValues
 
 WAIVER = "If it never affects a result, use --assume-stateless"
@@ -39,7 +37,10 @@ ALWAYS_REPEATED, REPEAT_EVERY = 2000, 17
 
 
 class Steps:
-    """The requests that sameview can make. Each public method returns JSON data."""
+    """The requests that sameview can make, apart from those of `plain` and `messages`.
+
+    Each public method returns JSON data.
+    """
 
     def __init__(self, begin_call: Callable[[int], None], path: str, name: str | None) -> None:
         self._begin_call = begin_call
@@ -53,10 +54,8 @@ class Steps:
         self._seems_repeatable = False
         self._defers_random_check = False
         self._calls: Counter[str] = Counter()
-        self._decisions = Decisions()
-        self._text: MessageText | None = None
-        self._opened_constants: dict[tuple[object, ...], int] = {}
-        """The numbers of the module-level containers that `open_message` saw, by `content_key`."""
+        self.messages = Messages(self._store, self._shared)
+        self._results = Results(self._store, self._shared, self.messages)
         self._reach = Reach(self._shared.modules)
         """The libraries and built-ins that the code uses and that cannot be watched."""
         others = [
@@ -67,8 +66,8 @@ class Steps:
             Host(
                 self._algorithm,
                 self._store,
-                self._names,
-                self._decision,
+                self.messages.names,
+                self._results.decision,
                 self._check_shared,
                 begin_call,
                 ImportedValues(self._shared.modules),
@@ -101,7 +100,7 @@ class Steps:
         self._seems_repeatable = is_watching and not self._reach.unrepeatable
 
     def rounds(self, problem: Problem, n: int, f: int) -> object:
-        return self._as_json(call(with_problem(self._algorithm.rounds, problem), n, f))
+        return self._results.as_json(call(with_problem(self._algorithm.rounds, problem), n, f))
 
     def supports_size(self, problem: Problem, n: int, f: int) -> object:
         function = self._algorithm.supports_size
@@ -157,7 +156,7 @@ class Steps:
                     return None
                 self._check_shared("receive")
                 self._begin_call(2 * i + 1)
-                return self._decision(call(process.decide))
+                return self._results.decision(call(process.decide))
 
             def attempt() -> tuple[Tree, object]:
                 return self._run(state, run) if keeps_states else (None, run(self._copy(state)))
@@ -175,16 +174,18 @@ class Steps:
             return [take(i, *step) for i, step in enumerate(steps)]
 
     def decide(self, state: int) -> object:
-        return self._step("decide", state, lambda process: self._decision(call(process.decide)))
+        return self._step(
+            "decide", state, lambda process: self._results.decision(call(process.decide))
+        )
 
     def holds(self, table: str, name: str, fields: dict[str, Any]) -> object:
         """Evaluates a predicate from the user's "properties", "always" or "sometimes" table."""
         if "states" in fields:
             fields["states"] = [None if it is None else self._state(it) for it in fields["states"]]
-        fields["decisions"] = [self._read_decision(it) for it in fields["decisions"]]
+        fields["decisions"] = [self._results.read_decision(it) for it in fields["decisions"]]
         answer = call(self._algorithm.predicates[table][name], types.SimpleNamespace(**fields))
         self._check_shared(f'"{name}"')
-        return answer if isinstance(answer, bool) else self._as_json(answer)
+        return answer if isinstance(answer, bool) else self._results.as_json(answer)
 
     def show(self, kind: str, number: int) -> str:
         """The text for a trace. `kind` is "state" or "message"."""
@@ -206,86 +207,15 @@ class Steps:
         def attempt() -> list[Tree]:
             found = call(function, *arguments)
             if not isinstance(found, (list, range, types.GeneratorType)):
-                reason = f"byzantine_messages returns {self._repr(found)}, which is not a list"
+                text = shown(found, None, self._shared.classes)
+                reason = f"byzantine_messages returns {text}, which is not a list"
                 raise Failure("shape", reason, "return a list of messages, or [] to add none")
             return [self._freeze(it, is_message=True) for it in call(list, found) if it is not None]
 
         return [self._number(it) for it in self._repeat("byzantine_messages", attempt)]
 
-    def write_message(self, number: int) -> str:
-        try:
-            with unprinted():
-                return self._message_text().write(self._store.trees[number])
-        except NoText as error:
-            reason = f"a Byzantine message cannot be written down, because it contains {error}"
-            hint = "send numbers, strings, containers and instances of your own classes"
-            raise Failure("shape", reason, hint) from None
-
-    def read_message(self, text: str) -> object:
-        try:
-            tree = self._message_text().read(text)
-        except NoText as error:
-            return {"error": str(error)}
-        except SyntaxError as error:
-            return {"error": f"it is not a Python expression ({error.msg})"}
-        except Exception as error:
-            return {"error": raised(error).reason}
-        return {} if tree is None else {"number": self._number(tree)}
-
-    def open_message(self, number: int) -> object:
-        """The top level of a message, or of a part of one, with its parts as numbers."""
-        value = self._copy(number)
-        container = parts.opened(value)
-        # A module's own object need not be copyable, because it is sent as it is.
-        with contextlib.suppress(Failure):
-            if container is not None:
-                numbers = [
-                    self._number(self._freeze(it, is_message=True)) for it in container.parts
-                ]
-                if id(value) in self._constants.numbers:
-                    self._opened_constants.setdefault(parts.content_key(value, numbers), number)
-                return {**container._asdict(), "parts": numbers}
-        leaf = {"kind": "leaf", "identity": str(number), "text": self._repr(value)}
-        if type(value) is str:
-            return {**leaf, "string": value}
-        is_number = type(value) in (int, float) and abs(value) < 2**53
-        return {**leaf, "number": value} if is_number else leaf
-
-    def rebuild_message(self, template: int, numbers: list[int], dropped: int | None) -> int | None:
-        """A container like the template with other parts, or None if there can be none."""
-        value = self._copy(template)
-        # Code may recognise a module's own object by its identity, which a copy would lose.
-        constant = self._opened_constants.get(parts.content_key(value, numbers))
-        if constant is not None and dropped is None:
-            return constant
-        return self._forged(lambda: parts.rebuilt(value, list(map(self._copy, numbers)), dropped))
-
-    def extend_message(self, template: int, donor: int, index: int) -> int | None:
-        """A record like the template with an entry of the donor, or None if there can be none."""
-        return self._forged(lambda: parts.extended(self._copy(template), self._copy(donor), index))
-
-    def _forged(self, make: Callable[[], object]) -> int | None:
-        """The number of a forged message, or None if it cannot be built or written as text."""
-        # The parts may be unhashable, and a class of the user's may reject them.
-        with unprinted(), contextlib.suppress(Exception):
-            tree = self._freeze(make(), is_message=True)
-            self._message_text().write(tree)
-            return self._number(tree)
-        return None
-
-    def literal_message(self, value: int | str | None) -> int:
-        return self._number(value)
-
     def _state(self, number: int) -> object:
         return self.plain.observed(number) if number < 0 else self._copy(number)
-
-    def _names(self) -> Names:
-        return self._message_text().names
-
-    def _message_text(self) -> MessageText:
-        if self._text is None or self._text.names.modules is not self._shared.modules:
-            self._text = MessageText(Names(self._shared.modules), self._constants)
-        return self._text
 
     @contextlib.contextmanager
     def _batch(self, name: str) -> Iterator[None]:
@@ -353,41 +283,3 @@ class Steps:
 
     def _freeze(self, value: object, is_message: bool = False) -> Tree:
         return frozen(value, self._constants, is_message)
-
-    def _as_json(self, value: Any) -> object:
-        """A result as JSON data. Anything that JSON cannot hold becomes {"repr": text}."""
-        if value is None or type(value) is str:
-            return value
-        if hasattr(type(value), "__index__") and abs(operator.index(value)) < 2**53:
-            return int(value)
-        if type(value) is float and abs(value) < 2**53:
-            return value
-        return {"repr": self._repr(value)}
-
-    def _decision(self, value: object) -> object:
-        """Like `_as_json`, but adds a "text" from which a property can get the value back."""
-        if value is None or type(value) is str:
-            return value
-        value = normalised(value)
-        plain = self._as_json(value)
-        if not isinstance(plain, dict):
-            self._decisions.add(plain, repr(plain))
-            return plain
-        try:
-            tree = Freezer(self._constants, is_message=True).freeze(value)
-            with unprinted():
-                text = self._message_text().write(tree)
-        except (NoText, Uncopyable):
-            return plain
-        self._decisions.add(Thawer(self._constants).thaw(tree), text)
-        return {**plain, "text": text}
-
-    def _read_decision(self, data: Any) -> object:
-        """Turns a decision from sameview back into the value that `_decision` was given."""
-        if not isinstance(data, dict):
-            return data
-        with unprinted():
-            return Thawer(self._constants).thaw(self._message_text().read(data["$text"]))
-
-    def _repr(self, value: object) -> str:
-        return shown(value, None, self._shared.classes)

@@ -1,0 +1,56 @@
+"""Turns the values that the user's functions return into JSON data, and decisions back again."""
+
+from __future__ import annotations
+
+import operator
+from typing import Any
+
+from .decisions import Decisions, normalised
+from .message_text import NoText
+from .messages import Messages
+from .printed import unprinted
+from .shared import SharedData
+from .store import Store, shown
+from .values import Freezer, Thawer, Uncopyable
+
+
+class Results:
+    def __init__(self, store: Store, shared: SharedData, messages: Messages) -> None:
+        self._constants = store.constants
+        self._shared, self._messages = shared, messages
+        self._decisions = Decisions()
+
+    def as_json(self, value: Any) -> object:
+        """A result as JSON data. Anything that JSON cannot hold becomes {"repr": text}."""
+        if value is None or type(value) is str:
+            return value
+        if hasattr(type(value), "__index__") and abs(operator.index(value)) < 2**53:
+            return int(value)
+        if type(value) is float and abs(value) < 2**53:
+            return value
+        return {"repr": shown(value, None, self._shared.classes)}
+
+    def decision(self, value: object) -> object:
+        """Like `as_json`, but adds a "text" from which a property can get the value back."""
+        if value is None or type(value) is str:
+            return value
+        value = normalised(value)
+        plain = self.as_json(value)
+        if not isinstance(plain, dict):
+            self._decisions.add(plain, repr(plain))
+            return plain
+        try:
+            tree = Freezer(self._constants, is_message=True).freeze(value)
+            with unprinted():
+                text = self._messages.text().write(tree)
+        except (NoText, Uncopyable):
+            return plain
+        self._decisions.add(Thawer(self._constants).thaw(tree), text)
+        return {**plain, "text": text}
+
+    def read_decision(self, data: Any) -> object:
+        """Turns a decision from sameview back into the value that `decision` was given."""
+        if not isinstance(data, dict):
+            return data
+        with unprinted():
+            return Thawer(self._constants).thaw(self._messages.text().read(data["$text"]))
