@@ -197,9 +197,16 @@ export class AlgorithmFaultError extends Error {
   }
 }
 
-/** The outcome of an execution. @throws AlgorithmFaultError if the algorithm misbehaved in it */
-export function outcomeOf(trial: (Outcome & { readonly kind: 'ran' }) | Unjudged): Outcome {
+type Ran = Outcome & { readonly kind: 'ran' };
+
+/** @throws AlgorithmFaultError if the algorithm misbehaved in this execution */
+export function requireNoFault(trial: Ran | Unjudged): asserts trial is Ran {
   if (trial.kind === 'faulty') throw new AlgorithmFaultError(trial.fault);
+}
+
+/** The outcome of an execution. @throws AlgorithmFaultError if the algorithm misbehaved in it */
+export function outcomeOf(trial: Ran | Unjudged): Outcome {
+  requireNoFault(trial);
   return { execution: trial.execution, decisions: trial.decisions };
 }
 

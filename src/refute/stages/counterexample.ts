@@ -1,5 +1,6 @@
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Work } from '../../work.js';
-import { outcomeOf } from '../algorithm/fault.js';
+import { requireNoFault } from '../algorithm/fault.js';
 import type { Counterexample } from '../algorithm/property.js';
 import { CONSENSUS } from '../algorithm/property.js';
 import { causesOf } from '../counterexample/cause.js';
@@ -10,6 +11,7 @@ import { suggestionsFor } from '../counterexample/suggestions.js';
 import { forgottenEarly } from '../counterexample/uncounted-answer.js';
 import { confirmOutcomes } from '../plain-runs/confirm.js';
 import { assumptionsFromVariants } from '../plain-runs/variants.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
 import { isRecordable, runRecordingSent } from '../runtime/simulator/watched.js';
 import type { ConfirmedCounterexample, CounterexampleStage, StageResult } from './stage.js';
 import type { StageSubject } from './subject.js';
@@ -63,11 +65,24 @@ function shrinkAndConfirm(
   limit: number,
 ): Shrunk {
   const shrunk = shrink(simulator, problem, found, limit);
-  outcomeOf(simulator.repeat(shrunk.counterexample));
-  // A simulator's first run detects writes to a message, which sloppy mode would silently drop.
+  requireRepeatable(simulator, shrunk.counterexample);
   for (const { execution } of [found, shrunk.counterexample])
-    outcomeOf(simulator.of(simulator.algorithm).run(execution));
+    requireUnmodifiedMessages(simulator, execution);
   return shrunk;
+}
+
+/** @throws AlgorithmFaultError if the algorithm decides differently when it is run again */
+function requireRepeatable(simulator: Simulator, counterexample: Counterexample): void {
+  requireNoFault(simulator.repeat(counterexample));
+}
+
+/**
+ * Messages are frozen, so code in sloppy mode that writes to one fails silently, which may be the
+ * real cause of the violation. Only a simulator's first run detects that, so this makes a new one.
+ * @throws AlgorithmFaultError if the algorithm writes to a message in this execution
+ */
+function requireUnmodifiedMessages(simulator: Simulator, execution: Execution): void {
+  requireNoFault(simulator.of(simulator.algorithm).run(execution));
 }
 
 function explainFound(

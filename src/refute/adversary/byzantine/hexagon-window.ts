@@ -27,13 +27,16 @@ export function windowOutcome(
   run: DoublesRun,
 ): Outcome {
   const inputs: number[] = new Array(n);
-  for (const it of [members[0]!, ...doubles[members[0]!]!.hears])
+  const first = members[0]!;
+  for (const it of [first, ...doubles[first]!.hears])
     inputs[doubles[it]!.process] = doubles[it]!.input;
   const doubleOf = new Map(members.map((it) => [doubles[it]!.process, it]));
   const byzantine = [...inputs.keys()].filter((p) => !doubleOf.has(p));
   return {
     execution: withFailures(inputs, [], byzantine.map(emptyForgery)),
-    decisions: inputs.map((_, p) => run.decisions[doubleOf.get(p) ?? -1]),
+    decisions: inputs.map((_, p) =>
+      doubleOf.has(p) ? run.decisions[doubleOf.get(p)!] : undefined,
+    ),
   };
 }
 
@@ -52,20 +55,22 @@ export function windowExecution(
   const { inputs, omissions: marks = [] } = windowOutcome(proof, members, run).execution;
   const byzantine = marks.map(({ process }) => process);
   const all = [...doubles, ...byzantineDoubles(proof, members, byzantine, inputs)];
+  // What each Byzantine process would send if it followed the algorithm in this execution.
   const own = runDoubles(simulator, all, { known: doubles.length, sent: run.sent }).sent;
   const receivers = members.map((it) => doubles[it]!).sort((a, b) => a.process - b.process);
   const textOf = memoizeText((message) => writeMessage(simulator.algorithm, message));
   const forgeries: Forgery[] = [];
   let total = 0;
   for (const [i, process] of byzantine.entries()) {
-    const heard = receivers.map((it) => it.hears[process - Number(process > it.process)]!);
+    const heard = receivers.map((it) => doubleHeardBy(it, process));
+    const ownDouble = doubles.length + i;
     const listed = run.sent.flatMap((outboxes, index): Forgery[] => {
       const [peers, forged]: [number[], Record<number, string>] = [[], {}];
       // Once a Byzantine process's own code has thrown, all later messages are listed.
       const followed = own[index];
       for (const [k, { process: to }] of receivers.entries()) {
         const text = textOf(sentTo(outboxes[heard[k]!], to));
-        if (followed && text === textOf(sentTo(followed[doubles.length + i], to))) continue;
+        if (followed && text === textOf(sentTo(followed[ownDouble], to))) continue;
         peers.push(to);
         if (text !== undefined) forged[to] = text;
       }
@@ -77,6 +82,14 @@ export function windowExecution(
     simulator.recorder.noteStep();
   }
   return withFailures(inputs, [], forgeries);
+}
+
+/**
+ * The double of `sender` that a double hears. The hexagon lists those in the order of their
+ * processes, but without the listener's own, so the higher processes come one place earlier.
+ */
+function doubleHeardBy({ process, hears }: Double, sender: number): number {
+  return hears[sender < process ? sender : sender - 1]!;
 }
 
 /** Further doubles for the Byzantine processes, which hear the window's members and each other. */

@@ -1,5 +1,5 @@
 import { hasSignatures } from '../../../lower-bound/failures/adversary.js';
-import { AlgorithmFaultError, outcomeOf } from '../../algorithm/fault.js';
+import { AlgorithmFaultError, requireNoFault } from '../../algorithm/fault.js';
 import { languageOf } from '../../runtime/language.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import { affordableSample } from '../executions/sample.js';
@@ -32,7 +32,7 @@ export function requireSignatures(simulator: Simulator): void {
   }
   let left = Math.min(SAMPLE_SIZE, affordableSample(model));
   for (const execution of randomAttacks(simulator, 1)) {
-    outcomeOf(simulator.observe(execution));
+    requireNoFault(simulator.observe(execution));
     if (simulator.sent.isSigned) return;
     if (--left === 0)
       throw new AlgorithmFaultError({

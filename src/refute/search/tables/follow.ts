@@ -7,7 +7,7 @@ import { sortDescending } from '../../../collections/rows.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { PackedExecution } from '../../../kernel/model/packed-execution.js';
 import type { Received } from '../../algorithm/algorithm.js';
-import { outcomeOf } from '../../algorithm/fault.js';
+import { requireNoFault } from '../../algorithm/fault.js';
 import { copyMessage } from '../../algorithm/message.js';
 import type { Outcome } from '../../algorithm/outcome.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
@@ -33,7 +33,7 @@ export function inboxesIn(simulator: Simulator, execution: Execution): readonly 
         }));
     },
   });
-  outcomeOf(trial);
+  requireNoFault(trial);
   return all;
 }
 
