@@ -17,6 +17,8 @@ import { describeInstance, SAFETY_WORDS, violationText } from './text.js';
  * break one protocol rule on purpose.
  */
 
+const FIVE_SERVER_STORY = 'scenarios/replicate-without-promise-not-raised/story.json';
+
 /** An exploration that has found a state in which safety is violated. */
 export type Violated = Exploration & {
   readonly outcome: Extract<Exploration['outcome'], { readonly kind: 'violated' }>;
@@ -69,7 +71,8 @@ function counterexampleText(exploration: Violated, choice: MessagesChoice): stri
   return `Counterexample:\n${actionList(instance, outcome.actions)}${picture}`;
 }
 
-function conclusion({ outcome, states, transitions, depth }: Exploration, style: Style): string {
+function conclusion(exploration: Exploration, style: Style): string {
+  const { instance, outcome, states, transitions, depth } = exploration;
   const visited = `${grouped(states)} states and ${grouped(transitions)} transitions`;
   const distance = count(depth, 'action');
   if (outcome.kind === 'violated')
@@ -81,6 +84,14 @@ function conclusion({ outcome, states, transitions, depth }: Exploration, style:
     return (
       `${style.warning('incomplete')}: reached the state limit without finding a violation.\n` +
       `Checked ${visited}, to a depth of ${distance}.\n`
+    );
+  const { broken, servers } = instance.cluster;
+  if (broken === 'promise-not-raised' && servers < 5)
+    return (
+      `${style.warning('safe')} only at this size: breaking this rule is unsafe, but its ` +
+      `violation needs five servers.\nChecked all ${visited}.\n` +
+      'Five servers have too many states to search, so this story shows the violation:\n' +
+      `  ${FIVE_SERVER_STORY}\n`
     );
   return (
     `${style.good('safe')}: checked all ${visited}, to a depth of ${distance}.\n` +

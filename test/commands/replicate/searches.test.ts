@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Interrupted } from '../../../src/commands/framework/context.js';
 import { sameview } from '../../cli/sameview.js';
+import { ROOT } from '../../folder.js';
 import { slowTest } from '../../law.js';
 import { refuses } from '../refuses.js';
 
@@ -115,6 +116,13 @@ slowTest('a counterexample shows a proposal even if no other server receives it'
   expect(stdout.match(/>accept @[13]</g)).toHaveLength(2);
   const all = await sameview('replicate explore --break lowest-ballot --format svg --messages all');
   expect(all.stdout.match(/>accept a1</g)).toHaveLength(2);
+});
+
+test('a broken rule whose violation needs five servers is not simply called safe', async () => {
+  const { stdout } = await sameview('replicate explore --break promise-not-raised --ballots 1');
+  expect(stdout).toMatch(/^safe only at this size: .* needs five servers\.\n/);
+  const [story] = /scenarios\/\S+/.exec(stdout)!;
+  expect((await sameview(`replicate ${ROOT}${story}`)).stdout).toContain('violated: agreement');
 });
 
 test('if disabling a Paxos rule breaks nothing, a warning says it may still matter', async () => {
