@@ -11,13 +11,12 @@ const STEPS = {
   pages: async () => (await import('./pages.js')).buildPages({ withPlayground: false }),
   playground: async () => (await import('./pages.js')).buildPages({ withPlayground: true }),
   man: async () => (await import('./man.js')).buildManual(),
-  reference: async () => (await import('./reference.js')).buildReference(),
   types: async () => (await import('./types.js')).buildTypes(),
 } satisfies Record<string, () => Promise<void>>;
 
 type Step = keyof typeof STEPS;
 
-const EVERYTHING: readonly Step[] = ['clean', 'code', 'playground', 'man', 'reference', 'types'];
+const EVERYTHING: readonly Step[] = ['clean', 'code', 'playground', 'man', 'types'];
 
 function stepsNamed(names: readonly string[]): readonly Step[] {
   // `npm ci` builds only what the commands need. An install from a git URL runs `npm install`, and

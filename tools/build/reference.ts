@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { CODES } from '../../src/input/codes.js';
 import { EARLIER_CODES } from '../../src/input/earlier-codes.js';
@@ -6,18 +6,17 @@ import { TRACE_RULES } from '../../src/replication/trace/paxos/rules.js';
 import { RAFT_RULES } from '../../src/replication/trace/raft/rules.js';
 import { declaredProgram, helpOf } from './program.js';
 
-/*
- * Generates the two reference pages that only repeat what the program knows: the help of every
- * command, and the index of diagnostic codes. The site and the package include them.
- */
-
-const FOLDER = 'docs/reference/generated';
 const EXAMPLES = 'docs/reference/diagnostics';
 
-export async function buildReference(): Promise<void> {
-  mkdirSync(FOLDER, { recursive: true });
-  writeFileSync(`${FOLDER}/commands.md`, commandsPage(await declaredProgram()));
-  writeFileSync(`${FOLDER}/diagnostics.md`, diagnosticsPage());
+/**
+ * The two reference pages that only repeat what the program knows: the help of every command, and
+ * the index of diagnostic codes. They are committed, so that links to them work without a build.
+ */
+export async function referencePages(): Promise<Readonly<Record<string, string>>> {
+  return {
+    'commands.md': commandsPage(await declaredProgram()),
+    'diagnostics.md': diagnosticsPage(),
+  };
 }
 
 function commandsPage(program: CommandUnknownOpts): string {
