@@ -2,10 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { parseSession } from '../../src/playground/session.js';
-import { layerMap } from '../../tools/pictures/layer-map.js';
+import { DIST, fileOf } from '../../tools/site/server.js';
 import { Chromium } from '../explorer/browser/chromium.js';
-import { LAYERS } from '../layers.js';
-import { DIST, fileOf, servedSite } from './served-site.js';
+import { servedSite } from './served-site.js';
 
 const site = servedSite();
 const chromium = new Chromium();
@@ -39,20 +38,30 @@ function leadsSomewhere(link: string, page: string): boolean {
   return readFileSync(file, 'utf8').includes(`id="${decodeURIComponent(hash.slice(1))}"`);
 }
 
-test('the architecture diagram has a row per layer, and describes every import in text', () => {
-  const page = readFileSync(`${DIST}docs/explanation/architecture.html`, 'utf8');
-  const rows = new Set(Array.from(page.matchAll(/<rect [^>]*y="(\d+)"/g), ([, y]) => y));
-  expect(rows.size).toBe(LAYERS.length);
-  const drawn = Array.from(page.matchAll(/([a-z-]+) imports from ([a-z-]+)[,"]/g));
-  const arrows = Array.from(layerMap().matchAll(/(\S+) --> (\S+)/g));
-  expect(drawn.map(([, ...ends]) => ends)).toEqual(arrows.map(([, ...ends]) => ends));
+test('every section that has moved to another page is there, and not on its old page', () => {
+  const moved: Record<string, Record<string, string>> = JSON.parse(
+    readFileSync(`${DIST}../moved-sections.json`, 'utf8'),
+  );
+  const moves = Object.entries(moved).flatMap(([page, sections]) =>
+    Object.entries(sections).map(([anchor, place]) => [`${page}#${anchor}`, place] as const),
+  );
+  const exists = (place: string) => leadsSomewhere(`/docs/${place}`, 'index.html');
+  expect(moves.length).toBeGreaterThan(40);
+  expect(moves.filter(([from, to]) => exists(from) || !exists(to))).toEqual([]);
+});
+
+test('an old link to a moved section opens its new page', async (context) => {
+  await chromium.start(context);
+  const visit = await chromium.visit(`${site.home}docs/how-to/logs.html#parallel-writes`);
+  await visit.page.waitForURL('**/docs/reference/raft-events.html#parallel-writes');
+  expect(await visit.text('h1')).toContain('Raft events');
 });
 
 test('subscripts and superscripts are typeset, but identifiers keep their underscores', () => {
   const page = (name: string) => readFileSync(`${DIST}docs/explanation/${name}.html`, 'utf8');
   expect(page('one-idea')).toContain('n(2n−1)<sup>r</sup>');
   expect(page('short')).toContain('T<sub>k+1</sub>');
-  expect(page('trust')).toContain('>n_minus_one<');
+  expect(page('coq')).toContain('>n_minus_one<');
 });
 
 test.for([
@@ -64,7 +73,7 @@ test.for([
     await chromium.start(context);
     const visit = await chromium.visit(site.home, { viewport, javaScriptEnabled: false });
     expect(await visit.count('.proof .pair svg:has(.message)')).toBe(2);
-    const choices = visit.page.getByRole('main').getByRole('link');
+    const choices = visit.page.locator('.choices').getByRole('link');
     expect(await choices.locator('strong').allTextContents()).toEqual([
       'Learn the proof',
       'Test an algorithm',
@@ -100,10 +109,49 @@ test('the home page leads to the lesson, which leads to the playground', async (
   const links = await visit.page
     .locator('.lesson a[target]')
     .evaluateAll((all) => all.map((it) => it.getAttribute('href')!));
-  expect(links.map((it) => fileOf(it) !== undefined)).toEqual([true, true, true, true]);
+  expect(links.map((it) => fileOf(it) !== undefined)).toEqual([true, true, true]);
   expect(visit.complaints).toEqual([]);
   await visit.click('Open the playground', 'link');
   await visit.page.waitForURL(/playground\.html/);
+});
+
+test('every kind of page has the same header, and follows one choice of theme', async (context) => {
+  await chromium.start(context);
+  const visit = await chromium.visit(site.home);
+  const { page } = visit;
+  await visit.click('Colours: System');
+  await visit.click('Colours: Light');
+  const look = () =>
+    page.locator('.site-header').evaluate((header) => {
+      const { backgroundColor, fontFamily } = getComputedStyle(document.body);
+      const links = Array.from(header.querySelectorAll('a'), (it) => it.href);
+      return { backgroundColor, fontFamily, links, height: header.clientHeight };
+    });
+  const home = await look();
+  expect(home.backgroundColor).not.toBe('rgb(255, 255, 255)');
+  for (const name of ['Lesson', 'Explorer', 'Docs', 'Library', 'Playground']) {
+    await page.locator('.site-header').getByRole('link', { name }).click();
+    await page.locator('.site-header [aria-current]', { hasText: name }).waitFor();
+    expect(await look(), name).toEqual(home);
+    expect(await visit.count('.theme:visible')).toBe(1);
+  }
+  expect(visit.complaints).toEqual([]);
+});
+
+test('the explorer opens on n=3 and f=1, and its fields choose another size', async (context) => {
+  await chromium.start(context);
+  const visit = await chromium.visit(`${site.home}explorer.html`);
+  await visit.sees('All 15 links were just checked');
+  for (const [name, value] of [
+    ['n =', '4'],
+    ['f =', '9'],
+  ] as const) {
+    await visit.page.getByLabel(name).fill(value);
+    await Promise.all([visit.page.waitForEvent('load'), visit.press('Enter')]);
+  }
+  await visit.sees('All 148 links were just checked');
+  expect(await visit.text('h1')).toContain('in 2 rounds with n=4 processes and up to 2 crashes');
+  expect(await visit.violations()).toEqual([]);
 });
 
 test('a tutorial command can be copied, and opens in the playground', async (context) => {

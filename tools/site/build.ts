@@ -3,6 +3,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sitePlayground } from '../build/pages.js';
+import { headerAssets } from './header/assets.js';
+import { withHeader } from './header/header.js';
 import { writePython } from './python.js';
 
 /** Builds the site into tools/site/dist, a folder for any static host: npm run site. */
@@ -20,9 +22,23 @@ run(
 const sameview = (line: string, page: string): void =>
   run('bin/sameview.js', ...line.split(' '), '-o', join(DIST, page));
 sameview('lesson', 'lesson.html');
+sameview('explore -n 3 -f 1', 'explorer.html');
 sameview('explore --algorithm floodset -n 4 -f 2', 'bivalence.html');
-linkToDocs(await sitePlayground(), 'playground.html');
-linkToDocs(readFileSync(join(DIST, 'lesson.html'), 'utf8'), 'lesson.html');
+writeFileSync(join(DIST, 'playground.html'), await sitePlayground());
+const header = headerAssets();
+const NEIGHBOURS = { help: 'docs/', next: 'playground.html#algorithm' };
+edit('lesson.html', (html) => withLinks(html, NEIGHBOURS));
+edit('explorer.html', (html) => withLinks(html, { self: 'explorer.html' }));
+for (const page of ['lesson', 'explorer', 'bivalence', 'playground'])
+  edit(`${page}.html`, (html) => withHeader(html, header));
+for (const page of readdirSync(join(DIST, 'api'), { recursive: true, encoding: 'utf8' }))
+  if (page.endsWith('.html'))
+    edit(join('api', page), (html) =>
+      withHeader(
+        html.replace('class="title">sameview<', 'class="title">Library reference<'),
+        header,
+      ),
+    );
 await writePython(join(DIST, 'python'));
 for (const path of linkedSources()) {
   mkdirSync(join(DIST, 'source', dirname(path)), { recursive: true });
@@ -34,14 +50,14 @@ function run(...words: readonly string[]): void {
   execFileSync(process.execPath, words, { cwd: ROOT, stdio: 'inherit' });
 }
 
-/** Writes a page into the site, and tells it where the documentation and its neighbours are. */
-function linkToDocs(html: string, page: string): void {
-  const links = Object.entries({
-    home: './',
-    help: 'docs/',
-    next: 'playground.html#algorithm',
-  }).map(([rel, href]) => `<link rel="${rel}" href="${href}">`);
-  writeFileSync(join(DIST, page), html.replace('</title>', `</title>${links.join('')}`));
+function edit(page: string, change: (html: string) => string): void {
+  writeFileSync(join(DIST, page), change(readFileSync(join(DIST, page), 'utf8')));
+}
+
+/** Tells a page where it is on the site. See `siteUrl`. */
+function withLinks(html: string, urls: Readonly<Record<string, string>>): string {
+  const links = Object.entries(urls).map(([rel, href]) => `<link rel="${rel}" href="${href}">`);
+  return html.replace('</title>', `</title>${links.join('')}`);
 }
 
 /** The files and folders of the repository to which pages lead. */

@@ -1,10 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitepress';
-import { properties } from '../../../src/draw/render/svg-style.ts';
+import { headerAssets } from '../header/assets.ts';
+import { HEADER_LINKS } from '../header/header.ts';
 import { forTheSite, githubSlug, pageOf } from './markdown.js';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
+
+const SITE_HEADER = `${ROOT}tools/site/.vitepress/theme/site-header.js`;
+
+const header = headerAssets();
 
 /** The sign for two executions that look the same. */
 const ICON = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16">
@@ -16,8 +21,12 @@ export default defineConfig({
   lang: 'en',
   head: [
     ['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(ICON)}` }],
-    ['style', {}, `:root{${properties('light')}}.dark{${properties('dark')}}`],
+    ['style', {}, header.style],
+    ['script', {}, header.script],
   ],
+  // The site's own header has the navigation and the choice of theme.
+  appearance: false,
+  vite: { resolve: { alias: [{ find: /^.*\/VPNav\.vue$/, replacement: SITE_HEADER }] } },
   srcDir: '../..',
   srcExclude: [
     ...allBut('', ['README.md', 'CONTRIBUTING.md', 'docs', 'tools']),
@@ -37,13 +46,7 @@ export default defineConfig({
   },
   themeConfig: {
     search: { provider: 'local' },
-    nav: [
-      { text: 'Lesson', link: '/lesson.html', target: '_self' },
-      { text: 'Playground', link: '/playground.html#algorithm', target: '_self' },
-      { text: 'Overview', link: '/overview' },
-      { text: 'Documentation', link: '/docs/' },
-      { text: 'Library', link: '/api/index.html', target: '_self' },
-    ],
+    headerLinks: HEADER_LINKS,
     sidebar: sidebar(readFileSync(`${ROOT}docs/README.md`, 'utf8')),
     outline: { level: [2, 3] },
   },

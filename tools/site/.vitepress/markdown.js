@@ -2,7 +2,6 @@ import { dirname, join } from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
 import { formatSession } from '../../../src/playground/session.ts';
 import { PageSessions } from '../page-sessions.ts';
-import { drawnMap } from './map.js';
 
 /** The name of a heading in an address, as GitHub makes it: the pages have links for both. */
 export function githubSlug(heading) {
@@ -37,9 +36,7 @@ export function forTheSite(markdown) {
   markdown.renderer.rules.text = (...args) => withFormulas(text(...args));
   const fence = markdown.renderer.rules.fence;
   markdown.renderer.rules.fence = (tokens, i, ...rest) =>
-    tokens[i].info === 'mermaid'
-      ? drawnMap(tokens[i].content)
-      : (tokens[i].meta?.title ?? '') + fence(tokens, i, ...rest) + (tokens[i].meta?.links ?? '');
+    (tokens[i].meta?.title ?? '') + fence(tokens, i, ...rest) + (tokens[i].meta?.links ?? '');
 }
 
 /** An index or an exponent: a number, a letter, or something in brackets. */

@@ -39,5 +39,11 @@ export function Landing() {
     ),
     h(ProofPlayer),
     h('ul', { class: 'choices' }, choices),
+    h('p', { class: 'command-line' }, [
+      'sameview is also a command-line tool and a library, as in ',
+      h('code', 'sameview refute mine.py -n 4 -f 2'),
+      '. ',
+      h('a', { href: withBase('/overview.html') }, 'Install it'),
+    ]),
   ]);
 }

@@ -6,6 +6,8 @@ const LAST = frames.length - 1;
 /** The page's first readers do not know the notation yet, so they get more time for each link. */
 const MILLISECONDS = 1400;
 
+const VIEW = 'A process’s view is all that it knows: its input, and the messages that reach it.';
+
 /** The proof for one crash, link by link. Its first frame is in the HTML, and needs no script. */
 export const ProofPlayer = {
   setup() {
@@ -39,6 +41,7 @@ export const ProofPlayer = {
           { class: 'caption', 'aria-live': isPlaying.value ? 'off' : 'polite' },
           frame.caption,
         ),
+        h('p', { class: 'definition' }, VIEW),
         h('div', { class: 'timeline' }, [
           h('span', { class: 'label' }, 'Decisions'),
           track(frame),

@@ -1,0 +1,39 @@
+import { themeButton } from '../../../src/explorer/browser/controls.ts';
+import { currentTheme, followTheme } from '../../../src/explorer/browser/theme.ts';
+
+/* Runs in the head of every page of the site, so that the theme applies before anything is drawn. */
+
+const root = document.documentElement;
+const system = matchMedia('(prefers-color-scheme: dark)');
+
+/** VitePress and TypeDoc each have their own way to select dark colours. */
+function tellGenerators() {
+  const theme = currentTheme();
+  const isDark = theme === 'auto' ? system.matches : theme === 'dark';
+  root.classList.toggle('dark', isDark);
+  if (!root.hasAttribute('data-base')) return;
+  root.dataset.theme = isDark ? 'dark' : 'light';
+  localStorage.setItem('tsd-theme', root.dataset.theme);
+}
+
+/** The documentation calls this after each navigation, because it does not reload the page. */
+function completeHeader() {
+  const header = document.querySelector('.site-header');
+  if (!header) return;
+  if (!header.querySelector('.theme')) header.append(themeButton());
+  for (const link of header.querySelectorAll('nav a')) {
+    const section = link.pathname.replace(/index\.html$|\.html$/, '');
+    link.ariaCurrent = location.pathname.startsWith(section) ? 'page' : null;
+  }
+  tellGenerators();
+}
+
+// A page in a frame, or one that was saved, has no site around it.
+root.classList.toggle('on-site', window === top && location.protocol !== 'file:');
+followTheme(tellGenerators);
+system.addEventListener('change', tellGenerators);
+window.addEventListener('storage', tellGenerators);
+window.addEventListener('site-page', completeHeader);
+document.addEventListener('DOMContentLoaded', () => {
+  if (!document.getElementById('app')) completeHeader();
+});
