@@ -1,22 +1,39 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { layerMap, MAP } from '../../tools/pictures/layer-map.js';
+import { layerMap, SUBJECTS } from '../../tools/pictures/layer-map.js';
 import { ROOT } from '../folder.js';
 import { LAYERS } from '../layers.js';
 
 const page = readFileSync(`${ROOT}docs/explanation/architecture.md`, 'utf8');
 
-test('the architecture diagram matches the code’s imports (npm run docs draws it)', () => {
-  expect(MAP.exec(page)?.[0]).toBe(layerMap());
+test('the map has every module under one subject (npm run docs draws it)', async () => {
+  expect(Object.values(SUBJECTS).flat().sort()).toEqual(LAYERS.flat().sort());
+  await expect(layerMap()).toMatchFileSnapshot(`${ROOT}docs/pictures/modules.svg`);
+});
+
+test('the architecture page gives the source of every entry point', () => {
+  const { exports } = JSON.parse(readFileSync(`${ROOT}package.json`, 'utf8'));
+  const sources = Object.entries<{ default?: string }>(exports).flatMap(([path, it]) =>
+    it.default ? [[`sameview${path.slice(1)}`, it.default.replace(/^.\/dist\/|\.js$/g, '')]] : [],
+  );
+  const rows = [...page.matchAll(/^\| `(sameview\S*)` +\| `(\S+)\.ts`/gm)];
+  expect(rows.map(([, ...cells]) => cells)).toEqual(sources);
 });
 
 test('the architecture page has a table row for every module', () => {
-  const modules = [...page.matchAll(/^\| `([a-z-]+)(?:\/|\.ts)` /gm)].map(([, module]) => module);
+  const modules = [...page.matchAll(/^\| `([a-z-]+)(?:\/|\.ts)` +\| [A-Z]/gm)].map(
+    ([, module]) => module,
+  );
   expect(modules).toEqual(LAYERS.flat());
 });
 
-test('every path that CONTRIBUTING.md mentions exists', () => {
-  const guide = readFileSync(`${ROOT}CONTRIBUTING.md`, 'utf8');
+test('every path in CONTRIBUTING.md and in the recipes that it links to exists', () => {
+  const contributing = readFileSync(`${ROOT}CONTRIBUTING.md`, 'utf8');
+  const recipes = Array.from(contributing.matchAll(/\]\((\S+\/README\.md)\)/g), ([, path]) =>
+    readFileSync(ROOT + path, 'utf8'),
+  );
+  expect(recipes.length).toBeGreaterThan(3);
+  const guide = [contributing, ...recipes].join('\n');
   const paths = [...guide.matchAll(/`((?:src|test|docs|scenarios|tools)\/[^`\s]*)`/g)].map(
     (it) => it[1]!,
   );

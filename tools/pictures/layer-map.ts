@@ -1,42 +1,53 @@
-import { imports, LAYERS, moduleOf } from '../../test/layers.js';
+import { LAYERS } from '../../test/layers.js';
 
-/**
- * The map of the code as a Mermaid flowchart: a box for each module, layer by layer, and arrows
- * from a module to those that it imports from. An arrow is left out if other arrows lead to the
- * same module.
- */
+/** The columns of the map. Every module belongs to one subject. */
+export const SUBJECTS: Readonly<Record<string, readonly string[]>> = {
+  'The proof': ['kernel', 'lower-bound', 'language-server', 'exercises'],
+  Algorithms: ['refute', 'isolation', 'testing'],
+  'Other lectures': ['events', 'rollback-recovery', 'replication'],
+  Output: ['draw', 'editor', 'report', 'explorer'],
+  'Entry points': ['scenario', 'compat', 'commands', 'cli', 'playground', 'index'],
+  Utilities: ['collections', 'text', 'random', 'work', 'input'],
+};
+
+const TINTS = ['#dbeafe', '#dcfce7', '#fef3c7', '#f3e8ff', '#ffe4e6', '#e5e7eb'];
+
+/** In pixels: a column's width, a module's height, the space around a layer, and the titles. */
+const [COLUMN, MODULE, PADDING, TITLES] = [124, 26, 4, 34];
+
+/** The modules as SVG, with a row for each layer and a column for each subject. */
 export function layerMap(): string {
-  const layers = LAYERS.toReversed().flatMap((modules, i) => [
-    `  subgraph layer${LAYERS.length - 1 - i}[" "]`,
-    '    direction LR',
-    ...modules.map((module) => `    ${module}["${module}"]`),
-    '  end',
-  ]);
-  const arrows = shortest(arrowsBetweenModules()).map(([from, to]) => `  ${from} --> ${to}`);
-  return ['```mermaid', 'flowchart TB', ...layers, ...arrows, '```'].join('\n');
+  const columns = Object.values(SUBJECTS);
+  const width = COLUMN * columns.length;
+  const shapes = Object.keys(SUBJECTS).map((title, column) =>
+    label(title, column, 22, ' font-weight="bold"'),
+  );
+  let top = TITLES;
+  for (const layer of LAYERS.toReversed()) {
+    const cells = columns.map((subject) => layer.filter((module) => subject.includes(module)));
+    shapes.push(
+      `<path d="M0 ${top}h${width}" stroke="#d1d5db"/>`,
+      ...cells.flatMap((modules, column) =>
+        modules.map((module, i) => box(module, column, top + PADDING + i * MODULE)),
+      ),
+    );
+    top += Math.max(...cells.map((it) => it.length)) * MODULE + 2 * PADDING;
+  }
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${top}" width="${width}"
+  font-family="sans-serif" font-size="13" text-anchor="middle">
+<title>The modules by subject and layer</title>
+<rect width="${width}" height="${top}" fill="#fff"/>
+${shapes.join('\n')}
+</svg>
+`;
 }
 
-/** The map in a text, from its first line to its last. */
-export const MAP = /```mermaid\nflowchart TB\n.*?```/s;
-
-type Arrow = readonly [from: string, to: string];
-
-/** Every pair of modules of which the first one imports from the second, in the plan's order. */
-function arrowsBetweenModules(): readonly Arrow[] {
-  const found = new Set(imports.map(({ file, target }) => `${moduleOf(file)} ${moduleOf(target)}`));
-  const modules = LAYERS.flat().toReversed();
-  return modules.flatMap((from) =>
-    modules
-      .filter((to) => from !== to && found.has(`${from} ${to}`))
-      .map((to): Arrow => [from, to]),
-  );
+function box(module: string, column: number, top: number): string {
+  const place = `x="${column * COLUMN + 4}" y="${top + 1}"`;
+  const size = `width="${COLUMN - 8}" height="${MODULE - 2}"`;
+  return `<rect ${place} ${size} rx="5" fill="${TINTS[column]}"/>${label(module, column, top + 17)}`;
 }
 
-/** Without the arrows whose ends are connected by other arrows. */
-function shortest(arrows: readonly Arrow[]): readonly Arrow[] {
-  const leads = (from: string, to: string): boolean =>
-    arrows.some(([start, end]) => start === from && (end === to || leads(end, to)));
-  return arrows.filter(
-    ([from, to]) => !arrows.some(([start, end]) => start === from && end !== to && leads(end, to)),
-  );
+function label(text: string, column: number, y: number, attributes = ''): string {
+  return `<text x="${(column + 0.5) * COLUMN}" y="${y}"${attributes}>${text}</text>`;
 }
