@@ -9,6 +9,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   explore: () => import('./explore.js'),
   formats: () => import('./formats.js'),
   pairs: () => import('./pairs.js'),
+  playground: () => import('./playground.js'),
   proof: () => import('./certificates.js'),
   recovery: () => import('./recovery.js'),
   refute: () => import('./refute.js'),

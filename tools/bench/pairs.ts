@@ -61,6 +61,10 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
   ],
   'python-30': () => example('Python', [`${FLOODSET}.py`], '-n 30 -f 28 -r 28', 'refuted'),
   exec: () => example('C', ['--exec', compiledFloodSet()], '-n 4 -f 2', 'proven'),
+  'solve-commit': () => sameview('solve -n 7 -f 3 --problem commit'.split(' '), 'solved'),
+  'solve-early': () => sameview('solve -n 12 -f 2 --early'.split(' '), 'solved'),
+  'solve-generals': () =>
+    sameview(`solve -n 3 -f 1 ${BYZANTINE} --problem broadcast`.split(' '), 'impossible'),
   graph: () => sameview('graph -n 7 -f 4 -r 4 --json'.split(' '), '"shortest": 6831'),
   start: () => [
     ...sameview(['check', 'scenarios/slides-n3-by-hand/homework.chain'], 'accepted', measureBrief),
