@@ -2,18 +2,17 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EVENT_FIELDS } from '../../src/replication/trace/paxos/shapes.js';
 import { RAFT_FIELDS } from '../../src/replication/trace/raft/shapes.js';
+import { ROOT } from '../folder.js';
 
-const PAGE = readFileSync(new URL('../../docs/how-to/logs.md', import.meta.url), 'utf8');
-
-const ROWS = Object.entries({ 'Multi-Paxos': EVENT_FIELDS, Raft: RAFT_FIELDS }).flatMap(
+const ROWS = Object.entries({ paxos: EVENT_FIELDS, raft: RAFT_FIELDS }).flatMap(
   ([protocol, shapes]) =>
     Object.entries(shapes).map(([kind, shape]) => [protocol, kind, shape] as const),
 );
 
 test.each(ROWS)(
-  'the %s section lists the event %s with all its fields',
+  'the page on %s lists the event %s with all its fields',
   (protocol, kind, { fields, optional }) => {
-    const text = PAGE.split(/^## /m).find((section) => section.startsWith(`${protocol}\n`)) ?? '';
+    const text = readFileSync(`${ROOT}docs/reference/${protocol}-events.md`, 'utf8');
     const row = text.split('\n').find((line) => line.startsWith(`| \`${kind}\` `)) ?? '';
     const listed = [...(row.split('|')[3] ?? '').matchAll(/`(\w+)`(\??)/g)].map(
       ([, field, mark]) => [field, mark === '?'],

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
-const PAGE = fileURLToPath(new URL('../../docs/explanation/trust.md', import.meta.url));
+const PAGE = fileURLToPath(new URL('../../docs/explanation/coq.md', import.meta.url));
 const LINK = /\[([\w']+)\]\((\.\.\/[^)#]+)#L\d+\)/g;
 const DEFINES =
   '^ *(?:Theorem|Definition|Fixpoint|Record|export (?:class|interface|function|const))';

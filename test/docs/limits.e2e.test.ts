@@ -15,6 +15,9 @@ interface Command {
 /** What has a limit, a command that is past it, and where that is cheap one that just is not. */
 interface Limit {
   readonly what: string;
+  readonly maximum: string;
+  /** Whether the diagnostic leaves out the number. */
+  readonly isUnstated?: true;
   readonly past: Command;
   readonly within?: Command;
 }
@@ -60,100 +63,132 @@ const zeros = (n: number): string => '0'.repeat(n);
 const LIMITS: readonly Limit[] = [
   {
     what: 'Processes',
+    maximum: '1,000',
     past: { line: 'generate -n 1001 -f 1' },
     within: { line: 'generate -n 1000 -f 998 --from 3 --count 1' },
   },
   {
     what: 'Rounds',
+    maximum: '1,000',
     past: { line: 'similar 000 000 -f 1 -r 1001' },
     within: { line: 'similar 000 000 -f 1 -r 1000' },
   },
   {
     what: 'Values',
+    maximum: '10',
     past: { line: 'similar 000 000 -f 1 --values 11' },
     within: { line: 'similar 000 000 -f 1 --values 10' },
   },
   {
     what: 'Line length',
+    maximum: '16 MiB',
     past: { line: 'check -', stdin: ' '.repeat(16 * 1024 * 1024 + 1) },
   },
   {
     what: 'Proof file size',
+    maximum: '1 MiB',
     past: { line: 'check -', stdin: `sameview/proof 1\n#${' '.repeat(1 << 20)}` },
   },
   {
     what: 'Work in one case of a proof',
+    maximum: '4,000,000 steps',
+    isUnstated: true,
     past: { line: 'check -', stdin: proof(48) },
     within: { line: 'check -', stdin: proof(20) },
   },
   {
     what: 'Messages in an expanded proof',
+    maximum: '200,000,000',
+    isUnstated: true,
     past: { line: 'expand -', stdin: textbookProof({ n: 590, f: 588, rounds: 588 }) },
   },
   {
     what: 'Processes in a shortest chain',
+    maximum: '20',
     past: { line: 'generate -n 21 -f 1 --strategy shortest' },
   },
   {
     what: 'States in a shortest-chain search',
+    maximum: '40,000,000',
     past: { line: 'generate -n 8 -f 6 --strategy shortest' },
   },
   {
     what: 'Processes in k-set agreement',
+    maximum: '31',
     past: { line: 'generate -n 40 -f 20 --agreement 2' },
     within: { line: 'generate -n 5 -f 2 --agreement 2' },
   },
-  { what: 'Processes in a graph', past: { line: 'graph -n 21 -f 1' } },
+  { what: 'Processes in a graph', maximum: '20', past: { line: 'graph -n 21 -f 1' } },
   {
     what: 'Facets in a drawn graph',
+    maximum: '10,000, with up to 8 processes and 20 rounds',
     past: { line: 'graph -n 6 -f 1 --format svg' },
     within: { line: 'graph -n 4 -f 1 --format svg' },
   },
   {
     what: 'Process names in views',
+    maximum: '4,000,000',
     past: { line: `view ${zeros(200)} -f 198` },
     within: { line: `view ${zeros(200)} -f 198 --process p0` },
   },
-  { what: 'Executions in a diagram', past: { line: 'draw -n 6 -f 4 --strip 0..5000' } },
-  { what: 'Messages in a drawn chain', past: { line: `draw ${zeros(1000)} -r 1000` } },
+  {
+    what: 'Executions in a diagram',
+    maximum: '5,000',
+    past: { line: 'draw -n 6 -f 4 --strip 0..5000' },
+  },
+  {
+    what: 'Messages in a drawn chain',
+    maximum: '2,500,000',
+    past: { line: `draw ${zeros(1000)} -r 1000` },
+  },
   {
     what: 'Messages in a drawn run',
+    maximum: '1,500',
     past: { line: 'recover - --crash p1 --format svg', stdin: exchanges(1501) },
     within: { line: 'recover - --crash p1 --format svg', stdin: exchanges(1500) },
   },
   {
     what: 'Messages in all diagrams',
+    maximum: '100,000',
     past: { line: 'recover - --steps --format svg', stdin: dominoes(320) },
   },
   {
     what: 'Messages in an explored run',
+    maximum: '5,000',
     past: { line: 'explore -', stdin: exchanges(5001) },
     within: { line: 'explore -', stdin: exchanges(5000) },
   },
   {
     what: 'Rollbacks in an explored run',
+    maximum: '1,000',
     past: { line: 'explore -', stdin: dominoes(1000) },
   },
   {
     what: 'Span export size',
+    maximum: '128 MB',
     past: { line: 'recover -', stdin: `{"resourceSpans":[${' '.repeat(128_000_000)}` },
   },
   {
     what: 'Zigzag paths in a list',
+    maximum: '100,000',
     past: { line: 'recover zigzag - p0.1 --limit 100001', stdin: exchanges(1) },
   },
   {
     what: 'Events in a story',
+    maximum: '20,000',
     past: { line: 'replicate -', stdin: story(11) },
     within: { line: 'replicate -', stdin: story(1) },
   },
   {
     what: 'Steps in a log or story on a page',
+    maximum: '5,000',
     past: { line: 'explore -', stdin: log(5001) },
     within: { line: 'explore -', stdin: log(5000) },
   },
   {
     what: 'Slots in a story with --steps',
+    maximum: '5,000,000 (events × servers × slots)',
+    isUnstated: true,
     past: { line: 'replicate - --steps', stdin: story(10) },
   },
 ];
@@ -165,15 +200,23 @@ async function diagnosed({ line, stdin = '' }: Command): Promise<{ exit: number;
   return { exit, told: told.replace(/^.*?(?=(usage|[a-z]+\.[a-z-]+): )/, '') };
 }
 
-test('the limits table has the error for each limit (UPDATE_DOCS=1 rewrites it)', async () => {
-  const rows: string[][] = [['limit', 'exit', 'diagnostic']];
-  for (const { what, past } of LIMITS) {
+/** The number with which a maximum begins, as a diagnostic would give it without commas. */
+function numberIn(maximum: string): string {
+  const amount = Number.parseInt(maximum.replaceAll(',', ''), 10);
+  return String(maximum.endsWith('MiB') ? amount * 2 ** 20 : amount);
+}
+
+test('the limits table agrees with the diagnostics (UPDATE_DOCS=1 rewrites it)', async () => {
+  const rows: string[][] = [['limit', 'maximum', 'diagnostic', 'exit']];
+  for (const { what, maximum, isUnstated, past } of LIMITS) {
     const { exit, told } = await diagnosed(past);
     const [, code = '', message = ''] = /^(\S+): (.*)$/.exec(told) ?? [];
-    rows.push([what, String(exit), `\`${code}\`: ${message}`]);
+    const numbers = message.replaceAll(',', '').match(/\d+/g);
+    if (!isUnstated) expect(numbers, what).toContain(numberIn(maximum));
+    rows.push([what, maximum, `\`${code}\``, String(exit)]);
   }
   const text = readFileSync(PAGE, 'utf8');
-  expect(text).toMatch(/^\| limit +\| exit +\| diagnostic +\|$/m);
+  expect(text).toMatch(/^\| limit +\| maximum +\| diagnostic +\| exit +\|$/m);
   const fresh = withTable(text, rows);
   if (process.env['UPDATE_DOCS']) writeFileSync(PAGE, fresh);
   else expect(text).toBe(fresh);

@@ -85,7 +85,7 @@ test('every page is linked from the list of all pages, or from the index of code
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
-test('every @lemma tag in the kernel is listed in trust.md with its file', () => {
+test('every @lemma tag in the kernel is listed in trusted-code.md with its file', () => {
   const kernel = readdirSync(`${ROOT}src/kernel`, { recursive: true, encoding: 'utf8' });
   const tagged = kernel
     .filter((file) => file.endsWith('.ts'))
@@ -97,7 +97,7 @@ test('every @lemma tag in the kernel is listed in trust.md with its file', () =>
         }),
       ),
     );
-  const rows = textOf('docs/explanation/trust.md')
+  const rows = textOf('docs/reference/trusted-code.md')
     .split(/\n(?! )/)
     .filter((item) => /^- \*\*L\d\*\*/.test(item));
   const missing = tagged.filter(

@@ -3,7 +3,7 @@ import { join } from 'node:path/posix';
 import { expect, test } from 'vitest';
 import { importsOf, sources } from '../layers.js';
 
-const PAGE = new URL('../../docs/explanation/trust.md', import.meta.url);
+const PAGE = new URL('../../docs/reference/trusted-code.md', import.meta.url);
 
 /** The modules that produce each verdict, in the page's order. */
 const JUDGES: Readonly<Record<string, readonly string[]>> = {
@@ -27,19 +27,24 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
 };
 
 const [SECTION] = /^## What each verdict .*?^## /ms.exec(readFileSync(PAGE, 'utf8'))!;
-const UTILITIES = pathsIn(/_utilities_.*?\n\n/s.exec(SECTION)![0]);
+const CHAIN_CODE = pathsIn(/_chain code_.*?\.\s/s.exec(SECTION)![0]);
+const UTILITIES = pathsIn(/_utilities_.*?\.\s/s.exec(SECTION)![0]);
 
 /** The trusted code of each verdict, which is the first sentence of its item. */
 const ROWS = new Map(
   Array.from(SECTION.matchAll(/^- \*\*(.*?)\*\*:(.*?)\.\s/gms), ([, verdict, code]) => [
     verdict!,
-    [...pathsIn(code!), ...(/the\s+utilities/.test(code!) ? UTILITIES : [])],
+    [
+      ...pathsIn(code!),
+      ...(/the\s+chain\s+code/.test(code!) ? CHAIN_CODE : []),
+      ...(/the\s+utilities/.test(code!) ? UTILITIES : []),
+    ],
   ]),
 );
 
-/** The files and folders that a text links to, relative to `src`. */
+/** The files and folders that a text names, relative to `src`. */
 function pathsIn(text: string): readonly string[] {
-  return Array.from(text.matchAll(/\]\(\.\.\/\.\.\/src\/([^)]*)\)/g), ([, path]) => path!);
+  return Array.from(text.matchAll(/`([^`]*)`/g), ([, path]) => path!);
 }
 
 /** The source files that these files import, transitively, ignoring type imports. */
