@@ -85,8 +85,8 @@ function refutedParagraphs(refuted: Refuted, style: Style, extras: Extras): read
   const broken = `${style.bad(property)}: ${how}.`;
   const heading = [
     `${style.bad('refuted')}: ${refutedText(refuted)}`,
-    ...ruledOutWords(refuted),
     ...problemWords(refuted),
+    ...ruledOutWords(refuted),
     ...suggestions.filter(isAboutOptions).map((it) => suggestionText(it, extras)),
     ...(extras.warnings ?? []),
     ...testedWords(refuted),

@@ -49,10 +49,13 @@ test('a counterexample gets a hint if its signatures name a signer but sign no d
   expect(suggestionsOn(withProof({ round: 2 }), { signatures: true })).toEqual([]);
 });
 
-test('a violation without failures mentions that a process does not hear from itself', () => {
-  const waitsForItself: ReturnType<typeof following> = {
+test('a violation mentions that a process does not hear from itself, if that is the cause', () => {
+  const readingIn = (rounds: readonly number[]): ReturnType<typeof following> => ({
     ...following(() => ({})),
-    receive: ({ p }, _, [first]) => ({ p, value: first?.message.value ?? 0 }),
-  };
-  expect(suggestionsOn(waitsForItself)).toEqual(['own-message']);
+    receive: (state, round, [first]) =>
+      rounds.includes(round) ? { ...state, value: first?.message.value ?? 0 } : state,
+  });
+  expect(suggestionsOn(readingIn([2]))).toEqual(['own-message']);
+  // Here p0 loses its input in round 1, before it sends anything.
+  expect(suggestionsOn(readingIn([1, 2]))).toEqual([]);
 });

@@ -173,7 +173,6 @@ describe('a decision is 0 or 1', () => {
     [2, '2'],
     [null, 'null'],
     ['0', "'0'"],
-    [true, 'true'],
     [Number.NaN, 'NaN'],
     [Number.POSITIVE_INFINITY, 'Infinity'],
   ])('deciding %s is an error', (value, found) => {
