@@ -31,6 +31,7 @@ export function* confirmCounterexample(
   simulator.recorder.noteFound();
   const isOnHexagon = found.method === 'proof' && found.hexagon !== undefined;
   const isOnChain = found.method === 'proof' && !isOnHexagon;
+  // The chain argument is about the standard properties, so shrinking must use the same ones.
   const problem = isOnChain
     ? { ...asked.problem, properties: CONSENSUS.properties }
     : asked.problem;

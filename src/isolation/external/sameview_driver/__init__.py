@@ -5,6 +5,7 @@ embedded.py      takes the place of serve.py in a browser
 dispatch.py      turns a request into a call
 load.py          checks the user's class, which importer.py imports
 steps.py         calls the class on copies of states, for a search
+effects.py       checks that those calls are deterministic and have no side effects
 plain.py         calls the class on real objects that are never copied, to confirm a search
 instance.py      gives each of those objects its own instance (fresh import) of the user's modules
 varying.py       finds the variables that get a new value in each instance

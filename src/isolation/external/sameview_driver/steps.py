@@ -1,39 +1,31 @@
 """Calls the user's algorithm. States and messages stay here, and sameview sees their numbers.
 
 Each call works on a copy of a state, which is stored in a hashable form called a tree
-(`values.py`). Watching means checking after each call that no shared data, such as a global
-variable, has changed (`shared.py`). Negative numbers are the states of `plain.py`, which never
-copies a process.
+(`values.py`), and is checked for side effects (`effects.py`). Negative numbers are the states of
+`plain.py`, which never copies a process.
 """
 
 from __future__ import annotations
 
-import contextlib
 import os
 import types
 import warnings
-from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
 
 from . import source
 from .assumptions import Reach
+from .effects import EffectChecks
 from .failure import Failure, call
 from .hashing import SetUse
 from .load import Definition, Problem, checked_process, untested, with_problem
 from .messages import Messages
 from .plain import Host, PlainSteps
-from .printed import unprinted
 from .results import Results
 from .shared import SharedData
-from .store import PLAIN_DATA, Store, frozen, shown
+from .store import Store, frozen, shown
 from .values import Thawer, Tree, leaves_of
 from .varying import ImportedValues
-
-WAIVER = "If it never affects a result, use --assume-stateless"
-# Calls run twice to test determinism. If watched code imports no clock and no random numbers, only
-# one call in REPEAT_EVERY does so after a method's first ALWAYS_REPEATED calls.
-ALWAYS_REPEATED, REPEAT_EVERY = 2000, 17
 
 
 class Steps:
@@ -50,14 +42,11 @@ class Steps:
         self._number, self._copy = self._store.number, self._store.copy
         warnings.filterwarnings("ignore", "Pickle, copy, and deepcopy", DeprecationWarning)
         self._shared = SharedData(self._algorithm.module, self._constants)
-        self._is_watching = True
-        self._seems_repeatable = False
-        self._defers_random_check = False
-        self._calls: Counter[str] = Counter()
         self.messages = Messages(self._store, self._shared)
         self._results = Results(self._store, self._shared, self.messages)
         self._reach = Reach(self._shared.modules)
         """The libraries and built-ins that the code uses and that cannot be watched."""
+        self._checks = EffectChecks(self._shared, self._reach)
         others = [
             it for module in self._shared.modules for it in untested(module, self._algorithm.kind)
         ]
@@ -68,7 +57,7 @@ class Steps:
                 self._store,
                 self.messages.names,
                 self._results.decision,
-                self._check_shared,
+                self._checks.check_shared,
                 begin_call,
                 ImportedValues(self._shared.modules),
             )
@@ -94,10 +83,8 @@ class Steps:
 
     def prepare(self, is_watching: bool) -> None:
         """Starts a search. `rounds` may have stored n and f in globals by now."""
-        self._is_watching = is_watching
         self.plain.shares_varying = not is_watching
-        self._shared.record()
-        self._seems_repeatable = is_watching and not self._reach.unrepeatable
+        self._checks.start(is_watching)
 
     def rounds(self, problem: Problem, n: int, f: int) -> object:
         return self._results.as_json(call(with_problem(self._algorithm.rounds, problem), n, f))
@@ -113,7 +100,7 @@ class Steps:
         def create() -> Tree:
             return self._freeze(checked_process(call(kind, *arguments)))
 
-        return self._number(self._repeat("__init__", create))
+        return self._number(self._checks.repeat("__init__", create))
 
     def send(self, state: int, round: int, to: int) -> object:
         def run(process: Any) -> Tree:
@@ -134,7 +121,7 @@ class Steps:
     def send_all(self, round: int, steps: list[list[int]]) -> object:
         """Runs `send` for each state and receiver, as call i for step i."""
         results = []
-        with self._batch("send"):
+        with self._checks.batch("send"):
             for i, (state, to) in enumerate(steps):
                 self._begin_call(i)
                 results.append(self.send(state, round, to))
@@ -154,7 +141,7 @@ class Steps:
                 call(process.receive, round, self._inbox(*inbox))
                 if not calls_decide:
                     return None
-                self._check_shared("receive")
+                self._checks.check_shared("receive")
                 self._begin_call(2 * i + 1)
                 return self._results.decision(call(process.decide))
 
@@ -163,14 +150,14 @@ class Steps:
 
             names = ("receive", "decide") if calls_decide else ("receive",)
             try:
-                tree, decision = self._repeat(" or ".join(names), attempt, names[-1])
+                tree, decision = self._checks.repeat(" or ".join(names), attempt, names[-1])
             except Failure as failure:
                 if failure.kind != "threw":
                     raise
                 return None
             return self._number(tree), decision
 
-        with self._batch("receive or decide"):
+        with self._checks.batch("receive or decide"):
             return [take(i, *step) for i, step in enumerate(steps)]
 
     def decide(self, state: int) -> object:
@@ -184,7 +171,7 @@ class Steps:
             fields["states"] = [None if it is None else self._state(it) for it in fields["states"]]
         fields["decisions"] = [self._results.read_decision(it) for it in fields["decisions"]]
         answer = call(self._algorithm.predicates[table][name], types.SimpleNamespace(**fields))
-        self._check_shared(f'"{name}"')
+        self._checks.check_shared(f'"{name}"')
         return answer if isinstance(answer, bool) else self._results.as_json(answer)
 
     def show(self, kind: str, number: int) -> str:
@@ -212,27 +199,17 @@ class Steps:
                 raise Failure("shape", reason, "return a list of messages, or [] to add none")
             return [self._freeze(it, is_message=True) for it in call(list, found) if it is not None]
 
-        return [self._number(it) for it in self._repeat("byzantine_messages", attempt)]
+        return [self._number(it) for it in self._checks.repeat("byzantine_messages", attempt)]
 
     def _state(self, number: int) -> object:
         return self.plain.observed(number) if number < 0 else self._copy(number)
-
-    @contextlib.contextmanager
-    def _batch(self, name: str) -> Iterator[None]:
-        """If the code seems repeatable, checks the random module's state only after the batch."""
-        self._defers_random_check = self._seems_repeatable
-        try:
-            yield
-        finally:
-            self._defers_random_check = False
-        self._check_shared(name)
 
     def _inbox(self, senders: list[int], messages: list[int]) -> dict[int, object]:
         return dict(zip(senders, map(self._copy, messages)))
 
     def _step(self, name: str, state: int, run: Callable[[Any], object]) -> tuple[int, Any]:
         """Runs a method on a copy of a state. Returns the next state and the method's result."""
-        tree, result = self._repeat(name, lambda: self._run(state, run))
+        tree, result = self._checks.repeat(name, lambda: self._run(state, run))
         return self._number(tree), result
 
     def _run(self, state: int, run: Callable[[Any], object]) -> tuple[Tree, object]:
@@ -243,43 +220,6 @@ class Steps:
         result = run(process)
         after = self._freeze(process)
         return tree if after == before else after, result
-
-    def _repeat(self, name: str, attempt: Callable[[], Any], last: str = "") -> Any:
-        """Runs a call twice, to notice clocks and other inputs that `SharedData` cannot see.
-
-        If `attempt` calls several methods, it checks `SharedData` after all but the `last`.
-        """
-        result = attempt()
-        self._check_shared(last or name)
-        self._calls[name] += 1
-        if (
-            self._seems_repeatable
-            and self._calls[name] > ALWAYS_REPEATED
-            and self._calls[name] % REPEAT_EVERY
-        ):
-            return result
-        with unprinted():
-            again = attempt()
-        self._check_shared(last or name)
-        if result == again:
-            return result
-        culprit = self._reach.unrepeatable or next(iter(self._reach.kinds), None)
-        if not culprit:
-            # Each call may create its own class, for example, which plain runs do not mind.
-            reason = f"{name} gives results that cannot be compared with each other"
-            raise Failure("not-comparable", reason, PLAIN_DATA)
-        verb = "calls" if culprit.endswith("()") else "imports"
-        raise Failure(
-            "side-effect",
-            f"{name} gave different results for the same state and arguments",
-            f"remove random numbers, clocks, id() and files (the code {verb} {culprit})",
-        )
-
-    def _check_shared(self, name: str) -> None:
-        place = self._shared.changed(self._defers_random_check) if self._is_watching else None
-        if place is not None:
-            reason = f"{name} changes {place.name}, which all processes share"
-            raise Failure("side-effect", reason, f"{place.hint}. {WAIVER}")
 
     def _freeze(self, value: object, is_message: bool = False) -> Tree:
         return frozen(value, self._constants, is_message)

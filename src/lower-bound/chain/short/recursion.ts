@@ -101,10 +101,7 @@ export class Recursion {
       ];
       return inSequence(start, this.#between(k + 1, acts));
     };
-    const stateAt = (i: number) =>
-      i === 0
-        ? withoutFlips([])
-        : this.#stateAround(k, acts.at((i - 1) >> 1), i % 2 === 1 ? 'before' : 'after');
+    const stateAt = (i: number) => (i === 0 ? withoutFlips([]) : this.#stateAmong(k, acts, i - 2));
     return lemma(title, this.split.entry(k), parts, stateAt, 2 * groups - 1);
   }
 
@@ -134,10 +131,7 @@ export class Recursion {
       ]);
     };
     const count = 2 * groups - 1;
-    const stateAt = (i: number) =>
-      i === count
-        ? withoutFlips([])
-        : this.#stateAround(k, acts.at((i + 1) >> 1), i % 2 === 1 ? 'before' : 'after');
+    const stateAt = (i: number) => (i === count ? withoutFlips([]) : this.#stateAmong(k, acts, i));
     return lemma(title, this.split.entry(k), parts, stateAt, count);
   }
 
@@ -155,8 +149,7 @@ export class Recursion {
       this.#planner.completed(this.#planner.drafts(k, turn, next, silentEarlier)),
     );
     const parts = () => this.#between(k + 1, acts());
-    const stateAt = (i: number) =>
-      this.#stateAround(k, acts().at((i + 1) >> 1), i % 2 === 1 ? 'before' : 'after');
+    const stateAt = (i: number) => this.#stateAmong(k, acts(), i);
     // `#between` makes 2a−3 parts from a acts, and a is 2·groups, or one less with a swap.
     const count = 4 * this.split.groups(k) - (this.split.canSwap(k, incoming.length) ? 5 : 3);
     return lemma(title, this.split.step(k, incoming.length), parts, stateAt, count);
@@ -217,6 +210,15 @@ export class Recursion {
       },
       links: (i) => (i % 2 === 0 ? this.split.step(k) : this.split.act),
     };
+  }
+
+  /**
+   * The state at a point in a sequence of acts. Point 0 is just after the first act, point 1 just
+   * before the second, point 2 just after the second, and so on. Point −1 is before the first.
+   */
+  #stateAmong(k: number, acts: LazyList<PlannedAct>, point: number): CrashesAndInputs {
+    const act = acts.at(Math.floor((point + 1) / 2));
+    return this.#stateAround(k, act, point % 2 === 0 ? 'after' : 'before');
   }
 
   /** All crashes from round `k` on before or after an act in round k+1. */

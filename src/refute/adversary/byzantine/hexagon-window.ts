@@ -59,12 +59,9 @@ export function windowExecution(
   const own = runDoubles(simulator, all, { known: doubles.length, sent: run.sent }).sent;
   const receivers = members.map((it) => doubles[it]!).sort((a, b) => a.process - b.process);
   const textOf = memoizeText((message) => writeMessage(simulator.algorithm, message));
-  const forgeries: Forgery[] = [];
-  let total = 0;
-  for (const [i, process] of byzantine.entries()) {
+  const forgeriesOf = (process: number, ownDouble: number): readonly Forgery[] => {
     const heard = receivers.map((it) => doubleHeardBy(it, process));
-    const ownDouble = doubles.length + i;
-    const listed = run.sent.flatMap((outboxes, index): Forgery[] => {
+    return run.sent.flatMap((outboxes, index): Forgery[] => {
       const [peers, forged]: [number[], Record<number, string>] = [[], {}];
       // Once a Byzantine process's own code has thrown, all later messages are listed.
       const followed = own[index];
@@ -74,9 +71,14 @@ export function windowExecution(
         peers.push(to);
         if (text !== undefined) forged[to] = text;
       }
-      total += peers.length;
       return peers.length === 0 ? [] : [{ process, round: index + 1, kind: 'send', peers, forged }];
     });
+  };
+  const forgeries: Forgery[] = [];
+  let total = 0;
+  for (const [i, process] of byzantine.entries()) {
+    const listed = forgeriesOf(process, doubles.length + i);
+    for (const { peers } of listed) total += peers.length;
     if (total > MAX_FORGED) return undefined;
     forgeries.push(...(listed.length === 0 ? [emptyForgery(process)] : listed));
     simulator.recorder.noteStep();
