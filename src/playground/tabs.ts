@@ -69,7 +69,8 @@ export const TABS: readonly Tab[] = [
     title: 'Bounds',
     about:
       'How many rounds does a problem need, with n ≥ f+2 processes? Choose a cell to get a chain ' +
-      'that rules out fewer, and an algorithm that needs no more. Then change n and f.',
+      'that rules out fewer, and an algorithm that needs no more. Then change n and f. In the ' +
+      'second row, f processes may crash, but only e do.',
     questions: BOUNDS.flatMap(({ cells }) => cells.filter((it) => it !== undefined)),
     commands: /^solve$/,
   },

@@ -23,6 +23,14 @@ test('the site has no broken links or anchors', () => {
   expect(broken).toEqual([]);
 });
 
+test('the library reference links to the manual’s pages, not to their sources', () => {
+  const links = linksOf(readFileSync(`${DIST}api/index.html`, 'utf8'));
+  expect(links).toContain('../docs/how-to/install.html');
+  expect(links.filter((it) => it.includes('.md') || !leadsSomewhere(it, 'api/index.html'))).toEqual(
+    [],
+  );
+});
+
 function linksOf(html: string): readonly string[] {
   return Array.from(html.matchAll(/<a [^>]*href="([^"]+)"/g), ([, link]) =>
     link!.replaceAll('&amp;', '&'),
@@ -142,13 +150,8 @@ test('the explorer opens on n=3 and f=1, and its fields choose another size', as
   await chromium.start(context);
   const visit = await chromium.visit(`${site.home}explorer.html`);
   await visit.sees('All 15 links were just checked');
-  for (const [name, value] of [
-    ['n =', '4'],
-    ['f =', '9'],
-  ] as const) {
-    await visit.page.getByLabel(name).fill(value);
-    await Promise.all([visit.page.waitForEvent('load'), visit.press('Enter')]);
-  }
+  await visit.page.getByLabel('f =').fill('2');
+  await Promise.all([visit.page.waitForEvent('load'), visit.press('Enter')]);
   await visit.sees('All 148 links were just checked');
   expect(await visit.text('h1')).toContain('in 2 rounds with n=4 processes and up to 2 crashes');
   expect(await visit.violations()).toEqual([]);

@@ -1,6 +1,6 @@
 import { execFileSync, execSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sitePlayground } from '../build/pages.js';
 import { headerAssets } from './header/assets.js';
@@ -35,7 +35,10 @@ for (const page of readdirSync(join(DIST, 'api'), { recursive: true, encoding: '
   if (page.endsWith('.html'))
     edit(join('api', page), (html) =>
       withHeader(
-        html.replace('class="title">sameview<', 'class="title">Library reference<'),
+        withManualLinks(html).replace(
+          'class="title">sameview<',
+          'class="title">Library reference<',
+        ),
         header,
       ),
     );
@@ -58,6 +61,16 @@ function edit(page: string, change: (html: string) => string): void {
 function withLinks(html: string, urls: Readonly<Record<string, string>>): string {
   const links = Object.entries(urls).map(([rel, href]) => `<link rel="${rel}" href="${href}">`);
   return html.replace('</title>', `</title>${links.join('')}`);
+}
+
+/** TypeDoc copies the manual's pages that its front page links to. The site has them as HTML. */
+function withManualLinks(html: string): string {
+  const manual = join(ROOT, 'docs/reference');
+  const links = readFileSync(join(manual, 'library.md'), 'utf8').match(/(?<=\]\()[^)#]+(?=\.md)/g);
+  return html.replace(/href="media\/([\w-]+)\.md/g, (_, name: string) => {
+    const link = links?.find((it) => basename(it) === name);
+    return `href="${posix.join('../docs/reference', link ?? name)}.html`;
+  });
 }
 
 /** The files and folders of the repository to which pages lead. */

@@ -27,11 +27,18 @@ export function sizePicker(subject: ChainSubject): HTMLElement | undefined {
   const field = (name: string, value: number, min: number, max: number): HTMLElement => {
     const onchange = ({ target }: Event): void => {
       const query = { n: String(n), f: String(f), [name]: (target as HTMLInputElement).value };
+      // The theorem needs n ≥ f+2, so a larger f raises n, and a smaller n lowers f.
+      if (name === 'f') query.n = String(Math.max(n, Number(query.f) + 2));
       location.assign(`?${new URLSearchParams(query)}`);
     };
     return h('label', {}, `${name} = `, h('input', { type: 'number', value, min, max, onchange }));
   };
-  return h('span', { class: 'size row' }, field('n', n, 3, MAX_PROCESSES), field('f', f, 1, n - 2));
+  return h(
+    'span',
+    { class: 'size row' },
+    field('n', n, 3, MAX_PROCESSES),
+    field('f', f, 1, MAX_PROCESSES - 2),
+  );
 }
 
 function hasPicker(subject: ChainSubject): subject is ChainSubject & { kind: 'generated' } {

@@ -53,7 +53,16 @@ function plainDrawing(
     case 'solve':
       // `draw` fits a chain to the width. The figure of `solve` itself is for a proof with lemmas.
       return [
-        [name, ...rest, '--chain', 'solved.chain', '--algorithm', ALGORITHM, '-o', 'solved.svg'],
+        [
+          name,
+          ...withProblem(rest),
+          '--chain',
+          'solved.chain',
+          '--algorithm',
+          ALGORITHM,
+          '-o',
+          'solved.svg',
+        ],
         ['draw', 'solved.chain'],
       ];
     case 'similar':
@@ -117,4 +126,10 @@ export function withoutFormat(words: Words): Words {
 
 function isValue(before = ''): boolean {
   return before === '--format' || before === '--reporter';
+}
+
+/** Unless a problem is stated, `solve --chain` saves a longer chain than its verdict counts. */
+function withProblem(words: readonly string[]): readonly string[] {
+  const isStated = words.some((it) => /^--(problem|validity|uniform|deadline)\b/.test(it));
+  return isStated ? words : [...words, '--problem', 'consensus'];
 }

@@ -19,7 +19,7 @@ export function questionButtons({ id, questions = [] }: Tab, ask: (line: string)
       'tr',
       {},
       h('th', { scope: 'row' }, title),
-      cells.map((it) => h('td', {}, it && button(it.title, it.line))),
+      cells.map((it) => h('td', {}, it ? button(it.title, it.line) : 'not defined')),
     ),
   );
   const head = h('tr', {}, h('th', { scope: 'col' }, 'Rounds for'), heads);

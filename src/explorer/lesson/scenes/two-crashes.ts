@@ -35,7 +35,7 @@ export const trick: Puzzle = {
     const { run, comparison, isBroken, moves } = play;
     if (isBroken) {
       const spread = describeSpread(comparison);
-      return `${spread} Everyone notices. Undo this move, then stop one report.`;
+      return `${spread} Everyone notices. Undo this move, then drop one of p3’s messages.`;
     }
     if (isSent(run, TARGET) || run.crashes.length > 1)
       return `${stillZero(comparison)} ${advice(play)}`;
@@ -67,7 +67,8 @@ function advice({ run, mistakes }: PuzzleState): string {
   const helper = run.crashes[1]?.process;
   if (!isSent(run, TARGET))
     return `Now restore p${helper}’s messages, to free that crash for later.`;
-  if (helper === 3) return 'Now p3 cannot tell everyone, which is enough. Drop the marked message.';
+  if (helper === 3)
+    return 'A process that misses p3’s report can be the witness. Drop the marked message.';
   if (helper !== undefined)
     return `But p3 is the one to silence, so restore p${helper}’s messages.`;
   return mistakes > 1
@@ -131,7 +132,7 @@ export const TEXTBOOK_LINKS = 148;
 export const WHY_SHORTER =
   `The full proof has ${TEXTBOOK_LINKS} links, because its trick stops all of the receiver’s ` +
   'reports and takes 5 links. Stopping one report leaves a witness too, and takes 3. The trick ' +
-  'is used 24 times, which makes 100 links instead.';
+  'is used 24 times, so a proof with the shorter trick has 100 links.';
 
 export const wholeChain: Walkthrough = {
   name: 'chain',
