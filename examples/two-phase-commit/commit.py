@@ -48,4 +48,4 @@ def rounds(n, f):
     return 2
 
 
-early = True
+early = True  # Call decide after every round, so that a decision made before a crash counts.
