@@ -65,7 +65,8 @@ test.each([
   ['floodset -n 3 -f 1 -r 1 --property agreement', undefined],
   ['own-value -n 3 -f 1 -r 2', undefined],
 ])('refute %s says first whether any algorithm could do better', async (line, claim) => {
-  const [verdict, next] = (await sameview(`refute ${line}`)).stdout.split('\n');
+  const { stdout } = await sameview(`refute ${line}`);
+  const [verdict, next] = stdout.replace(/^The problem is .*\n/m, '').split('\n');
   expect(verdict).toMatch(/^refuted/);
   expect(/^No algorithm solves (.*),/.exec(next!)?.[1]).toBe(claim);
 });

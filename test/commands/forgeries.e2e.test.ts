@@ -79,7 +79,9 @@ describe('--forge', () => {
 
   test('a proof says when there were too many field combinations to forge them all', async () => {
     const file = king('wide', { pack: 'Array(20).fill(s.value)', vote: 'm[0] === 1 ? 1 : 0' });
-    expect((await refute(file)).stdout).toMatch(/one of 2 messages such as \[1, .*unmixed/);
+    expect((await refute(file)).stdout).toMatch(
+      /one of 2 messages such as \[1, .*mixtures were too many to search/,
+    );
   });
 
   test('--unconditional fails if the search tried only a sample of the forgeries', async () => {
@@ -88,7 +90,10 @@ describe('--forge', () => {
       '--signatures --validity sender --exhaustive --limit 3000 --unconditional',
       '-n 4 -f 2',
     );
-    expect([exit, stdout]).toEqual([3, expect.stringMatching(/covered a random [\d,]+ of 4,\d+/)]);
+    expect([exit, stdout]).toEqual([
+      3,
+      expect.stringMatching(/[\d,]+ of 4,\d+ edits were tried, but not in every execution/),
+    ]);
   });
 
   test('a proof excludes executions where a false sender field causes an exception', async () => {

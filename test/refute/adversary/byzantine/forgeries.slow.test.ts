@@ -50,10 +50,10 @@ function compared(algorithm: Algorithm, setting: Omit<OracleSetting, 'messages'>
     expect([trial.fault.code, expected.fabricates], name).toEqual(['algorithm.signature', true]);
     return 'error';
   }
-  expect([counterexample(trial, problem) !== undefined, expected.isBroken], name).toEqual([
-    true,
-    true,
-  ]);
+  // The search also tries one edit, which may put the sender's own name into a leader's message.
+  const isBroken =
+    expected.isBroken || naiveVerdict(algorithm, { ...setting, messages: 'renamed' }).isBroken;
+  expect([counterexample(trial, problem) !== undefined, isBroken], name).toEqual([true, true]);
   return 'refuted';
 }
 
@@ -79,6 +79,12 @@ test.each(BATCHES)(
     expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
   },
 );
+
+test('a variant that follows any self-declared king is refuted, but not by a mixture', () => {
+  const [algorithm, size] = [kingVariant(150), { n: 5, f: 1 }];
+  expect(naiveVerdict(algorithm, { ...size, messages: 'mixtures' }).isBroken).toBe(false);
+  expect(compared(algorithm, size)).toBe('refuted');
+});
 
 test('some phase king variants fail only if a forgery copies or combines others’ messages', () => {
   const needed = new Set<string | undefined>();

@@ -19,7 +19,8 @@ interface World {
 export interface OracleSetting {
   readonly n: number;
   readonly f: number;
-  readonly messages: 'own' | 'whole' | 'mixtures';
+  /** `renamed` adds to the mixtures what others send, but under the Byzantine process's name. */
+  readonly messages: 'own' | 'whole' | 'mixtures' | 'renamed';
   /** With signatures, the problem is a broadcast from p0. */
   readonly signatures?: boolean;
 }
@@ -106,7 +107,19 @@ function menusOf(own: Json[][], whole: Json[], { messages, signatures }: OracleS
   if (messages === 'own') return own;
   const signers = signatures ? [...own.keys()] : undefined;
   const shared = messages === 'whole' ? whole : naiveMixtures(whole, signers);
-  return own.map(() => shared);
+  return own.map((_, p) =>
+    messages === 'renamed' ? distinct([...shared, ...underName(own, p)]) : shared,
+  );
+}
+
+/** Every message of the round, with p at a key at which all of them have their sender. */
+function underName(own: Json[][], p: number): Json[] {
+  const namesSender = (key: string) => own.every((sent, q) => sent.every((it) => it[key] === q));
+  return own.flat().flatMap((message) =>
+    Object.keys(message)
+      .filter(namesSender)
+      .map((key) => Object.assign(structuredClone(message), { [key]: p })),
+  );
 }
 
 function roundOf(

@@ -159,7 +159,6 @@ test('all process copies in the n ≤ 3f proof get the same common coin', () => 
 test.each([
   ['algorithm.threw', { decide: (it: number[]) => (it[0] === 2 ? JSON.parse('') : 0) }],
   ['algorithm.message', { send: (it: number[], r: number) => (it[0] && r > 1 ? new Map() : 0) }],
-  ['algorithm.decision', { decide: () => 7 }],
   ['algorithm.inbox-changed', { receive: (it: number[], _: number, m: []) => m.splice(0) && it }],
 ])(
   'the error %s during the hexagon argument is reported with an execution of only n processes',
@@ -170,6 +169,16 @@ test.each([
     });
   },
 );
+
+test('an impossible decision on the hexagon is a counterexample with only n processes', () => {
+  const algorithm = { ...following(1, 3), decide: () => 7 } as Algorithm;
+  expect(refute(algorithm, { n: 3, f: 1, failures })).toMatchObject({
+    counterexample: {
+      violation: { property: 'validity', value: 7, isOutOfRange: true },
+      execution: { inputs: { length: 3 } },
+    },
+  });
+});
 
 test('an algorithm gets no verdict if a replay of its counterexample decides differently', () => {
   let calls = 0;
