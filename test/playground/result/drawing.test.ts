@@ -28,7 +28,7 @@ test.each([
 test('the figure for solve shows the chain whose links its verdict counts', async () => {
   const line = 'solve -n 3 -f 1';
   const { stdout } = await sameview(line);
-  const [solve] = drawCommands(commandsOf(line))!;
+  const [solve] = drawCommands(commandsOf(line), undefined, 800)!;
   const { written } = await sameview(solve!.join(' '), { files: {} });
   const links = Buffer.from(written['solved.chain']!).toString().match(/^~/gm)!.length;
   expect(stdout).toContain(`a chain of ${links} links`);
