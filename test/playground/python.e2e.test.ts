@@ -147,7 +147,8 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
     expect(await code(visit)).toBe(looping);
     await page.reload();
     expect(await code(visit)).toBe(looping);
-    await visit.sees('running Python');
+    // The search stays in its first execution.
+    await visit.sees('tried 1 execution');
     await visit.click('Stop');
     await badge('Stopped');
 

@@ -37,7 +37,12 @@ export class WorkerSupervisor {
   /** Starts the next job's worker in advance. `preparation` tells it what to load meanwhile. */
   prepare(preparation?: object): void {
     this.#spare ??= this.start();
-    if (preparation) this.#spare.postMessage(preparation);
+    const spare = this.#spare;
+    // A worker whose script has failed to load would never answer.
+    spare.onerror = () => {
+      if (spare === this.#spare) this.#dropSpare();
+    };
+    if (preparation) spare.postMessage(preparation);
   }
 
   /** Stops the current job, and begins another. */
@@ -84,6 +89,10 @@ export class WorkerSupervisor {
   /** Stops the job and the spare worker. */
   close(): void {
     this.stop();
+    this.#dropSpare();
+  }
+
+  #dropSpare(): void {
     this.#spare?.terminate();
     this.#spare = undefined;
   }
