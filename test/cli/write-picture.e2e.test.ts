@@ -33,6 +33,8 @@ test('rendering leaves no temporary file, even if interrupted', async (context) 
   const temporary = join(folder, 'temporary');
   mkdirSync(temporary);
   vi.stubEnv('TMPDIR', temporary);
+  // From version 22 on, Node keeps its compile cache there on purpose.
+  vi.stubEnv('NODE_DISABLE_COMPILE_CACHE', '1');
   const draw = () => new Running(['draw', '000', '-o', 'c.png'], folder);
   expect([await draw().status, readdirSync(temporary)]).toEqual([0, []]);
   const drawing = draw();

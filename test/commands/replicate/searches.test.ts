@@ -122,7 +122,7 @@ test('a broken rule whose violation needs five servers is not simply called safe
   const { stdout } = await sameview('replicate explore --break promise-not-raised --ballots 1');
   expect(stdout).toMatch(/^safe only at this size: .* needs five servers\.\n/);
   const [story] = /scenarios\/\S+/.exec(stdout)!;
-  expect((await sameview(`replicate ${ROOT}${story}`)).stdout).toContain('violated: agreement');
+  expect((await sameview(['replicate', ROOT + story])).stdout).toContain('violated: agreement');
 });
 
 test('if disabling a Paxos rule breaks nothing, a warning says it may still matter', async () => {
