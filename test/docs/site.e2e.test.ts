@@ -150,8 +150,14 @@ test('the explorer opens on n=3 and f=1, and its fields choose another size', as
   await chromium.start(context);
   const visit = await chromium.visit(`${site.home}explorer.html`);
   await visit.sees('All 15 links were just checked');
-  await visit.page.getByLabel('f =').fill('2');
-  await Promise.all([visit.page.waitForEvent('load'), visit.press('Enter')]);
+  const choose = async (name: string, value: string) => {
+    await visit.page.getByLabel(name).fill(value);
+    await Promise.all([visit.page.waitForEvent('load'), visit.press('Enter')]);
+  };
+  // A larger f raises n, and a smaller n lowers f.
+  await choose('f =', '3');
+  await visit.sees('in 3 rounds with n=5 processes');
+  await choose('n =', '4');
   await visit.sees('All 148 links were just checked');
   expect(await visit.text('h1')).toContain('in 2 rounds with n=4 processes and up to 2 crashes');
   expect(await visit.violations()).toEqual([]);
