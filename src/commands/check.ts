@@ -13,7 +13,6 @@ import { otherCommand } from './framework/other-command.js';
 import { strategyOption } from './options/chain.js';
 import { claimOption, whyOption } from './options/claim.js';
 import {
-  asChainOptions,
   failuresOrByzantineOption,
   faultyOption,
   type OrByzantine,
@@ -23,7 +22,7 @@ import {
 } from './options/model.js';
 import { numberBetween, parseWholeNumber } from './options/number.js';
 import { withQuestion } from './options/problem.js';
-import { withRequirements } from './options/requirements.js';
+import { optionsForFile, withRequirements } from './options/requirements.js';
 import { shardOption } from './options/shard.js';
 import { reporterOption } from './reporters/report.js';
 
@@ -38,6 +37,7 @@ const HELP = `
 Without a file, -n and -f select a chain to generate and check. With a proof, they select
 the model to check it in. With a chain, they require the chain to use that model.
 With --failures byzantine, n ≤ 3f is impossible in any number of rounds. For n > 3f, give -r.
+A chain in which ≈ leaves out links is a sketch. It exits with 0, so use --claim to grade.
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
@@ -69,6 +69,10 @@ export const declare: Declare = (command, context, toAction) => {
         .default('all' as const),
     );
   withShard(withRequirements(withQuestion(baseCommand)))
+    .option(
+      '--allow-gaps',
+      'accept a sketch even with requirements, --strict, --hints few or a CI reporter',
+    )
     .option('--all', 'report every error in a chain, and count the valid links')
     .option(
       '--jobs <count>',
@@ -121,25 +125,10 @@ async function checkFile(
   if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
   const { format, reading } = file.input;
   reading.first = given.first ?? 0;
-  const options =
-    given.failures === 'lying' ? forCrashes(given, format?.name) : asChainOptions(given);
+  const options = optionsForFile(given, format?.name);
   if (options === undefined) return (await import('./byzantine.js')).check(file, given);
   const module = format && (await CHECKS[format.name]?.());
   return (module?.check ?? checkChain)(file, options, context);
-}
-
-/**
- * The options for checking a file with `--failures byzantine`, which is parsed as `lying`. A bound
- * for crashes also holds for Byzantine failures, so a chain or proof is checked for crashes.
- * Returns undefined for any other file, which must be a proof for n ≤ 3f (see `byzantine.ts`).
- */
-function forCrashes(
-  given: OrByzantine<CheckOptions>,
-  format: FormatName | undefined,
-): CheckOptions | undefined {
-  if (format === 'proof') return { ...given, failures: undefined };
-  const isChain = format === 'chain' || (format === undefined && given.rounds !== undefined);
-  return isChain ? { ...given, failures: 'crash' } : undefined;
 }
 
 function rejectGeneratedOptions({ strategy, resume }: OrByzantine<CheckOptions>): void {

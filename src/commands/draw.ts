@@ -3,7 +3,7 @@ import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { withPlainCharacters } from '../lower-bound/chain/forgery-notation.js';
-import { formatTextbookName, parseTextbookName } from '../lower-bound/chain/textbook-name.js';
+import { parseTextbookName, textbookNameOf } from '../lower-bound/chain/textbook-name.js';
 import { valueNamesOf } from '../lower-bound/problem/describe.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {
@@ -19,13 +19,7 @@ import { visible } from '../text/escape.js';
 import { problemChain } from './chain/problem-chain.js';
 import { animationOf, assertAnimatable, assertShort, drawAnimation } from './draw/animation.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
-import {
-  blankIndicesIn,
-  looksLikeName,
-  namedExcerpt,
-  rangeIn,
-  selectedPart,
-} from './draw/named.js';
+import { blankIndicesIn, looksLikeName, namedExcerpt, rangeIn } from './draw/named.js';
 import { type DrawOptions, type GivenOptions, selectionOf } from './draw/options.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
@@ -44,12 +38,14 @@ import {
   type OrByzantine,
   processesOption,
   roundsOption,
+  valuesOption,
 } from './options/model.js';
-import { expandExecutionNames } from './options/named-execution.js';
+import { expandExecutionNames, namedExecution } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { parseBigInt } from './options/number.js';
 import { highlightedProcess, withExecutionStyle, withPicture } from './options/picture.js';
 import { assertTextbookAnswers, withQuestion, withRequiredProblem } from './options/problem.js';
+import { optionsForFile } from './options/requirements.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Draw one execution with two rounds', 'draw "0110 p0@1-p3" -r 2'],
@@ -77,10 +73,11 @@ export const declare: Declare = (command, context, toAction) => {
       'executions such as "0000 p0@1-p3", names such as alpha_1^2 or a family such as alpha_j^2 ' +
         '(with -n), or a chain file (- for standard input)',
     )
-    .addOption(processesOption('number of processes in the generated chain'))
+    .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption())
     .addOption(failuresOrByzantineOption('clean-crash'))
+    .addOption(Object.assign(valuesOption(), { attributeName: () => 'valueCount' }) as Option)
     .addOption(strategyOption())
     .addOption(firstOption())
     .addOption(
@@ -154,15 +151,15 @@ type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimat
 };
 
 /**
- * Chooses what to draw: the executions on the command line, the Byzantine proof, a file (without
- * -n) or a generated chain (with -n). `--failures byzantine` arrives here as `lying`.
+ * Chooses what to draw: the executions on the command line, the Byzantine proof, a file or a
+ * generated chain. `--failures byzantine` arrives here as `lying`.
  */
 async function draw(
   context: Context,
   typed: readonly string[],
   { failures, ...others }: OrByzantine<DrawOptions> | GivenOptions,
 ): Promise<Drawn> {
-  const what = typed.some(isExecution) ? withNamesExpanded(typed, others) : typed;
+  const what = typed.some(isExecution) ? withNamesExpanded(typed, { ...others, failures }) : typed;
   if (isExecution(what[0] ?? '')) {
     // A `*` outside a comment marks a forged message, which makes Byzantine failures the default.
     const isForged = what.some((text) => /^[^#]*\*/.test(withPlainCharacters(text)));
@@ -175,19 +172,24 @@ async function draw(
   if (failures === 'clean-crash')
     throw cleanCrashError('--failures clean-crash requires an execution');
   const given = { ...others, failures };
+  const isNamed = given.processes !== undefined && what.every(looksLikeName);
+  if (what.length > 0 && !isNamed) return drawFile(context, what, given);
   const options = asChainOptions(given);
   if (options === undefined) {
     if (what.length > 0)
       throw usageError(
-        '--failures byzantine cannot be combined with a file or a name',
+        '--failures byzantine cannot be combined with a name',
         'pass an execution, or use -n and -f to draw the generated proof',
       );
     return drawByzantineProof(context, given);
   }
   const { processes } = options;
-  return processes === undefined
-    ? drawFile(context, what, options)
-    : drawGenerated(context, what, { ...options, processes });
+  if (processes === undefined)
+    throw usageError(
+      'nothing to draw',
+      'pass an execution such as "0000 p0@1-p3", a chain file, or -n and -f',
+    );
+  return drawGenerated(context, what, { ...options, processes });
 }
 
 /**
@@ -195,11 +197,12 @@ async function draw(
  */
 function withNamesExpanded(
   typed: readonly string[],
-  options: Pick<DrawOptions, 'processes' | 'first'>,
+  options: Parameters<typeof expandExecutionNames>[1],
 ): readonly string[] {
   return expandExecutionNames(typed, options).map((text, i) => {
     const name = parseTextbookName(typed[i]!);
-    return name ? `${text} # ${formatTextbookName(name, text.search(/\D|$/))}` : text;
+    const execution = name && namedExecution(name, { n: text.search(/\D|$/) });
+    return execution ? `${text} # ${textbookNameOf(execution)}` : text;
   });
 }
 
@@ -221,23 +224,17 @@ async function drawGenerated(
   what: readonly string[],
   options: DrawOptions & { readonly processes: number },
 ): Promise<Drawn> {
-  const { processes, rounds, failures, strategy = 'textbook' } = options;
+  const { processes, rounds, failures, valueCount: values, strategy = 'textbook' } = options;
   // Names such as alpha_1^2 refer to the chain for one crash, so f defaults to 1 for them.
   const { faulty = what.length > 0 ? 1 : undefined } = options;
-  if (!what.every(looksLikeName))
-    throw usageError(
-      '-n cannot be combined with a file',
-      'remove -n, which selects a generated chain',
-    );
   if (faulty === undefined)
     throw usageError('-n requires -f', 'add the maximum number of faulty processes, such as -f 1');
   const selection = selectionOf(options);
-  const textbookModel = modelOf({ processes, faulty, rounds, failures });
-  const model = withRequiredProblem(textbookModel, options);
-  if (what.length > 0) {
-    const named = namedExcerpt({ ...chainFor(strategy, textbookModel), model }, what, options);
-    return drawGiven(context, named, options);
-  }
+  const model = withRequiredProblem(
+    modelOf({ processes, faulty, rounds, failures, values }),
+    options,
+  );
+  if (what.length > 0) return drawGiven(context, namedExcerpt(model, what, options), options);
   const chain = model.problem
     ? await problemChain(context, model, strategy)
     : chainFor(strategy, model);
@@ -253,35 +250,24 @@ async function drawGenerated(
 /** Draws a chain in a file. */
 async function drawFile(
   context: Context,
-  what: readonly string[],
-  options: DrawOptions,
+  [path = '', ...others]: readonly string[],
+  given: OrByzantine<DrawOptions>,
 ): Promise<Drawn> {
-  const [path, ...others] = what;
-  if (path === undefined)
-    throw usageError(
-      'nothing to draw',
-      'pass an execution such as "0000 p0@1-p3", a chain file, or -n and -f',
-    );
-  if (looksLikeName(path) && !(await exists(context.files, path)))
+  if (given.processes === undefined && looksLikeName(path) && !(await exists(context.files, path)))
     throw usageError(`${visible(path)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
   if (others.length > 0) throw usageError('cannot draw several files', 'draw one file at a time');
-  if ((options.faulty ?? options.rounds ?? options.failures) !== undefined)
-    throw usageError(
-      '-f, -r and --failures cannot be used with a file',
-      'remove them, because the file specifies its own model',
-    );
-  const selection = selectionOf(options);
+  const selection = selectionOf(given);
   const file = await openFor(context, path, 'draw');
+  const format = file.input.format?.name;
+  const options = optionsForFile(given, format);
   // `windows` is the file format of the Byzantine proof.
-  if (file.input.format?.name === 'windows') return drawByzantineProof(context, options, file);
+  if (format === 'windows' || options === undefined)
+    return drawByzantineProof(context, given, file);
   const { reading } = file.input;
   // The reader may change `reading.first` if it finds that the file numbers processes from 1.
   reading.first = options.first ?? 0;
   const { arrangement = 'strip', from = 0n, to } = selection ?? {};
-  const excerpt =
-    typeof from === 'object' || typeof to === 'object'
-      ? selectedPart(await fileExcerpt(file, 0n, undefined, true, options), selection!)
-      : await fileExcerpt(file, from, to, arrangement === 'strip', options);
+  const excerpt = await fileExcerpt(file, from, to, arrangement === 'strip', options);
   return drawExcerpt(context, excerpt, arrangement, {
     ...options,
     first: reading.first,

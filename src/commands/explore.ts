@@ -33,6 +33,7 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
+import { firstOption } from './options/naming.js';
 import { outputOption } from './options/output.js';
 import { withRequiredProblem } from './options/problem.js';
 import { headerOption } from './options/trace.js';
@@ -69,11 +70,12 @@ export const declare: Declare = (command, context, toAction) => {
       '[file]',
       'a chain, a proof, a run with checkpoints or a replication story (- for standard input)',
     )
-    .addOption(processesOption('number of processes in the generated chain or the proof'))
+    .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption())
     .addOption(algorithmFailuresOption())
     .addOption(strategyOption())
+    .addOption(firstOption())
     .addOption(
       withCompletions(
         new Option('--algorithm <algorithm>', 'algorithm to step through, such as mine.py'),
@@ -147,6 +149,8 @@ async function subjectPage(
   file: string | undefined,
   options: GivenOptions,
 ): Promise<string> {
+  if (file === undefined && options.first !== undefined)
+    throw usageError('--first requires a chain file');
   if (file === undefined) return generatedPage(context, options, 'proof');
   if (/\.(py|[cm]?[jt]s)$/.test(file))
     throw usageError(

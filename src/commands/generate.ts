@@ -75,8 +75,9 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(
       new Option(
         '--between <executions...>',
-        'find a shortest chain between two executions, such as --between "011 p0@1" 011',
-      ).conflicts(['strategy', 'agreement', 'shard']),
+        'connect two executions, as in --between "011 p0@1" 011 (by a shortest chain if the ' +
+          'model is small enough to search)',
+      ).conflicts(['agreement', 'shard']),
     );
   withExecutions(withQuestion(baseCommand))
     .addOption(shardOption('write only shard i of k').conflicts(['from', 'count']))
@@ -84,12 +85,14 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(async (options) => ({
-        outcome: 'holds',
-        document: await (options.between
-          ? (await import('./generate/between.js')).betweenText(context, options)
-          : generate(context, options)),
-      })),
+      toAction(async (options) => {
+        const isChosen = command.getOptionValueSource('strategy') === 'cli';
+        const strategy = isChosen ? options.strategy : undefined;
+        const document = options.between
+          ? (await import('./generate/between.js')).betweenText(context, options, strategy)
+          : generate(context, options);
+        return { outcome: 'holds', document: await document };
+      }),
     );
 };
 

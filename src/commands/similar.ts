@@ -1,9 +1,10 @@
 import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
 import { similarity } from '../kernel/chain/similarity.js';
 import { writtenModel } from '../lower-bound/chain/variant.js';
+import { isConstructive, separation } from '../lower-bound/connect/critical-round.js';
 import { statedProblem } from '../lower-bound/problem/question.js';
 import type { Answer } from '../report/answer.js';
-import { renderComparisons, similarityText } from '../report/chain/similarity.js';
+import { connectionText, renderComparisons, similarityText } from '../report/chain/similarity.js';
 import { count } from '../text/count.js';
 import { visible } from '../text/escape.js';
 import { CommandError } from './framework/command-error.js';
@@ -19,7 +20,8 @@ import { type QuestionOptions, withQuestion, withRequiredProblem } from './optio
 
 const HELP = `
 Without -f, the smallest model that contains both executions is used.
-Exit code: 0 if the executions are similar, 1 if not.
+For crash failures with n ≥ f+2, it also says whether a chain connects them (≈).
+Exit code: 0 if the executions are similar (~), 1 if not.
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
@@ -79,13 +81,18 @@ function similar([one = '', other = '']: readonly string[], given: SimilarOption
   const problem = statedProblem(given.question);
   const asked = { ...model, ...(problem && { problem }) };
   const isSimilar = witnesses.length > 0;
+  const isDecidable = isConstructive(model);
+  const reason = isDecidable ? separation(model, first, second) : undefined;
+  const closure =
+    isDecidable && !isSimilar ? `\n${connectionText(model, reason, options.first)}` : '';
   return {
     outcome: isSimilar ? 'holds' : 'fails',
     text: ({ style }) =>
-      `${similarityText(asked, result, style, options.first, [first, second])}\n\n` +
+      `${similarityText(asked, result, style, options.first, [first, second])}${closure}\n\n` +
       renderComparisons(first, second, processes, style, options.first, typed),
     data: {
       similar: isSimilar,
+      ...(isDecidable && { connected: reason === undefined }),
       model: writtenModel(model),
       witnesses,
       processes: processes.map(withLegacyFields),

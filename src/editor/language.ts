@@ -4,11 +4,11 @@ import { FAILURE_SIGN } from '../lower-bound/failures/omissions.js';
 
 /** The token patterns for sameview's text formats, tried in order. */
 const TOKENS: readonly (readonly [RegExp, string])[] = [
-  [/^#.*/, 'comment'],
+  [/^[#%].*/, 'comment'],
   [/^"(?:[^"\\]|\\.)*"?/, 'string'],
   [/^sameview\/\w+/, 'keyword'],
   [/^(?:lemma|theorem|for|each|other|if|let|be|from|to|undo|remove|restore|witness)\b/, 'keyword'],
-  [/^~\s*p?\d*/, 'labelName'],
+  [/^[~≈]\s*p?\d*/, 'labelName'],
   [new RegExp(String.raw`^p\d+(?:${FAILURE_SIGN}\d+)?`), 'typeName'],
   [/^-?\d+/, 'number'],
   [/^[\p{L}\w]+/u, 'name'],

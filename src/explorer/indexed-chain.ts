@@ -1,8 +1,10 @@
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { type Chain, type Step, Walk } from '../lower-bound/chain/chain.js';
-import { type Change, children, effect, length } from '../lower-bound/chain/derivation.js';
+import { withChange } from '../lower-bound/chain/changes-between.js';
+import { children, effect, length } from '../lower-bound/chain/derivation.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
+import { textbookNameOf } from '../lower-bound/chain/textbook-name.js';
 import { type Comparison, compare } from '../lower-bound/link/comparison.js';
 import { type LinkReason, linkReason } from '../lower-bound/link/link-reason.js';
 import { ChainPart } from './chain-part.js';
@@ -59,10 +61,9 @@ export function indexSteps(model: Model, first: bigint, steps: readonly Step[]):
 }
 
 /** α^i, if no process fails and exactly p0 … p(i−1) have input 1. */
-function nameOf({ inputs, crashes, omissions = [] }: Execution): string | undefined {
-  const ones = inputs.includes(0) ? inputs.indexOf(0) : inputs.length;
-  const isSorted = inputs.every((input, p) => input === (p < ones ? 1 : 0));
-  return isSorted && crashes.length + omissions.length === 0 ? `α^${ones}` : undefined;
+function nameOf(execution: Execution): string | undefined {
+  const { crashes, omissions = [] } = execution;
+  return crashes.length + omissions.length === 0 ? textbookNameOf(execution) : undefined;
 }
 
 /**
@@ -79,14 +80,6 @@ function milestonesOf({ start, derivation }: Chain): readonly Milestone[] {
     ends.push({ index, name: nameOf(execution) });
   }
   return ends.flatMap(({ index: at, name }) => (name ? [{ index: at, name }] : []));
-}
-
-function withChange(execution: Execution, change: Change): Execution {
-  if (change.kind === 'input')
-    return { ...execution, inputs: execution.inputs.with(change.process, change.to) };
-  if (change.kind === 'omissions') return { ...execution, omissions: change.to };
-  const others = execution.crashes.filter(({ process }) => process !== change.process);
-  return { ...execution, crashes: change.to === undefined ? others : [...others, change.to] };
 }
 
 /** A link's two executions, and the kernel's comparison of them. */

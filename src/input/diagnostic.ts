@@ -8,6 +8,8 @@ export interface Position {
   readonly line: number;
   readonly column: number;
   readonly pointer?: string;
+  /** The value of i, in a text that is read once for each i. */
+  readonly instance?: number;
 }
 
 /**
@@ -43,4 +45,12 @@ export function diagnosticOf(
   hint?: string,
 ): Diagnostic {
   return { code, at, message, ...(hint === undefined ? {} : { hint }) };
+}
+
+/** Makes a diagnostic's message name the instance that it is about, if there are several. */
+export function namingInstance(diagnostic: Diagnostic): Diagnostic {
+  const { at, message } = diagnostic;
+  return at?.instance === undefined
+    ? diagnostic
+    : { ...diagnostic, message: `for i=${at.instance}, ${message}` };
 }

@@ -157,3 +157,8 @@ export function textLine(whole: string, number: number): TextLine | undefined {
   const comment = hash < 0 ? undefined : whole.slice(hash + 1);
   return { text, indent: text.length - text.trimStart().length, number, comment };
 }
+
+/** Turns a line's `%` comment into a `#` comment. */
+export function withHashComment(line: string): string {
+  return line.replace(/[#%]/, '#');
+}

@@ -9,7 +9,7 @@ import {
   readFirstLine,
   readModelLine,
 } from './header.js';
-import { LineSplitter, type TextLine, textLine } from './lines.js';
+import { LineSplitter, type TextLine, textLine, withHashComment } from './lines.js';
 import { withoutColours } from './pasted-text.js';
 import type { Reader } from './reader.js';
 import { Reading } from './reading.js';
@@ -34,6 +34,8 @@ export interface TextGrammar<Result> {
   readonly format: FormatName;
   /** Whether the header line is optional. */
   readonly isFirstLineOptional?: boolean;
+  /** Whether `%` starts a comment too, as in LaTeX. */
+  readonly hasPercentComments?: boolean;
   /** Whether the caller supplies the model, which makes the header and model lines optional. */
   readonly isModelKnown?: boolean;
   /** The grammar of the model line in a version. Omitted if the format has no model line. */
@@ -156,7 +158,8 @@ export class TextReader<Result> implements Reader<Result> {
     const at = { line: number, column: 1 };
     const decoded = decodeLine(bytes, at, this.reading);
     if (decoded.kind === 'invalid') return this.flush() ?? decoded;
-    const text = this.#unquoted(this.#uncoloured(decoded.text, at), number);
+    const typed = this.#unquoted(this.#uncoloured(decoded.text, at), number);
+    const text = this.grammar.hasPercentComments ? withHashComment(typed) : typed;
     const line = textLine(text, number);
     if (text.trim() !== '') this.#last = { text, number };
     if (line) return this.#take(line);

@@ -1,5 +1,5 @@
-import type { TextDocument } from 'vscode-languageserver-textdocument';
-import { textLine } from '../input/lines.js';
+import type { Position, TextDocument } from 'vscode-languageserver-textdocument';
+import { textLine, withHashComment } from '../input/lines.js';
 import { TextReader } from '../input/text-reader.js';
 import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
 import { similarity } from '../kernel/chain/similarity.js';
@@ -7,14 +7,15 @@ import type { Execution } from '../kernel/model/execution.js';
 import type { Model, Path } from '../kernel/model/model.js';
 import { PackedExecution } from '../kernel/model/packed-execution.js';
 import type { ChainSink } from '../lower-bound/chain/format/result.js';
+import { type LineTerm, termsOf } from '../lower-bound/chain/format/terms.js';
 import { ChainGrammar } from '../lower-bound/chain/format/text.js';
-import { parseExecutionOrName } from '../lower-bound/chain/textbook-name.js';
+import { parseExecution } from '../lower-bound/chain/notation.js';
+import { parseTextbookName, resolveName } from '../lower-bound/chain/textbook-name.js';
 
 /** An execution in a chain, and its position. Lines and columns count from 0, as in LSP. */
-export interface ExecutionLine {
-  readonly line: number;
+export interface WrittenExecution {
   readonly execution: Execution;
-  /** Whether the line gives the execution's textbook name instead of its notation. */
+  /** Whether the text gives the execution's textbook name instead of its notation. */
   readonly isNamed: boolean;
   readonly columnOf: (path: Path) => number;
 }
@@ -57,53 +58,83 @@ export function modelIn(document: TextDocument): TextModel | undefined {
   return model && { ...model, first: grammar.reading.first };
 }
 
-/** Returns the execution on a line, if it is valid in the model. */
-export function executionIn(
-  document: TextDocument,
-  model: TextModel,
-  line: number,
-): ExecutionLine | undefined {
-  const { text = '' } = textLine(lineOf(document, line), line) ?? {};
-  const start = LINK.exec(text)?.[0].length ?? 0;
-  const notation = parseExecutionOrName(text.slice(start), start, model, model.first);
-  if (notation.kind === 'invalid') return undefined;
-  const { execution, columnOf } = notation;
-  if (new PackedExecution(model).load(execution)) return undefined;
-  const isNamed = !/\d/.test(text[start]!);
-  return { line, execution, isNamed, columnOf: (path) => columnOf(path) - 1 };
+/** A step of a chain, and the line that it is on. */
+export interface PlacedTerm extends LineTerm {
+  readonly line: number;
 }
 
-/** The nearest execution above a line. */
-export function executionAbove(
+function termsOn(document: TextDocument, line: number): readonly PlacedTerm[] {
+  const { text = '' } = textLine(withHashComment(lineOf(document, line)), line) ?? {};
+  return Array.from(termsOf(text), (term) => {
+    // The user may have typed the p of a witness, but not its number yet.
+    const [unfinished] = (term.textAt === term.signAt + 1 && /^p\b\s*/.exec(term.text)) || [];
+    if (unfinished === undefined) return { ...term, line };
+    const { length } = unfinished;
+    return {
+      ...term,
+      line,
+      witness: '',
+      text: term.text.slice(length),
+      textAt: term.textAt + length,
+    };
+  });
+}
+
+/** The step at a position, or else the first one on its line. */
+export function termAt(
+  document: TextDocument,
+  { line, character }: Position,
+): PlacedTerm | undefined {
+  const terms = termsOn(document, line);
+  return terms.findLast(({ signAt }) => signAt <= character) ?? terms[0];
+}
+
+/** Returns the execution of a step, if it is valid in the model. */
+export function executionIn(
+  model: TextModel,
+  { text, textAt }: LineTerm,
+): WrittenExecution | undefined {
+  const name = parseTextbookName(text);
+  const notation = name
+    ? { execution: resolveName(name, model), columnOf: () => textAt + 1 }
+    : parseExecution(text, textAt, model.n, model.first);
+  if ('fault' in notation) return undefined;
+  const { execution, columnOf } = notation;
+  if ('message' in execution || new PackedExecution(model).load(execution)) return undefined;
+  return { execution, isNamed: name !== undefined, columnOf: (path) => columnOf(path) - 1 };
+}
+
+/** The execution of the previous step. */
+export function executionBefore(
   document: TextDocument,
   model: TextModel,
-  line: number,
-): ExecutionLine | undefined {
-  for (let above = line - 1; above >= 0; above--)
-    if (textLine(lineOf(document, above), above) !== undefined)
-      return executionIn(document, model, above);
+  term: PlacedTerm,
+): Execution | undefined {
+  for (let line = term.line; line >= 0; line--) {
+    const before = termsOn(document, line).findLast(
+      (it) => line < term.line || it.signAt < term.signAt,
+    );
+    if (before) return executionIn(model, before)?.execution;
+  }
   return undefined;
 }
 
-/** Locates the witness of the link that ends on a line. */
-export function witnessIn(document: TextDocument, line: number): WitnessRange | undefined {
-  const [, before, name = ''] = LINK.exec(lineOf(document, line)) ?? [];
-  if (before === undefined) return undefined;
-  const digits = name.slice(1);
-  const witness = digits === '' ? undefined : Number(digits);
-  return { line, start: before.length, end: before.length + name.length, witness };
+/** Locates the witness of a step, unless the step is no link or its witness has a variable. */
+export function witnessIn({ line, sign, signAt, witness }: PlacedTerm): WitnessRange | undefined {
+  if (sign === undefined || sign === '=' || /\D/.test(witness ?? '')) return undefined;
+  const start = signAt + 1;
+  const end = witness === undefined ? start : start + 1 + witness.length;
+  return { line, start, end, witness: witness ? Number(witness) : undefined };
 }
 
-const LINK = /^(\s*~)(p\d*)?[ \t]*/;
-
-/** Returns the link that ends on a line, if both of its executions parse. */
+/** Returns the link of a step, if both of its executions parse. */
 export function linkTo(
   document: TextDocument,
   model: TextModel,
-  line: number,
+  term: PlacedTerm,
 ): LinkInText | undefined {
-  const after = executionIn(document, model, line)?.execution;
-  const before = after && executionAbove(document, model, line)?.execution;
+  const after = executionIn(model, term)?.execution;
+  const before = after && executionBefore(document, model, term);
   if (after === undefined || before === undefined) return undefined;
   const result = similarity(model, before, after);
   return result.kind === 'invalid' ? undefined : { before, after, ...result };

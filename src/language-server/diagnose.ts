@@ -1,15 +1,17 @@
 import { DiagnosticSeverity, type Diagnostic as EditorDiagnostic } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { readRun } from '../events/format/read.js';
-import type { Diagnostic } from '../input/diagnostic.js';
+import { type Diagnostic, namingInstance } from '../input/diagnostic.js';
 import { type Input, openInput } from '../input/input.js';
 import { Reading } from '../input/reading.js';
 import { checkWindows } from '../lower-bound/byzantine/format.js';
-import { judgeChain } from '../lower-bound/chain/chain-judge.js';
+import { ChainJudge } from '../lower-bound/chain/chain-judge.js';
 import { explainFaults } from '../lower-bound/chain/explain-fault.js';
 import { explainLinkFault, isLinkFault } from '../lower-bound/chain/explain-rejection.js';
 import { checkingProof, explainVerdict } from '../lower-bound/proof/check.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
+import { fillGaps } from '../lower-bound/sketch/judge-sketch.js';
+import { filledLinksText, writtenGaps } from '../report/chain/sketch.js';
 import { lineOf } from './chain-text.js';
 import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
 
@@ -38,9 +40,17 @@ export async function diagnose(
   return CHECKS[format](input, signal);
 }
 
-async function diagnoseChain(input: Input): Promise<readonly Diagnostic[]> {
-  const result = await judgeChain(input, {}, true);
+/** A gap that a chain fills gets a warning. Its links are only counted, and `check` checks them. */
+async function diagnoseChain(input: Input, signal: AbortSignal): Promise<readonly Diagnostic[]> {
+  const judge = new ChainJudge({}, true, []);
+  const result = await runTimeSliced(fillGaps(judge, await judge.read(input)), signal);
   if (result.kind === 'accepted') return [];
+  if (result.kind === 'undecided') return [result.diagnostic];
+  if (result.kind === 'sketch')
+    return writtenGaps(result).map((instances) => {
+      const message = `this gap makes the chain a sketch; it takes ${filledLinksText(instances)}`;
+      return { code: 'claim.gap', at: instances[0]!.at, message };
+    });
   const { faults, model, first } = result;
   return explainFaults(result, {}, 'all').map((diagnostic, i) => {
     const it = faults[i]!;
@@ -48,7 +58,7 @@ async function diagnoseChain(input: Input): Promise<readonly Diagnostic[]> {
     // The editor shows the message next to the link, so the message does not need to name it.
     const { message } = explainLinkFault(it.rejected.fault, model!, first);
     const prefix = diagnostic.code === 'link.no-witness' ? 'this link has no witness: ' : '';
-    return { ...diagnostic, message: prefix + message };
+    return namingInstance({ ...diagnostic, message: prefix + message });
   });
 }
 
@@ -88,7 +98,7 @@ export function toLspDiagnostic(
       start: { line, character: from },
       end: { line, character: Math.max(start + word.length, from + 1) },
     },
-    severity: DiagnosticSeverity.Error,
+    severity: code === 'claim.gap' ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error,
     code,
     source: 'sameview',
     message: hint === undefined ? message : `${message}\n${hint}`,

@@ -13,12 +13,14 @@ import { PLAIN } from '../report/style.js';
 import { withCrashes } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
 import {
-  type ExecutionLine,
   executionIn,
   lineOf,
   linkTo,
   modelIn,
+  type PlacedTerm,
   type TextModel,
+  termAt,
+  type WrittenExecution,
   witnessIn,
 } from './chain-text.js';
 import { formatOf } from './diagnose.js';
@@ -52,29 +54,31 @@ async function chainText(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const model = modelIn(document);
-  if (model === undefined) return undefined;
-  const witness = witnessIn(document, line);
-  if (witness && character <= witness.end) return linkText(document, model, line);
-  const here = executionIn(document, model, line);
+  const term = termAt(document, { line, character });
+  if (model === undefined || term === undefined) return undefined;
+  const witness = witnessIn(term);
+  if (witness && character <= witness.end) return linkText(document, model, term);
+  const here = executionIn(model, term);
   if (here?.isNamed) {
     const { execution } = here;
-    return `${textbookNameOf(execution, model)} = ${briefExecution(execution, model.first)}`;
+    return `${textbookNameOf(execution)} = ${briefExecution(execution, model.first)}`;
   }
   const process = here && processAt(here, character);
   return process === undefined ? undefined : viewText(here!, model, process, signal);
 }
 
-function linkText(document: TextDocument, model: TextModel, line: number): string | undefined {
-  const link = linkTo(document, model, line);
+function linkText(document: TextDocument, model: TextModel, term: PlacedTerm): string | undefined {
+  const link = linkTo(document, model, term);
   if (link === undefined) return undefined;
   const { before, after, standings } = link;
-  const names = typedLink([before, after], line + 1, (it) => lineOf(document, it - 1), model.first);
+  const at = { line: term.line + 1, column: term.signAt + 1 };
+  const names = typedLink([before, after], at, (it) => lineOf(document, it - 1), model.first);
   const table = renderComparisons(before, after, standings, PLAIN, model.first, names);
   return `${table}\n${similarityText(model, { kind: 'compared', ...link }, PLAIN, model.first)}`;
 }
 
 async function viewText(
-  { execution }: ExecutionLine,
+  { execution }: WrittenExecution,
   model: TextModel,
   process: number,
   signal: AbortSignal,
@@ -85,7 +89,7 @@ async function viewText(
 
 /** Returns the process whose input or failure is at this column. */
 function processAt(
-  { execution: { inputs, crashes, omissions = [] }, columnOf }: ExecutionLine,
+  { execution: { inputs, crashes, omissions = [] }, columnOf }: WrittenExecution,
   column: number,
 ): number | undefined {
   const input = column - columnOf(['inputs']);

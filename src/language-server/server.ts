@@ -18,6 +18,7 @@ import {
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { diagnose, formatOf, toLspDiagnostic } from './diagnose.js';
+import { fillGapActions } from './gap-edits.js';
 import { hover } from './hover.js';
 import { completeWitness, quickFixLink } from './witness-edits.js';
 
@@ -75,9 +76,11 @@ function handleRequests(connection: Connection, documents: TextDocuments<TextDoc
     const document = documents.get(textDocument.uri);
     return document ? [...completeWitness(document, position)] : [];
   });
-  connection.onCodeAction(({ textDocument, range }) => {
+  connection.onCodeAction(async ({ textDocument, range }, token) => {
     const document = documents.get(textDocument.uri);
-    return document ? [...quickFixLink(document, range)] : [];
+    if (document === undefined) return [];
+    const fixes = quickFixLink(document, range);
+    return [...fixes, ...(await fillGapActions(document, range, signalOf(token)))];
   });
 }
 

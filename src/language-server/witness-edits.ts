@@ -10,7 +10,15 @@ import {
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { faultyIn } from '../lower-bound/failures/omissions.js';
 import type { TextModel } from './chain-text.js';
-import { executionAbove, linkTo, modelIn, type WitnessRange, witnessIn } from './chain-text.js';
+import {
+  executionBefore,
+  linkTo,
+  modelIn,
+  type PlacedTerm,
+  termAt,
+  type WitnessRange,
+  witnessIn,
+} from './chain-text.js';
 
 /**
  * Completes the valid witnesses after `~`. If the line has no execution yet, offers the processes
@@ -20,14 +28,15 @@ export function completeWitness(
   document: TextDocument,
   { line, character }: Position,
 ): readonly CompletionItem[] {
-  const place = witnessIn(document, line);
+  const term = termAt(document, { line, character });
+  const place = term && witnessIn(term);
   const model = place && modelIn(document);
   if (!model || character < place.start || character > place.end) return [];
-  const link = linkTo(document, model, line);
+  const link = linkTo(document, model, term);
   const detail = link
     ? 'has the same view in both executions'
     : 'is correct in the previous execution';
-  const processes = link ? link.witnesses : correctAbove(document, model, line);
+  const processes = link ? link.witnesses : correctBefore(document, model, term);
   return processes
     .map((it) => it + model.first)
     .map((process, i) => ({
@@ -39,8 +48,12 @@ export function completeWitness(
     }));
 }
 
-function correctAbove(document: TextDocument, model: TextModel, line: number): readonly number[] {
-  const execution = executionAbove(document, model, line)?.execution;
+function correctBefore(
+  document: TextDocument,
+  model: TextModel,
+  term: PlacedTerm,
+): readonly number[] {
+  const execution = executionBefore(document, model, term);
   if (execution === undefined) return [];
   const faulty = faultyIn(execution);
   return [...execution.inputs.keys()].filter((process) => !faulty.has(process));
@@ -50,21 +63,15 @@ function correctAbove(document: TextDocument, model: TextModel, line: number): r
 const MAX_OFFERED = 3;
 
 /**
- * Offers quick fixes for the link on the first line of a range, if its witness is wrong or missing
+ * Offers quick fixes for the link at the start of a range, if its witness is wrong or missing
  * and a valid one exists.
  */
 export function quickFixLink(document: TextDocument, { start }: Range): readonly CodeAction[] {
-  const place = witnessIn(document, start.line);
+  const term = termAt(document, start);
+  const place = term && witnessIn(term);
   const model = place && modelIn(document);
-  return model ? quickFixes(document, model, place) : [];
-}
-
-function quickFixes(
-  document: TextDocument,
-  model: TextModel,
-  place: WitnessRange,
-): readonly CodeAction[] {
-  const link = linkTo(document, model, place.line);
+  if (!model) return [];
+  const link = linkTo(document, model, term);
   const witnesses = link?.witnesses.map((it) => it + model.first) ?? [];
   const isWrong = place.witness !== undefined;
   if (isWrong && witnesses.includes(place.witness)) return [];

@@ -34,6 +34,7 @@ export {
   type ChainFault,
   type ChainJudgement,
   type FaultyChain,
+  type Gap,
   judgeChain,
 } from './chain/chain-judge.js';
 export type { ChainDemands, DemandFault } from './chain/demands.js';
@@ -59,7 +60,7 @@ export {
 export { explainFault, explainFaults, type Hints } from './chain/explain-fault.js';
 export { explainRejection } from './chain/explain-rejection.js';
 export { readChain } from './chain/format/read.js';
-export type { ChainSink, InvalidExecution, ReadResult } from './chain/format/result.js';
+export type { ChainSink, InvalidExecution, Leap, ReadResult } from './chain/format/result.js';
 export { chainSchema } from './chain/format/schema.js';
 export {
   type ChainFormat,
@@ -103,6 +104,8 @@ export {
 } from './chain/short/short.js';
 export { notBuilt, STRATEGIES, type Strategy } from './chain/strategy.js';
 export { textbook } from './chain/textbook.js';
+export { type Connection, Connector } from './connect/connector.js';
+export type { Separation } from './connect/critical-round.js';
 export type {
   Delivery,
   FailedSoFar,
@@ -144,3 +147,9 @@ export {
   sizesOf,
   survey,
 } from './similarity-graph/survey.js';
+export {
+  type FilledGap,
+  judgeSketch,
+  type Sketch,
+  type SketchJudgement,
+} from './sketch/judge-sketch.js';

@@ -98,9 +98,20 @@ export function differences(
       ...it,
       needsOutput: true,
     })),
+    ...(isUnexpectedSketch(stdout, expected) ? [{ message: UNEXPECTED_SKETCH }] : []),
     ...missingTexts('standard error', stderr, expected.stderr),
     ...(expected.json === undefined ? [] : jsonDifferences(stdout, expected.json)),
   ];
+}
+
+const UNEXPECTED_SKETCH = 'the chain is only a sketch, but the scenario does not expect one';
+
+/** A sketch exits with 0, so a scenario that checks little else would take it for a proof. */
+function isUnexpectedSketch(stdout: string, expected: Scenario['expect']): boolean {
+  const verdict = /^sketch: |"verdict": ?"sketch"/m;
+  const isExpected =
+    verdict.test(JSON.stringify(expected)) || expected.stdout?.some((it) => /^sketch\b/.test(it));
+  return verdict.test(stdout) && !isExpected;
 }
 
 function exitText(found: number | undefined, expected: number, stderr: string): string {

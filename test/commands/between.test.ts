@@ -4,7 +4,10 @@ import { similarity } from '../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { formatExecution } from '../../src/lower-bound/chain/notation.js';
-import { shortestBetween } from '../../src/lower-bound/similarity-graph/between.js';
+import {
+  searchableGraph,
+  shortestBetween,
+} from '../../src/lower-bound/similarity-graph/between.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { runToEnd } from '../../src/work.js';
 import { sameview } from '../cli/sameview.js';
@@ -43,7 +46,7 @@ const aQuestion = fc
   });
 
 law([aQuestion])('a chain between two executions is valid and shortest', ({ model, from, to }) => {
-  const steps = runToEnd(shortestBetween(model, from, to));
+  const steps = shortestBetween(runToEnd(searchableGraph(model)), from, to);
   expect(steps && steps.length - 1).toBe(naiveDistance(model, from, to));
   if (steps === undefined) return;
   expect(check(model, steps).kind).toBe('accepted');
@@ -71,10 +74,23 @@ test.each([
   ['-n 3 -f 1 -r 2 --between 000 111', 'chain.not-connected'],
   ['-n 3 -f 1 --between 011 p0@1 011', 'quote an execution'],
   ['-n 3 -f 1 --between 0000 111', 'execution.inputs-length'],
-  ['-n 3 -f 1 --uniform --between 000 111', 'uniform agreement'],
-  ['-n 30 -f 1 --between alpha^0 alpha^1', 'chain.too-large'],
+  ['-n 3 -f 1 -r 1000 --between 000 111', 'more rounds than crashes'],
+  ['-n 3 -f 1 -r 1000 --failures one-per-round --between 000 111', 'chain.too-large'],
+  ['-n 3 -f 1 -r 2 --deadline 1,1 --between 000 111', 'uniform agreement'],
+  ['-n 30 -f 1 --between alpha^0 alpha^1 --strategy shortest', 'chain.too-large'],
+  ['-n 3 -f 2 --between 000 111 --strategy textbook', 'chain.strategy'],
 ])('generate %s is rejected with the reason', async (options, words) => {
   expect((await sameview(`generate ${options}`)).stderr).toContain(words);
+});
+
+test.each([
+  ['-n 4 -f 1', '', false],
+  ['-n 4 -f 1', '--strategy textbook', true],
+  ['-n 6 -f 3', '', true],
+])('generate %s --between %s says if it uses the construction', async (model, option, says) => {
+  const { stdout, stderr } = await sameview(`generate ${model} ${option} --between a^0 a^n`);
+  expect(stderr.includes('construction')).toBe(says);
+  expect((await sameview('check - --claim bound', { stdin: stdout })).exit).toBe(0);
 });
 
 test.each([

@@ -76,7 +76,7 @@ test('an invalid link has a band, and the caption begins with it', async () => {
 });
 
 test.each([
-  ['alpha_j^i -n 4', 'give i as a number'],
+  ['alpha_j^i -n 4', 'replace i with a number'],
   ['alpha_j^1', 'requires -n'],
   ['-n 4 -f 1 --strip alpha^2..alpha^1', 'ends before it starts'],
   [`${BY_HAND} --strip alpha^0..alpha^1`, 'the chain has no execution α^1'],

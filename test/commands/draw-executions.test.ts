@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { namedExecution } from '../../src/commands/options/named-execution.js';
 import { Walk } from '../../src/lower-bound/chain/chain.js';
 import { crashChain } from '../../src/lower-bound/chain/crash-chain.js';
-import { namedExecution } from '../../src/lower-bound/chain/named-execution.js';
+import { findMilestone } from '../../src/lower-bound/chain/find-milestone.js';
 import { parseTextbookName } from '../../src/lower-bound/chain/textbook-name.js';
 import { sameview } from '../cli/sameview.js';
 
@@ -13,12 +14,13 @@ test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).sli
     let named = 0;
     do {
       if (!/^α\^\d$|_/.test(walk.name!)) continue;
-      expect(namedExecution(chain, parseTextbookName(walk.name!)!)?.execution).toEqual(
+      const execution = namedExecution(parseTextbookName(walk.name)!, model);
+      expect(new Walk(chain, findMilestone(chain, execution)).current.execution).toEqual(
         walk.current.execution,
       );
       named++;
     } while (walk.next());
-    expect(named).toBe(model.f === 1 ? model.n * (2 * model.n - 1) + 1 : model.n + 1);
+    expect(named).toBe(model.f === 1 ? model.n * (2 * model.n - 1) + 1 : 2 * model.n + 1);
   },
 );
 
@@ -40,7 +42,7 @@ test('draw compares two executions given by name, and reads β_0^i as α^(i+1)',
 test.each([
   [['α_4^0', '-n4', '-f1'], 'with i and j up to 3'],
   [['α^5', '-n4', '-f1'], 'use α^0 to α^4'],
-  [['α_1^0', '-n4', '-f2'], 'only the one-round crash chain has α_j^i'],
+  [['α_1^0', '-n4', '-f0', '-r1'], 'too many failures for f=0'],
   [['α^1'], 'α^1 requires -n and -f'],
   [['110 p2*2:p1=0 p1*1=0', '-f1'], 'execution.'],
   [['110 p2*2:p1=0', '-r1'], 'execution.'],
@@ -66,7 +68,10 @@ test.each([['draw'], ['view'], ['similar', '111']])(
     const withCrash = (crash: string, ...options: string[]) =>
       sameview([...command, `110 ${crash}`, ...options]);
     const clean = ['--failures', 'clean-crash'];
-    expect(await withCrash('p2@1-', ...clean)).toEqual(await withCrash('p2@1-'));
+    const plain = await withCrash('p2@1-');
+    // No construction decides ≈ for clean crashes.
+    const stdout = plain.stdout.replace(/^But a chain.*\n/m, '');
+    expect(await withCrash('p2@1-', ...clean)).toEqual({ ...plain, stdout });
     const { exit, stderr } = await withCrash('p2@1:p1', ...clean);
     expect(exit).toBe(2);
     expect(stderr).toContain('execution.unclean-crash');

@@ -17,7 +17,7 @@ test('exits with 1 if the two executions are not similar', async () => {
   expect(await sameview(['similar', '000', '000 p0@1', '-f', '1'])).toMatchObject({
     exit: 1,
     stdout: expect.stringMatching(
-      /^not similar: no process is correct and has the same view in both\n\n/,
+      /^not similar: no process is correct and has the same view in both\nBut a chain/,
     ),
   });
 });

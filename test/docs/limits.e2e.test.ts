@@ -103,6 +103,16 @@ const LIMITS: readonly Limit[] = [
     past: { line: 'expand -', stdin: textbookProof({ n: 590, f: 588, rounds: 588 }) },
   },
   {
+    what: 'Links in the gaps of a sketch',
+    maximum: '50,000,000 (times 40/n for n > 40)',
+    past: { line: 'check -', stdin: 'sameview/chain 1\nn=9 f=7\nα^0 ≈ α^n' },
+  },
+  {
+    what: 'Steps in a chain with i',
+    maximum: '10,000',
+    past: { line: 'check -', stdin: `sameview/chain 1\nn=3 f=1\nα^i${' ~ α^i'.repeat(10_000)}` },
+  },
+  {
     what: 'Processes in a shortest chain',
     maximum: '20',
     past: { line: 'generate -n 21 -f 1 --strategy shortest' },

@@ -45,11 +45,7 @@ test.each<[string, FileTree, (number | null)[]]>([
   ['the empty form and a scan', { 'answers.txt': FORM + TWO, 'scan.png': PNG }, [null, 1]],
   ['a wrong text and any picture', { 'answers.txt': WRONG + TWO, 'logo.png': PNG }, [0, 1]],
   ['words below a heading', { 'all.txt': `${TWO}Exercise 1:\np2, p1, p0\n` }, [null, 1]],
-  [
-    'a chain in one line',
-    { 'all.txt': `${ONE}# answer2\n${TWO.replaceAll('\n~', ' ~')}` },
-    [1, null],
-  ],
+  ['a chain in one line', { 'all.txt': `${ONE}# answer2\n${TWO.replaceAll('\n~', ' ~')}` }, [1, 1]],
   ['a last link without a sign', { 'all.txt': ONE + TWO.replace('~p2 ', '') }, [1, null]],
   ['rich text', { 'answer1.chain': `{\\rtf1 ${ONE}}` }, [null, 0]],
   ['words after the chain', { 'answer1.chain': `${ONE}Is this right?\n` }, [null, 0]],

@@ -49,10 +49,12 @@ testMessages(
 /**
  * Codes that `check` never gives for a file. `format.too-long` and `file.unreadable` need files
  * that are not in a table: see generated.e2e.test.ts. For `format.other` see
- * test/cli/formats.e2e.test.ts.
+ * test/cli/formats.e2e.test.ts, and for gaps and equations test/commands/sketch.test.ts.
  */
 const ELSEWHERE: readonly Code[] = [
   'chain.not-connected',
+  'claim.gap',
+  'execution.not-equal',
   'usage',
   'file.unreadable',
   'file.unwritable',

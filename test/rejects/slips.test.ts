@@ -17,7 +17,7 @@ const SLIPS: readonly (readonly [slip: string, lines: string])[] = [
   ['an arrow marks the receiver', '~p1 000 p0@1->p1'],
   ['the round is missing', '~p1 000 p0@-p2'],
   ['a comment starts with //', '~p1 000 p0@1-p2 // p2 notices'],
-  ['two links share a line', '~p1 000 p0@1-p2 ~p2 000 p0@1'],
+  ['the second link on a line is mistyped', '~p1 000 p0@1-p2 ~p2 000 p0 @1'],
   ['an input is missing', '~p1 00 p0@1'],
   ['processes are numbered from 1', '~p2 000 p1@1-p3'],
   ['rounds are numbered from 0', '~p1 000 p0@0-p2'],

@@ -3,8 +3,10 @@ import { type Chain, Walk } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
 import { type ChainFormat, chainWriter } from '../../lower-bound/chain/format/write.js';
+import { type ChainHeading, heading } from '../../lower-bound/chain/heading.js';
 import { type Shard, type Stretch, stretchOf } from '../../lower-bound/chain/shard/shard.js';
 import type { Pieces } from '../../report/answer.js';
+import { renameProcesses } from '../../report/pictures/naming.js';
 import { usageError } from '../framework/command-error.js';
 import type { ExecutionOptions } from '../options/chain.js';
 
@@ -12,6 +14,8 @@ import type { ExecutionOptions } from '../options/chain.js';
 interface ChainOutput extends ExecutionOptions {
   readonly format: ChainFormat;
   readonly shard?: Shard | undefined;
+  /** The number of the first process in the text format. */
+  readonly first?: number | undefined;
 }
 
 /**
@@ -44,11 +48,12 @@ const CHUNK_SIZE = 1 << 15;
 function* chainChunks(
   chain: Chain,
   { from, to }: Stretch,
-  { format, names = format !== 'ndjson' && chain.outline !== undefined }: ChainOutput,
+  { format, first = 0, names = format !== 'ndjson' && chain.outline !== undefined }: ChainOutput,
   progress: (links: number) => void,
 ): Generator<Uint8Array> {
-  const writer = chainWriter(format);
-  const walk = new Walk(chain, from);
+  const isText = format === 'chain';
+  const writer = isText ? new TextWriter(first) : chainWriter(format);
+  const walk = new Walk(isText && first !== 0 ? withTitlesFrom(chain, first) : chain, from);
   const write = (execution: Execution, witness: number | undefined): void => {
     if (names && writer instanceof TextWriter) writer.outlined(execution, witness, walk.heading);
     else writer.execution(execution, witness, names ? walk.name : undefined);
@@ -66,4 +71,12 @@ function* chainChunks(
   }
   writer.end();
   yield writer.take();
+}
+
+/** Numbers the processes in a chain's outline from `first`. The author's labels stay intact. */
+function withTitlesFrom(chain: Chain, first: number): Chain {
+  const renamed = ({ title, parent }: ChainHeading): ChainHeading =>
+    heading(renameProcesses(title, { first }), parent && renamed(parent));
+  const { outline } = chain;
+  return { ...chain, outline: outline && ((path, link) => renamed(outline(path, link))) };
 }

@@ -9,6 +9,7 @@ import type { Context } from '../framework/context.js';
 import type { InputFile } from '../framework/input.js';
 import type { ModelOptions, OrByzantine } from '../options/model.js';
 import type { RequirementOptions } from '../options/requirements.js';
+import type { Reporter } from '../reporters/report.js';
 
 export interface CheckOptions extends Partial<ModelOptions>, RequirementOptions {
   readonly claim?: Claim | undefined;
@@ -25,6 +26,9 @@ export interface CheckOptions extends Partial<ModelOptions>, RequirementOptions 
   readonly why?: true | undefined;
   /** Report every fault, not only the first. */
   readonly all?: true | undefined;
+  readonly allowGaps?: true | undefined;
+  readonly strict?: true | undefined;
+  readonly reporter: Reporter;
   /** The maximum number of threads for a long chain. */
   readonly jobs?: number | undefined;
 }
@@ -35,6 +39,20 @@ export type CheckFile = (
   options: CheckOptions,
   context: Context,
 ) => Promise<Answer>;
+
+/**
+ * Whether the gaps of a sketch are filled instead of rejected. Anyone can write α^0 ≈ α^n, so a
+ * sketch must not pass where someone may be grading, or where its result is trusted later.
+ */
+export function allowsGaps(options: CheckOptions): boolean {
+  const { claim, from, to, requireWitnesses, minLinks, strict, hints, reporter } = options;
+  if ((options.shard ?? options.result) !== undefined) return false;
+  const mayBeGrading =
+    (claim ?? from ?? to ?? requireWitnesses ?? minLinks ?? strict) !== undefined ||
+    hints === 'few' ||
+    (reporter !== 'human' && reporter !== 'json');
+  return options.allowGaps ?? !mayBeGrading;
+}
 
 /** Threads for a long chain. A shard gets none by default, since shards already run in parallel. */
 export async function poolFor(

@@ -3,8 +3,9 @@ import type { Failures } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../lower-bound/chain/excerpt.js';
-import { readExcerpt } from '../../lower-bound/chain/format/read-excerpt.js';
+import { type ChainPlace, readExcerpt } from '../../lower-bound/chain/format/read-excerpt.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatTextbookName } from '../../lower-bound/chain/textbook-name.js';
 import { failureFields } from '../../lower-bound/failures/adversary.js';
 import { FAILURES, failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import {
@@ -12,19 +13,16 @@ import {
   OMISSION_KINDS,
   OMISSION_SIGNS,
 } from '../../lower-bound/failures/omissions.js';
-import { statedProblem } from '../../lower-bound/problem/question.js';
 import { renameProcesses } from '../../report/pictures/naming.js';
+import { normalizeLine } from '../../text/lookalike.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
 import type { InputFile } from '../framework/input.js';
 import { executionArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
-import {
-  assertSameProblem,
-  type QuestionOptions,
-  withRequiredProblem,
-} from '../options/problem.js';
-import type { GivenOptions, SelectionOptions } from './options.js';
+import { assertSameProblem, withRequiredProblem } from '../options/problem.js';
+import { modelRequirements } from '../options/requirements.js';
+import type { DrawOptions, GivenOptions, SelectionOptions } from './options.js';
 
 /*
  * Gets the executions that `draw` shows from a generated chain, a file or the command line. An
@@ -49,22 +47,24 @@ export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerp
  */
 export async function fileExcerpt(
   { name, input }: InputFile,
-  from: bigint,
-  to: bigint | undefined,
+  from: ChainPlace,
+  to: ChainPlace | undefined,
   findsDecision: boolean,
-  { question }: QuestionOptions,
+  options: DrawOptions,
 ): Promise<Excerpt> {
-  const problem = statedProblem(question);
-  const read = await readExcerpt(input, from, to, MAX_EXECUTIONS, findsDecision, problem);
+  const demands = modelRequirements({ ...options, values: options.valueCount });
+  const read = await readExcerpt(input, from, to, MAX_EXECUTIONS, findsDecision, demands);
   switch (read.kind) {
     case 'invalid':
       throw new CommandError(read.diagnostic, name);
     case 'too-long':
       throw tooManyExecutions();
     case 'beyond-end':
-      throw outOfRangeError(to ?? from, read.last);
+      throw outOfRangeError(read.missing, read.last);
+    case 'reversed':
+      throw usageError('--strip ends before it starts');
     case 'excerpt':
-      assertSameProblem(read.excerpt.model, question);
+      assertSameProblem(read.excerpt.model, options.question);
       assertChainDrawable(read.excerpt.model, read.excerpt.steps.length);
       return {
         ...read.excerpt,
@@ -81,7 +81,12 @@ function zeroBasedName(name: string | undefined, first = 0): string | undefined 
   return renameProcesses(name?.trim() ?? '', { first: -first }) || undefined;
 }
 
-function outOfRangeError(asked: bigint, last: bigint): CommandError {
+function outOfRangeError(asked: ChainPlace, last: bigint): CommandError {
+  if (typeof asked !== 'bigint')
+    return usageError(
+      `the chain has no execution ${formatTextbookName(asked)}`,
+      `its executions have the indices 0 to ${last}`,
+    );
   return usageError(`there is no execution ${asked}, because the chain ends at execution ${last}`);
 }
 
@@ -93,7 +98,10 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
   const parsed = lines.map((line) => textLine(line, 1));
   const texts = parsed.map((it) => it?.text ?? '');
   assertNoSelection(options);
-  const size = smallestModel(texts, options);
+  const size = smallestModel(
+    texts.map((text) => normalizeLine(text, () => undefined)),
+    options,
+  );
   const read = texts.map((text, i) => {
     const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
     return { text, ...executionArgument(text, source, { ...size, first: options.first }) };
@@ -130,7 +138,7 @@ const FAILURE = new RegExp(`p(\\d{1,4})${FAILURE_SIGN}(\\d{1,4})`, 'g');
  */
 function smallestModel(
   texts: readonly string[],
-  { faulty, rounds, failures = weakestFailures(texts) }: GivenOptions,
+  { faulty, rounds, valueCount, failures = weakestFailures(texts) }: GivenOptions,
 ): Omit<AlgorithmModelOptions, 'processes'> {
   const failureMatches = texts.map((text) => [...text.matchAll(FAILURE)]);
   const faultyCounts = failureMatches.map((matches) => new Set(matches.map((it) => it[1])).size);
@@ -143,7 +151,7 @@ function smallestModel(
     faulty: faulty ?? f,
     rounds: rounds ?? faulty ?? Math.max(1, ...failureRounds),
     failures,
-    values: Math.max(2, ...texts.map(valuesIn)),
+    values: valueCount ?? Math.max(2, ...texts.map(valuesIn)),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Failures } from '../../kernel/model/model.js';
+import type { ChainPlace } from '../../lower-bound/chain/format/read-excerpt.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import { parseTextbookName, type TextbookName } from '../../lower-bound/chain/textbook-name.js';
+import { parseTextbookName } from '../../lower-bound/chain/textbook-name.js';
 import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
 import type { PictureFormat } from '../../report/pictures/render.js';
 import { usageError } from '../framework/command-error.js';
@@ -17,6 +18,8 @@ export interface DrawOptions
   readonly animate?: true | undefined;
   readonly ends?: true | undefined;
   readonly blankExecutions?: string | undefined;
+  /** `--values`, whose usual name belongs to `--no-values` here. */
+  readonly valueCount?: number | undefined;
   readonly first?: number | undefined;
   readonly strategy?: Strategy | undefined;
   readonly format?: PictureFormat | undefined;
@@ -27,9 +30,6 @@ export interface DrawOptions
 export interface GivenOptions extends Omit<DrawOptions, 'failures'> {
   readonly failures?: Failures | 'clean-crash' | undefined;
 }
-
-/** An execution of a chain: its index, counted from 0, or its name. */
-export type ChainPlace = bigint | TextbookName;
 
 /** The part of a chain to draw: its executions `from` to `to`. */
 export interface Selection {

@@ -167,7 +167,7 @@ function hasChain(options: SettingOptions): boolean {
 
 function executionIn(model: Model, text: string): Execution {
   const notation = parseTextbookName(text)
-    ? expandExecutionNames([text], { processes: model.n })[0]!
+    ? expandExecutionNames([text], { processes: model.n, failures: model.failures })[0]!
     : text;
   const { execution, errorAt } = parseArgument(notation, 'the execution', 0, isByzantine(model));
   const fault = executionFault(model, execution);

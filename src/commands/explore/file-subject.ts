@@ -11,7 +11,6 @@ import { chainWriter } from '../../lower-bound/chain/format/write.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import { textbookModelFor } from '../../lower-bound/problem/construction.js';
 import { problemName } from '../../lower-bound/problem/describe.js';
-import { statedProblem } from '../../lower-bound/problem/question.js';
 import { expand } from '../../lower-bound/proof/expand.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { recordTrace } from '../../replication/trace/recorded-trace.js';
@@ -24,8 +23,9 @@ import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type InputFile, openFile, openFor } from '../framework/input.js';
 import { logOptions } from '../options/log.js';
-import { asChainOptions, type OrByzantine } from '../options/model.js';
+import type { OrByzantine } from '../options/model.js';
 import { assertSameProblem, assertTextbookAnswers } from '../options/problem.js';
+import { modelRequirements, optionsForFile } from '../options/requirements.js';
 import { headerIn } from '../options/trace.js';
 import { checkProof, type ProofModelOptions, proofModel } from '../proof/check-proof.js';
 import { crashedRun } from '../recover/names.js';
@@ -45,13 +45,14 @@ export async function fileSubject(
   const file = await (given.header === undefined
     ? openFor(context, path, logOptions(given) ? 'explore --log' : 'explore')
     : openFile(context, path));
-  const options = asChainOptions(given);
+  const options = optionsForFile(given, file.input.format?.name);
   const { name: format = 'chain' } = file.input.format ?? {};
   // The file's format or --failures selects the proof that Byzantine agreement needs n > 3f.
   if (format === 'windows' || options === undefined) return windowsSubject(given, file);
   const isChain = format === 'chain' && !given.header && !logOptions(given);
   if (!isChain) assertTextbookAnswers(given.question, 'this file');
-  rejectChainOptions(options, format === 'proof');
+  rejectUnusedOptions(options, isChain, format === 'proof');
+  if (isChain) file.input.reading.first = options.first ?? 0;
   const result = await subjectOf(context, file, options);
   const { first } = file.input.reading;
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
@@ -62,22 +63,24 @@ export async function fileSubject(
   return result.subject;
 }
 
-/** Rejects the options for a generated chain. A proof file still takes -n, -f and -r. */
-function rejectChainOptions(options: SubjectOptions, isProof: boolean): void {
+/** A chain file takes the options for a model, and a proof file takes -n, -f and -r. */
+function rejectUnusedOptions(options: SubjectOptions, isChain: boolean, isProof: boolean): void {
   const { algorithm, processes, faulty, rounds, strategy, failures, values } = options;
   if (algorithm !== undefined)
     throw usageError(
       '--algorithm cannot be combined with a file',
       'pass -n and -f instead of the file',
     );
-  if ((strategy ?? failures ?? values) !== undefined)
+  if (strategy !== undefined) throw usageError('--strategy cannot be used with a file');
+  if (isChain) return;
+  if ((failures ?? values ?? options.first) !== undefined)
     throw usageError(
-      '--strategy, --failures and --values cannot be used with a file',
+      '--failures, --values and --first apply only to chains',
       'remove them, because the file specifies its own model',
     );
   if (!isProof && (processes ?? faulty ?? rounds) !== undefined)
     throw usageError(
-      '-n, -f and -r apply only to a generated chain or a proof file',
+      '-n, -f and -r apply only to chains and proofs',
       'remove them, because this file specifies its own model',
     );
 }
@@ -114,7 +117,7 @@ async function subjectOf(
     return givenChainSubject(await expandedProof(context, file, options), name);
   return format === 'replication'
     ? replicationSubject(await playStoryFile(file), name)
-    : givenChainSubject(file.input, name, statedProblem(options.question));
+    : givenChainSubject(file.input, name, modelRequirements(options));
 }
 
 /** The maximum number of links on a page. */

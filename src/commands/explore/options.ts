@@ -9,6 +9,7 @@ export interface SubjectOptions
     Omit<ProblemOptions, 'values'>,
     LimitOptions,
     LogFileOptions {
+  readonly first?: number | undefined;
   readonly strategy?: Strategy | undefined;
   readonly algorithm?: string | undefined;
   readonly assumeStateless?: true | undefined;

@@ -209,7 +209,7 @@ export async function declareProgram(
 function addFileOptions(command: Command): void {
   const writes = command.options.some(({ long }) => long === '--output' || long === '--result');
   if (writes) command.option('--force', 'allow overwriting an input file or a read-only file');
-  const reads = command.registeredArguments.some((it) => /file|folder/.test(it.name()));
+  const reads = command.registeredArguments.some((it) => /file|folder|what/.test(it.name()));
   if (reads) command.option('--strict', 'disable lenient parsing');
 }
 

@@ -15,13 +15,13 @@ Other kinds of failure (select them with --failures):
   p0/2-p3      message loss: the network loses p0's round-2 message to p3
   p0*2:p1=0,p3=nothing   Byzantine: in round 2, p0 sends 0 to p1, nothing to p3
   p0*2=[0,1]             Byzantine: in round 2, p0 sends [0,1] to every process
-A chain file has a header, the model, and one execution per line:
+A chain file has a header, the model, and the executions:
   sameview/chain 1
   n=3 f=1 rounds=1
   000                # a comment
   ~p1 000 p0@1-p2    # p1 has the same view as in the previous execution
   ~ 000 p0@1         # the witness is optional
-In output, ~ joins similar executions, and ≈ joins the two ends of a chain.
+  ≈ 100 = α^1        # ≈ leaves out links, which makes the chain a sketch
 α^i has no failures, and input 1 for the first i processes. In α_j^i, p_i misses
 the j highest others; β_j^i also gives it input 1. Chain files accept the names.
 `;

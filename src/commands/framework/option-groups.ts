@@ -13,7 +13,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Cluster options:': '--servers --leaders --slots --ballots --commands --fill --break',
   'Chain options:': `--strategy --between --from generate:--count expand:--count --names --no-names
     --at --link --strip --ends --animate`,
-  'Requirements:': '--claim check:--from --to --require-witnesses --min-links',
+  'Requirements:': '--claim check:--from --to --require-witnesses --min-links --allow-gaps',
   'Exercise options:': `--exercises worksheet:--count grade:--count --difficulty worksheet:--seed
     grade:--seed --salt --points --partial --edition --solution`,
   'Class options:':

@@ -42,7 +42,12 @@ export function parseArgument(
     model: Partial<Model> | undefined,
   ) =>
     new CommandError(
-      { code: fault.code, at: { line: 1, column }, ...explainExecutionFault(fault, model, first) },
+      {
+        code: fault.code,
+        at: { line: 1, column },
+        ...explainExecutionFault(fault, model, first),
+        ...valuesHint(fault, notation),
+      },
       source,
       text,
     );
@@ -59,6 +64,12 @@ export function parseArgument(
   const n = text.search(/\D|$/);
   if (fault.kind === 'execution') throw errorAt(fault.column, fault.fault, { n });
   throw new CommandError(syntaxError(fault, text, isByzantine), source, text);
+}
+
+function valuesHint({ code }: AlgorithmExecutionFault, notation: Notation): { hint?: string } {
+  return code === 'execution.input-value' && notation.kind === 'parsed'
+    ? { hint: `to allow these inputs, use --values ${Math.max(...notation.execution.inputs) + 1}` }
+    : {};
 }
 
 function syntaxError(

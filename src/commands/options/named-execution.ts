@@ -1,9 +1,11 @@
 import { diagnosticOf } from '../../input/diagnostic.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import { formatNumbered } from '../../lower-bound/chain/notation.js';
 import {
-  executionNamed,
-  namesHint,
+  type NamedModel,
   parseTextbookName,
+  resolveName,
+  type TextbookName,
 } from '../../lower-bound/chain/textbook-name.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
@@ -11,6 +13,7 @@ import { CommandError, usageError } from '../framework/command-error.js';
 
 interface SizeOptions {
   readonly processes?: number | undefined;
+  readonly failures?: string | undefined;
   readonly first?: number | undefined;
 }
 
@@ -21,7 +24,7 @@ interface SizeOptions {
  */
 export function expandExecutionNames(
   texts: readonly string[],
-  { processes, first = 0 }: SizeOptions,
+  { processes, failures, first = 0 }: SizeOptions,
 ): readonly string[] {
   const sizes = texts.map((text) => /^\s*(\d+)(?:\s|$)/.exec(text)?.[1]?.length);
   const other = sizes.findIndex((size) => size !== undefined && size !== (processes ?? size));
@@ -38,14 +41,16 @@ export function expandExecutionNames(
   }
   const n = processes ?? sizes.find((size) => size !== undefined);
   return texts.map((text) => {
-    const name = parseTextbookName(text, n);
+    const name = parseTextbookName(text);
     if (name === undefined) return text;
     if (n === undefined) throw usageError(`${visible(text)} requires -n`, 'add -n 4, for example');
-    const execution = executionNamed(name, { n, rounds: 1 });
-    if (execution) return formatNumbered(execution, first);
-    throw usageError(
-      `there is no execution ${visible(text)} with n=${n}`,
-      namesHint({ n, rounds: 1 }),
-    );
+    return formatNumbered(namedExecution(name, { n, failures }), first);
   });
+}
+
+/** The execution that an argument names. @throws CommandError if the model has none */
+export function namedExecution(name: TextbookName, model: NamedModel): Execution {
+  const resolved = resolveName(name, model);
+  if ('message' in resolved) throw usageError(resolved.message, resolved.hint);
+  return resolved;
 }

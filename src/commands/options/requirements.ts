@@ -1,11 +1,12 @@
 import type { Command, OptionValues } from '@commander-js/extra-typings';
+import type { FormatName } from '../../input/format.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
 import { parseTextbookName } from '../../lower-bound/chain/textbook-name.js';
 import { parseArgument } from './execution.js';
-import { type ModelOptions, modelOf } from './model.js';
+import { type ModelOptions, modelOf, type OrByzantine } from './model.js';
 import { expandExecutionNames } from './named-execution.js';
 import { firstOption } from './naming.js';
 import { parseWholeNumber } from './number.js';
@@ -42,15 +43,36 @@ export function requirementsFrom(
   options: RequirementOptions & Partial<ModelOptions>,
 ): ChainDemands {
   const { from, to, requireWitnesses: witnesses, minLinks: links } = options;
-  const model = requiredModel(options);
+  const { model, problem } = modelRequirements(options);
   return {
     model,
-    problem: requiredProblem(options),
+    problem,
     from: parseEndpoint(from, '--from', options.first, model),
     to: parseEndpoint(to, '--to', options.first, model),
     witnesses,
     links,
   };
+}
+
+/**
+ * The options for reading a file with `--failures byzantine`, which is parsed as `lying`. A bound
+ * for crashes also holds for Byzantine failures, so a chain or proof is read as one for crashes.
+ * Returns undefined for any other file, which must be a proof for n ≤ 3f (see `byzantine.ts`).
+ */
+export function optionsForFile<O extends OrByzantine<Pick<ModelOptions, 'rounds'>>>(
+  given: O,
+  format: FormatName | undefined,
+): (Omit<O, 'failures'> & Pick<ModelOptions, 'failures'>) | undefined {
+  const { failures, rounds } = given;
+  if (failures !== 'lying') return { ...given, failures };
+  if (format === 'proof') return { ...given, failures: undefined };
+  const isChain = format === 'chain' || (format === undefined && rounds !== undefined);
+  return isChain ? { ...given, failures: 'crash' } : undefined;
+}
+
+/** The model and the problem with which a command reads a chain file, as `check` does. */
+export function modelRequirements(options: QuestionOptions & Partial<ModelOptions>): ChainDemands {
+  return { model: requiredModel(options), problem: requiredProblem(options) };
 }
 
 /** The required fields of the model. `rounds` defaults to f if f is given. */
@@ -72,8 +94,8 @@ export function parseEndpoint(
 ): Execution | undefined {
   if (text === undefined) return undefined;
   const { n, f, rounds } = model;
-  const notation = parseTextbookName(text, n)
-    ? expandExecutionNames([text], { processes: n, first })[0]!
+  const notation = parseTextbookName(text)
+    ? expandExecutionNames([text], { processes: n, failures: model.failures, first })[0]!
     : text;
   const { execution, errorAt } = parseArgument(notation, source, first);
   if (n === undefined || f === undefined || rounds === undefined) return execution;

@@ -111,7 +111,9 @@ async function stepsIn(text: string, model: Model, reading: Reading): Promise<re
   const steps: Step[] = [];
   const sink: ChainSink = {
     model: () => undefined,
-    execution: (execution, witness) => void steps.push({ execution, witness }),
+    // No process is the witness of an ellipsis.
+    execution: (execution, witness, _, leap) =>
+      void steps.push({ execution, witness: leap?.isEllipsis ? -1 : witness }),
     continueAfterError: () => steps.push(undefined) > 0,
   };
   await readChain(await openInput([bytesOf(text.replace(/p\?/gi, '  '))], reading), sink, model);
@@ -120,9 +122,9 @@ async function stepsIn(text: string, model: Model, reading: Reading): Promise<re
 
 /** Hashes the executions and witnesses, ignoring layout. A JSON chain is hashed in full. */
 function contentHash(text: string): string {
-  const lines = text.replace(/#.*|>/g, '').split('\n');
-  const plain = lines.map((it) => plainNotation(it).replace(/\s/g, ''));
-  const chain = plain.filter((it) => /^(?:[~\d]|[,:-]?p\d)/.test(it));
+  const lines = text.replace(/[#%].*|>/g, '').split('\n');
+  const plain = lines.map((it) => plainNotation(it).replace(/\s/g, '').replaceAll('≈', '~'));
+  const chain = plain.filter((it) => /~|^(?:\d|[,:-]?p\d)/.test(it));
   const content = (chain.length > 0 ? chain : plain).join('');
   return createHash('sha256').update(content).digest('base64');
 }

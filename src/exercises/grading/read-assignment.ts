@@ -12,8 +12,9 @@ import {
   explainExecutionFault,
   explainModelFault,
 } from '../../lower-bound/chain/explain-execution.js';
-import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
-import { parseExecution } from '../../lower-bound/chain/notation.js';
+import { exampleFor, unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
+import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';
+import { parseTextbookName, resolveName } from '../../lower-bound/chain/textbook-name.js';
 import { chainProblem, type ProblemChoice } from '../../lower-bound/problem/problem.js';
 import { type ProblemName, statedProblem } from '../../lower-bound/problem/question.js';
 import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
@@ -136,7 +137,10 @@ function parseEndpoint(
 ): Execution | Invalid | undefined {
   if (text === undefined) return undefined;
   const at = json.at(path);
-  const notation = parseExecution(text);
+  const name = parseTextbookName(text);
+  const named = name && resolveName(name, model);
+  if (named && 'message' in named) return invalid('format.syntax', at, named.message, named.hint);
+  const notation = parseExecution(named ? formatExecution(named) : text);
   if (notation.kind === 'parsed') {
     const fault = new PackedExecution(model).load(notation.execution);
     return fault
@@ -146,6 +150,7 @@ function parseEndpoint(
   const { fault } = notation;
   if (fault.kind === 'execution')
     return toInvalid({ code: fault.fault.code, at, ...explainExecutionFault(fault.fault, model) });
-  const { message, hint } = unexpected(fault, text, at, 'write it as in "0000 p0@1-p3"');
+  const format = `write it as in "${exampleFor(model, 0).execution}" or "α^1"`;
+  const { message, hint } = unexpected(fault, text, at, format);
   return invalid('format.syntax', at, message, hint);
 }

@@ -1,4 +1,5 @@
 import { plainNotation, wrapSeparator } from '../../lower-bound/chain/format/markup.js';
+import { NAME_LETTER } from '../../lower-bound/chain/textbook-name.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';
@@ -15,10 +16,13 @@ export const FORM_LINE =
   /^[\s>*•-]*\(?(\d{1,2})[ .]{0,2}(code|[a-z])\s*(?:\)\s*:|[:)=]|\.\s)(.*)$/is;
 
 /** Matches a link even if its ~ is mistyped, so that it is not skipped as prose. */
-const LINK = /^~|^[^\w#]{0,3}p\d+\s+\d\d/;
+const LINK = /^[~≈]|^[^\w#]{0,3}p\d+\s+\d\d/;
+
+/** Matches a line that starts with the name of an execution, unless a sentence goes on after it. */
+const NAMED = new RegExp(String.raw`^${NAME_LETTER}[^\sa-z]\S*\s*(?:[~≈=]|$)`);
 
 /** The kinds of line in a chain, in order: header, model, first execution, link. */
-const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|[#~]|$)/, LINK];
+const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|[#~≈]|$)/, LINK];
 const FIRST_EXECUTION = 2;
 
 /** Texts that exceed these limits are not split. */
@@ -121,12 +125,12 @@ export function isProse(line: string): boolean {
 function chainsIn(lines: readonly string[], names: PartNames): readonly ChainBlock[] {
   const blocks: ChainBlock[] = [];
   let currentHeading: string | undefined;
-  const plain = lines.map((it) => plainNotation(it.replace(/#.*/s, '')).trim());
+  const plain = lines.map((it) => plainNotation(it.replace(/[#%].*/s, '')).trim());
   for (const [i, line] of lines.entries()) {
     const last = blocks.at(-1);
     // A long line may have been wrapped, in which case this is the rest of it.
     const isWrapped = last?.to === i - 1 && wrapSeparator(plain[i - 1]!, plain[i]!) !== undefined;
-    const stage = isWrapped ? last.stage : CHAIN_LINES.findIndex((it) => it.test(plain[i]!));
+    const stage = isWrapped ? last.stage : stageOf(plain, i, last, currentHeading);
     if (stage < 0) {
       currentHeading = FORM_LINE.test(line) ? undefined : (names.inHeading(line) ?? currentHeading);
       continue;
@@ -137,6 +141,21 @@ function chainsIn(lines: readonly string[], names: PartNames): readonly ChainBlo
     currentHeading = undefined;
   }
   return joinStrayExecutions(blocks).filter((it) => it.to > it.from);
+}
+
+/**
+ * The kind of line `i`, or −1. A line such as α^0 ≈ α^n may also state the goal or the conclusion,
+ * so a name starts a chain only below its model or above a link.
+ */
+function stageOf(
+  lines: readonly string[],
+  i: number,
+  last: ChainBlock | undefined,
+  heading: string | undefined,
+): number {
+  const mayStart = last && !heading ? last.stage < FIRST_EXECUTION : LINK.test(lines[i + 1] ?? '');
+  if (mayStart && NAMED.test(lines[i]!)) return FIRST_EXECUTION;
+  return CHAIN_LINES.findIndex((it) => it.test(lines[i]!));
 }
 
 /** A link always continues a chain. Other lines do if they come in order, with no heading. */

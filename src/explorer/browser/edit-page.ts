@@ -11,6 +11,9 @@ import { type Mode, modeLink } from './page-frame.js';
 /** The delay between the last keystroke and checking the chain, in milliseconds. */
 const DEBOUNCE_MS = 250;
 
+/** Filling gaps blocks the page, so the editor allows only this part of the usual limit. */
+const FILLED_SHARE = 0.01;
+
 /** The line number of execution 0 in the text. */
 const FIRST_LINE = 4;
 
@@ -65,6 +68,8 @@ export class EditPage implements Mode {
     const result = await this.#parts.givenChainSubject(
       [new TextEncoder().encode(text)],
       'mine.chain',
+      {},
+      FILLED_SHARE,
     );
     if (text !== this.#editor.text) return;
     if (result.kind === 'invalid') this.#show(result.diagnostic);
@@ -83,7 +88,7 @@ export class EditPage implements Mode {
 
   /** A rejected chain opens at its error. */
   #open(subject: GivenChain, link: bigint | undefined): void {
-    const place = subject.verdict.kind === 'accepted' ? `#link=${link ?? ''}` : '';
+    const place = subject.verdict.kind !== 'rejected' ? `#link=${link ?? ''}` : '';
     // The page next to the editor does not update the URL.
     this.#page = new ChainPage(subject, { read: () => place, write() {}, push() {} });
     set(this.#result, 'data-old', undefined);

@@ -16,7 +16,8 @@ export function verdictLine(subject: ChainSubject): HTMLElement {
     return h('div', { class: 'verdict', 'data-tone': 'bad' }, verdictOf(subject));
   // The text is present from the start, so that the layout does not shift when the check begins.
   const check = h('p', { class: 'check', role: 'status' }, 'Checking …');
-  const line = h('div', { class: 'verdict', 'data-tone': 'good' }, verdictOf(subject), check);
+  const tone = subject.kind === 'given' && subject.verdict.kind === 'sketch' ? 'open' : 'good';
+  const line = h('div', { class: 'verdict', 'data-tone': tone }, verdictOf(subject), check);
   const show = (progress: CheckProgress): void => {
     set(check, 'data-done', progress.isDone);
     if (progress.fault !== undefined) set(line, 'data-tone', 'bad');
@@ -48,8 +49,8 @@ function verdictOf(subject: ChainSubject): readonly HTMLElement[] {
 }
 
 function verdictParagraphs(verdict: VerdictWords): readonly HTMLElement[] {
-  if (verdict.kind === 'accepted')
-    return [h('p', {}, h('strong', {}, 'accepted: '), label(verdict.words.join(' ')))];
+  if (verdict.kind !== 'rejected')
+    return [h('p', {}, h('strong', {}, `${verdict.kind}: `), label(verdict.words.join(' ')))];
   const { place, code, message, hint } = verdict;
   const at = h('code', {}, `${place}: ${code}`);
   const reason = h('p', {}, h('strong', {}, 'rejected: '), at, ': ', label(message));

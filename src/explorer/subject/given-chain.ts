@@ -1,124 +1,162 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
-import { type Chunks, openInput } from '../../input/input.js';
-import { Checker } from '../../kernel/chain/checker.js';
-import type { LinkFault, Rejected } from '../../kernel/chain/verdict.js';
+import type { Chunks } from '../../input/input.js';
+import type { Accepted, LinkFault, Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js';
-import type { Step } from '../../lower-bound/chain/chain.js';
-import {
-  explainLinkFault,
-  explainRejection,
-  isLinkFault,
-} from '../../lower-bound/chain/explain-rejection.js';
-import { explainUnreadable } from '../../lower-bound/chain/explain-unreadable.js';
-import { readChain } from '../../lower-bound/chain/format/read.js';
-import type { ChainSink, ReadResult } from '../../lower-bound/chain/format/result.js';
+import { type Step, stepsFrom } from '../../lower-bound/chain/chain.js';
+import { type ChainFault, ChainJudge, isUnparsed } from '../../lower-bound/chain/chain-judge.js';
+import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import { explainFault } from '../../lower-bound/chain/explain-fault.js';
+import { explainLinkFault, isLinkFault } from '../../lower-bound/chain/explain-rejection.js';
+import type { Leap } from '../../lower-bound/chain/format/result.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { nameOrNotation } from '../../lower-bound/chain/textbook-name.js';
 import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
+import { checkFilled, fillGaps, type Sketch } from '../../lower-bound/sketch/judge-sketch.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
-import { refused, type SubjectResult, type VerdictWords } from './subject.js';
+import { sketchConclusion } from '../../report/chain/sketch.js';
+import { runToEnd } from '../../work.js';
+import { type GivenChain, refused, type SubjectResult } from './subject.js';
 
 /** The maximum number of executions on a page, and their maximum total length in characters. */
 const [MAX_KEPT, MAX_CHARACTERS] = [20_000, 6_000_000];
 
 /**
  * Builds the data that a page embeds (its subject) to show a user-written chain, which is checked
- * while it is read. A rejected chain also gets a page if it has an execution to show.
+ * while it is read. A sketch is shown with its gaps filled. A rejected chain also gets a page if it
+ * has an execution to show.
+ * @param demands the model, which replaces the header, and the default problem
+ * @param share the part of the usual limit on filled links that there is time for
  */
 export async function givenChainSubject(
   chunks: Chunks,
   file: string,
-  defaultProblem?: AgreementProblem,
+  demands: ChainDemands = {},
+  share = 1,
 ): Promise<SubjectResult> {
-  const collector = new Collector(defaultProblem);
-  const input = await openInput(chunks);
-  const result = await readChain(input, collector);
-  const { checker } = collector;
+  const judge = new Collector(demands);
   // The page always numbers processes from 0. An error without a page uses the file's numbering.
-  const hasPage = isShowable(result, checker);
-  const fault = faultOf(result, checker, hasPage ? 0 : input.reading.first);
-  if (fault !== undefined && !hasPage) return refused(fault);
-  if (checker === undefined) throw new Error('a chain without a model was accepted');
-  const verdict = verdictOf(file, fault, checker);
-  const { firsts, lasts, count: total } = collector;
-  const shown = fault ? onPage(lasts.toReversed()).reverse() : onPage(firsts);
-  const part = {
-    from: fault ? total - shown.length : 0,
-    executions: shown.map((it) => it.text),
-    witnesses: shown.map((it) => it.witness ?? null),
-  };
+  const { first = 0, ...written } = await judge.read(chunks);
+  const result = runToEnd(checkFilled(runToEnd(fillGaps(judge, written)), share));
+  if (result.kind === 'undecided') return refused(result.diagnostic);
+  if (result.kind === 'faulty' && (isUnparsed(result) || judge.count === 0))
+    return refused(explainFault(result.faults[0], result.model, demands, 'all', first));
+  const { shown, ...part } =
+    result.kind === 'faulty'
+      ? rejectedPart(result.faults[0], judge, file)
+      : validPart(result, judge);
+  const executions = shown.map((it) => it.text);
+  const witnesses = shown.map((it) => it.witness ?? null);
+  const { model } = judge.checker;
   return {
     kind: 'subject',
-    subject: { kind: 'given', file, model: checker.model, verdict, total, ...part },
+    subject: { kind: 'given', file, model, ...part, executions, witnesses },
   };
 }
 
 /** Checks executions as they are read, and keeps the first and last `MAX_KEPT` of them. */
-class Collector implements ChainSink {
+class Collector extends ChainJudge {
   readonly firsts: Step[] = [];
   readonly #ring: Step[] = [];
-  checker: Checker | undefined;
   /** The number of valid executions read, including one reached by an invalid link. */
   count = 0;
 
-  constructor(readonly defaultProblem: AgreementProblem | undefined) {}
-
-  model(model: Model): void {
-    this.checker = new Checker(model);
+  constructor(readonly given: ChainDemands) {
+    super(given.model ? given : {}, false, []);
   }
 
-  execution(execution: Execution, witness: number | undefined): Path | undefined {
-    const fault = this.checker?.push(execution, witness)?.fault;
-    if (fault?.code.startsWith('execution.')) return fault.path;
+  override get defaultProblem(): AgreementProblem | undefined {
+    return this.given.problem;
+  }
+
+  override execution(
+    execution: Execution,
+    witness: number | undefined,
+    name?: string,
+    leap?: Leap,
+  ): Path | undefined {
+    if (this.isOver) return [];
+    const before = this.#ring[(this.count - 1) % MAX_KEPT]?.execution;
+    const renumbered = leap && {
+      ...leap,
+      ends: [nameOrNotation(before!), nameOrNotation(execution)] as const,
+    };
+    const path = super.execution(execution, witness, name, renumbered);
+    if (this.checker.count === 0 || (path && this.count === 0)) return path;
     if (this.count < MAX_KEPT) this.firsts.push({ execution, witness });
-    this.#ring[this.count % MAX_KEPT] = { execution, witness };
-    this.count++;
-    return fault?.path;
+    this.#ring[this.count++ % MAX_KEPT] = { execution, witness };
+    return path;
   }
 
+  /** The last executions, back to the end of the last gap. */
   get lasts(): readonly Step[] {
     const start = this.count % MAX_KEPT;
-    return [...this.#ring.slice(start), ...this.#ring.slice(0, start)];
+    const afterGap = this.count - (this.gaps!.at(-1)?.index ?? 0);
+    return [...this.#ring.slice(start), ...this.#ring.slice(0, start)].slice(-afterGap);
   }
 }
 
-/** Why a chain is not accepted, with the location in the file. */
-function faultOf(
-  result: ReadResult,
-  checker: Checker | undefined,
-  first: number,
-): Diagnostic | undefined {
-  if (result.kind === 'invalid') return explainUnreadable(result, checker?.model, first);
-  const verdict = checker?.verdict();
-  return checker === undefined || verdict?.kind !== 'rejected'
-    ? undefined
-    : {
-        code: verdict.fault.code,
-        at: result.at,
-        ...explainRejection(verdict, checker.model, first),
-      };
+type Part = Pick<GivenChain, 'verdict' | 'from' | 'total'> & {
+  readonly shown: ReturnType<typeof onPage>;
+};
+
+/** The start of an accepted chain or a sketch. */
+function validPart(
+  result: Sketch | { readonly verdict: Accepted },
+  { firsts, count }: Collector,
+): Part {
+  if ('gaps' in result) {
+    const verdict = { kind: 'sketch', words: sketchConclusion(result) } as const;
+    const shown = onPage(withGapsFilled(firsts, result));
+    return { verdict, from: 0, total: Number(result.links) + 1, shown };
+  }
+  const { verdict } = result;
+  const words = [
+    ...conclusion(verdict),
+    ...(verdict.model.problem ? validityRemarks(verdict) : []),
+  ];
+  return { verdict: { kind: 'accepted', words }, from: 0, total: count, shown: onPage(firsts) };
 }
 
-/** Whether there is anything to show, namely executions before the first invalid one. */
-function isShowable(result: ReadResult, checker: Checker | undefined): boolean {
-  const isChain = result.kind !== 'invalid' || result.diagnostic.code.startsWith('execution.');
-  return isChain && checker !== undefined && checker.count > 0;
+function* withGapsFilled(steps: readonly Step[], { gaps }: Sketch): Generator<Step> {
+  const chains = new Map(gaps.map(({ index, chain }) => [index, chain]));
+  for (const [i, step] of steps.entries())
+    yield* chains.has(i) ? stepsFrom(chains.get(i)!, 1n) : [step];
 }
 
-function verdictOf(file: string, fault: Diagnostic | undefined, checker: Checker): VerdictWords {
-  const verdict = checker.verdict();
-  if (fault === undefined && verdict.kind === 'accepted')
+/** The executions that lead to a fault. Those of a false ≈ are shown as one invalid link. */
+function rejectedPart(fault: ChainFault, judge: Collector, file: string): Part {
+  const { model } = judge.checker;
+  const diagnostic = explainFault(fault, model, {}, 'all');
+  const { at, message } = diagnostic;
+  const place = at === undefined ? file : `${file}:${at.line}:${at.column}`;
+  const verdict = {
+    ...diagnostic,
+    kind: 'rejected',
+    place,
+    link: undefined,
+    reason: undefined,
+  } as const;
+  const total = judge.count;
+  const gap = judge.gaps!.find((it) => it.at === at);
+  if (gap) {
+    const shown = onPage(
+      [gap.from, gap.to].map((execution) => ({ execution, witness: undefined })),
+    );
     return {
-      kind: 'accepted',
-      words: [...conclusion(verdict), ...(verdict.model.problem ? validityRemarks(verdict) : [])],
+      verdict: { ...verdict, link: gap.index, reason: message },
+      from: gap.index - 1,
+      total,
+      shown,
     };
-  if (fault === undefined) throw new Error('a chain is rejected without a reason');
-  const place = fault.at === undefined ? file : `${file}:${fault.at.line}:${fault.at.column}`;
-  const link =
-    verdict.kind === 'rejected' && isLinkFault(verdict.fault)
-      ? { link: verdict.index, reason: linkReason(verdict.fault, verdict, checker.model) }
-      : { link: undefined, reason: undefined };
-  return { ...fault, kind: 'rejected', place, ...link };
+  }
+  const rejected = fault.kind === 'rejected' ? fault.rejected : undefined;
+  const link = rejected &&
+    isLinkFault(rejected.fault) && {
+      link: rejected.index,
+      reason: linkReason(rejected.fault, rejected, model),
+    };
+  const shown = onPage(judge.lasts.toReversed()).reverse();
+  return { verdict: { ...verdict, ...link }, from: total - shown.length, total, shown };
 }
 
 /** Only a deadline or uniform agreement needs the executions for its reason. */
@@ -128,13 +166,13 @@ function linkReason(fault: LinkFault, { before, execution }: Rejected, model: Mo
 }
 
 /** Formats as many of these steps as fit on a page, starting from the first. */
-function onPage(steps: readonly Step[]) {
+function onPage(steps: Iterable<Step>) {
   const shown = [];
   let characters = 0;
   for (const { execution, witness } of steps) {
     const text = formatExecution(execution);
     characters += text.length;
-    if (characters > MAX_CHARACTERS && shown.length > 2) break;
+    if (shown.length === MAX_KEPT || (characters > MAX_CHARACTERS && shown.length > 2)) break;
     shown.push({ text, witness });
   }
   return shown;

@@ -61,7 +61,7 @@ export interface GivenChain {
 
 /** The checker's verdict on a chain, in words. */
 export type VerdictWords =
-  | { readonly kind: 'accepted'; readonly words: readonly string[] }
+  | { readonly kind: 'accepted' | 'sketch'; readonly words: readonly string[] }
   | PageRejection;
 
 export interface PageRejection extends Diagnostic {

@@ -4,25 +4,27 @@ import { Checker } from '../../kernel/chain/checker.js';
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Accepted, Rejected, Verdict } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
+import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js';
 import {
-  type AgreementProblem,
-  type Model,
-  modelFault,
-  type Path,
-} from '../../kernel/model/model.js';
-import { type ChainDemands, claimOf, type DemandFault, modelMismatch } from './demands.js';
+  type ChainDemands,
+  claimOf,
+  type DemandFault,
+  knownModel,
+  modelMismatch,
+} from './demands.js';
 import { readChain } from './format/read.js';
-import {
-  type ChainSink,
-  type InvalidExecution,
-  modelForSink,
-  type ReadResult,
-} from './format/result.js';
+import type { ChainSink, InvalidExecution, Leap, ReadResult } from './format/result.js';
 import { hasSameMessages, isSame } from './same-execution.js';
 
 /** An error in a chain: the kernel rejects it, it misses a requirement, or it cannot be parsed. */
 export type ChainFault =
-  | { readonly kind: 'rejected'; readonly at: Position; readonly rejected: Rejected }
+  | {
+      readonly kind: 'rejected';
+      readonly at: Position;
+      readonly rejected: Rejected;
+      /** Whether the step is a ≈ that takes more than one link. */
+      readonly isGap?: true;
+    }
   | { readonly kind: 'demand'; readonly at: Position; readonly fault: DemandFault }
   | {
       readonly kind: 'unreadable';
@@ -50,22 +52,36 @@ export interface FaultyChain {
   readonly right: number;
 }
 
+/**
+ * Whether the first fault makes the text no chain at all. An execution that does not fit the model
+ * is only rejected.
+ */
+export function isUnparsed({ faults: [fault] }: FaultyChain): boolean {
+  return fault.kind === 'unreadable' && !fault.diagnostic.code.startsWith('execution.');
+}
+
+/** A step of a sketch whose links are left out. */
+export interface Gap extends Leap {
+  readonly from: Execution;
+  readonly to: Execution;
+  /** The index of `to` among the author's executions. */
+  readonly index: number;
+}
+
 /** Maximum number of faults to keep. More would not help the reader. */
-const MAX_KEPT = 100;
+export const MAX_KEPT = 100;
 
 /**
  * Checks a chain while reading it. The kernel checks the links, and this function checks the other
  * requirements. It stops at the first fault, unless `all` is set: then it continues as if a new
- * chain started there.
+ * chain started there. A gap is a fault; see `judgeSketch`.
  */
 export async function judgeChain(
   chunks: TextSource,
   demands: ChainDemands,
   all = false,
 ): Promise<ChainJudgement> {
-  const judge = new ChainJudge(demands, all);
-  const input = await openInput(chunks);
-  return judge.conclude(await readChain(input, judge, judge.knownModel), input.reading.first);
+  return new ChainJudge(demands, all).read(chunks);
 }
 
 /**
@@ -76,9 +92,12 @@ export async function judgeChain(
  * The reader calls `model` once, and then `execution` for each execution. If that returns the path
  * of a faulty field, or if the text cannot be parsed, the reader calls `continueAfterError` with
  * the position in the file. Call `conclude` last. With `all`, a fault does not end the check.
+ *
+ * If `gaps` is given, the judge lists the gaps there and assumes that they hold. Its judgement is
+ * then no verdict until `fillGaps` has checked them.
  */
 export class ChainJudge implements ChainSink {
-  readonly ignoresNames = true;
+  readonly ignoresNames: boolean = true;
   readonly #faults: ChainFault[] = [];
   #omittedFaults = 0;
   /** If the model is not the required one, nothing else is worth checking. */
@@ -91,7 +110,7 @@ export class ChainJudge implements ChainSink {
   #distinctLinks = 0;
   #last: Execution | undefined;
   #start: Execution | undefined;
-  /** Whether `append` has replaced the checker that knew the first execution. */
+  /** Whether `append` or a gap has replaced the checker that knew the first execution. */
   #isAppended = false;
   /** The fault in the last execution, held until its position is known. */
   #pendingFault: ((at: Position) => ChainFault) | undefined;
@@ -99,14 +118,17 @@ export class ChainJudge implements ChainSink {
   constructor(
     readonly demands: ChainDemands,
     readonly all: boolean,
+    readonly gaps?: Gap[],
   ) {}
+
+  async read(chunks: TextSource): Promise<ChainJudgement> {
+    const input = await openInput(chunks);
+    return this.conclude(await readChain(input, this, this.knownModel), input.reading.first);
+  }
 
   /** The model that the chain must be for, if the demands specify all of it. */
   get knownModel(): Model | undefined {
-    const { n, f, rounds, ...kind } = this.demands.model ?? {};
-    if (n === undefined || f === undefined || rounds === undefined) return undefined;
-    const model = modelForSink({ n, f, rounds, ...kind }, this);
-    return modelFault(model) ? undefined : model;
+    return knownModel(this.demands);
   }
 
   get defaultProblem(): AgreementProblem | undefined {
@@ -121,7 +143,12 @@ export class ChainJudge implements ChainSink {
     this.#isOtherModel = true;
   }
 
-  execution(execution: Execution, witness: number | undefined): Path | undefined {
+  execution(
+    execution: Execution,
+    witness: number | undefined,
+    _name?: string,
+    leap?: Leap,
+  ): Path | undefined {
     if (this.isOver) return [];
     const before = this.#last;
     const index = this.#count++;
@@ -131,17 +158,48 @@ export class ChainJudge implements ChainSink {
     // A link that follows an invalid execution cannot be checked.
     const named = isLinked || index === 0 ? witness : undefined;
     const rejected = this.checker.push(execution, named);
+    if (leap && isLinked && isGap(leap, rejected))
+      return this.#gap({ ...leap, from: before!, to: execution, index }, rejected);
     if (rejected) return this.#reject({ ...rejected, index }, execution);
     if (index === 0) this.#start = execution;
     const fault = this.#demandFault(execution, witness, index);
-    if (fault) {
-      this.#pendingFault = (at) => ({ kind: 'demand', at, fault });
-      return fault.path;
-    }
+    if (fault) return this.#miss(fault);
     if (isLinked) this.#validLinks++;
     if (this.demands.links !== undefined && before && !this.#isSame(before, execution))
       this.#distinctLinks++;
     return undefined;
+  }
+
+  #miss(fault: DemandFault): Path {
+    this.#pendingFault = (at) => ({ kind: 'demand', at, fault });
+    return fault.path;
+  }
+
+  /** @param rejected why the gap is not a single link, unless it is one */
+  #gap(gap: Gap, rejected: Rejected | undefined): Path | undefined {
+    const { from, to, index } = gap;
+    this.#continueFrom(to);
+    if (this.gaps) {
+      this.gaps.push(gap);
+      if (!this.#isSame(from, to)) this.#distinctLinks++;
+      const fault = this.#demandFault(to, undefined, index);
+      return fault && fault.code !== 'claim.witness' ? this.#miss(fault) : undefined;
+    }
+    if (gap.isEllipsis) return this.#miss({ code: 'claim.gap', path: [] });
+    this.#pendingFault = (at) => ({
+      kind: 'rejected',
+      at,
+      rejected: { ...rejected!, index },
+      isGap: true,
+    });
+    return [];
+  }
+
+  /** Replaces the checker with one that starts at this valid execution. */
+  #continueFrom(execution: Execution): void {
+    this.#isAppended = true;
+    this.#checker = new Checker(this.checker.model);
+    this.#checker.push(execution);
   }
 
   /**
@@ -152,9 +210,7 @@ export class ChainJudge implements ChainSink {
     const { demands, checker } = this;
     if (demands.executions || this.#distinctLinks < (demands.links ?? 0)) return false;
     if (checker.count === 0 || !this.#last || !this.#isSame(this.#last, start)) return false;
-    this.#isAppended = true;
-    this.#checker = new Checker(checker.model);
-    this.#checker.push(end);
+    this.#continueFrom(end);
     this.#last = end;
     this.#count += links;
     this.#validLinks += links;
@@ -221,7 +277,7 @@ export class ChainJudge implements ChainSink {
     const verdict = this.checker.verdict();
     const start = this.#isAppended ? this.#start : undefined;
     if (start === undefined || verdict.kind === 'rejected') return verdict;
-    // After `append`, the checker knows only the tail, so recompute the claim from the real start.
+    // The checker knows only the tail, so recompute the claim from the real start.
     const [links, proven] = [this.#count - 1, claimOf(verdict.model, start, verdict.end)];
     const { claim = proven } = this.demands;
     return claim === 'bound' && proven !== 'bound'
@@ -304,6 +360,11 @@ export class ChainJudge implements ChainSink {
   #isSame(one: Execution, other: Execution): boolean {
     return isSame(one, other, this.checker.model.rounds);
   }
+}
+
+/** Whether a leap is a gap, given the kernel's answer when it is taken for a single link. */
+function isGap({ isEllipsis }: Leap, rejected: Rejected | undefined): boolean {
+  return rejected ? rejected.fault.code === 'link.no-witness' : isEllipsis;
 }
 
 function wrongEnd(index: number, execution: Execution): Rejected {

@@ -30,6 +30,11 @@ export interface Chain {
    * @internal
    */
   readonly outline?: HeadingOf | undefined;
+  /**
+   * A name that takes precedence over the one from the path, such as the label that an author gave.
+   * @internal
+   */
+  readonly label?: (execution: Execution, path: readonly WalkLevel[]) => string | undefined;
   /** How to write an execution in a model that forbids some notations. */
   readonly spelling?: ((execution: Execution) => Execution) | undefined;
 }
@@ -129,7 +134,11 @@ export class Walk {
 
   /** The name of the current execution. */
   get name(): string {
-    return this.#chain.name([...this.#frames]);
+    return this.#label ?? this.#chain.name([...this.#frames]);
+  }
+
+  get #label(): string | undefined {
+    return this.#chain.label?.(this.#current.execution, this.#frames);
   }
 
   /**
@@ -137,6 +146,8 @@ export class Walk {
    * @internal
    */
   get heading(): ChainHeading {
+    const label = this.#label;
+    if (label !== undefined) return heading(label);
     return this.#chain.outline?.(this.#frames, this.#link) ?? heading(this.name);
   }
 

@@ -21,6 +21,15 @@ export function changesBetween(from: Execution, to: Execution): readonly Change[
   ];
 }
 
+/** The execution after a change. */
+export function withChange(execution: Execution, change: Change): Execution {
+  if (change.kind === 'input')
+    return { ...execution, inputs: execution.inputs.with(change.process, change.to) };
+  if (change.kind === 'omissions') return { ...execution, omissions: change.to };
+  const others = execution.crashes.filter(({ process }) => process !== change.process);
+  return { ...execution, crashes: change.to === undefined ? others : [...others, change.to] };
+}
+
 /** The changes to crashes. */
 export function crashesBetween(start: readonly Crash[], end: readonly Crash[]): readonly Change[] {
   const from = new Map(start.map((crash) => [crash.process, crash]));
@@ -36,7 +45,9 @@ function omissionsBetween(from: readonly Omission[], to: readonly Omission[]): r
 }
 
 function isSame(one: Crash | undefined, other: Crash | undefined): boolean {
-  return one?.round === other?.round && String(one?.reaches) === String(other?.reaches);
+  if (one === other) return true;
+  const [first, second] = [one, other].map((it) => String(it?.reaches.toSorted((p, q) => p - q)));
+  return one?.round === other?.round && first === second;
 }
 
 /**
@@ -47,7 +58,7 @@ export function chainFromSteps(model: Model, steps: readonly Step[]): Chain {
   const [first, ...rest] = steps;
   if (first === undefined || rest.length === 0) throw new RangeError('a chain has a link');
   const start = first.execution;
-  const links = rest.map((step, i) => linkTo(step, steps[i]!));
+  const links = rest.map((step, i) => linkTo(step, steps[i]!.execution));
   const derivation: Lemma = {
     kind: 'lemma',
     title: 'α^0 to α^n',
@@ -59,7 +70,8 @@ export function chainFromSteps(model: Model, steps: readonly Step[]): Chain {
   return { model, start, derivation, ...LEMMA_NAMES };
 }
 
-function linkTo({ execution, witness }: Step, before: Step): Link {
+/** The link that leads to a step. */
+export function linkTo({ execution, witness }: Step, before: Execution): Link {
   if (witness === undefined) throw new RangeError('a link has a witness');
-  return { kind: 'link', changes: changesBetween(before.execution, execution), witness };
+  return { kind: 'link', changes: changesBetween(before, execution), witness };
 }

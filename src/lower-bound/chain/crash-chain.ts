@@ -7,7 +7,7 @@ import {
   crashChange,
   type Lemma,
   type Link,
-  length,
+  lemmaOf,
   type Parts,
   reverse,
 } from './derivation.js';
@@ -20,17 +20,17 @@ import { messageTitle, silenceTitle } from './step-titles.js';
  * (docs/explanation/lower-bound.md).
  */
 export function crashChain(model: Model): Chain {
-  const recursion = new Recursion(model.n, model.rounds);
+  const recursion = new TextbookLemmas(model.n, model.rounds);
   return chainOfTurns(model, (i) => recursion.turn(i), PATH_NAMES);
 }
 
 /**
  * Keidar and Rajsbaum's chain from α^0 to α^n: with uniform agreement and f ≥ e+2, the executions
  * with up to e crashes cannot all decide by round e+1. It is the textbook chain for e+1 rounds,
- * except where that would silence a process in round e+1 (see `Recursion.hide`).
+ * except where that would silence a process in round e+1 (see `TextbookLemmas.hide`).
  */
 export function earlyUniformChain(model: Model, e: number): Chain {
-  const recursion = new Recursion(model.n, e + 1, true);
+  const recursion = new TextbookLemmas(model.n, e + 1, true);
   const chain = chainOfTurns(model, (i) => recursion.turn(i), PATH_NAMES);
   const title = `α^0 to α^n: uniform agreement needs e+2 rounds (e=${e})`;
   return { ...chain, derivation: { ...(chain.derivation as Lemma), title } };
@@ -48,13 +48,7 @@ export function chainOfTurns(
 ): Chain {
   const { n, rounds } = model;
   const turns = Array.from({ length: n }, (_, i) => turnOf(i));
-  const derivation: Lemma = {
-    kind: 'lemma',
-    title: 'α^0 to α^n',
-    length: turns.reduce((sum, turn) => sum + length(turn), 0n),
-    effect: turns.flatMap((turn) => turn.effect),
-    parts: () => turns,
-  };
+  const derivation = lemmaOf('α^0 to α^n', turns);
   const names = rounds === 1 ? textbookNames(n) : naming;
   return { model, start: allPropose(n, 0), derivation, ...names };
 }
@@ -66,7 +60,7 @@ export function chainOfTurns(
  * A lemma is a sub-chain with `length` links and the net change `effect`. Its `parts` are links or
  * smaller lemmas, and `until(i)` is the net change of the first i parts.
  */
-class Recursion {
+export class TextbookLemmas {
   readonly #lengths = new Map<number, bigint>();
 
   constructor(

@@ -1,9 +1,15 @@
 import { areForcedApart } from '../../kernel/chain/problem.js';
 import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js';
+import {
+  type AgreementProblem,
+  type Model,
+  modelFault,
+  type Path,
+} from '../../kernel/model/model.js';
 import { count, plural } from '../../text/count.js';
 import { problemFields } from '../problem/describe.js';
+import { chainProblem } from '../problem/problem.js';
 import type { Explanation } from './explain-execution.js';
 import { briefExecution } from './notation.js';
 import { normalizeModel } from './variant.js';
@@ -55,11 +61,23 @@ export type DemandFault = { readonly path: Path } & (
     }
   | { readonly code: 'claim.witness'; readonly link: number }
   | { readonly code: 'claim.links'; readonly found: number }
+  | { readonly code: 'claim.gap' }
+  /** A sketch requires a chain for each of its gaps. */
+  | ({ readonly code: 'chain.not-connected' } & Explanation)
 );
 
 /** What a chain with these ends proves: the bound if validity forces different decisions. */
 export function claimOf(model: Model, start: Execution, end: Execution): Claim {
   return areForcedApart(model, start, end) ? 'bound' : 'similar';
+}
+
+/** The model that a chain must be for, if the demands specify all of it. It replaces the header. */
+export function knownModel(demands: ChainDemands): Model | undefined {
+  const { n, f, rounds, problem: stated, ...kind } = demands.model ?? {};
+  if (n === undefined || f === undefined || rounds === undefined) return undefined;
+  const problem = chainProblem(stated ?? demands.problem);
+  const model = { n, f, rounds, ...kind, ...(problem && { problem }) };
+  return modelFault(model) ? undefined : model;
 }
 
 /** Finds the first field in which the model differs from the required one. */
@@ -79,6 +97,8 @@ function withDefaults(model?: Partial<Model>) {
 }
 
 const KEYS = ['n', 'f', 'rounds', 'failures', 'values', 'problem'] as const;
+
+export const NO_GAPS = 'gaps are not allowed here, so write out every link of this step';
 
 export function explainDemand(fault: DemandFault, demands: ChainDemands, first = 0): Explanation {
   switch (fault.code) {
@@ -104,6 +124,10 @@ export function explainDemand(fault: DemandFault, demands: ChainDemands, first =
       };
     case 'claim.links':
       return { message: linksText(fault.found, demands) };
+    case 'claim.gap':
+      return { message: 'this ellipsis leaves out links', hint: NO_GAPS };
+    case 'chain.not-connected':
+      return { message: fault.message, ...(fault.hint && { hint: fault.hint }) };
   }
 }
 

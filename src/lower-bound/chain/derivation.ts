@@ -82,6 +82,36 @@ export function length(derivation: Derivation): bigint {
   return derivation.kind === 'lemma' ? derivation.length : derivation.of.length;
 }
 
+/** The number of links in all of these parts together. */
+export function totalLength(parts: readonly Derivation[]): bigint {
+  return parts.reduce((sum, part) => sum + length(part), 0n);
+}
+
+/** The lemma that consists of these parts, of which there must be at least one. */
+export function lemmaOf(name: string, parts: readonly Derivation[]): Lemma {
+  return {
+    kind: 'lemma',
+    title: name,
+    length: totalLength(parts),
+    effect: netChanges(parts.flatMap(effect)),
+    parts: () => parts,
+  };
+}
+
+/** Merges the changes to the same input or crash, and drops those that cancel each other. */
+export function netChanges(changes: readonly Change[]): readonly Change[] {
+  const net = new Map<string, Change>();
+  for (const change of changes) {
+    const key = change.kind === 'omissions' ? '' : change.kind + change.process;
+    const earlier = net.get(key);
+    net.set(
+      key,
+      earlier ? ({ ...change, from: earlier.from, receiver: undefined } as Change) : change,
+    );
+  }
+  return [...net.values()].filter(({ from, to }) => from !== to);
+}
+
 /** Returns the derivation run backwards. */
 export function reverse(derivation: Derivation): Derivation {
   if (derivation.kind === 'link') return reverseLink(derivation);
@@ -108,7 +138,7 @@ export function title(derivation: Derivation): string {
   return changes.length === 1 ? changeTitle(changes[0]!) : changes.map(changeTitle).join(', ');
 }
 
-function changeTitle(change: Change): string {
+export function changeTitle(change: Change): string {
   if (change.kind === 'omissions') return omissionsTitle(change.from, change.to);
   const { process } = change;
   if (change.kind === 'input') return `p${process} proposes ${change.to}`;

@@ -18,6 +18,8 @@ export interface Excerpt {
 export interface NumberedStep extends Step {
   readonly index: bigint;
   readonly name: string | undefined;
+  /** Set if a gap of a sketch leads here: whether a chain connects its two executions. */
+  readonly gap?: 'connected' | 'separate' | undefined;
 }
 
 /** Returns executions `from` to `to` of a chain, inclusive. Both must be in range. */

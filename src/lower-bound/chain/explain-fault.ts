@@ -1,8 +1,8 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
+import { type Diagnostic, namingInstance } from '../../input/diagnostic.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ChainFault, FaultyChain } from './chain-judge.js';
-import { type ChainDemands, explainDemand } from './demands.js';
+import { type ChainDemands, explainDemand, NO_GAPS } from './demands.js';
 import type { Explanation } from './explain-execution.js';
 import { explainRejection, linkHeadline, linkName, SMALLER_LINKS } from './explain-rejection.js';
 import { explainUnreadable } from './explain-unreadable.js';
@@ -39,11 +39,18 @@ export function explainFault(
 ): Diagnostic {
   if (fault.kind === 'unreadable') return explainUnreadable(fault, model, first);
   if (fault.kind === 'demand')
-    return { code: fault.fault.code, at: fault.at, ...explainDemand(fault.fault, demands, first) };
+    return namingInstance({
+      code: fault.fault.code,
+      at: fault.at,
+      ...explainDemand(fault.fault, demands, first),
+    });
   if (model === undefined) throw new Error('a chain was rejected without a model');
   const { at, rejected } = fault;
   const explain = hints === 'all' ? explainRejection : studentHint;
-  return { code: rejected.fault.code, at, ...explain(rejected, model, first) };
+  const explanation = fault.isGap
+    ? { message: 'this ≈ is a gap, because no single link joins its executions', hint: NO_GAPS }
+    : explain(rejected, model, first);
+  return namingInstance({ code: rejected.fault.code, at, ...explanation });
 }
 
 /** Returns the out-of-range process number that caused the fault, if there is one. */

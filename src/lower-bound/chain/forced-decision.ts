@@ -17,7 +17,7 @@ export interface ForcedDecision<V = Value> {
 
 /**
  * Follows the forced decision along a chain. It starts where validity forces one,
- * and stops at the first link that the checker rejects.
+ * and stops at the first link that the checker rejects, unless that is a gap which a chain fills.
  */
 export class DecisionTracker {
   #carried: { readonly value: Value; readonly checker: Checker } | undefined;
@@ -25,10 +25,15 @@ export class DecisionTracker {
   constructor(readonly model: Model) {}
 
   /** The decision in the next execution. `known` is the decision that unseen links force in it. */
-  next({ execution, witness }: Step, known?: ForcedDecision): ForcedDecision | undefined {
+  next(
+    { execution, witness, gap }: Step & { readonly gap?: string | undefined },
+    known?: ForcedDecision,
+  ): ForcedDecision | undefined {
     const valid = forcedValue(this.model, execution);
+    const acrossGap = gap === 'connected' ? this.#carried?.value : undefined;
     if (this.#carried?.checker.push(execution, witness)) this.#carried = undefined;
-    const carried = this.#carried?.value ?? (known?.reason === 'link' ? known.value : undefined);
+    const carried =
+      acrossGap ?? this.#carried?.value ?? (known?.reason === 'link' ? known.value : undefined);
     const value = carried ?? valid;
     if (value === undefined) return undefined;
     if (this.#carried === undefined) {

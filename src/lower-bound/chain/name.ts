@@ -1,6 +1,8 @@
 import { type Chain, type HeadingOf, levelOf, type Place, type WalkLevel } from './chain.js';
 import { type Link, title } from './derivation.js';
 import { type ChainHeading, fullName, heading } from './heading.js';
+import { silenceTitle } from './step-titles.js';
+import { textbookNameOf } from './textbook-name.js';
 
 /*
  * Names for the executions of a generated chain. α^i is the failure-free execution in which the
@@ -17,7 +19,7 @@ import { type ChainHeading, fullName, heading } from './heading.js';
  */
 
 /** How a chain names its executions. */
-export type ChainNaming = Pick<Chain, 'name' | 'outline'>;
+export type ChainNaming = Pick<Chain, 'name' | 'outline' | 'label'>;
 
 /** The textbook's names for one round, which `textbook-name.ts` defines. */
 export function textbookNames(n: number): ChainNaming {
@@ -32,18 +34,27 @@ export function textbookNames(n: number): ChainNaming {
 
 /**
  * The path through the lemmas to the link that leads to an execution: `α^2 · silence p2 from round
- * 1 … 3 · lose p2→p5 in round 2`. It begins with β^i once p_i's input is 1, and is just α^(i+1) at
- * the end of a turn.
+ * 1 … 3 · lose p2→p5 in round 2`. It begins with β^i once p_i's input is 1. The link that flips
+ * the input leads to β_(n−1)^i if p_i is silent, and the last link of a turn to α^(i+1).
  */
 export const PATH_NAMES: ChainNaming = namedBy((path, link) => {
   const i = path[0]!.index;
   if (endsFrom(path, 1)) return heading(`α^${i + 1}`);
   const phase = path[2];
-  if (phase === undefined) return heading(`β^${i}`);
+  if (phase === undefined) {
+    const isSilent = title(path[1]!.parts.at(0)!) === silenceTitle(i, 1);
+    return heading(isSilent ? `β_${path[0]!.parts.length - 1}^${i}` : title(link));
+  }
   const letter = phase.derivation.kind === 'lemma' ? 'α' : 'β';
   phase.heading ??= heading(title(phase.derivation), heading(`${letter}^${i}`));
   return stepHeading(path, link);
 });
+
+/** For a chain with any ends: the textbook's name if there is one, and otherwise the path. */
+export const EXECUTION_NAMES: ChainNaming = {
+  ...namedBy(stepHeading, 'start'),
+  label: textbookNameOf,
+};
 
 /** The path through the lemmas of an expanded proof, which has no turns. */
 export const PROOF_NAMES: ChainNaming = namedBy(stepHeading);
@@ -65,9 +76,12 @@ export const CHANGE_NAMES: ChainNaming = namedBy((path, link) => {
   return heading(title(link), heading(`${side?.index === 0 ? 'α' : 'β'}^${i}`));
 });
 
-/** The first execution is always α^0. `headingOf` names the others. */
-function namedBy(headingOf: (path: readonly WalkLevel[], link: Link) => ChainHeading): ChainNaming {
-  const outline: HeadingOf = (path, link) => (link ? headingOf(path, link) : heading('α^0'));
+/** `headingOf` names every execution but the first. */
+function namedBy(
+  headingOf: (path: readonly WalkLevel[], link: Link) => ChainHeading,
+  first = 'α^0',
+): ChainNaming {
+  const outline: HeadingOf = (path, link) => (link ? headingOf(path, link) : heading(first));
   const name = (places: readonly Place[]): string => {
     const path = places.map(levelOf);
     const last = path.at(-1);
@@ -90,7 +104,7 @@ function stepHeading(path: readonly WalkLevel[], link: Link): ChainHeading {
 }
 
 /** Whether the path takes the last part at every depth from `from` on. */
-function endsFrom(path: readonly WalkLevel[], from: number): boolean {
+export function endsFrom(path: readonly WalkLevel[], from: number): boolean {
   for (let depth = path.length - 1; depth >= from; depth--)
     if (path[depth]!.next < path[depth]!.parts.length) return false;
   return true;

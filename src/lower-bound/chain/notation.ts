@@ -75,7 +75,7 @@ export function compareOmissions(a: Omission, b: Omission): number {
 }
 
 /** Every process except `these` and `process`. */
-function others(these: readonly number[], process: number, n: number): readonly number[] {
+export function others(these: readonly number[], process: number, n: number): readonly number[] {
   const without = new Set([...these, process]);
   return Array.from({ length: n }, (_, q) => q).filter((q) => !without.has(q));
 }
@@ -158,7 +158,10 @@ class Parser {
   execution(): Notation {
     this.#mark('inputs');
     const digits = this.#take(/\d+/y) ?? '';
-    if (digits === '') return this.#expected('the inputs, one digit per process, as in "0110"');
+    if (digits === '') {
+      const example = ''.padEnd(this.processes ?? 4, '0110');
+      return this.#expected(`the inputs, one digit per process, as in "${example}"`);
+    }
     if (digits.length > MAX_PROCESSES)
       return this.#invalid({
         code: 'execution.inputs-length',
@@ -178,7 +181,12 @@ class Parser {
   }
 
   get #example(): string {
-    return this.readsForgeries ? 'a failure, as in "p1*1:p2=0"' : 'a crash, as in "p0@1-p3"';
+    const crash = `a crash, as in "p${this.first}@1-${this.#lastProcess}"`;
+    return this.readsForgeries ? 'a failure, as in "p1*1:p2=0"' : crash;
+  }
+
+  get #lastProcess(): string {
+    return `p${(this.processes ?? this.text.search(/\D|$/)) - 1 + this.first}`;
   }
 
   /** Parses a crash or an omission. The character after the process determines which. */
@@ -287,7 +295,8 @@ class Parser {
       this.#mark(...path, from + named.length);
       const q = this.#process();
       if (q !== undefined) named.push(q);
-      else if (needsOne || named.length > 0) return this.#expected('a process, as in "p3"');
+      else if (needsOne || named.length > 0)
+        return this.#expected(`a process, as in "${this.#lastProcess}"`);
     } while (named.length > 0 && this.#comma());
     return named;
   }

@@ -1,112 +1,148 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { formatExecution, type Notation, parseExecution } from './notation.js';
+import { INDEX, type IndexValues, indexValue, unknownVariable } from './index-expression.js';
+import { briefExecution, others } from './notation.js';
 
 /*
  * The textbook's names for executions. α^i is the failure-free execution in which the first i
- * inputs are 1. With one round, α_j^i is α^i without the messages of p_i to the j highest-numbered
- * other processes, and β_j^i is the same with input 1 for p_i. So α_0^i is α^i, and β_0^i is
- * α^(i+1).
+ * inputs are 1. In α_j^i, p_i crashes in round 1 and misses the j highest-numbered other processes,
+ * and β_j^i is the same with input 1 for p_i. So α_0^i is α^i, and β_0^i is α^(i+1). Under
+ * message loss, the network loses those messages instead.
+ *
+ * Whatever reads a name uses `resolveName`, and `textbookNameOf` is its inverse.
  */
 
+/** A name whose indices are not evaluated yet, as in α_{n-1}^i. */
 export interface TextbookName {
   readonly letter: 'α' | 'β';
-  readonly i: number | 'n';
-  readonly j: number;
+  readonly i: string;
+  readonly j: string | undefined;
 }
 
 /** The part of a model that decides which names exist. */
-export type NamedModel = Pick<Model, 'n' | 'rounds' | 'failures'>;
+export type NamedModel = Pick<Model, 'n'> & {
+  readonly rounds?: number;
+  readonly failures?: string | undefined;
+};
 
-const LETTER = /^\\?(?:(α|alpha|a)|β|beta|b)(?=[_^])/;
-const SCRIPTS = /^(?:_(\d{1,4}))?\^(\d{1,4}|n)$|^\^(\d{1,4})_(\d{1,4})$/;
+/** Why a name stands for no execution. */
+interface NameFault {
+  readonly message: string;
+  readonly hint: string;
+}
 
-/**
- * Reads a name such as `α_1^2`, `alpha_1^2`, `a_1^2`, `\alpha^{2}_{1}` or `α₁²`.
- * @param n the number of processes, with which an index may also be `{n-1}`
- */
-export function parseTextbookName(text: string, n?: number): TextbookName | undefined {
-  const plain = plainName(n === undefined ? text : text.replace(/\{n ?[-−] ?1\}/g, `${n - 1}`));
-  const letter = LETTER.exec(plain);
-  const scripts = letter && SCRIPTS.exec(plain.slice(letter[0].length));
-  if (!scripts) return undefined;
-  const [i, j = '0'] = [scripts[2] ?? scripts[3], scripts[1] ?? scripts[4]];
-  return { letter: letter[1] ? 'α' : 'β', i: i === 'n' ? i : Number(i), j: Number(j) };
+/** The pattern of a name's letter. Formula editors use the italic and bold letters. */
+export const NAME_LETTER = String.raw`(?:α|β|𝛼|𝛽|𝛂|𝛃|𝜶|𝜷|\\?alpha|\\?beta)`;
+
+/** The characters of Unicode subscripts and superscripts, for use in a character class. */
+export const [SUBSCRIPTS, SUPERSCRIPTS] = ['₀-₋ₙᵢⱼₖ', '⁰¹²³⁴-⁻ⁿⁱʲᵏ'];
+
+const [LOWERED, RAISED] = [SUBSCRIPTS, SUPERSCRIPTS].map((it) => new RegExp(`[${it}]+`, 'g'));
+
+const NAME = new RegExp(
+  String.raw`^\\?(?:(α|alpha|a)|β|beta|b)(?:_(${INDEX}))?\^(${INDEX})(?:_(${INDEX}))?$`,
+);
+
+/** No name is longer, even with the spaces that take the place of markup. */
+const MAX_LENGTH = 200;
+
+/** Reads a name such as `α_1^2`, `alpha_1^2`, `a_1^2`, `\alpha^{i+1}_{n-1}` or `α₁²`. */
+export function parseTextbookName(text: string): TextbookName | undefined {
+  if (text.trim().length > MAX_LENGTH) return undefined;
+  const [, alpha, before, i, after] = NAME.exec(plainName(text)) ?? [];
+  if (i === undefined || (before && after)) return undefined;
+  return { letter: alpha ? 'α' : 'β', i, j: before ?? after };
 }
 
 function plainName(text: string): string {
   return text
     .trim()
-    .replace(/[₀-₉ⱼ]+/g, (digits) => `_${digits.normalize('NFKC')}`)
-    .replace(/[⁰¹²³⁴-⁹ⁿ]+/g, (digits) => `^${digits.normalize('NFKC')}`)
+    .replace(LOWERED!, '_$&')
+    .replace(RAISED!, '^$&')
+    .normalize('NFKC')
+    .replace(/[−–]/g, '-')
+    .replace(/\s*([-+_^{}])\s*/g, '$1')
+    .replace(/(?<=[_^])\(([^()]*)\)/g, '$1')
     .replace(/[{}$]/g, '');
 }
 
+/** A name with the indices that its author wrote. */
+export function formatTextbookName({ letter, i, j }: TextbookName): string {
+  const braced = (index: string): string => (/[+-]/.test(index) ? `{${index}}` : index);
+  return `${letter}${j === undefined ? '' : `_${braced(j)}`}^${braced(i)}`;
+}
+
+/** The names in a family such as α_j^1, in the order of the chain. Other names stand alone. */
+export function familyMembers(name: TextbookName, n: number): readonly TextbookName[] {
+  if (name.j !== 'j') return [name];
+  const members = Array.from({ length: n }, (_, j) => ({ ...name, j: String(j) }));
+  return name.letter === 'α' ? members : members.reverse();
+}
+
 /**
- * The names in a family such as `alpha_j^1`, in the order of the chain. Any other text stands for
- * itself.
+ * The execution that a name stands for, or the reason why there is none.
+ * @param variables the values of variables other than n
  */
-export function familyMembers(text: string, n: number): readonly string[] {
-  const member = (j: number): string => plainName(text).replace('_j', `_${j}`);
-  const first = plainName(text).includes('_j') && parseTextbookName(member(0));
-  if (!first) return [text];
-  return Array.from({ length: n }, (_, j) => member(first.letter === 'α' ? j : n - 1 - j));
-}
-
-/** The standard spelling of a name, which has no subscript 0. */
-export function formatTextbookName({ letter, i, j }: TextbookName, n: number): string {
-  const ones = i === 'n' ? n : i;
-  return j === 0 ? `α^${ones + Number(letter === 'β')}` : `${letter}_${j}^${ones}`;
-}
-
-function hasSubscripts({ rounds, failures }: NamedModel): boolean {
-  return rounds === 1 && failures !== 'message-loss';
-}
-
-/** The execution with this name, or undefined if the model does not define the name. */
-export function executionNamed(name: TextbookName, model: NamedModel): Execution | undefined {
-  const { n } = model;
-  const [i, j] = [name.i === 'n' ? n : name.i, name.j];
-  const ones = i + Number(name.letter === 'β');
-  if (ones > n || (j > 0 && (i === n || j >= n || !hasSubscripts(model)))) return undefined;
-  const inputs = Array.from({ length: n }, (_, p) => Number(p < ones));
-  const reaches = [...inputs.keys()].filter((p) => p !== i).slice(0, n - 1 - j);
-  return { inputs, crashes: j === 0 ? [] : [{ process: i, round: 1, reaches }] };
-}
-
-/** The name of an execution, if it has one. */
-export function textbookNameOf(execution: Execution, model: NamedModel): string | undefined {
-  const [crash] = execution.crashes;
-  const name: TextbookName = crash
-    ? {
-        letter: execution.inputs[crash.process] === 0 ? 'α' : 'β',
-        i: crash.process,
-        j: model.n - 1 - crash.reaches.length,
-      }
-    : { letter: 'α', i: execution.inputs.filter((input) => input === 1).length, j: 0 };
-  const named = executionNamed(name, model);
-  const isSame = named && formatExecution(named) === formatExecution(execution);
-  return isSame ? formatTextbookName(name, model.n) : undefined;
-}
-
-/** Advice on the names that a model defines. */
-export function namesHint(model: NamedModel): string {
-  const { n } = model;
-  return hasSubscripts(model)
-    ? `use α^0 to α^${n}, or α_j^i or β_j^i with i and j up to ${n - 1}`
-    : `use α^0 to α^${n}; α_j^i and β_j^i need one round and a process that may crash`;
-}
-
-/** Like `parseExecution`, but also reads a name that the model defines. */
-export function parseExecutionOrName(
-  text: string,
-  offset: number,
+export function resolveName(
+  name: TextbookName,
   model: NamedModel,
-  first: number,
-): Notation {
-  const name = /^\d/.test(text) ? undefined : parseTextbookName(text, model.n);
-  const execution = name && executionNamed(name, model);
-  return execution
-    ? { kind: 'parsed', execution, columnOf: () => offset + 1 }
-    : parseExecution(text, offset, model.n, first);
+  variables: IndexValues = {},
+): Execution | NameFault {
+  const { n } = model;
+  const values = { ...variables, n };
+  const unknown = unknownVariable(name.i, values) ?? unknownVariable(name.j ?? '0', values);
+  if (unknown) return askForNumber(unknown, formatTextbookName(name));
+  const [i, j] = [indexValue(name.i, values), indexValue(name.j ?? '0', values)];
+  const ones = i + Number(name.letter === 'β');
+  const canMiss = j > 0 && j < n && i < n && model.rounds !== 0;
+  if (i < 0 || ones > n || (j !== 0 && !canMiss))
+    return {
+      message: `there is no execution ${formatTextbookName(name)} with n=${n}`,
+      hint: namesHint(model),
+    };
+  const inputs = Array.from({ length: n }, (_, p) => Number(p < ones));
+  if (j === 0) return { inputs, crashes: [] };
+  const receivers = others([], i, n);
+  return model.failures === 'message-loss'
+    ? {
+        inputs,
+        crashes: [],
+        omissions: [{ process: i, round: 1, kind: 'network', peers: receivers.slice(-j) }],
+      }
+    : { inputs, crashes: [{ process: i, round: 1, reaches: receivers.slice(0, -j) }] };
+}
+
+/** The error for a variable without a value in `where`. */
+export function askForNumber(variable: string, where: string): NameFault {
+  const exception = variable === 'i' ? '; only a chain from α^i to α^{i+1} stands for every i' : '';
+  return {
+    message: `the variable ${variable} in ${where} has no value`,
+    hint: `replace ${variable} with a number${exception}`,
+  };
+}
+
+/** The standard name of a valid execution, if it has one. It has no subscript 0. */
+export function textbookNameOf({ inputs, crashes, omissions = [] }: Execution): string | undefined {
+  if (crashes.length + omissions.length > 1 || omissions.some((it) => it.kind !== 'network'))
+    return undefined;
+  const ones = inputs.lastIndexOf(1) + 1;
+  if (inputs.some((input, p) => input !== Number(p < ones))) return undefined;
+  const failure = crashes[0] ?? omissions[0];
+  if (failure === undefined) return `α^${ones}`;
+  const { process: i, round } = failure;
+  const reaches = 'reaches' in failure ? failure.reaches : others(failure.peers, i, inputs.length);
+  const [letter, j] = ['αβ'[ones - i], inputs.length - 1 - reaches.length];
+  const reachesLowest = reaches.every((q) => q - Number(q > i) < reaches.length);
+  return letter && round === 1 && j > 0 && reachesLowest ? `${letter}_${j}^${i}` : undefined;
+}
+
+/** What a title calls an execution. */
+export function nameOrNotation(execution: Execution): string {
+  return textbookNameOf(execution) ?? briefExecution(execution);
+}
+
+function namesHint({ n, rounds }: NamedModel): string {
+  return rounds !== 0
+    ? `use α^0 to α^${n}, or α_j^i or β_j^i with i and j up to ${n - 1}`
+    : `use α^0 to α^${n}; α_j^i and β_j^i need at least one round`;
 }

@@ -120,3 +120,9 @@ export function withForgeriesDelivered(execution: Execution): Execution {
   }));
   return { ...execution, omissions };
 }
+
+/** Whether up to f processes may crash in any way, and perhaps omit messages. */
+export function allowsAnyCrashes(model: AlgorithmModel): boolean {
+  const failures = failuresName(model);
+  return failures === 'crash' || failures.endsWith('-omission');
+}

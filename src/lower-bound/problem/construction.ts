@@ -4,7 +4,7 @@ import { earlyUniformChain } from '../chain/crash-chain.js';
 import { effect, type Lemma, length, partsOf } from '../chain/derivation.js';
 import { heading } from '../chain/heading.js';
 import { notBuilt, STRATEGIES, type Strategy } from '../chain/strategy.js';
-import { failuresName } from '../failures/adversary.js';
+import { allowsAnyCrashes } from '../failures/adversary.js';
 import { deadlineWith } from './problem.js';
 import { twoHalvesChain } from './two-halves.js';
 
@@ -50,15 +50,9 @@ export function hasTwoHalves({ n, f, failures, problem }: Model): boolean {
  */
 function earlyUniformCrashes(model: Model): number | undefined {
   const { f, rounds, problem } = model;
-  const hasAnyCrash = isProcessFailure(failuresName(model));
-  if (!problem?.uniform || !hasAnyCrash) return undefined;
+  if (!problem?.uniform || !allowsAnyCrashes(model)) return undefined;
   const e = (problem.deadline ?? []).findIndex((round, faulty) => round <= faulty + 1);
   return e >= 0 && e + 2 <= Math.min(f, rounds) ? e : undefined;
-}
-
-/** Whether up to f processes may crash in any way, and perhaps omit messages. */
-function isProcessFailure(failures: string): boolean {
-  return failures === 'crash' || failures.endsWith('-omission');
 }
 
 /** A broadcast only needs the input of p0 to change, and commit that of the last process. */

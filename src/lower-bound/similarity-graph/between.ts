@@ -1,29 +1,52 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Work } from '../../work.js';
+import { LimitReached, type Work } from '../../work.js';
 import type { Step } from '../chain/chain.js';
+import { failuresOf } from '../failures/failure-kinds.js';
 import { faultyIn } from '../failures/omissions.js';
 import { facetOf } from './facet-of.js';
 import { executionWith } from './outline.js';
-import { distancesFrom, shortestPath, similarityGraph } from './similarity-graph.js';
+import { facetCount } from './quotient/counts.js';
+import {
+  distancesFrom,
+  type SimilarityGraph,
+  shortestPath,
+  similarityGraph,
+} from './similarity-graph.js';
 
 /** The limit on the states of a round. This many take about a gigabyte. */
 const BETWEEN_LIMIT = 4_000_000;
 
+/** The limit on the states of all rounds together. */
+const TOTAL_LIMIT = 4 * BETWEEN_LIMIT;
+
 /**
- * Finds a shortest chain of at least one link between two executions of a model, or returns
- * undefined if there is none.
- * @throws LimitReached
+ * The graph of all executions of a model.
+ * @throws LimitReached, at once if the executions with crashes alone are too many
  */
-export function* shortestBetween(
-  model: Model,
+export function* searchableGraph(model: Model): Work<SimilarityGraph> {
+  const { n, rounds, values = 2 } = model;
+  if (values ** n > BETWEEN_LIMIT) throw new LimitReached();
+  const { blamesProcesses, mostAtOnce } = failuresOf(model);
+  const f = blamesProcesses ? Math.min(model.f, mostAtOnce) : 0;
+  const facets = Number(facetCount({ n, f, rounds }));
+  // The number of states is a polynomial of degree f in the round.
+  if (facets > BETWEEN_LIMIT || (facets * rounds) / (f + 1) > TOTAL_LIMIT) throw new LimitReached();
+  return yield* similarityGraph(model, undefined, BETWEEN_LIMIT);
+}
+
+/**
+ * Finds a shortest chain of at least one link between two executions, or returns undefined if there
+ * is none.
+ */
+export function shortestBetween(
+  graph: SimilarityGraph,
   from: Execution,
   to: Execution,
-): Work<readonly Step[] | undefined> {
+): readonly Step[] | undefined {
   const faulty = faultyIn(to);
   const correct = to.inputs.findIndex((_, p) => !faulty.has(p));
   if (correct < 0) return undefined;
-  const graph = yield* similarityGraph(model, undefined, BETWEEN_LIMIT);
   const path = shortestPath(graph, distancesFrom(graph, facetOf(graph, from)), facetOf(graph, to));
   if (path === undefined) return undefined;
   // If both executions are in one facet, every correct process is a witness.

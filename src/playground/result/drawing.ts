@@ -115,8 +115,18 @@ function checkedChainCommands(
       [viewer, '-'],
     ];
   if (file === undefined && before.length === 0) return [[viewer, ...args]];
-  return [...before, [viewer, file ?? '-']];
+  const reading = args.filter(
+    (it, i) =>
+      it === '--uniform' ||
+      READING.test(it.replace(/=.*|(?<=^-\w)\d+$/, '')) ||
+      READING.test(args[i - 1] ?? ''),
+  );
+  return [...before, [viewer, file ?? '-', ...reading]];
 }
+
+/** The options with a value that say how to read a chain, for example one without a header. */
+const READING =
+  /^(?:-[nfr]|--(?:processes|faulty|rounds|failures|values|first|problem|validity|deadline))$/;
 
 export function withoutFormat(words: Words): Words {
   return words.filter(

@@ -13,7 +13,7 @@ export function verdictOf(
   result: Pick<Captured, 'exit' | 'data' | 'findings'>,
 ): string | undefined {
   if (result.exit === EXIT.invalid) return 'error';
-  if (missingFrom(result)) return 'valid so far';
+  if (result.data?.['verdict'] === 'accepted' && missingFrom(result)) return 'valid so far';
   const [finding, ...others] = result.findings;
   // A finding also says whether a proof needs assumptions.
   if (finding && others.length === 0 && 'verdict' in finding) return finding.verdict;
@@ -26,6 +26,7 @@ export function verdictOf(
 /** What a valid chain lacks before it proves a bound. Undefined for any other result. */
 export function missingFrom({ data = {} }: Pick<Captured, 'data'>): string | undefined {
   const { verdict, claim, model, start, end } = data;
+  if (verdict === 'sketch') return 'For a proof, replace each gap with its links.';
   if (verdict !== 'accepted' || claim !== 'similar') return undefined;
   const { n, problem } = Object(model);
   if (problem !== undefined)

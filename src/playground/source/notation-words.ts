@@ -12,6 +12,7 @@ const CHAIN: readonly Meaning[] = [
   ],
   [/^rounds=(\d+)$/, (round) => `The processes decide after round ${round}.`],
   [/^~(p\d+)$/, (p) => `Claims that ${p} has the same view here as in the previous execution.`],
+  [/^≈$/, () => 'Claims that a chain of links connects the two executions.'],
   [/^(\d+)$/, (inputs) => `The inputs, in process order, are ${list([...inputs])}.`],
   [/^(p\d+)@(\d+)$/, (p, k) => `${p} crashes in round ${k} before sending any message.`],
   [/^(p\d+)@(\d+)-$/, (p, k) => `${p} crashes in round ${k} after sending all its messages.`],
@@ -40,7 +41,7 @@ const RUN: readonly Meaning[] = [
 
 /** Explains the word at a zero-based column of a line in a chain or run file. */
 export function notationWords(file: string, line: string, column: number): string | undefined {
-  const words = [...line.replace(/#.*|^sameview\/.*/, '').matchAll(/\S+/g)];
+  const words = [...line.replace(/[#%].*|^sameview\/.*/, '').matchAll(/\S+/g)];
   const [word = ''] =
     words.find(({ 0: it, index }) => index <= column && column <= index + it.length) ?? [];
   const meanings = file.endsWith('.chain') ? CHAIN : file.endsWith('.run') ? RUN : [];

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
+import { type Diagnostic, namingInstance } from '../../input/diagnostic.js';
 import type { FirstDifference, ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
@@ -109,19 +109,25 @@ type FirstFault = Readonly<{ file: string; diagnostic: Diagnostic; model: Model;
  * Without `rejected`, the reader is left to work out why a link is invalid.
  */
 export function firstFaultAnswer(
-  result: FirstFault,
+  { isSketch, ...result }: FirstFault & { readonly isSketch?: boolean },
   rejected: Rejected | undefined,
   first = 0,
 ): Answer {
   const { file, diagnostic, links } = result;
   const several = `links 1 ${links === 2 ? 'and' : 'to'} ${links} are`;
   const valid = ` (${links === 1 ? 'link 1 is' : several} valid)`;
-  const verdict = rejectionSummary(diagnostic, links) + (links === 0 ? '' : valid);
+  const verdict = isSketch
+    ? sketchSummary(diagnostic)
+    : rejectionSummary(diagnostic, links) + (links === 0 ? '' : valid);
   const report = (style: Style): string => {
     const link = rejected && brokenLink(rejected, result, style, first);
     if (link === undefined) return renderDiagnostic(diagnostic, file, style);
     const { hint, ...located } = diagnostic;
-    const heading = renderDiagnostic({ ...located, message: link.headline }, file, style);
+    const heading = renderDiagnostic(
+      namingInstance({ ...located, message: link.headline }),
+      file,
+      style,
+    );
     const advice = hint === undefined ? '' : `\n  ${style.hint('hint:')} ${hint}\n`;
     return `${heading.trimEnd()}\n\n${link.details}${advice}`;
   };
@@ -131,8 +137,16 @@ export function firstFaultAnswer(
   };
 }
 
+/** The links of a sketch have no numbers until its gaps are filled. */
+function sketchSummary({ code }: Diagnostic): string {
+  return code.startsWith('claim.')
+    ? 'the sketch does not meet the requirements'
+    : 'the sketch has an invalid step';
+}
+
 function rejectionSummary({ code }: Diagnostic, validLinks: number): string {
   if (code === 'chain.empty') return 'the chain is empty';
+  if (code === 'execution.not-equal') return 'the chain has a false equation';
   if (code === 'link.first') return 'the first execution cannot have a witness';
   if (code.startsWith('link.')) return `link ${validLinks + 1} is invalid`;
   if (code.startsWith('execution.')) return 'the chain has an invalid execution';
@@ -172,7 +186,7 @@ function brokenLink(
   if (before === undefined || execution === undefined) return undefined;
   const pair = [before, execution] as const;
   const lineAt = (line: number): string | undefined => style.sourceLine?.(file, line);
-  const names = typedLink(pair, diagnostic.at?.line ?? 0, lineAt, first);
+  const names = typedLink(pair, diagnostic.at ?? { line: 0, column: 0 }, lineAt, first);
   // With uniform agreement or deadlines, it also matters when a process decides, so a table of
   // views would not explain the error.
   if ('standings' in fault && hasMoreWitnesses(model)) {

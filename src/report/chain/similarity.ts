@@ -4,6 +4,9 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { explainStanding, faultyText } from '../../lower-bound/chain/explain-difference.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
+import { describeModel } from '../../lower-bound/chain/variant.js';
+import type { Separation } from '../../lower-bound/connect/critical-round.js';
+import { whySeparate } from '../../lower-bound/connect/explain.js';
 import {
   hasMoreWitnesses,
   whyNoWitness,
@@ -33,6 +36,15 @@ export function similarityText(
   const word = result.witnesses.length > 0 ? style.good('similar') : style.bad('not similar');
   const problem = model.problem ? [problemSentence(model)] : [];
   return [`${word}: ${verdict}`, ...problem, ...details].join('\n');
+}
+
+/** Whether a chain connects two executions that are not similar, or the `reason` why not. */
+export function connectionText(model: Model, reason: Separation | undefined, first = 0): string {
+  const size = describeModel(model);
+  if (reason === undefined) return `But a chain of links connects them (≈) for ${size}.`;
+  const ends = ['the first execution', 'the second execution'] as const;
+  const why = whySeparate(reason, model, { ends, first }).map((it) => `${it}.`);
+  return [`No chain connects them (≉) for ${size}.`, ...why].join('\n');
 }
 
 function similarityLines(

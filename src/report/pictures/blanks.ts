@@ -22,7 +22,8 @@ export function withBlanks(
   const isBlank = (i: number): boolean =>
     blankIndices?.has(excerpt.steps[i]?.index ?? -1n) ?? false;
   return steps.map((step, i): DrawnStep => {
-    const relation = blankWitnesses && step.relation ? { kind: 'asked' as const } : step.relation;
+    const hasWitness = step.relation && step.relation.kind !== 'connected';
+    const relation = blankWitnesses && hasWitness ? { kind: 'asked' as const } : step.relation;
     if (isBlank(i)) return { run: step.run, name: '?', blank: true, relation };
     const isAfterBlank = isBlank(i - 1) && !step.blank;
     return { ...step, relation, ...(isAfterBlank && { name: stepTitle(excerpt, i, true) }) };

@@ -67,7 +67,7 @@ export function* chainPicture(
   if (arrangement === 'link' && !blank) return { ...linkOf(excerpt, options), links };
   const stepAt = (i: number): DrawnStep => ({
     ...shownStep(excerpt, i, arrangement),
-    ...(blank ? { blank } : { name: titleOf(excerpt.steps[i]!, excerpt.model) }),
+    ...(blank ? { blank } : { name: titleOf(excerpt.steps[i]!) }),
   });
   if (arrangement === 'single') return single(stepAt(0), options);
   return link({ first: stepAt(0), second: stepAt(1), ...linkTo(excerpt, 1) }, options);
@@ -91,7 +91,9 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   }
   const cells = yield* stripCells(steps, excerpt, options);
   if (blank && !hasBlanks(options)) return stripOf(steps, cells, options);
-  const caption = [invalidLinkText(excerpt, steps), decided.caption].filter(Boolean).join(' ');
+  const caption = [sketchText(excerpt), invalidLinkText(excerpt, steps), decided.caption]
+    .filter(Boolean)
+    .join(' ');
   const chain = { caption: caption || undefined, isChain: true };
   if (hasBlanks(options)) {
     const asked = withBlanks(steps, excerpt, options);
@@ -124,10 +126,18 @@ function* stripCells(
   return cells;
 }
 
+function sketchText({ steps }: Excerpt): string | undefined {
+  return steps.some(({ gap }, i) => i > 0 && gap === 'connected')
+    ? 'This is a sketch, in which each ≈ stands for a chain of links that is left out.'
+    : undefined;
+}
+
 /** Says which link is the first invalid one, and why. */
 function invalidLinkText(excerpt: Excerpt, steps: readonly DrawnStep[]): string | undefined {
   const i = steps.findIndex(({ relation }) => relation?.kind === 'different');
   if (i < 0) return undefined;
+  if (excerpt.steps[i]!.gap)
+    return 'The first step with ≁ is false, because no chain connects its executions.';
   const { witness } = linkTo(excerpt, i).relation;
   const reason = witness === undefined ? 'it has no witness' : `p${witness} is not a witness`;
   return `The first link with ≁ is invalid, because ${reason}.`;
@@ -173,7 +183,7 @@ function stageBreaks({ steps }: Excerpt): ReadonlySet<number> {
 
 /** The first invalid link in an excerpt, identified by the index of its second execution. */
 export function brokenLink(excerpt: Excerpt): bigint | undefined {
-  return excerpt.steps.find((_, i) => i > 0 && linkTo(excerpt, i).relation.kind !== 'similar')
+  return excerpt.steps.find((_, i) => i > 0 && linkTo(excerpt, i).relation.kind === 'different')
     ?.index;
 }
 
@@ -202,7 +212,7 @@ function connectedPair(
   const shown = positions.map(
     (at, i): DrawnStep => ({
       run: unfold(steps[at]!.execution, model.rounds),
-      name: titleOf(steps[at]!, model),
+      name: titleOf(steps[at]!),
       relation: i === 0 ? undefined : { kind: 'connected', witness: undefined },
       blank: options.blank,
       // A decision that validity fixes only between the two would appear out of nowhere.
@@ -242,7 +252,7 @@ function linkOf(excerpt: Excerpt, options: PictureOptions): Picture {
     {
       model,
       executions: [first.execution, second.execution],
-      names: [titleOf(first, model), titleOf(second, model)],
+      names: [titleOf(first), titleOf(second)],
       relation: linkTo(excerpt, 1).relation,
     },
     options,
@@ -272,8 +282,8 @@ function nameOf({ name, index }: NumberedStep, arrangement: Arrangement): string
   return arrangement === 'strip' ? String(index) : `execution ${index}`;
 }
 
-function titleOf(step: NumberedStep, model: Model): string {
-  return shortName(step, model) ?? `execution ${step.index}`;
+function titleOf(step: NumberedStep): string {
+  return shortName(step) ?? `execution ${step.index}`;
 }
 
 function longName({ name, index }: NumberedStep): readonly string[] {
@@ -287,6 +297,8 @@ function linkTo({ model, steps }: Excerpt, i: number): Pick<DrawnLink, 'relation
   const [before, step] = [steps[i - 1], steps[i]];
   const result = before && step && similarity(model, before.execution, step.execution);
   if (result?.kind !== 'compared') throw new Error('an excerpt has an execution that is not valid');
+  if (step?.gap === 'connected')
+    return { relation: { kind: 'connected', witness: undefined }, differ: [] };
   const witness = step?.witness ?? result.witnesses[0];
   const isSimilar = witness !== undefined && result.witnesses.includes(witness);
   const differ = result.standings
@@ -317,12 +329,13 @@ export function linkPicture(
 ): Picture {
   const comparison = compare(model, ...executions);
   const reason = linkReason(comparison);
+  const isGap = relation.kind === 'connected';
   // The process whose view is highlighted. It is pinned so that it is drawn even if n is large.
   const viewer = options.highlight ?? relation.witness;
   const pinned = viewer === undefined ? [] : [viewer];
   const diagrams = linkDiagrams({
     comparison,
-    reason: options.marks === false ? undefined : reason,
+    reason: options.marks === false || isGap ? undefined : reason,
     viewer,
     viewport: viewportOf(comparison, { ...defaultZoom(model), pinned }),
     messages: defaultMessages(model.n),
@@ -333,7 +346,7 @@ export function linkPicture(
   );
   const { sign, witness } = symbolOf(relation);
   const title = `${names[0]} ${sign}${witness} ${names[1]}`;
-  const sentences = [...changeSentences(reason), ...propagationSentences(reason)];
+  const sentences = [...changeSentences(reason), ...(isGap ? [] : propagationSentences(reason))];
   const last = whyWitnessIn(comparison, relation.witness) ?? witnessSentence(relation);
   const caption = `${title}: ${[...sentences, last].join(' ')}`;
   const [one, two] = executions.map((execution) => description(execution, model));
@@ -346,6 +359,7 @@ export function linkPicture(
 
 /** What the witness of a link sees, as a sentence. */
 export function witnessSentence({ kind, witness }: PicturedLink['relation']): string {
+  if (kind === 'connected') return 'A chain of similar executions connects the two.';
   if (witness === undefined) return 'No process is correct in both and has the same view.';
   return kind === 'similar'
     ? `p${witness} has the same view in both.`

@@ -13,9 +13,9 @@ export const MAX_NAME_LENGTH = 20;
 const [MAX_CHANGE_LENGTH, MAX_DESCRIBED_PROCESSES] = [70, 10];
 
 /** The execution's own name if it fits above a diagram, or else its textbook name. */
-export function shortName({ name, index, execution }: NumberedStep, model: Model) {
+export function shortName({ name, index, execution }: NumberedStep): string | undefined {
   const isUsable = name !== undefined && name.length <= MAX_NAME_LENGTH && name !== String(index);
-  return isUsable ? name : textbookNameOf(execution, model);
+  return isUsable ? name : textbookNameOf(execution);
 }
 
 /**
@@ -24,9 +24,10 @@ export function shortName({ name, index, execution }: NumberedStep, model: Model
  */
 export function stepTitle({ model, steps }: Excerpt, i: number, isAfterBlank = false): string {
   const [before, step] = [isAfterBlank ? undefined : steps[i - 1], steps[i]!];
-  const name = shortName(step, model);
+  const name = shortName(step);
   if (name !== undefined) return name;
-  const words = before ? changeText(model, before, step) : shortNotation(step.execution);
+  const words =
+    before && !step.gap ? changeText(model, before, step) : shortNotation(step.execution);
   return words === undefined ? String(step.index) : `${step.index}: ${words}`;
 }
 

@@ -65,7 +65,7 @@ test('checking continues after a bad line, and later executions keep their numbe
   const lines = ['x', '~ 000 p0@1-p7', '~p1 000', '~p1 111', '000', '~ 000 p0@1-p8', '~ 000'];
   expect(await faultsOf(`sameview/chain 1\nn=3 f=1 rounds=1\n${lines.join('\n')}\n`)).toEqual({
     faults: [
-      '3:1 expected the inputs, one digit per process, as in "0110", found "x"',
+      '3:1 expected the inputs, one digit per process, as in "011", found "x"',
       `4:12 the second execution ${NO_EXECUTION}: there is no p7: the processes are p0 to p2`,
       '6:2 link.view-differs',
       '7:1 expected "~" before "000"',

@@ -73,7 +73,7 @@ test('with several rounds, an execution’s name lists the nested lemmas that le
       'silence p3 from round 2 · lose p3→p2 in round 2',
   ]);
   expect(names).toContain('α^2 · silence p2 from round 1 · lose p2→p3 in round 1');
-  expect(names).toContain('β^0');
+  expect(names).toContain('β_3^0');
   expect(names.at(-1)).toBe('α^4');
 });
 

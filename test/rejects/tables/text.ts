@@ -123,9 +123,9 @@ export const TEXT: readonly Case[] = [
     000
     ~p1000 p0@1-p2
   `,
-  invalid('format.syntax', '4:5', 'two executions stand on one line')`
+  invalid('format.syntax', '4:5', 'two executions on a line have no sign between them')`
     ${PAGE}
-    000 ~p1 000 p0@1-p2
+    000 000 p0@1-p2
   `,
   invalid('format.syntax', '4:3', 'the inputs are written with blanks')`
     ${PAGE}

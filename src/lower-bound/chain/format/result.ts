@@ -12,9 +12,17 @@ export interface ChainSink {
   model(model: Model, at: (path: Path) => Position): void;
   /**
    * Receives the next execution and the witness that the file names for its link. To stop the
-   * reader, return the path of the invalid part of the execution.
+   * reader, return the path of the invalid part of the execution. A sink that ignores `leap` takes
+   * every step for a single link.
    */
-  execution(execution: Execution, witness: number | undefined, name?: string): Path | undefined;
+  execution(
+    execution: Execution,
+    witness: number | undefined,
+    name?: string,
+    leap?: Leap,
+  ): Path | undefined;
+  /** Receives a name for the last execution, from the comment after another spelling of it. */
+  rename?(name: string): void;
   /** True if `execution` needs the name: the comment of a line, or `name` in JSON. It is slower. */
   readonly needsNames?: boolean;
   /** True if `execution` never looks at the name. Comments are then skipped, which is faster. */
@@ -31,6 +39,16 @@ export interface ChainSink {
   ): boolean;
   /** @deprecated Use `continueAfterError`, which takes precedence if a sink has both. */
   isToReadOn?(at: Position, unreadable: Diagnostic | undefined): boolean;
+}
+
+/** A step that claims a chain instead of one link: a ≈ without a witness, or `~ … ~`. */
+export interface Leap {
+  readonly isEllipsis: boolean;
+  /** Where its sign starts, and where the execution after it starts. */
+  readonly at: Position;
+  readonly end: Position;
+  /** Its two executions, by name if that is how the author wrote them. */
+  readonly ends: readonly [from: string, to: string];
 }
 
 /** The model that a file states, with the sink's problem if the file has none. */
@@ -58,6 +76,11 @@ export type ReadResult =
   | { readonly kind: 'complete'; readonly at: Position }
   | { readonly kind: 'stopped'; readonly at: Position }
   | (Invalid & { readonly cause?: InvalidExecution });
+
+/** A result that ends reading early. */
+export type ReadStop = Exclude<ReadResult, { readonly kind: 'complete' }>;
+
+export type Unreadable = Extract<ReadResult, Invalid>;
 
 /** A reader that can skip lines which were checked elsewhere. */
 export interface ChainReader extends Reader<ReadResult> {

@@ -1,9 +1,10 @@
 import { type Diagnostic, diagnosticOf, type Position } from '../../../input/diagnostic.js';
+import type { Model } from '../../../kernel/model/model.js';
 import { quote } from '../../../text/json.js';
 import { lookalikeIn, withoutLookalikes } from '../../../text/lookalike.js';
 import { FAILURE_SIGN as SIGN } from '../../failures/omissions.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
-import { parseTextbookName } from '../textbook-name.js';
+import { NAME_LETTER, parseTextbookName } from '../textbook-name.js';
 
 /*
  * Hints for mistyped lines of a chain. A valid link is `~p1 0000 p0@1-p2,p3`: the witness, the
@@ -11,7 +12,28 @@ import { parseTextbookName } from '../textbook-name.js';
  * SIGN matches the `@` of a crash, or the `!`, `?` or `/` of an omission.
  */
 
-const NAME_AND_LINK = /^\\?(?:[αβ]|alpha|beta)[_^][\w^]*\s*(?=~)/;
+const NAME_START = new RegExp(`^${NAME_LETTER}`);
+const NAME_HINT =
+  'write a name as in α^0, α_1^0 or β_{n-1}^0, or write the inputs and the failures';
+
+/** An execution of this model, with its meaning in parentheses and a witness for its link. */
+export function exampleFor(
+  { n, failures }: Pick<Model, 'n' | 'failures'>,
+  first: number,
+): Readonly<Record<'witness' | 'execution' | 'meaning', string>> {
+  const [sender, witness, last] = [0, Math.min(1, n - 1), n - 1].map((p) => `p${p + first}`);
+  const inputs = '0'.repeat(n);
+  if (n === 1) return { witness: witness!, execution: inputs, meaning: '' };
+  const [sign, meaning] =
+    failures === 'message-loss'
+      ? ['/', `${sender}'s round-1 message to ${last} is lost`]
+      : ['@', `${sender} crashes in round 1 and reaches all but ${last}`];
+  return {
+    witness: witness!,
+    execution: `${inputs} ${sender}${sign}1-${last}`,
+    meaning: ` (${meaning})`,
+  };
+}
 
 /**
  * Describes a syntax error, naming the slip if it is a common one. The hint is the corrected line
@@ -27,9 +49,7 @@ export function unexpected(
 ): Diagnostic {
   // The line uses p0 in a file that counts from p1. A corrected line would only repeat the p0.
   if (expected === FROM_ONE) return diagnosticOf('format.syntax', at, `expected ${FROM_ONE}`);
-  // After a name, the parser stops before it can see a second execution on the line.
-  const second = NAME_AND_LINK.exec(text.slice(column - 1))?.[0].length ?? 0;
-  const mistake = syntaxHintAt(text, column - 1 + second);
+  const mistake = syntaxHintAt(text, column - 1);
   const instead = corrected(text, column > 1);
   const hint = instead && `write "${instead}"`;
   if (mistake)
@@ -41,6 +61,13 @@ export function unexpected(
     );
   const rest = typed.slice(column - 1);
   const found = text.length < column ? 'the end of the line' : quote(rest);
+  if (NAME_START.test(text.slice(column - 1)))
+    return diagnosticOf(
+      'format.syntax',
+      at,
+      `expected the name of an execution, found ${found}`,
+      NAME_HINT,
+    );
   const advice = hint ?? roundHint(text, column - 1) ?? format;
   return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, advice);
 }
@@ -63,16 +90,16 @@ export function notALink(text: string, at: Position, typed = text): Diagnostic {
   const fixed = parseTextbookName(line)
     ? line
     : (corrected(line, true) ?? corrected(`~${line}`, true));
-  // A line is probably prose if it has a word before its first digit. A second model line and an
-  // ellipsis are no links either.
-  if (fixed === undefined && /^(?:(?!p\d)\P{N}*\p{L}{2}|n\s*=|\.\.\.$|…$)/iu.test(line)) {
+  // A line is probably prose if it has a word before its first digit. A second model line is no
+  // link either.
+  if (fixed === undefined && /^(?:(?!p\d)\P{N}*\p{L}{2}|n\s*=)/iu.test(line)) {
     const hint = 'delete this line, or start it with # to make it a comment';
     return diagnosticOf('format.syntax', at, mistake ?? `expected a link, found ${found}`, hint);
   }
   const hint =
     fixed === undefined
       ? 'start the line with ~ and, optionally, its witness'
-      : `write "${fixed.startsWith('~') ? fixed : `~ ${fixed}`}"`;
+      : `write "${/^[~≈]/.test(fixed) ? fixed : `~ ${fixed}`}"`;
   return diagnosticOf('format.syntax', at, mistake ?? `expected "~" before ${found}`, hint);
 }
 
@@ -111,14 +138,10 @@ const AND = String.raw`(?:\s*(?:[+&/;]|and)\s*)`;
 const MISTAKES: readonly KnownMistake[] = [
   { pattern: /\/\//g, say: () => 'comments start with #, not //', write: '#' },
   {
-    pattern: /([αβγ][\^_]?[\w^]*)(?![\w^]*\s*(?:~|$))\s*[=:]?\s*/gu,
+    pattern: /([αβγ][\^_]?[\w^]*)(?=[\s=:]+[\d(])\s*[=:]?\s*/gu,
     say: ([, name]) =>
       `write either the name ${name} or the execution; a label goes in a # comment`,
     write: '',
-  },
-  {
-    pattern: /(?<=^\s*(?:~(?:p\d+)?\s*)?)(?:\.\.\.|…)\s*$/g,
-    say: () => 'a chain cannot skip executions; each one needs its own line',
   },
   // `start: 000` → `000`
   { pattern: /^\s*[a-z][^~=:@]*[=:]\s*/gi, write: '' },
@@ -147,10 +170,6 @@ const MISTAKES: readonly KnownMistake[] = [
     say: ([, crash, to = 'p2']) =>
       `arrows are not supported; write ${crash}:${to} to reach only ${to}, or ` +
       `${crash}-${to} to reach all but ${to}`,
-  },
-  {
-    pattern: /(?<=\d\s*)~(?:p\d+)?/g,
-    say: ([link]) => `each execution needs its own line; start a new line at ${link}`,
   },
   { pattern: /[()[\]{}"'`]/g, write: '' },
   // `p0@round 1` → `p0@1`
@@ -216,8 +235,8 @@ function syntaxHintAt(line: string, offset: number): SyntaxHint | undefined {
     for (const match of say === undefined ? [] : line.matchAll(pattern))
       if (touches(match, offset)) return { offset, message: say!(match) };
   // Otherwise, look for a non-ASCII character that resembles a valid one, such as − for -.
-  for (const match of line.matchAll(/[!-~]*[^\0-\x7f]/gu))
-    if (touches(match, offset)) return lookalikeIn(line, match.index);
+  for (const match of line.matchAll(/[!-~]*[^\0-\x7f≈]/gu))
+    if (touches(match, offset)) return lookalikeIn(line.replaceAll('≈', '~'), match.index);
   return undefined;
 }
 
@@ -238,7 +257,8 @@ function corrected(line: string, mayBeLink: boolean): string | undefined {
   for (let pass = 0; pass < MAX_PASSES; pass++) text = rewritten(text);
   const [, link = '', execution = ''] = /^(~(?:p\d+)?\s+)?(.*)/.exec(text) ?? [];
   if (parseExecution(execution).kind === 'invalid') return undefined;
-  return `${mayBeLink ? link : ''}${execution}`.replace(/\s+/g, ' ');
+  const sign = line.includes('≈') ? link.replace('~', '≈') : link;
+  return `${mayBeLink ? sign : ''}${execution}`.replace(/\s+/g, ' ');
 }
 
 function rewritten(line: string): string {

@@ -23,7 +23,9 @@ export class TextWriter extends ByteWriter {
   readonly #headings: ChainHeading[] = [];
   #depth = -1;
   /** The list `,p0,p1,…` of all processes that a model can have. */
-  readonly #everyone = literal(Array.from({ length: MAX_PROCESSES }, (_, p) => `,p${p}`).join(''));
+  readonly #everyone = literal(
+    Array.from({ length: MAX_PROCESSES + 1 }, (_, p) => `,p${p}`).join(''),
+  );
   /**
    * Where earlier parts are in the buffer: each title, each process's latest crash, and the latest
    * inputs. `take` empties the buffer, so it clears these too.
@@ -32,8 +34,14 @@ export class TextWriter extends ByteWriter {
   #crashes: (Written<Crash> | undefined)[] = [];
   #inputs: Written<Execution['inputs']> | undefined;
 
+  /** @param first the number to write for the first process */
+  constructor(readonly first = 0) {
+    super();
+  }
+
   begin(model: Model): void {
-    this.text(`sameview/chain ${versionOf(model)}\n${modelText(model)}\n\n`);
+    const numbering = this.first === 0 ? '' : ` first=${this.first}`;
+    this.text(`sameview/chain ${versionOf(model)}\n${modelText(model)}${numbering}\n\n`);
   }
 
   /** The name becomes a comment. Control characters are replaced, so they cannot end the line. */
@@ -136,7 +144,8 @@ export class TextWriter extends ByteWriter {
     }
     const from = this.length;
     this.char(' ');
-    if (!this.#failure(process, '@', round, reaches, n)) this.text(formatCrash(crash, n));
+    if (!this.#failure(process, '@', round, reaches, n))
+      this.text(formatCrash(crash, n, this.first));
     this.#crashes[process] = { part: crash, from, to: this.length };
   }
 
@@ -144,7 +153,7 @@ export class TextWriter extends ByteWriter {
     const { process, round, kind, peers } = omission;
     this.char(' ');
     if (!this.#failure(process, OMISSION_SIGNS[kind], round, peers, n))
-      this.text(formatOmission(omission, n));
+      this.text(formatOmission(omission, n, this.first));
   }
 
   /**
@@ -205,12 +214,14 @@ export class TextWriter extends ByteWriter {
   /** Adds the processes from `from` up to, but not including, `to` to the list at `start`. */
   #range(from: number, to: number, start: number): void {
     const skippedComma = this.length === start ? 1 : 0;
-    if (from < to) this.slice(this.#everyone, widthOfAll(from) + skippedComma, widthOfAll(to));
+    const { first } = this;
+    if (from < to)
+      this.slice(this.#everyone, widthOfAll(from + first) + skippedComma, widthOfAll(to + first));
   }
 
   #process(process: number): void {
     this.char('p');
-    this.number(process);
+    this.number(process + this.first);
   }
 }
 

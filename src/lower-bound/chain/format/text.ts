@@ -1,40 +1,28 @@
-import {
-  type Diagnostic,
-  diagnosticOf,
-  invalid,
-  type Position,
-  toInvalid,
-} from '../../../input/diagnostic.js';
+import { type Diagnostic, diagnosticOf, type Position } from '../../../input/diagnostic.js';
 import { decode } from '../../../input/encoding.js';
 import type { ModelGrammar, ModelLine } from '../../../input/header.js';
 import { LINE_FEED, type TextLine, textLine, unwrapped } from '../../../input/lines.js';
 import { Reading } from '../../../input/reading.js';
 import type { FastPath, Normalizer, TextGrammar } from '../../../input/text-reader.js';
-import type { Failures, Model, Path } from '../../../kernel/model/model.js';
-import { quote } from '../../../text/json.js';
+import type { Failures, Model } from '../../../kernel/model/model.js';
 import type { Validity } from '../../problem/problem.js';
 import { questionOf, statedProblem } from '../../problem/question.js';
-import { explainExecution, modelDiagnostic } from '../explain-execution.js';
-import { FROM_ONE, type NotationFault } from '../notation.js';
-import { namesHint, parseExecutionOrName, parseTextbookName } from '../textbook-name.js';
+import { modelDiagnostic } from '../explain-execution.js';
+import { GeneralTurn } from './general-turn.js';
 import { plainNotation, wrapSeparator } from './markup.js';
-import { OutlineReader } from './outline.js';
+import { type ParsedTerm, parseLine } from './parse-line.js';
 import {
   type ChainSink,
-  continuesAfterError,
   type LinkSyntax,
   modelForSink,
   type ReadResult,
+  type ReadStop,
+  type Unreadable,
 } from './result.js';
-import { notALink, unexpected } from './syntax-hint.js';
+import { looseEllipsis, StepFeeder } from './step-feeder.js';
 import { TextScanner } from './text-scanner.js';
 
-/** A result that ends reading early. */
-type Stop = Exclude<ReadResult, { readonly kind: 'complete' }>;
-
 const [HASH, TILDE] = [0x23, 0x7e];
-
-const MODEL_FIELD = /^\s*(?:rounds|failures|values|first|validity|uniform|deadline)\s*=/;
 
 const PROBLEM_KEYS = ['validity', 'uniform', 'deadline'];
 
@@ -51,7 +39,7 @@ const LATER_KEYS = [['failures', 'values', ...PROBLEM_KEYS], PROBLEM_KEYS];
 
 /**
  * The text format of chains (docs/reference/notation.md). `TextReader` calls `modelLine` and
- * `model` for the header, then `line` for each execution, and finally `end`. Each execution is
+ * `model` for the header, then `line` for each later line, and finally `end`. Each execution is
  * passed to the sink, which can reject it by returning the path of its invalid part.
  *
  * Lines in plain notation can bypass `line` through `fastPath`, which scans their bytes. If the
@@ -59,14 +47,12 @@ const LATER_KEYS = [['failures', 'values', ...PROBLEM_KEYS], PROBLEM_KEYS];
  */
 export class ChainGrammar implements TextGrammar<ReadResult> {
   readonly format = 'chain';
-  #model: Model | undefined;
-  #lastExecutionAt: Position | undefined;
-  #executionCount = 0;
+  readonly hasPercentComments = true;
+  /** Created once the model is known. */
+  #feeder: StepFeeder | undefined;
+  #turn: GeneralTurn | undefined;
   /** Created at the first execution, because it reads only links. */
   #scanner: TextScanner | undefined;
-  /** The sink's objection to a scanned line. The parser then finds the column. */
-  #rejectedPath: Path | undefined;
-  readonly #outline = new OutlineReader();
 
   readonly fastPath: FastPath = {
     forget: () => this.#scanner?.forget(),
@@ -100,31 +86,29 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     const first = line.number('first') ?? this.reading.first;
     if (first > 1) return diagnosticOf('format.schema', line.at('first'), 'first must be 0 or 1');
     this.reading.first = first;
-    this.#model = model;
+    this.#feeder = new StepFeeder(this.sink, model, this.reading);
     this.sink.model(model, (path) => line.at(String(path[0])));
     return undefined;
   }
 
-  /** Reads one execution. An error stops the reading, unless the sink asks to continue. */
-  line(line: TextLine): Stop | undefined {
-    if (this.#model === undefined && this.known) {
-      this.#model = this.known;
-      this.sink.model(this.known, () => ({ line: line.number, column: 1 }));
-    }
-    const before = this.#executionCount;
-    const stop = this.#readLeniently(line);
-    if (this.#lastExecutionAt?.line === line.number)
-      this.#lastExecutionAt = unwrapped(line, this.#lastExecutionAt);
-    if (stop === undefined) return undefined;
-    const result = located(stop, line);
-    const [at, unreadable, cause] =
-      result.kind === 'stopped'
-        ? [result.at]
-        : [result.diagnostic.at, result.diagnostic, result.cause];
-    if (at === undefined || !continuesAfterError(this.sink, at, unreadable, cause)) return result;
-    // The invalid line counts as one execution, whether or not it could be parsed.
-    this.#executionCount = before + 1;
-    return undefined;
+  /** Reads the steps on a line. An error stops the reading, unless the sink asks to continue. */
+  line(line: TextLine): ReadStop | undefined {
+    const feeder = this.#feeder ?? this.#startWithKnownModel(line);
+    const terms = this.#parseLeniently(line, feeder);
+    // The instances of a general turn cannot be checked without one of its lines.
+    if ('kind' in terms)
+      return this.#turn ? located(terms, line) : feeder.report(located(terms, line));
+    if (terms.length === 0) return undefined;
+    if (feeder.count === 0 && GeneralTurn.startsWith(terms[0]!)) this.#turn ??= new GeneralTurn();
+    if (this.#turn) return this.#turn.add(terms);
+    this.#scanner ??= new TextScanner(feeder.model.n, this.reading.first);
+    return feeder.feed(terms);
+  }
+
+  #startWithKnownModel({ number }: TextLine): StepFeeder {
+    this.sink.model(this.known!, () => ({ line: number, column: 1 }));
+    this.#feeder = new StepFeeder(this.sink, this.known!, this.reading);
+    return this.#feeder;
   }
 
   /** Joins a wrapped line with `next`. Returns undefined if `next` does not continue it. */
@@ -147,46 +131,42 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   }
 
   comment(text: string): void {
-    if (!this.sink.ignoresNames) this.#outline.add(text);
+    this.#feeder?.nameOf(text);
   }
 
   get linkSyntax(): LinkSyntax | undefined {
-    return this.#scanner && { model: this.#model!, isJson: false, first: this.reading.first };
+    return (
+      this.#scanner && { model: this.#feeder!.model, isJson: false, first: this.reading.first }
+    );
   }
 
   /** Counts links that were checked elsewhere, and will not be read here. */
   skip(links: number): void {
-    this.#executionCount += links;
+    this.#feeder!.count += links;
   }
 
-  /** Passes the scanned line to the sink. Returns false if the sink rejects it. */
+  /** Passes the scanned line to the sink. Returns false if the parser must read it, too. */
   #takeScanned(bytes: Uint8Array, end: number, line: number): boolean {
+    const feeder = this.#feeder!;
+    if (feeder.ellipsisAt !== undefined) return false;
     const { execution, witness, column, comment: hash } = this.#scanner!;
     const comment = hash < 0 || this.sink.ignoresNames ? undefined : commentIn(bytes, hash, end);
-    const name = this.#nameOf(comment);
+    const name = feeder.nameOf(comment);
     if (execution === undefined) return true;
-    this.#rejectedPath = this.sink.execution(execution, witness, name);
-    if (this.#rejectedPath !== undefined) return false;
-    this.#lastExecutionAt = { line, column };
-    this.#executionCount++;
-    return true;
+    feeder.lastAt = { line, column };
+    return feeder.feedScanned(execution, witness, name);
   }
 
-  /** An execution's name: its comment, with the enclosing headings if the sink needs them. */
-  #nameOf(comment: string | undefined): string | undefined {
-    if (comment === undefined || this.sink.ignoresNames) return undefined;
-    this.#outline.add(comment);
-    return this.sink.needsNames ? this.#outline.name : comment;
-  }
-
-  /** A line that fails to parse never reaches the sink, so it is safe to retry without markup. */
-  #readLeniently(line: TextLine): Stop | undefined {
-    const result = this.#read(line);
-    if (!isSyntaxError(result) || this.reading.isStrict) return result;
+  /** Parses a line as it is, or else without its markup. */
+  #parseLeniently(line: TextLine, feeder: StepFeeder): readonly ParsedTerm[] | Unreadable {
+    const count = this.#turn?.terms.length ?? feeder.count;
+    const context = { model: feeder.model, first: this.reading.first, count };
+    const result = parseLine(line, context);
+    if (!('kind' in result && isSyntaxError(result)) || this.reading.isStrict) return result;
     const plain = this.#plain(line);
-    if (plain) return this.#read({ ...plain, comment: line.comment }, line.text);
+    if (plain) return parseLine({ ...line, ...plain, comment: line.comment }, context, line.text);
     // After the first execution, a table row of words is not a header and may represent a link.
-    return this.#executionCount > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : undefined;
+    return count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : [];
   }
 
   /** Returns the line in plain notation, or undefined if it holds only markup. */
@@ -196,78 +176,19 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return textLine(plainNotation(text, note), number);
   }
 
-  /** @param typed the line before its markup was removed, for quoting in diagnostics */
-  #read(line: TextLine, typed = line.text): Stop | undefined {
-    const { text, indent, number } = line;
-    const at = { line: number, column: indent + 1 };
-    const [link = '', tilde, witnessName] = /^(~)(p\d+)?[ \t]*/.exec(text.slice(indent)) ?? [];
-    if (this.#executionCount === 0 && MODEL_FIELD.test(text))
-      return invalid(
-        'format.syntax',
-        at,
-        'the model must be on a single line',
-        `move ${quote(typed.trim())} to the end of the model line`,
-      );
-    if (tilde === undefined && this.#executionCount > 0)
-      return toInvalid(notALink(text, at, typed));
-    if (tilde !== undefined && witnessName === undefined && this.#executionCount === 0)
-      return invalid(
-        'format.syntax',
-        at,
-        'the first execution has no link',
-        'remove the "~", or add an execution before this one',
-      );
-    return this.#execution(line, indent + link.length, witnessName, typed);
-  }
-
   end(end: Position): ReadResult {
-    return { kind: 'complete', at: this.#lastExecutionAt ?? end };
-  }
-
-  /** Parses the execution at offset `start`, after any `~p1`, and passes it to the sink. */
-  #execution(
-    { text, indent, number: line, comment }: TextLine,
-    start: number,
-    witnessName: string | undefined,
-    typed: string,
-  ): Stop | undefined {
-    const [model, { first }] = [this.#model!, this.reading];
-    const witness = witnessName === undefined ? undefined : Number(witnessName.slice(1)) - first;
-    if (witness === -1)
-      return invalid('format.syntax', { line, column: indent + 2 }, `expected ${FROM_ONE}`);
-    const notation = parseExecutionOrName(text.slice(start), start, model, first);
-    if (notation.kind === 'invalid' && parseTextbookName(text.slice(start), model.n)) {
-      const message = `this model has no execution ${quote(text.slice(start).trim())}`;
-      return invalid('format.syntax', { line, column: start + 1 }, message, namesHint(model));
-    }
-    if (notation.kind === 'invalid') return this.#notationFault(notation.fault, text, line, typed);
-    this.#lastExecutionAt = { line, column: start + 1 };
-    this.#executionCount++;
-    this.#scanner ??= new TextScanner(model.n, first);
-    const path =
-      this.#rejectedPath ?? this.sink.execution(notation.execution, witness, this.#nameOf(comment));
-    this.#rejectedPath = undefined;
-    if (path === undefined) return undefined;
-    // Point at the witness after the `~`, at the whole line, or at a part of the execution.
-    const column =
-      path[0] === 'witness' ? indent + 2 : path.length === 0 ? indent + 1 : notation.columnOf(path);
-    return { kind: 'stopped', at: { line, column } };
-  }
-
-  #notationFault(notation: NotationFault, text: string, line: number, typed: string): Stop {
-    const at = { line, column: notation.column };
-    if (notation.kind === 'syntax') return toInvalid(unexpected(notation, text, at, HINT, typed));
-    const [index, { fault }] = [this.#executionCount, notation];
-    const diagnostic = { code: fault.code, at, ...explainExecution(index, fault, this.#model) };
-    return { ...toInvalid(diagnostic), cause: { index, fault } };
+    const feeder = this.#feeder;
+    const stop = this.#turn?.feed(feeder!);
+    if (stop) return stop;
+    if (feeder?.ellipsisAt) return looseEllipsis(feeder.ellipsisAt);
+    return { kind: 'complete', at: feeder?.lastAt ?? end };
   }
 }
 
-/** Moves a result's position from a joined line to the line of the file that it is in. */
-function located(stop: Stop, line: TextLine): Stop {
-  if (stop.kind === 'stopped') return { ...stop, at: unwrapped(line, stop.at) };
-  const { at } = stop.diagnostic;
-  return at ? { ...stop, diagnostic: { ...stop.diagnostic, at: unwrapped(line, at) } } : stop;
+/** Moves an error's position from a joined line to the line of the file that it is in. */
+function located(error: Unreadable, line: TextLine): Unreadable {
+  const { diagnostic } = error;
+  return { ...error, diagnostic: { ...diagnostic, at: unwrapped(line, diagnostic.at!) } };
 }
 
 /** The comment after the `#` at `hash`, or undefined if it is not UTF-8 text. */
@@ -275,10 +196,6 @@ function commentIn(bytes: Uint8Array, hash: number, end: number): string | undef
   const decoded = decode(bytes.subarray(hash + 1, end), { line: 1, column: 1 });
   return decoded.kind === 'text' ? decoded.text : undefined;
 }
-
-const HINT =
-  'write the witness, the inputs and the failures, as in "~p1 0000 p0@1-p3" (p0 crashes in ' +
-  'round 1 and reaches all but p3)';
 
 /** A line that fails to parse never reaches the sink, so it is safe to retry leniently. */
 export function readNormalized<Result extends ReadResult>(

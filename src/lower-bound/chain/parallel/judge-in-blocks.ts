@@ -1,6 +1,5 @@
 import type { Input } from '../../../input/input.js';
-import { ChainJudge, type ChainJudgement, judgeChain } from '../chain-judge.js';
-import type { ChainDemands } from '../demands.js';
+import type { ChainJudge, ChainJudgement } from '../chain-judge.js';
 import { chainReader } from '../format/read.js';
 import type { ChainReader, LinkSyntax, ReadResult } from '../format/result.js';
 import type { CheckedBlock } from './check-block.js';
@@ -10,19 +9,17 @@ import type { CheckPool } from './task.js';
 const BLOCKS_PER_THREAD = 4;
 
 /**
- * Like `judgeChain`, with the same result, but the pool checks blocks of the input ahead of the
+ * Like `judge.read`, with the same result, but the pool checks blocks of the input ahead of the
  * reader. The reader skips only lines whose links the kernel has accepted. It reads everything else
  * itself, in order: the links between blocks, unusual lines, and any block with an error.
  */
 export async function judgeInBlocks(
   input: Input,
-  demands: ChainDemands,
-  all: boolean,
+  judge: ChainJudge,
   pool: CheckPool,
   blockSize = 1 << 19,
 ): Promise<ChainJudgement> {
-  if (input.fault) return judgeChain(input, demands, all);
-  const judge = new ChainJudge(demands, all);
+  if (input.fault) return judge.read(input);
   const reader = await chainReader(input, judge, judge.knownModel);
   let blocks: BlockReader | undefined;
   let result: ReadResult | undefined;

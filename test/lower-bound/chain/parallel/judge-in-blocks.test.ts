@@ -1,7 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { openInput } from '../../../../src/input/input.js';
-import { type ChainJudgement, judgeChain } from '../../../../src/lower-bound/chain/chain-judge.js';
+import {
+  ChainJudge,
+  type ChainJudgement,
+  judgeChain,
+} from '../../../../src/lower-bound/chain/chain-judge.js';
 import type { ChainDemands } from '../../../../src/lower-bound/chain/demands.js';
 import { explainFaults } from '../../../../src/lower-bound/chain/explain-fault.js';
 import { judgeInBlocks } from '../../../../src/lower-bound/chain/parallel/judge-in-blocks.js';
@@ -84,7 +88,7 @@ law(
   { numRuns: 600 },
 )('a parallel check matches a sequential one', async (bytes, demands, all, blockSize) => {
   const [one, other] = [await openInput(chunksOf(bytes)), await openInput(chunksOf(bytes))];
-  const split = await judgeInBlocks(one, demands, all, localPool(), blockSize);
+  const split = await judgeInBlocks(one, new ChainJudge(demands, all), localPool(), blockSize);
   expect(report(split, demands)).toEqual(report(await judgeChain(other, demands, all), demands));
   expect(one.reading.notes).toEqual(other.reading.notes);
 });
@@ -94,7 +98,7 @@ test.each(FILES.map((text, i) => [i, text] as const))(
   async (_, text) => {
     const pool = localPool();
     const input = await openInput(chunksOf(Buffer.from(text)));
-    const judgement = await judgeInBlocks(input, {}, false, pool, 2000);
+    const judgement = await judgeInBlocks(input, new ChainJudge({}, false), pool, 2000);
     const checked = (pool.results as { verdict?: { links: number } }[]).reduce(
       (sum, it) => sum + (it?.verdict?.links ?? 0),
       0,
@@ -113,7 +117,7 @@ test('the main thread does not reread lines that the worker pool has accepted', 
     return result;
   };
   const input = await openInput(chunksOf(Buffer.from(TEXT)));
-  expect((await judgeInBlocks(input, {}, false, pool, 3000)).kind).toBe('accepted');
+  expect((await judgeInBlocks(input, new ChainJudge({}, false), pool, 3000)).kind).toBe('accepted');
 });
 
 test('reading stops soon after the first error, however long the input is', async () => {
@@ -122,7 +126,12 @@ test('reading stops soon after the first error, however long the input is', asyn
     yield Buffer.from('sameview/chain 1\nn=3 f=1 rounds=1\n000\n');
     for (; ; chunks++) yield Buffer.from(`~p1 ${chunks === 5 ? '010' : '000'}\n`.repeat(100));
   }
-  const judgement = await judgeInBlocks(await openInput(endless()), {}, false, localPool(), 800);
+  const judgement = await judgeInBlocks(
+    await openInput(endless()),
+    new ChainJudge({}, false),
+    localPool(),
+    800,
+  );
   expect(judgement).toMatchObject({ right: 500, faults: [{ at: { line: 504 } }] });
   expect(chunks).toBeLessThan(20);
 });

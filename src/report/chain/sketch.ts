@@ -1,0 +1,81 @@
+import { groupBy } from '../../collections/groups.js';
+import { claimOf } from '../../lower-bound/chain/demands.js';
+import { length } from '../../lower-bound/chain/derivation.js';
+import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
+import type { FilledGap, Sketch } from '../../lower-bound/sketch/judge-sketch.js';
+import { count, groupedCount } from '../../text/count.js';
+import { exactNumber } from '../../text/json.js';
+import type { Answer } from '../answer.js';
+import { columns } from '../table.js';
+
+/** The maximum number of gaps that the text lists. JSON has all of them. */
+const MAX_LISTED = 20;
+
+/** The answer for a sketch whose gaps were filled and checked. It never claims the bound. */
+export function sketchAnswer(file: string, sketch: Sketch): Answer {
+  const { model, links, start, end, gaps } = sketch;
+  const [result, meaning] = sketchConclusion(sketch);
+  const written = writtenGaps(sketch);
+  const rows = written
+    .slice(0, MAX_LISTED)
+    .map((it) => [`line ${it[0]!.at.line}`, it[0]!.ends.join(' ≈ '), filledLinksText(it)]);
+  const more = written.length > MAX_LISTED ? `  … and ${written.length - MAX_LISTED} more\n` : '';
+  const conclusion = `${result} ${meaning}`;
+  return {
+    outcome: 'holds',
+    text: ({ style }) =>
+      `${style.warning('sketch')}: ${result.slice(0, -1)}\n${meaning}\n\n` +
+      columns(rows, style) +
+      more +
+      '\nRun "sameview expand" on the file to write out every link.\n',
+    data: {
+      verdict: 'sketch',
+      file,
+      claim: 'similar',
+      model,
+      links: exactNumber(links),
+      start: formatExecution(start),
+      end: formatExecution(end),
+      gaps: gaps.map(({ at, from, to, chain }) => ({
+        at,
+        from: formatExecution(from),
+        to: formatExecution(to),
+        links: exactNumber(length(chain.derivation)),
+      })),
+      conclusion,
+      diagnostics: [],
+    },
+    findings: [{ source: file, verdict: 'sketch', conclusion }],
+  };
+}
+
+/** The verdict on a sketch in two sentences: what it lacks, and what it would prove. */
+export function sketchConclusion(sketch: Sketch): readonly [result: string, meaning: string] {
+  const { model, first, links, start, end } = sketch;
+  const [from, to] = [start, end].map((it) => briefExecution(it, first));
+  const gaps = count(writtenGaps(sketch).length, 'gap');
+  const isBound = claimOf(model, start, end) === 'bound';
+  return [
+    `every step holds, but sameview had to fill ${gaps}, so this is not a finished proof.`,
+    `Written out, its ${groupedCount(links, 'link')} from ${from} to ${to} would ` +
+      `${isBound ? '' : 'not yet '}prove the lower bound.`,
+  ];
+}
+
+/** The gaps as the author wrote them, each with its instances for all values of i. */
+export function writtenGaps({ gaps }: Sketch): readonly (readonly FilledGap[])[] {
+  return [...groupBy(gaps, ({ at }) => `${at.line}:${at.column}`).values()];
+}
+
+/** The number of links that fill the instances of one gap. */
+export function filledLinksText(instances: readonly FilledGap[]): string {
+  const links = instances.reduce((sum, { chain }) => sum + length(chain.derivation), 0n);
+  const { at, chain } = instances[0]!;
+  if (at.instance === undefined) return groupedCount(links, 'link');
+  const each = length(chain.derivation);
+  const isAlike =
+    instances.filter((it) => length(it.chain.derivation) === each).length === chain.model.n;
+  return isAlike
+    ? `${groupedCount(each, 'link')} for each i`
+    : `${groupedCount(links, 'link')} for ${count(instances.length, 'value')} of i`;
+}
