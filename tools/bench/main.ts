@@ -14,6 +14,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   recovery: () => import('./recovery.js'),
   refute: () => import('./refute.js'),
   replication: () => import('./replication.js'),
+  sketch: () => import('./sketch.js'),
   trace: () => import('./replication-trace.js'),
 };
 
