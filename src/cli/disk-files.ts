@@ -13,7 +13,7 @@ import {
   rm,
   stat,
 } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { CommandError } from '../commands/framework/command-error.js';
 import {
   type Files,
@@ -25,7 +25,7 @@ import {
 } from '../commands/framework/files.js';
 import { GuardedResultFile, type Publish } from './guarded-result-file.js';
 import type { Io, ProcessState } from './io.js';
-import { assertMayRun, assertMayWrite } from './scenario-guard.js';
+import { assertMayRun, assertMayWrite, realPathOf } from './scenario-guard.js';
 
 /** Chunk size for reading, in bytes. */
 const CHUNK_SIZE = 1 << 18;
@@ -47,6 +47,10 @@ export class DiskFiles implements Files {
   async status(path: string): ReturnType<Files['status']> {
     const found = await stat(path);
     return { kind: kindOf(found), size: found.size };
+  }
+
+  realPath(path: string): Promise<string> {
+    return realPathOf(resolve(path));
   }
 
   async list(folder: string): Promise<readonly FolderEntry[]> {

@@ -1,5 +1,5 @@
 import { realpath } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { CommandError } from '../commands/framework/command-error.js';
 import { isWithin, permissionsIn } from '../scenario/permissions.js';
 import type { Io } from './io.js';
@@ -19,7 +19,7 @@ export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Pr
   if (!permissions.isTrusted) throw forbidden(`this scenario writes the file ${path}`, TRUST_HINT);
   const [folder, target] = await Promise.all([
     realpath(permissions.folder),
-    nearestRealPath(resolve(path)),
+    realPathOf(resolve(path)),
   ]);
   if (!isWithin(folder, target))
     throw forbidden(
@@ -28,13 +28,10 @@ export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Pr
     );
 }
 
-/**
- * The real path of `path` or, if that cannot be resolved, of its nearest ancestor that can. The
- * part that does not exist yet is dropped.
- */
-async function nearestRealPath(path: string): Promise<string> {
-  return realpath(path).catch(() =>
-    dirname(path) === path ? path : nearestRealPath(dirname(path)),
+/** Resolves the symbolic links in the part of an absolute path that exists. */
+export async function realPathOf(path: string): Promise<string> {
+  return realpath(path).catch(async () =>
+    dirname(path) === path ? path : join(await realPathOf(dirname(path)), basename(path)),
   );
 }
 

@@ -20,6 +20,7 @@ import { MAX_ON_RING, windowsPicture } from '../report/pictures/windows-picture.
 import { count } from '../text/count.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { InputFile } from './framework/input.js';
+import { assertApplicable } from './framework/option-rules.js';
 import { FORMATS } from './generate/options.js';
 import { modelOf } from './options/model.js';
 import { formatOf } from './options/output.js';
@@ -50,7 +51,8 @@ export async function windowsOf(
   options: ByzantineOptions,
   file?: InputFile,
 ): Promise<CheckedWindows> {
-  rejectChainOptions(options, file ? ['strategy'] : []);
+  assertApplicable(options, 'windows');
+  if (file) assertApplicable(options, 'file');
   const validity = windowsValidity(options.question);
   const read = await checkWindows(file?.input ?? [bytesOf(generateProof(options))], validity);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, file?.name);
@@ -60,7 +62,7 @@ export async function windowsOf(
 export function windowsText(options: ByzantineOptions & { readonly output: string }): string {
   if (formatOf(FORMATS, { output: options.output }) !== FORMATS[0])
     throw usageError('Byzantine proofs support only the text format', 'name the file NAME.windows');
-  rejectChainOptions(options, ['format', 'names', 'values']);
+  assertApplicable(options, 'windows', 'windowsText');
   return generateProof(options);
 }
 
@@ -71,7 +73,7 @@ export async function check(
 ): Promise<Answer> {
   const file = opened?.name ?? '<generated>';
   try {
-    rejectChainOptions(options, ['values', 'all']);
+    assertApplicable(options, 'windowsText');
     const { proof, fault } = await windowsOf(options, opened);
     const { n, f, validity } = proof;
     const model = { n, f, failures: 'lying', ...(validity && { problem: { validity } }) };
@@ -154,18 +156,4 @@ function modelMismatch(proof: WindowProof, options: ByzantineOptions): Diagnosti
   const required = `n=${processes} f=${faulty} failures=${kind}${suffix(validity)}`;
   if (found === required) return undefined;
   return diagnosticOf('claim.model', undefined, `the proof is for ${found}, not for ${required}`);
-}
-
-const CHAIN_OPTIONS = [
-  ...['first', 'agreement', 'from', 'to', 'count', 'shard', 'result', 'minLinks'],
-  ...['requireWitnesses', 'at', 'link', 'strip', 'highlight', 'blank', 'algorithm', 'crash'],
-];
-
-function rejectChainOptions(options: object, more: readonly string[]): void {
-  const given = [...CHAIN_OPTIONS, ...more].find((it) => Reflect.get(options, it) !== undefined);
-  if (given === undefined) return;
-  throw usageError(
-    `--${given.replace(/[A-Z]/g, '-$&').toLowerCase()} does not apply to a Byzantine proof`,
-    'remove the option; the proof has no chain and covers any number of rounds',
-  );
 }

@@ -1,15 +1,18 @@
-import { type Command, Option } from '@commander-js/extra-typings';
+import type { Command } from '@commander-js/extra-typings';
 import type { FormatName } from '../input/format.js';
 import { type Answer, combineAnswers } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
 import { checkChain } from './check/chain-file.js';
-import { assertShardOptions, type CheckFile, type CheckOptions } from './check/options.js';
+import type { CheckFile, CheckOptions } from './check/options.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { openFile, readFrom } from './framework/input.js';
+import { option, pathArgument } from './framework/option.js';
+import { assertApplicable } from './framework/option-rules.js';
 import { otherCommand } from './framework/other-command.js';
+import { ALL_BUT_CHAIN_FILES } from './framework/subjects.js';
 import { strategyOption } from './options/chain.js';
 import { claimOption, whyOption } from './options/claim.js';
 import {
@@ -53,7 +56,9 @@ export const declare: Declare = (command, context, toAction) => {
       'Checks a chain, a proof, or simplices for k-set agreement, and reports what it proves. ' +
         'Every view is recomputed, so nothing in the file is trusted.',
     )
-    .argument('[file...]', 'chain, proof, simplices or windows files (- for standard input)')
+    .addArgument(
+      pathArgument('[file...]', 'chain, proof, simplices or windows files (- for standard input)'),
+    )
     .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption())
@@ -64,20 +69,33 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(whyOption())
     .addOption(reporterOption())
     .addOption(
-      new Option('--hints <amount>', 'how much to explain (few: name the invalid link only)')
+      option('--hints <amount>', 'how much to explain (few: name the invalid link only)', {
+        group: 'output',
+      })
         .choices(['all', 'few'] as const)
         .default('all' as const),
     );
   withShard(withRequirements(withQuestion(baseCommand)))
-    .option(
-      '--allow-gaps',
-      'accept a sketch even with requirements, --strict, --hints few or a CI reporter',
+    .addOption(
+      option(
+        '--allow-gaps',
+        'accept a sketch even with requirements, --strict, --hints few or a CI reporter',
+        { group: 'requirements' },
+      ),
     )
-    .option('--all', 'report every error in a chain, and count the valid links')
-    .option(
-      '--jobs <count>',
-      'maximum number of threads for a long chain (default: one per core, up to 8; 1 for a shard)',
-      numberBetween(1, 256),
+    .addOption(
+      option('--all', 'report every error in a chain, and count the valid links', {
+        group: 'output',
+        notFor: ALL_BUT_CHAIN_FILES,
+      }),
+    )
+    .addOption(
+      option(
+        '--jobs <count>',
+        'maximum number of threads for a long chain (default: one per core, up ' +
+          'to 8; 1 for a shard)',
+        { group: 'long' },
+      ).argParser(numberBetween(1, 256)),
     )
     .addHelpText('after', HELP)
     .action(toAction((files, options) => check(context, files, options)));
@@ -87,9 +105,25 @@ export const declare: Declare = (command, context, toAction) => {
 function withShard<A extends unknown[], O extends Record<string, unknown>>(command: Command<A, O>) {
   return command
     .addOption(shardOption('check only shard i of k (with a file: the shard that it contains)'))
-    .option('--result <file>', 'save the result to this file, for "merge"')
-    .option('--resume', 'resume from the result file')
-    .option('--checkpoint <seconds>', 'interval between saves of the result', parseWholeNumber, 30);
+    .addOption(
+      option('--result <file>', 'save the result to this file, for "merge"', {
+        group: 'long',
+        path: 'output',
+        notFor: ['simplicesFile', 'windows'],
+      }),
+    )
+    .addOption(
+      option('--resume', 'resume from the result file', {
+        group: 'long',
+        notFor: ['file'],
+        requires: ['--result'],
+      }),
+    )
+    .addOption(
+      option('--checkpoint <seconds>', 'interval between saves of the result', { group: 'long' })
+        .argParser(parseWholeNumber)
+        .default(30),
+    );
 }
 
 async function check(
@@ -97,13 +131,18 @@ async function check(
   files: readonly string[],
   options: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
-  assertShardOptions(options);
+  if (options.result === '-')
+    throw usageError(
+      '--result needs a file, not standard output',
+      'name the file after the shard, as in --result out/3.json',
+    );
+  if ((options.shard ?? options.result) !== undefined) assertApplicable(options, 'shard');
   if (files.length > 1 && (options.shard ?? options.result) !== undefined)
     throw usageError('--shard and --result accept only one input file');
   const [first, ...others] = files;
   if (first === undefined)
     return (await import('./check/generated-chain.js')).checkGeneratedChain(context, options);
-  rejectGeneratedOptions(options);
+  assertApplicable(options, 'file');
   if (options.result !== undefined) {
     await context.files.assertWritable(options.result);
     // Opening it now reveals whether another command writes to it during this check.
@@ -129,14 +168,4 @@ async function checkFile(
   if (options === undefined) return (await import('./byzantine.js')).check(file, given);
   const module = format && (await CHECKS[format.name]?.());
   return (module?.check ?? checkChain)(file, options, context);
-}
-
-function rejectGeneratedOptions({ strategy, resume }: OrByzantine<CheckOptions>): void {
-  if (strategy !== undefined)
-    throw usageError('--strategy applies only to a chain generated with -n and -f');
-  if (resume)
-    throw usageError(
-      '--resume applies only to a chain generated with -n and -f',
-      'remove --resume to check the file from the start',
-    );
 }

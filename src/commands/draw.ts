@@ -1,4 +1,4 @@
-import { Option } from '@commander-js/extra-typings';
+import type { Option } from '@commander-js/extra-typings';
 import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
@@ -27,6 +27,7 @@ import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { exists } from './framework/files.js';
 import { type InputFile, openFor } from './framework/input.js';
+import { option, pathArgument } from './framework/option.js';
 import { perform } from './framework/perform.js';
 import { chainFor, strategyOption } from './options/chain.js';
 import {
@@ -68,10 +69,13 @@ export const declare: Declare = (command, context, toAction) => {
       'Draws space-time diagrams of one execution, several side by side, or a chain. ' +
         'A long chain is drawn as an outline of its lemmas.',
     )
-    .argument(
-      '[what...]',
-      'executions such as "0000 p0@1-p3", names such as alpha_1^2 or a family such as alpha_j^2 ' +
-        '(with -n), or a chain file (- for standard input)',
+    .addArgument(
+      pathArgument(
+        '[what...]',
+        'executions such as "0000 p0@1-p3", names such as alpha_1^2 or a ' +
+          'family such as alpha_j^2 ' +
+          '(with -n), or a chain file (- for standard input)',
+      ),
     )
     .addOption(processesOption())
     .addOption(faultyOption())
@@ -81,47 +85,60 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(strategyOption())
     .addOption(firstOption())
     .addOption(
-      new Option('--at <index>', 'draw only this execution (counted from 0)')
+      option('--at <index>', 'draw only this execution (counted from 0)', {
+        group: 'chain',
+        notFor: ['executions', 'windows'],
+      })
         .argParser(parseBigInt)
         .conflicts(['link', 'strip']),
     )
     .addOption(
-      new Option('--link <index>', 'draw only this link (counted from 1)')
+      option('--link <index>', 'draw only this link (counted from 1)', {
+        group: 'chain',
+        notFor: ['executions', 'windows'],
+      })
         .argParser(parseBigInt)
         .conflicts('strip'),
     )
-    .option('--strip <from..to>', 'draw only this range, such as 0..7 or alpha^1..alpha^2')
     .addOption(
-      new Option('--ends', 'draw only the first and last executions, joined by ≈').conflicts([
-        'at',
-        'link',
-      ]),
+      option('--strip <from..to>', 'draw only this range, such as 0..7 or alpha^1..alpha^2', {
+        group: 'chain',
+        common: true,
+        notFor: ['executions', 'windows'],
+      }),
     )
     .addOption(
-      new Option('--animate', 'write an animated SVG that shows a chain link by link').conflicts([
-        'at',
-        'link',
-        'ends',
-        'blank',
-      ]),
+      option('--ends', 'draw only the first and last executions, joined by ≈', {
+        group: 'chain',
+      }).conflicts(['at', 'link']),
+    )
+    .addOption(
+      option('--animate', 'write an animated SVG that shows a chain link by link', {
+        group: 'chain',
+      }).conflicts(['at', 'link', 'ends', 'blank']),
     );
   withPicture(withExecutionStyle(withQuestion(baseCommand)), PICTURE_FORMATS)
-    .option('--no-decisions', 'omit the forced decisions below a chain')
-    .option('--no-values', 'omit the inputs')
-    .option('--blank', 'draw only the process lines, for filling in by hand')
     .addOption(
-      new Option(
+      option('--no-decisions', 'omit the forced decisions below a chain', { group: 'diagram' }),
+    )
+    .addOption(option('--no-values', 'omit the inputs', { group: 'diagram' }))
+    .addOption(
+      option('--blank', 'draw only the process lines, for filling in by hand', {
+        group: 'diagram',
+        notFor: ['windows'],
+      }),
+    )
+    .addOption(
+      option(
         '--blank-executions <list>',
         'leave these executions empty: names, indices counted from 0, or ranges such as 2..4',
+        { group: 'diagram' },
       ).conflicts(['at', 'link', 'ends', 'animate']),
     )
     .addOption(
-      new Option('--blank-witnesses', 'leave a gap for the witness of each link').conflicts([
-        'at',
-        'link',
-        'ends',
-        'animate',
-      ]),
+      option('--blank-witnesses', 'leave a gap for the witness of each link', {
+        group: 'diagram',
+      }).conflicts(['at', 'link', 'ends', 'animate']),
     )
     .action(
       toAction(async (what, options) => {

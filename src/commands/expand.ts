@@ -14,11 +14,13 @@ import { renderDiagnostic } from '../report/diagnostic.js';
 import { grouped } from '../text/count.js';
 import { LimitReached } from '../work.js';
 import { chainText } from './chain/chain-text.js';
-import { CommandError, usageError } from './framework/command-error.js';
+import { CommandError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { type InputFile, openFor } from './framework/input.js';
+import { pathArgument } from './framework/option.js';
+import { assertApplicable } from './framework/option-rules.js';
 import { perform } from './framework/perform.js';
 import { type ExecutionOptions, withExecutions } from './options/chain.js';
 import {
@@ -57,7 +59,7 @@ export const declare: Declare = (command, context, toAction) => {
       'Writes all or part of the chain that a proof or a sketch describes. A sketch keeps its ' +
         'labels, and each of its gaps is filled with links.',
     )
-    .argument('<file>', 'proof or chain file, or - for standard input')
+    .addArgument(pathArgument('<file>', 'proof or chain file, or - for standard input'))
     .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption())
@@ -106,7 +108,7 @@ async function expandFile(
   const options = optionsForFile(given, file.input.format?.name ?? 'chain')!;
   const expanded = await (isProof(file) ? expandProof : expandSketch)(context, file, options);
   if ('chain' in expanded) {
-    const { chain, first = options.first } = expanded;
+    const { chain, first } = expanded;
     return { outcome: 'holds', document: chainText(chain, { ...options, format, first }) };
   }
   return {
@@ -126,8 +128,7 @@ async function expandProof(
   { name, input }: InputFile,
   options: ExpandOptions,
 ): Promise<Expanded> {
-  if ((options.failures ?? options.values) !== undefined)
-    throw usageError('--failures and --values apply only to chains');
+  assertApplicable(options, 'proofFile');
   assertTextbookAnswers(options.question, 'a proof with lemmas');
   const read = await readProof(input);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);

@@ -1,4 +1,3 @@
-import { Option } from '@commander-js/extra-typings';
 import { explorerPage } from '../explorer/html.js';
 import { generatedChainSubject } from '../explorer/subject/generated-chain.js';
 import type { GeneratedChain } from '../explorer/subject/subject.js';
@@ -12,6 +11,8 @@ import { type CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare, OutputForm } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { option, pathArgument } from './framework/option.js';
+import { assertApplicable } from './framework/option-rules.js';
 import {
   ALGORITHMS,
   coinOption,
@@ -22,7 +23,7 @@ import {
 } from './options/algorithm.js';
 import { assertBuilt, strategyOption } from './options/chain.js';
 import { withCompletions } from './options/completions.js';
-import { logOptionIn, withLogOptions } from './options/log.js';
+import { withLogOptions } from './options/log.js';
 import {
   type AlgorithmModelOptions,
   algorithmFailuresOption,
@@ -58,17 +59,17 @@ sameview.html and opened in a browser. Without arguments, the page opens on the 
 The exit code is 0 once the page is written, even if it shows a rejected chain.
 `;
 
-const ALGORITHM_OPTIONS = ['run', 'coin', 'property', 'agreement', 'python', 'assumeStateless'];
-
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Writes an interactive web page for the lower-bound proof, your own chain or proof, ' +
         'a rollback-recovery run, a replication story or an algorithm.',
     )
-    .argument(
-      '[file]',
-      'a chain, a proof, a run with checkpoints or a replication story (- for standard input)',
+    .addArgument(
+      pathArgument(
+        '[file]',
+        'a chain, a proof, a run with checkpoints or a replication story (- for standard input)',
+      ),
     )
     .addOption(processesOption())
     .addOption(faultyOption())
@@ -78,16 +79,29 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(firstOption())
     .addOption(
       withCompletions(
-        new Option('--algorithm <algorithm>', 'algorithm to step through, such as mine.py'),
+        option('--algorithm <algorithm>', 'algorithm to step through, such as mine.py', {
+          group: 'algorithm',
+          common: true,
+          path: 'code',
+          notFor: ['file', 'windows'],
+        }),
         ALGORITHMS,
       ),
     )
     .addOption(headerOption())
-    .option('--run <execution>', 'with --algorithm: execution to start from')
+    .addOption(
+      option('--run <execution>', 'with --algorithm: execution to start from', {
+        group: 'algorithm',
+        notFor: ['proofPage'],
+      }),
+    )
     .addOption(coinOption('0.5'))
-    .option(
-      '--crash <processes>',
-      'processes to crash at the end of the run instead, such as p1,p2',
+    .addOption(
+      option(
+        '--crash <processes>',
+        'processes to crash at the end of the run instead, such as p1,p2',
+        { group: 'recovery', common: true, notFor: ['generated', 'windows'] },
+      ),
     );
   withLimits(
     withLogOptions(
@@ -104,15 +118,10 @@ export const declare: Declare = (command, context, toAction) => {
         const hasAlgorithm = (typed.algorithm ?? typed.exec) !== undefined;
         const algorithm = hasAlgorithm ? referenceOf(typed.algorithm, typed) : undefined;
         const options = { ...typed, algorithm };
-        if (file === undefined && options.header !== undefined)
-          throw usageError('--header requires a log file');
+        if (file === undefined) assertApplicable(options, 'generated');
+        if (!hasAlgorithm) assertApplicable(options, 'proofPage');
         const given = Object.keys(typed).filter((it) => command.getOptionValueSource(it) === 'cli');
         const isLesson = file === undefined && given.every((it) => it === 'output');
-        const algorithmOption = given.find((it) => ALGORITHM_OPTIONS.includes(it));
-        if (algorithmOption && !hasAlgorithm) {
-          const { long } = command.options.find((it) => it.attributeName() === algorithmOption)!;
-          throw usageError(`${long} requires --algorithm`);
-        }
         const page = await (isLesson
           ? generatedPage(context, { ...options, processes: 4, faulty: 2 })
           : subjectPage(context, file, options));
@@ -149,8 +158,6 @@ async function subjectPage(
   file: string | undefined,
   options: GivenOptions,
 ): Promise<string> {
-  if (file === undefined && options.first !== undefined)
-    throw usageError('--first requires a chain file');
   if (file === undefined) return generatedPage(context, options, 'proof');
   if (/\.(py|[cm]?[jt]s)$/.test(file))
     throw usageError(
@@ -186,12 +193,10 @@ export async function generatedPage(
   );
 }
 
-/** Requires -n and -f, and rejects the options for a run file. @throws CommandError */
+/** Requires -n and -f. @throws CommandError */
 function requireSize<O extends GivenOptions>(context: Context, options: O) {
-  const { processes, faulty, crash } = options;
+  const { processes, faulty } = options;
   if (processes === undefined || faulty === undefined) throw missingSizeError(context, options);
-  const runFileOption = logOptionIn(options) ?? (crash === undefined ? undefined : '--crash');
-  if (runFileOption !== undefined) throw usageError(`${runFileOption} requires a run file`);
   return { ...options, processes, faulty };
 }
 

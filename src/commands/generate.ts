@@ -1,4 +1,3 @@
-import { Option } from '@commander-js/extra-typings';
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import { chainFromSteps } from '../lower-bound/chain/changes-between.js';
@@ -17,6 +16,8 @@ import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { option } from './framework/option.js';
+import { assertApplicable } from './framework/option-rules.js';
 import { performWithinLimit } from './framework/perform.js';
 import { FORMATS, type GenerateOptions } from './generate/options.js';
 import { assertBuilt, withExecutions } from './options/chain.js';
@@ -68,15 +69,20 @@ export const declare: Declare = (command, context, toAction) => {
     )
     .addOption(agreementOption())
     .addOption(
-      new Option('--strategy <strategy>', 'how to build the chain')
+      option('--strategy <strategy>', 'how to build the chain', {
+        group: 'chain',
+        common: true,
+        notFor: ['simplices', 'proof'],
+      })
         .choices([...STRATEGY_NAMES, 'shortest'] as const)
         .default('textbook' as const),
     )
     .addOption(
-      new Option(
+      option(
         '--between <executions...>',
         'connect two executions, as in --between "011 p0@1" 011 (by a shortest chain if the ' +
           'model is small enough to search)',
+        { group: 'chain' },
       ).conflicts(['agreement', 'shard']),
     );
   withExecutions(withQuestion(baseCommand))
@@ -162,26 +168,14 @@ async function proofText(
   format: 'proof' | 'proof-json',
   options: GenerateOptions,
 ): Promise<string> {
-  rejectChainOptions(model, options);
-  const text = textbookProof(model);
-  return format === 'proof' ? text : proofAsJson(text, model);
-}
-
-function rejectChainOptions(model: Model, { strategy, from, count, shard }: GenerateOptions): void {
+  assertApplicable(options, 'proof');
   if (!isBinaryCrashModel(model))
     throw usageError(
       'proofs support only crashes and the inputs 0 and 1',
       'generate a chain instead, or remove --failures and --values',
     );
-  if (strategy !== 'textbook')
-    throw usageError(
-      `--strategy ${strategy} applies only to chains; proofs always use the textbook strategy`,
-    );
-  if ((from ?? count ?? shard) !== undefined)
-    throw usageError(
-      '--from, --count and --shard apply only to chains',
-      'use "sameview expand" to write part of the chain that a proof describes',
-    );
+  const text = textbookProof(model);
+  return format === 'proof' ? text : proofAsJson(text, model);
 }
 
 /** The failure types that formal/Model.v does not cover. */
@@ -190,13 +184,12 @@ const FAILURES_NOT_IN_COQ = FAILURES.filter(
 );
 
 /** @throws CommandError if Coq could not prove the theorem from the requested output */
-function assertProvableInCoq(model: Model, { from, count, shard }: GenerateOptions): void {
+function assertProvableInCoq(model: Model, options: GenerateOptions): void {
   if (!isProvenInCoq(model))
     throw usageError(
       'the Coq theorem covers only crashes, omissions and the inputs 0 and 1',
       `remove --values and --failures ${FAILURES_NOT_IN_COQ.join(' or ')}, ` +
         `or choose another format`,
     );
-  if ((from ?? count ?? shard) !== undefined)
-    throw usageError('the Coq theorem needs the whole chain', 'remove --from, --count and --shard');
+  assertApplicable(options, 'coq');
 }

@@ -1,5 +1,5 @@
 import { basename, resolve } from 'node:path';
-import { Option } from '@commander-js/extra-typings';
+import type { Option } from '@commander-js/extra-typings';
 import { type AuthorsFile, authorsFileOf } from '../exercises/class/authors-file.js';
 import type { Roster } from '../exercises/class/roster.js';
 import {
@@ -19,6 +19,7 @@ import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { exists, type Files } from './framework/files.js';
+import { option, pathArgument } from './framework/option.js';
 import { withoutCourseFiles } from './grade/course-files.js';
 import { writeFilled } from './grade/filled-gradebook.js';
 import { gradeAll, rulesFiles } from './grade/grade-all.js';
@@ -61,45 +62,90 @@ const EXAMPLES: readonly HelpExample[] = [
 ];
 
 export const declare: Declare = (command, context, toAction) => {
-  for (const option of [...sheetOptions(), firstProcessOption() as Option])
-    command.addOption(option);
+  for (const it of [...sheetOptions(), firstProcessOption() as Option]) command.addOption(it);
   withExamples(command, EXAMPLES)
     .description(
       'Grades student submissions. Answers that cannot be read are listed for manual review.',
     )
-    .argument('<sheet>', 'an assignment file or a worksheet seed')
-    .argument('[submissions]', 'a folder or a zip archive')
+    .addArgument(pathArgument('<sheet>', 'an assignment file or a worksheet seed'))
+    .addArgument(pathArgument('[submissions]', 'a folder or a zip archive'))
     .addOption(processesOption('number of processes on the worksheet'))
     .addOption(faultyOption())
     .addOption(roundsOption())
     .addOption(strategyOption())
     .addOption(firstOption())
-    .option('--trust', 'run the submitted algorithms, which are not sandboxed')
-    .option('--single', "grade the folder as one student's work instead of a class")
-    .option('--python <path>', 'interpreter for .py submissions')
-    .option('--strict', 'disable lenient parsing')
-    .addOption(reporterOption())
-    .option('-o, --output <file>', 'write the grade table to this file')
     .addOption(
-      new Option(
+      option('--trust', 'run the submitted algorithms, which are not sandboxed', {
+        group: 'algorithm',
+        common: true,
+      }),
+    )
+    .addOption(
+      option('--single', "grade the folder as one student's work instead of a class", {
+        group: 'class',
+      }),
+    )
+    .addOption(
+      option('--python <path>', 'interpreter for .py submissions', {
+        group: 'algorithm',
+        path: 'code',
+      }),
+    )
+    .addOption(reporterOption())
+    .addOption(
+      option('-o, --output <file>', 'write the grade table to this file', {
+        group: 'output',
+        common: true,
+        path: 'output',
+      }),
+    )
+    .addOption(
+      option(
         '--format <format>',
         'grade table format; without -o, print the table instead of the report (default: from ' +
           'the file extension, or csv)',
+        { group: 'output' },
       ).choices(FORMATS),
     )
-    .option('--feedback <folder>', 'write one feedback file per student to a folder or NAME.zip')
-    .option('--authors <file>', 'CSV file that says which student wrote a submission')
-    .option('--why', 'list which submission was matched to each student, and why')
-    .option('--overrides <file>', 'preserve manual edits from this grade table')
-    .option(
-      '--gradebook <file>',
-      'fill in this Moodle or Canvas export and save it as FILE-filled.csv',
+    .addOption(
+      option('--feedback <folder>', 'write one feedback file per student to a folder or NAME.zip', {
+        group: 'class',
+        common: true,
+        path: 'output',
+      }),
     )
     .addOption(
-      new Option(
+      option('--authors <file>', 'CSV file that says which student wrote a submission', {
+        group: 'class',
+        path: 'input',
+        requires: ['--roster'],
+      }),
+    )
+    .addOption(
+      option('--why', 'list which submission was matched to each student, and why', {
+        group: 'output',
+        requires: ['--roster'],
+      }),
+    )
+    .addOption(
+      option('--overrides <file>', 'preserve manual edits from this grade table', {
+        group: 'class',
+        path: 'input',
+      }),
+    )
+    .addOption(
+      option(
+        '--gradebook <file>',
+        'fill in this Moodle or Canvas export and save it as FILE-filled.csv',
+        { group: 'class', path: 'input' },
+      ),
+    )
+    .addOption(
+      option(
         '--hints <amount>',
         'feedback detail: all (why a link is invalid), few (which link) or none (only the ' +
           "verdict) (default: the assignment's setting, or few)",
+        { group: 'output' },
       ).choices(FEEDBACK_HINTS),
     )
     .addHelpText('after', HELP)
@@ -212,11 +258,9 @@ async function gradeSubmissions(
 
 async function authorsFor(
   files: Files,
-  { authors, why }: GradeOptions,
+  { authors }: GradeOptions,
   roster: Roster | undefined,
 ): Promise<AuthorsFile | undefined> {
-  if (roster === undefined && (authors ?? why) !== undefined)
-    throw usageError(`${why ? '--why' : '--authors'} requires --roster`);
   if (roster === undefined || authors === undefined) return undefined;
   return throwIfInvalid(authorsFileOf(await readTableFile(files, authors), roster), authors);
 }

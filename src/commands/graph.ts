@@ -1,4 +1,3 @@
-import { Option } from '@commander-js/extra-typings';
 import type { Model } from '../kernel/model/model.js';
 import { isBinaryCrashModel } from '../lower-bound/chain/variant.js';
 import {
@@ -20,6 +19,8 @@ import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { onFigure } from './framework/ignored-options.js';
+import { option } from './framework/option.js';
 import { performWithinLimit } from './framework/perform.js';
 import {
   type AlgorithmModelOptions,
@@ -78,20 +79,38 @@ export const declare: Declare = (command, context, toAction) => {
         'length of a shortest chain from α^0 to α^n. A facet groups the executions in which ' +
         'the correct processes have the same views.',
     )
-    .option('--symmetry', 'search executions up to process renaming (default where supported)')
-    .option('--no-symmetry', 'search every execution')
-    .option('--eccentricity', 'also find the distance from α^0 to the farthest execution')
-    .option('--why', 'also print the corollaries and the size of the search')
-    .option(
-      '--limit <states>',
-      `maximum number of states in memory (default: ${LIMITS.figures}, or ${LIMITS.export} ` +
-        'with --export)',
-      parseWholeNumber,
+    .addOption(
+      option('--symmetry', 'search executions up to process renaming (default where supported)', {
+        group: 'search',
+        whyIgnored: onFigure,
+      }),
+    )
+    .addOption(option('--no-symmetry', 'search every execution', { group: 'search' }))
+    .addOption(
+      option('--eccentricity', 'also find the distance from α^0 to the farthest execution', {
+        group: 'search',
+        whyIgnored: onFigure,
+      }),
     )
     .addOption(
-      new Option(
+      option('--why', 'also print the corollaries and the size of the search', {
+        group: 'output',
+        whyIgnored: (use) => (use.options['export'] ? 'with --export' : onFigure(use)),
+      }),
+    )
+    .addOption(
+      option(
+        '--limit <states>',
+        `maximum number of states in memory (default: ${LIMITS.figures}, or ${LIMITS.export} ` +
+          'with --export)',
+        { group: 'search', whyIgnored: onFigure },
+      ).argParser(parseWholeNumber),
+    )
+    .addOption(
+      option(
         '--export <format>',
         'export the graph, a SAT problem or an algorithm instead of the statistics',
+        { group: 'output', common: true },
       ).choices(EXPORTS),
     )
     .addOption(jsonOption());

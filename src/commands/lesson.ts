@@ -1,6 +1,7 @@
 import { declare as declareExplore } from './explore.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { option } from './framework/option.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Write sameview.html and open it in a browser', 'lesson'],
@@ -14,7 +15,13 @@ export const declare: Declare = (command, context, toAction) => {
       'Opens an interactive lesson on why consensus needs f+1 rounds. The lesson is a single ' +
         'HTML file that works offline.',
     )
-    .option('-o, --output <file>', 'write the page to this file without opening it')
+    .addOption(
+      option('-o, --output <file>', 'write the page to this file without opening it', {
+        group: 'output',
+        common: true,
+        path: 'output',
+      }),
+    )
     .action(async ({ output }) => {
       const explore = command.createCommand(command.name()).exitOverride();
       declareExplore(explore, context, toAction);

@@ -14,6 +14,7 @@ import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { type Files, reasonOf, unreadable } from './framework/files.js';
 import { openFile } from './framework/input.js';
+import { option, pathArgument } from './framework/option.js';
 import { perform } from './framework/perform.js';
 import { claimOption, whyOption } from './options/claim.js';
 import { modelArguments } from './options/model.js';
@@ -33,11 +34,16 @@ export const declare: Declare = (command, context, toAction) => {
         'the whole chain proves. Each shard must appear once, be complete, and start where the ' +
         'previous shard ends.',
     )
-    .argument('<path...>', 'result files, or directories of *.json result files')
+    .addArgument(pathArgument('<path...>', 'result files, or directories of *.json result files'))
     .addOption(claimOption())
     .addOption(whyOption())
     .addOption(reporterOption())
-    .option('--missing', 'only list the numbers of the missing shards, one per line')
+    .addOption(
+      option('--missing', 'only list the numbers of the missing shards, one per line', {
+        group: 'output',
+        common: true,
+      }),
+    )
     .action(
       toAction(async (paths, { missing = false, claim, why }) => {
         const files = (await Promise.all(paths.map((it) => resultsIn(context.files, it)))).flat();

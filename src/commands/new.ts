@@ -13,6 +13,7 @@ import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { type Files, unwritable } from './framework/files.js';
 import { needsShell } from './framework/host.js';
+import { option } from './framework/option.js';
 import { chainStarter } from './new/chain-starter.js';
 import {
   chainFailuresOption,
@@ -103,7 +104,7 @@ export const declare: Declare = (command, context, toAction) => {
       ] as const),
     )
     .argument('[scenario...]', 'for a scenario: its folder, then "--" and the command to record')
-    .option('--trust', "allow a scenario's command to run code")
+    .addOption(option('--trust', "allow a scenario's command to run code", { group: 'algorithm' }))
     .addOption(processesOption('number of processes in a chain (default: 3)'))
     .addOption(faultyOption('maximum number of faulty processes in a chain (default: 1)'))
     .addOption(roundsOption())

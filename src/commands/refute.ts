@@ -1,4 +1,3 @@
-import { Option } from '@commander-js/extra-typings';
 import { svg } from '../draw/render/svg.js';
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import { sourceOf } from '../isolation/load/reference.js';
@@ -35,6 +34,7 @@ import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
+import { option } from './framework/option.js';
 import {
   algorithmArgument,
   COIN_HINT,
@@ -104,12 +104,11 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
     .addOption(algorithmFailuresOption())
     .addOption(
-      new Option(
-        '--exhaustive',
-        'search all executions, merging those that reach the same state',
-      ).conflicts('random'),
+      option('--exhaustive', 'search all executions, merging those that reach the same state', {
+        group: 'search',
+      }).conflicts('random'),
     )
-    .option('--random', 'try random executions')
+    .addOption(option('--random', 'try random executions', { group: 'search' }))
     .addOption(coinOption('try eight coins'))
     .addOption(
       trialsOption('in each execution of the chain').conflicts([
@@ -119,32 +118,64 @@ export const declare: Declare = (command, context, toAction) => {
         'property',
       ]),
     )
-    .option('--plot <file>', 'plot the --trials failure rates against the bound 1/(L+1), as SVG')
-    .addOption(seedOption())
-    .option(
-      '--limit <count>',
-      'maximum number of states for --exhaustive (default: no limit), or of executions for ' +
-        '--random (default: 10000)',
-      parseWholeNumber,
-    )
-    .option('--accept-unproven', 'exit with 0 if an incomplete search finds no counterexample')
     .addOption(
-      new Option('--unconditional', 'exit with 3 if a proof needs an assumption').conflicts(
-        'acceptUnproven',
-      ),
+      option('--plot <file>', 'plot the --trials failure rates against the bound 1/(L+1), as SVG', {
+        group: 'simulation',
+        path: 'output',
+      }),
     )
-    .option(
-      '--shrink <executions>',
-      'maximum number of executions for shrinking the counterexample',
-      parseWholeNumber,
-      1000,
+    .addOption(seedOption())
+    .addOption(
+      option(
+        '--limit <count>',
+        'maximum number of states for --exhaustive (default: no limit), or of executions for ' +
+          '--random (default: 10000)',
+        { group: 'search' },
+      ).argParser(parseWholeNumber),
+    )
+    .addOption(
+      option('--accept-unproven', 'exit with 0 if an incomplete search finds no counterexample', {
+        group: 'search',
+      }),
+    )
+    .addOption(
+      option('--unconditional', 'exit with 3 if a proof needs an assumption', {
+        group: 'search',
+      }).conflicts('acceptUnproven'),
+    )
+    .addOption(
+      option(
+        '--shrink <executions>',
+        'maximum number of executions for shrinking the counterexample',
+        { group: 'search' },
+      )
+        .argParser(parseWholeNumber)
+        .default(1000),
     )
     .addOption(rulesOption())
-    .option('--smallest', 'also find the smallest n, and then f, with a counterexample')
-    .option('--trace', 'show every message and state of the counterexample, and mark the cause')
-    .option('--why', 'explain how the verdict was found, and describe the model in full')
-    .option('--list', 'describe the bundled algorithms')
-    .option('--watch', 'rerun whenever the file or its imports change');
+    .addOption(
+      option('--smallest', 'also find the smallest n, and then f, with a counterexample', {
+        group: 'search',
+      }),
+    )
+    .addOption(
+      option('--trace', 'show every message and state of the counterexample, and mark the cause', {
+        group: 'debugging',
+        common: true,
+      }),
+    )
+    .addOption(
+      option('--why', 'explain how the verdict was found, and describe the model in full', {
+        group: 'output',
+        common: true,
+      }),
+    )
+    .addOption(
+      option('--list', 'describe the bundled algorithms', { group: 'algorithm', common: true }),
+    )
+    .addOption(
+      option('--watch', 'rerun whenever the file or its imports change', { group: 'debugging' }),
+    );
   const problemCommand = withLimits(withProblem(withLanguages(baseCommand))).addOption(
     reporterOption(),
   );

@@ -1,4 +1,3 @@
-import { Option } from '@commander-js/extra-typings';
 import { replayIsolated } from '../isolation/isolate.js';
 import { isExternal } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
@@ -24,6 +23,7 @@ import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
 import { readAsOneLine, STDIN } from './framework/input.js';
+import { option, withTraits } from './framework/option.js';
 import {
   algorithmArgument,
   coinOption,
@@ -92,17 +92,27 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(firstOption());
   const problemCommand = withLimits(withProblem(withLanguages(baseCommand)))
     .addOption(rulesOption().conflicts(['inspect', 'inspectPort']))
-    .option('--trace', 'show every message and state, round by round')
-    .option('--why', 'explain the cause of a violation (runs extra executions)')
     .addOption(
-      new Option('--inspect', 'wait for a debugger, and stop at the first call of init').conflicts(
-        'trials',
-      ),
+      option('--trace', 'show every message and state, round by round', {
+        group: 'debugging',
+        common: true,
+      }),
     )
     .addOption(
-      new Option(
+      option('--why', 'explain the cause of a violation (runs extra executions)', {
+        group: 'output',
+      }),
+    )
+    .addOption(
+      option('--inspect', 'wait for a debugger, and stop at the first call of init', {
+        group: 'debugging',
+      }).conflicts('trials'),
+    )
+    .addOption(
+      option(
         '--inspect-port <port>',
         'debugger port on 127.0.0.1, or 0 for any free port (default: 9229)',
+        { group: 'debugging' },
       )
         .argParser(numberBetween(0, 65_535))
         .conflicts('trials')
@@ -110,7 +120,7 @@ export const declare: Declare = (command, context, toAction) => {
     )
     .addOption(coinOption('0.5'))
     .addOption(trialsOption('in this execution'))
-    .addOption(seedOption())
+    .addOption(withTraits(seedOption(), { requires: ['--trials'] }))
     .addOption(reporterOption());
   withOptionalPicture(
     problemCommand,
@@ -189,8 +199,6 @@ async function replay(
   options: RunOptions,
 ): Promise<Replayed> {
   const { coin, trials, inspectPort = 9229 } = options;
-  if (options.seed !== undefined && trials === undefined)
-    throw usageError('--seed requires --trials');
   const coins = { trials, seed: options.seed ?? randomSeed() };
   const { execution, errorAt, locate } = await readExecution(context, text, options);
   const setting = {

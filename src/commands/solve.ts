@@ -1,4 +1,3 @@
-import { Option } from '@commander-js/extra-typings';
 import type { Model } from '../kernel/model/model.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
@@ -15,6 +14,7 @@ import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { option } from './framework/option.js';
 import { perform } from './framework/perform.js';
 import {
   type AlgorithmModelOptions,
@@ -70,21 +70,35 @@ export const declare: Declare = (command, context, toAction) => {
     'draw the chain in this file',
   )
     .addOption(
-      new Option(
+      option(
         '--early',
         'find the earliest deadline for each number of failures, with -r rounds (default: f+1)',
+        { group: 'problem', common: true },
       ).conflicts('deadline'),
     )
-    .option('--chain <file>', 'write the chain or proof to this file (NAME.json for JSON)')
-    .option('--algorithm <file>', 'write the algorithm to this file, as a JavaScript module')
-    .option(
-      '--limit <count>',
-      'maximum number of executions in one search, which also scales the limit of a proof',
-      parseWholeNumber,
-      DEFAULT_SEARCH_LIMIT,
+    .addOption(
+      option('--chain <file>', 'write the chain or proof to this file (NAME.json for JSON)', {
+        group: 'output',
+        path: 'output',
+      }),
+    )
+    .addOption(
+      option('--algorithm <file>', 'write the algorithm to this file, as a JavaScript module', {
+        group: 'algorithm',
+        path: 'output',
+      }),
+    )
+    .addOption(
+      option(
+        '--limit <count>',
+        'maximum number of executions in one search, which also scales the limit of a proof',
+        { group: 'search' },
+      )
+        .argParser(parseWholeNumber)
+        .default(DEFAULT_SEARCH_LIMIT),
     )
     .addOption(agreementOption().hideHelp())
-    .addOption(new Option('--signatures').hideHelp())
+    .addOption(option('--signatures', '', { group: 'byzantine' }).hideHelp())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
     .action(toAction((options) => answer(context, options)));

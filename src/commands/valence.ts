@@ -17,6 +17,7 @@ import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { option } from './framework/option.js';
 import {
   algorithmArgument,
   coinOption,
@@ -73,11 +74,10 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(algorithmFailuresOption(ALGORITHM_FAILURES.filter((it) => it !== 'byzantine')))
     .addOption(valuesOption())
     .addOption(coinOption('0.5'))
-    .option(
-      '--limit <count>',
-      'maximum number of configurations',
-      parseWholeNumber,
-      MAX_CONFIGURATIONS,
+    .addOption(
+      option('--limit <count>', 'maximum number of configurations', { group: 'search' })
+        .argParser(parseWholeNumber)
+        .default(MAX_CONFIGURATIONS),
     );
   withPicture(withLimits(withLanguages(baseCommand)), PICTURE_FORMATS)
     .addOption(reporterOption())

@@ -13,6 +13,7 @@ import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { option } from './framework/option.js';
 import { perform } from './framework/perform.js';
 import { executionArgument, parseArgument } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
@@ -40,7 +41,11 @@ export const declare: Declare = (command, context, toAction) => {
     )
     .argument('<execution>', 'inputs and failures, such as "0000 p0@1-p3"');
   withExecutionModel(baseCommand)
-    .option('-p, --process <process>', 'show only this process, such as p2', processNumber)
+    .addOption(
+      option('-p, --process <process>', 'show only this process, such as p2', {
+        group: 'output',
+      }).argParser(processNumber),
+    )
     .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)

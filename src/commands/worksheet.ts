@@ -1,4 +1,4 @@
-import { Option } from '@commander-js/extra-typings';
+import type { Option } from '@commander-js/extra-typings';
 import { groupBy } from '../collections/groups.js';
 import { fileNames } from '../exercises/class/student.js';
 import type { SheetStyle } from '../exercises/sheet-text.js';
@@ -14,6 +14,7 @@ import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { option, withTraits } from './framework/option.js';
 import { pathsIn } from './grade/student-files.js';
 import { strategyOption } from './options/chain.js';
 import { faultyOption, modelOf, processesOption, roundsOption } from './options/model.js';
@@ -50,7 +51,7 @@ export const declare: Declare = (command, context, toAction) => {
     'Creates a worksheet or its solution, with exercises on chains, views, valence, ' +
       'rollback-recovery and Multi-Paxos. Use "sameview grade" to grade the answers.',
   );
-  for (const option of OPTIONS()) command.addOption(option);
+  for (const it of OPTIONS()) command.addOption(it);
   command
     .addHelpText('after', HELP)
     .action(toAction((given) => writeWorksheets(context, given as WorksheetOptions)));
@@ -127,13 +128,25 @@ const OPTIONS = (): readonly Option[] =>
     roundsOption(),
     strategyOption(),
     ...sheetOptions(),
-    seedOption('random seed, printed on the worksheet; the same seed gives the same exercises'),
-    new Option('--course <text>', 'course name for the worksheet header'),
-    new Option('--date <text>', 'date for the worksheet header'),
-    new Option('--split <folder>', 'write one file per student or variant to this folder'),
-    new Option('--hide-seed', 'do not print the seed'),
-    new Option('--solution', 'include the answers'),
-    new Option('--paper <size>', 'paper size').choices(['a4', 'letter']).default('a4'),
+    withTraits(
+      seedOption('random seed, printed on the worksheet; the same seed gives the same exercises'),
+      { group: 'exercise', common: true },
+    ),
+    option('--course <text>', 'course name for the worksheet header', { group: 'page' }),
+    option('--date <text>', 'date for the worksheet header', { group: 'page' }),
+    option('--split <folder>', 'write one file per student or variant to this folder', {
+      group: 'class',
+      path: 'output',
+    }),
+    option('--hide-seed', 'do not print the seed', { group: 'page' }),
+    option('--solution', 'include the answers', { group: 'exercise', common: true }),
+    option('--paper <size>', 'paper size', {
+      group: 'page',
+      whyIgnored: ({ form: { format = '' } }) =>
+        ['html', 'pdf', 'latex'].includes(format) ? undefined : `on the format ${format}`,
+    })
+      .choices(['a4', 'letter'])
+      .default('a4'),
     processNamesOption(),
     firstProcessOption(),
     valueNamesOption(),

@@ -112,7 +112,7 @@ describe('explore', () => {
     const { file, steps } = await subject(`${line} ${log}`);
     expect([file, steps.length > 2]).toEqual(['server.log', true]);
     expect((await sameview(`explore ${log}`)).exit).toBe(2);
-    expect((await sameview(line)).stderr).toContain('--header requires a log file');
+    expect((await sameview(line)).stderr).toContain('--header applies only to a file');
     expect((await sameview(`${line} ${log} --log`)).stderr).toContain('--header cannot be used');
   });
 });

@@ -3,6 +3,7 @@ import { usageError } from '../../commands/framework/command-error.js';
 import type { Declare } from '../../commands/framework/declaration.js';
 import { type HelpExample, withExamples } from '../../commands/framework/examples.js';
 import type { Stream } from '../../commands/framework/host.js';
+import { option } from '../../commands/framework/option.js';
 import { withCompletions } from '../../commands/options/completions.js';
 import { numberBetween } from '../../commands/options/number.js';
 import { reporterOption } from '../../commands/reporters/report.js';
@@ -45,14 +46,23 @@ export const declareScenarios =
           bundledScenarios,
         ),
       )
-      .option(
-        '--timeout <seconds>',
-        'time limit per scenario',
-        numberBetween(1, 86_400),
-        DEFAULT_TIMEOUT,
+      .addOption(
+        option('--timeout <seconds>', 'time limit per scenario', { group: 'algorithm' })
+          .argParser(numberBetween(1, 86_400))
+          .default(DEFAULT_TIMEOUT),
       )
-      .option('--trust', 'allow scenarios to run code and write files in their folders')
-      .option('--update', 'record the changed results in the scenarios, and show what has changed')
+      .addOption(
+        option('--trust', 'allow scenarios to run code and write files in their folders', {
+          group: 'other',
+        }),
+      )
+      .addOption(
+        option(
+          '--update',
+          'record the changed results in the scenarios, and show what has changed',
+          { group: 'other' },
+        ),
+      )
       .addOption(reporterOption())
       .addHelpText('after', HELP)
       .action(

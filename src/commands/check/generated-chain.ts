@@ -26,13 +26,14 @@ import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { ResultFile } from '../framework/files.js';
 import { openFile } from '../framework/input.js';
+import { assertApplicable } from '../framework/option-rules.js';
 import { perform } from '../framework/perform.js';
 import { version } from '../framework/version.js';
 import { chainFor } from '../options/chain.js';
 import { asChainOptions, modelOf, type OrByzantine } from '../options/model.js';
 import { withRequiredProblem } from '../options/problem.js';
 import { GeneratedLinks } from './generated-links.js';
-import { type CheckOptions, firstFileOnlyOption, poolFor } from './options.js';
+import { type CheckOptions, poolFor } from './options.js';
 import { readResultFile } from './result-file.js';
 
 /*
@@ -53,9 +54,7 @@ export async function checkGeneratedChain(
   // Byzantine failures (`lying` in the options) have a separate proof for n ≤ 3f.
   if (options === undefined) return (await import('../byzantine.js')).check(undefined, given);
   const chain = await chainOf(context, options);
-  const fileOnlyOption = firstFileOnlyOption(options);
-  if (fileOnlyOption !== undefined)
-    throw usageError(`${fileOnlyOption} applies only to a chain in a file`);
+  assertApplicable(options, 'generated');
   const { strategy = 'textbook', shard = WHOLE } = options;
   const stretch = stretchOf(shard, length(chain.derivation));
   const generated = { strategy, ...stretch };

@@ -4,10 +4,9 @@ import type { CheckPool } from '../../lower-bound/chain/parallel/task.js';
 import type { Shard } from '../../lower-bound/chain/shard/shard.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import type { Answer } from '../../report/answer.js';
-import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { InputFile } from '../framework/input.js';
-import type { ModelOptions, OrByzantine } from '../options/model.js';
+import type { ModelOptions } from '../options/model.js';
 import type { RequirementOptions } from '../options/requirements.js';
 import type { Reporter } from '../reporters/report.js';
 
@@ -60,45 +59,4 @@ export async function poolFor(
   { jobs, shard }: CheckOptions,
 ): Promise<CheckPool | undefined> {
   return context.checkPool?.(jobs ?? (shard === undefined ? undefined : 1));
-}
-
-/** @throws CommandError for conflicting shard and result options */
-export function assertShardOptions(options: OrByzantine<CheckOptions>): void {
-  const { claim, shard, result, resume } = options;
-  if (result === '-')
-    throw usageError(
-      '--result needs a file, not standard output',
-      'name the file after the shard, as in --result out/3.json',
-    );
-  if (claim !== undefined && (shard ?? result) !== undefined)
-    throw usageError(
-      '--claim applies to whole chains, not to shards',
-      'use "merge --claim" on the results of all shards',
-    );
-  const fileOnlyOption = firstFileOnlyOption(options);
-  if (fileOnlyOption !== undefined && (shard ?? result) !== undefined)
-    throw usageError(`${fileOnlyOption} applies to whole chains, not to shards`);
-  if (resume && result === undefined) throw usageError('--resume requires --result');
-}
-
-/** @throws CommandError for options that apply only to chains */
-export function rejectChainOptions(options: CheckOptions): void {
-  const fileOnlyOption = firstFileOnlyOption(options);
-  if (fileOnlyOption !== undefined) throw usageError(`${fileOnlyOption} applies only to chains`);
-  if ((options.failures ?? options.values) !== undefined)
-    throw usageError('--failures and --values apply only to chains');
-}
-
-/** The first given option that applies only to a whole chain in a file. */
-export function firstFileOnlyOption(options: OrByzantine<CheckOptions>): string | undefined {
-  const { from, to, requireWitnesses, minLinks, all } = options;
-  const given = Object.entries({
-    '--from': from,
-    '--to': to,
-    '--require-witnesses': requireWitnesses,
-    '--min-links': minLinks,
-    '--all': all,
-    '--first': options.first,
-  });
-  return given.find(([, value]) => value !== undefined)?.[0];
 }

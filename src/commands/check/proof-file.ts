@@ -1,13 +1,14 @@
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
+import { assertApplicable } from '../framework/option-rules.js';
 import { assertTextbookAnswers } from '../options/problem.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
-import { type CheckFile, rejectChainOptions } from './options.js';
+import type { CheckFile } from './options.js';
 import { saveResult } from './result-file.js';
 
 /** Reads a proof and checks it in the model given by the options, or else in its own model. */
 export const check: CheckFile = async ({ name: file, input }, options, context) => {
-  rejectChainOptions(options);
+  assertApplicable(options, 'proofFile');
   assertTextbookAnswers(options.question, 'a proof');
   const read = await readProof(input);
   if (read.kind === 'invalid') return faultAnswer({ ...read, file, expected: 'a proof' });

@@ -7,9 +7,9 @@ import { readSimplices, type SimplexSink } from '../../lower-bound/set-agreement
 import { faultAnswer } from '../../report/chain/check-answer.js';
 import { simplicesAnswer } from '../../report/set-agreement/conclusion.js';
 import { grouped } from '../../text/count.js';
-import { usageError } from '../framework/command-error.js';
+import { assertApplicable } from '../framework/option-rules.js';
 import { assertSimplicesAnswer } from '../options/problem.js';
-import { type CheckFile, type CheckOptions, rejectChainOptions } from './options.js';
+import type { CheckFile } from './options.js';
 
 /** This many views and faces take a few gigabytes. */
 const MAX_KEPT = 10_000_000;
@@ -19,8 +19,7 @@ const MAX_KEPT = 10_000_000;
  * simplices, each of which consists of the views of k+1 correct processes in one execution.
  */
 export const check: CheckFile = async ({ name: file, input }, options) => {
-  rejectChainOptions(options);
-  rejectProofOptions(options);
+  assertApplicable(options, 'simplicesFile');
   assertSimplicesAnswer(options.question);
   const sink = new CheckingSink();
   const read = await readSimplices(input, sink);
@@ -41,14 +40,6 @@ export const check: CheckFile = async ({ name: file, input }, options) => {
   const at = fault.code === 'simplices.open-face' ? { line: lines[index]!, column: 1 } : read.at;
   return reject(diagnosticOf(fault.code, at, message, options.hints === 'all' ? hint : undefined));
 };
-
-function rejectProofOptions(options: CheckOptions): void {
-  const { processes, faulty, rounds, claim, shard, result } = options;
-  if ((processes ?? faulty ?? rounds) !== undefined)
-    throw usageError('-n, -f and -r do not apply to simplices, which specify their own model');
-  if ((claim ?? shard ?? result) !== undefined)
-    throw usageError('--claim, --shard and --result do not apply to simplices');
-}
 
 /** Checks each simplex as it arrives, and records its line number. */
 class CheckingSink implements SimplexSink {

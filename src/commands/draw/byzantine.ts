@@ -8,11 +8,11 @@ import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import { visible } from '../../text/escape.js';
 import { usageError } from '../framework/command-error.js';
 import { assertChainDrawable } from '../framework/drawable.js';
+import { assertApplicable } from '../framework/option-rules.js';
 import { parseArgument } from '../options/execution.js';
 import { inferredModel } from '../options/inferred-model.js';
 import { algorithmModelOf } from '../options/model.js';
 import { highlightedProcess } from '../options/picture.js';
-import { assertNoSelection } from './excerpt.js';
 import type { DrawOptions } from './options.js';
 
 /**
@@ -23,7 +23,7 @@ export function byzantinePicture(
   texts: readonly string[],
   options: Omit<DrawOptions, 'failures'>,
 ): Picture {
-  assertNoSelection(options);
+  assertApplicable(options, 'executions');
   if (texts.length > 2)
     throw usageError(`cannot draw ${texts.length} Byzantine executions`, 'pass at most two');
   if (options.ends) throw usageError('--ends requires a chain');

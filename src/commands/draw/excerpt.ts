@@ -18,11 +18,12 @@ import { normalizeLine } from '../../text/lookalike.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
 import type { InputFile } from '../framework/input.js';
+import { assertApplicable } from '../framework/option-rules.js';
 import { executionArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
 import { assertSameProblem, withRequiredProblem } from '../options/problem.js';
 import { modelRequirements } from '../options/requirements.js';
-import type { DrawOptions, GivenOptions, SelectionOptions } from './options.js';
+import type { DrawOptions, GivenOptions } from './options.js';
 
 /*
  * Gets the executions that `draw` shows from a generated chain, a file or the command line. An
@@ -97,7 +98,7 @@ function outOfRangeError(asked: ChainPlace, last: bigint): CommandError {
 export function givenExecutions(lines: readonly string[], options: GivenOptions): Excerpt {
   const parsed = lines.map((line) => textLine(line, 1));
   const texts = parsed.map((it) => it?.text ?? '');
-  assertNoSelection(options);
+  assertApplicable(options, 'executions');
   const size = smallestModel(
     texts.map((text) => normalizeLine(text, () => undefined)),
     options,
@@ -121,12 +122,6 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
     }),
   );
   return { model, steps };
-}
-
-/** @throws CommandError for options that select a part of a chain */
-export function assertNoSelection(options: SelectionOptions): void {
-  if ((options.at ?? options.link ?? options.strip) !== undefined)
-    throw usageError('--at, --link and --strip require a chain');
 }
 
 /** Matches the start of a failure, such as `p0@1`, and captures its process and its round. */

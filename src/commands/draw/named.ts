@@ -14,9 +14,9 @@ import { executionFault } from '../../lower-bound/failures/execution-fault.js';
 import { quote } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
 import { assertChainDrawable } from '../framework/drawable.js';
+import { assertApplicable } from '../framework/option-rules.js';
 import { itemsOf } from '../options/list.js';
 import { namedExecution } from '../options/named-execution.js';
-import { assertNoSelection } from './excerpt.js';
 import { parsePlace, type Selection, type SelectionOptions } from './options.js';
 
 /* Finds the executions that the arguments and options of `draw` give by name. */
@@ -45,7 +45,7 @@ export function namedExcerpt(
       'give i as a number, as in alpha_2^1, or alpha_j^1 for every j',
     );
   });
-  assertNoSelection(options);
+  assertApplicable(options, 'executions');
   assertChainDrawable(model, names.length);
   const steps = names.map((name, i): NumberedStep => {
     const execution = namedExecution(name, model);

@@ -22,6 +22,7 @@ import { problemChain } from '../chain/problem-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type InputFile, openFile, openFor } from '../framework/input.js';
+import { assertApplicable } from '../framework/option-rules.js';
 import { logOptions } from '../options/log.js';
 import type { OrByzantine } from '../options/model.js';
 import { assertSameProblem, assertTextbookAnswers } from '../options/problem.js';
@@ -50,9 +51,12 @@ export async function fileSubject(
   // The file's format or --failures selects the proof that Byzantine agreement needs n > 3f.
   if (format === 'windows' || options === undefined) return windowsSubject(given, file);
   const isChain = format === 'chain' && !given.header && !logOptions(given);
-  if (!isChain) assertTextbookAnswers(given.question, 'this file');
-  rejectUnusedOptions(options, isChain, format === 'proof');
-  if (isChain) file.input.reading.first = options.first ?? 0;
+  assertApplicable(options, 'file');
+  if (!isChain) {
+    assertTextbookAnswers(given.question, 'this file');
+    assertApplicable(options, format === 'proof' ? 'proofFile' : 'runFile');
+  }
+  file.input.reading.first = options.first ?? 0;
   const result = await subjectOf(context, file, options);
   const { first } = file.input.reading;
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
@@ -61,28 +65,6 @@ export async function fileSubject(
   if (first === 1)
     await context.note('The page numbers processes from 0, so your p1 appears as p0.\n');
   return result.subject;
-}
-
-/** A chain file takes the options for a model, and a proof file takes -n, -f and -r. */
-function rejectUnusedOptions(options: SubjectOptions, isChain: boolean, isProof: boolean): void {
-  const { algorithm, processes, faulty, rounds, strategy, failures, values } = options;
-  if (algorithm !== undefined)
-    throw usageError(
-      '--algorithm cannot be combined with a file',
-      'pass -n and -f instead of the file',
-    );
-  if (strategy !== undefined) throw usageError('--strategy cannot be used with a file');
-  if (isChain) return;
-  if ((failures ?? values ?? options.first) !== undefined)
-    throw usageError(
-      '--failures, --values and --first apply only to chains',
-      'remove them, because the file specifies its own model',
-    );
-  if (!isProof && (processes ?? faulty ?? rounds) !== undefined)
-    throw usageError(
-      '-n, -f and -r apply only to chains and proofs',
-      'remove them, because this file specifies its own model',
-    );
 }
 
 /**

@@ -2,7 +2,7 @@ import {
   Command,
   CommanderError,
   type CommandUnknownOpts,
-  Option,
+  type Option,
 } from '@commander-js/extra-typings';
 import type { Answer } from '../../report/answer.js';
 import { quote } from '../../text/json.js';
@@ -12,10 +12,11 @@ import { usageError } from './command-error.js';
 import type { Context } from './context.js';
 import type { CommandAnswer, Declare, OutputForm, Reply, ToAction } from './declaration.js';
 import { quotedFor } from './examples.js';
-import { GET_STARTED, HELP_LAYOUT, useShortHelp } from './help.js';
+import { GET_STARTED, groupOptions, HELP_LAYOUT, useShortHelp } from './help.js';
 import { type CommandHost, needsShell } from './host.js';
 import { ignoredOptionNotes } from './ignored-options.js';
-import { groupOptions } from './option-groups.js';
+import { option, traitsOf } from './option.js';
+import { checkOptions } from './option-rules.js';
 import { versionText } from './version.js';
 
 /**
@@ -57,6 +58,7 @@ export async function dispatch(
     async (...given) => {
       // Commander passes the command after its arguments and options.
       const command = given.at(-1) as CommandUnknownOpts;
+      await checkOptions(command, context.files);
       await checkExtension(context, command);
       answers = answersIn(await answer(...given), command);
       for (const note of ignoredOptionNotes(command, answers)) await context.note(note);
@@ -197,8 +199,17 @@ export async function declareProgram(
     declare((await load()).declare, command);
     for (const it of withDescendants(command)) {
       addFileOptions(it as Command);
-      addAlias(it as Command, '--reporter', '--json', 'short for --reporter json', 'json');
-      addAlias(it as Command, '--why', '-v, --verbose', 'same as --why', true);
+      const json = option('--json', 'short for --reporter json', {
+        group: 'output',
+        common: ['check'],
+      });
+      addAlias(it as Command, '--reporter', json, 'json');
+      addAlias(
+        it as Command,
+        '--why',
+        option('-v, --verbose', 'same as --why', { group: 'output' }),
+        true,
+      );
       groupOptions(it);
     }
   }
@@ -207,24 +218,19 @@ export async function declareProgram(
 
 /** Adds `--force`, which the host handles, and `--strict`, which `respond` handles. */
 function addFileOptions(command: Command): void {
-  const writes = command.options.some(({ long }) => long === '--output' || long === '--result');
-  if (writes) command.option('--force', 'allow overwriting an input file or a read-only file');
-  const reads = command.registeredArguments.some((it) => /file|folder|what/.test(it.name()));
-  if (reads) command.option('--strict', 'disable lenient parsing');
+  if (command.options.some((it) => traitsOf(it).path === 'output'))
+    command.addOption(
+      option('--force', 'allow overwriting an input file or a read-only file', { group: 'output' }),
+    );
+  if (command.registeredArguments.some((it) => traitsOf(it).path === 'input'))
+    command.addOption(option('--strict', 'disable lenient parsing', { group: 'input' }));
 }
 
 /** If a command has the option `long`, adds one that sets it to `value`, with its conflicts. */
-function addAlias(
-  command: Command,
-  long: string,
-  flags: string,
-  description: string,
-  value: unknown,
-): void {
-  const option = command.options.find((it) => it.long === long);
-  if (option === undefined) return;
+function addAlias(command: Command, long: string, alias: Option, value: unknown): void {
+  const original = command.options.find((it) => it.long === long);
+  if (original === undefined) return;
   // Commander's types omit this field.
-  const { conflictsWith } = option as unknown as { readonly conflictsWith: string[] };
-  const alias = new Option(flags, description).implies({ [option.attributeName()]: value });
-  command.addOption(alias.conflicts(conflictsWith));
+  const { conflictsWith } = original as unknown as { readonly conflictsWith: string[] };
+  command.addOption(alias.implies({ [original.attributeName()]: value }).conflicts(conflictsWith));
 }

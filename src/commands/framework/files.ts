@@ -11,6 +11,8 @@ export interface Files {
   readonly directory: string;
   /** Follows symbolic links. */
   status(path: string): Promise<{ readonly kind: FolderEntry['kind']; readonly size: number }>;
+  /** Resolves the symbolic links in a path that need not exist. Absent if there can be none. */
+  realPath?(path: string): Promise<string>;
   list(folder: string): Promise<readonly FolderEntry[]>;
   /**
    * Reads an input in chunks. The command may not overwrite the file afterwards. With

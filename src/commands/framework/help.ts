@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import { type CommandUnknownOpts, Help, type HelpConfiguration } from '@commander-js/extra-typings';
 import { examplesSection } from './examples.js';
-import { inHelpOrder, isCommon } from './option-groups.js';
+import { GROUPS, traitsOf } from './option.js';
 
 /** Opens the main help, and is printed when no command is given. */
 export const GET_STARTED = `Get started:
@@ -49,7 +49,7 @@ function shortHelp(command: CommandUnknownOpts, help: Help): string {
     return items.length === 0 ? '' : `${heading}:\n${lines.join('')}\n`;
   };
   const isProgram = command.parent === null;
-  const options = command.options.filter((it) => !it.hidden && isCommon(command, it.long));
+  const options = command.options.filter((it) => !it.hidden && isCommon(command, it));
   const summary = command.summary() || command.description();
   const purpose = summary.replace(/^./, (it) => it.toUpperCase()).replace(/\.?$/, '.');
   const path = help.commandUsage(command).replace(/ [[<(].*/, '');
@@ -73,4 +73,30 @@ function shortHelp(command: CommandUnknownOpts, help: Help): string {
         ),
     `Run "${path} --help" for the full help.\n`,
   ].join('');
+}
+
+/** A help page with fewer options than this is easier to read as one list. */
+const MIN_GROUPED = 7;
+
+/** Puts each option under its heading. */
+export function groupOptions({ options }: CommandUnknownOpts): void {
+  if (options.length < MIN_GROUPED) return;
+  for (const option of options) {
+    const { group = 'other' } = traitsOf(option);
+    if (group !== 'other') option.helpGroup(GROUPS[group]);
+  }
+}
+
+/** Commander's default group, which has --help, comes last. */
+function inHelpOrder<Item>(groups: Map<string, Item>): Map<string, Item> {
+  const known = Object.values(GROUPS).filter((heading) => groups.has(heading));
+  if (known.length === 0) return groups;
+  const entries = known.map((heading) => [heading, groups.get(heading)!] as const);
+  return new Map([...entries, [GROUPS.other, groups.get('Options:')!]]);
+}
+
+/** Whether `-h` lists an option. A command with few options lists them all. */
+function isCommon(command: CommandUnknownOpts, option: object): boolean {
+  const { common = [] } = traitsOf(option);
+  return command.options.length < MIN_GROUPED || common === true || common.includes(command.name());
 }

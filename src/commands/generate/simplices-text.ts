@@ -9,8 +9,9 @@ import { notProvable } from '../../lower-bound/set-agreement/provable.js';
 import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
 import type { Pieces } from '../../report/answer.js';
 import { LimitReached } from '../../work.js';
-import { CommandError, usageError } from '../framework/command-error.js';
+import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
+import { assertApplicable } from '../framework/option-rules.js';
 import { performWithinLimit } from '../framework/perform.js';
 import type { GenerateOptions } from './options.js';
 
@@ -25,7 +26,7 @@ export async function simplicesText(
   agreement: number,
   options: GenerateOptions,
 ): Promise<Pieces> {
-  rejectChainOptions(options);
+  assertApplicable(options, 'simplices');
   const model = modelOf(agreement, options);
   const whyNotProvable = notProvable(model);
   if (whyNotProvable) throw new CommandError(whyNotProvable);
@@ -43,18 +44,6 @@ export async function simplicesText(
 function* linesOf(model: SetAgreementModel, simplices: readonly Simplex[]): Generator<string> {
   yield simplicesHeader(model);
   for (const simplex of simplices) yield simplexLine(simplex);
-}
-
-const CHAIN_OPTIONS = ['values', 'format', 'from', 'count', 'shard', 'names'] as const;
-
-function rejectChainOptions(options: GenerateOptions): void {
-  const other = CHAIN_OPTIONS.find((option) => options[option] !== undefined);
-  if (other !== undefined)
-    throw usageError(`--${other} applies to chains, but --agreement writes simplices`);
-  if (options.strategy !== 'textbook')
-    throw usageError(
-      `--strategy ${options.strategy} applies to chains, but --agreement writes simplices`,
-    );
 }
 
 function modelOf(agreement: number, options: GenerateOptions): SetAgreementModel {

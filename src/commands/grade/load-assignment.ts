@@ -11,6 +11,7 @@ import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { exists } from '../framework/files.js';
 import { openFor } from '../framework/input.js';
+import { assertApplicable } from '../framework/option-rules.js';
 import { throwIfInvalid } from '../options/roster.js';
 import { type SheetChoice, sheetsFor } from '../options/sheet.js';
 
@@ -26,13 +27,7 @@ export async function loadAssignment(
 ): Promise<Assignment> {
   if (/^\d{1,15}$/.test(sheet) && !(await exists(context.files, sheet)))
     return worksheetAssignment(context, Number(sheet), options, roster);
-  if ((options.processes ?? options.faulty ?? options.rounds ?? options.strategy) !== undefined)
-    throw usageError('-n, -f, -r and --strategy require a worksheet seed');
-  if ((options.points ?? options.partial ?? options.variants ?? options.edition) !== undefined)
-    throw usageError(
-      '--points, --partial, --variants and --edition require a worksheet seed',
-      'in an assignment file, set "points" and "partial" on each part',
-    );
+  assertApplicable(options, 'assignment');
   const { name, input } = await openFor(context, sheet, 'grade');
   const assignment = throwIfInvalid(await readAssignment(input), name);
   const { title = assignment.title, language = 'en' } = options;

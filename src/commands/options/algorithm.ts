@@ -1,16 +1,11 @@
-import {
-  Argument,
-  type Command,
-  InvalidArgumentError,
-  Option,
-  type OptionValues,
-} from '@commander-js/extra-typings';
+import { type Command, InvalidArgumentError, type OptionValues } from '@commander-js/extra-typings';
 import { isExternal, programReference } from '../../isolation/load/modules.js';
 import { FORGES, type Forge, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { STANDARD_PROPERTIES } from '../../refute/algorithm/property.js';
 import type { FullSetting } from '../../refute/algorithm/setting.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { usageError } from '../framework/command-error.js';
+import { option, pathArgument } from '../framework/option.js';
 import { withCompletions } from './completions.js';
 import { type AlgorithmModelOptions, agreementOption, valuesOption } from './model.js';
 import { numberBetween, parseWholeNumber } from './number.js';
@@ -18,10 +13,11 @@ import { type QuestionOptions, withQuestion } from './problem.js';
 
 export function algorithmArgument() {
   return withCompletions(
-    new Argument(
+    pathArgument(
       '[algorithm]',
       'a file such as mine.py or mine.ts, a package, or a bundled algorithm such as floodset ' +
         '(see "sameview refute --list")',
+      'code',
     ),
     ALGORITHMS,
   );
@@ -32,14 +28,26 @@ export function withLanguages<A extends unknown[], O extends OptionValues, G ext
   command: Command<A, O, G>,
 ) {
   return command
-    .option('--exec <command>', 'test a program in any language that speaks the line protocol')
-    .option(
-      '--python <path>',
-      'interpreter for a .py file (default: the active virtual environment, python3, python or py)',
+    .addOption(
+      option('--exec <command>', 'test a program in any language that speaks the line protocol', {
+        group: 'algorithm',
+        path: 'code',
+      }),
     )
-    .option(
-      '--assume-stateless',
-      "assume that variables outside a process's state, such as a cache, never affect a result",
+    .addOption(
+      option(
+        '--python <path>',
+        'interpreter for a .py file (default: the active virtual environment, ' +
+          'python3, python or py)',
+        { group: 'algorithm', path: 'code', notFor: ['proofPage'] },
+      ),
+    )
+    .addOption(
+      option(
+        '--assume-stateless',
+        "assume that variables outside a process's state, such as a cache, never affect a result",
+        { group: 'algorithm', notFor: ['proofPage'] },
+      ),
     );
 }
 
@@ -79,9 +87,10 @@ export interface LimitOptions {
 }
 
 export function rulesOption() {
-  return new Option(
+  return option(
     '--rules <file>',
     "JavaScript module whose properties and byzantineMessages replace the algorithm's own",
+    { group: 'problem', path: 'code' },
   );
 }
 
@@ -89,8 +98,16 @@ export function withLimits<A extends unknown[], O extends OptionValues, G extend
   command: Command<A, O, G>,
 ) {
   return command
-    .option('--timeout <seconds>', 'time limit per execution', parseWholeNumber, 10)
-    .option('--memory <MiB>', 'memory limit for the algorithm', parseWholeNumber, 1024);
+    .addOption(
+      option('--timeout <seconds>', 'time limit per execution', { group: 'algorithm' })
+        .argParser(parseWholeNumber)
+        .default(10),
+    )
+    .addOption(
+      option('--memory <MiB>', 'memory limit for the algorithm', { group: 'algorithm' })
+        .argParser(parseWholeNumber)
+        .default(1024),
+    );
 }
 
 /** The problem that the algorithm must solve. */
@@ -109,24 +126,35 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
 ) {
   const problemCommand = command
     .addOption(
-      new Option(
+      option(
         '--forge <messages>',
         'what a Byzantine process may send: well-formed (the messages of any correct process in ' +
           'that round, with edits and mixtures; default), own (what it would send if it were ' +
           'correct), or malformed (also damaged messages)',
+        { group: 'byzantine' },
       ).choices(FORGES),
     )
-    .option(
-      '--signatures',
-      'with Byzantine failures, treat a record with a field "signer" as an unforgeable signature',
+    .addOption(
+      option(
+        '--signatures',
+        'with Byzantine failures, treat a record with a field "signer" as an unforgeable signature',
+        {
+          group: 'byzantine',
+          whyIgnored: ({ command, options }) =>
+            command === 'explore' && !(options['algorithm'] ?? options['exec'])
+              ? 'without --algorithm'
+              : undefined,
+        },
+      ),
     )
     .addOption(
       withCompletions(
-        new Option(
+        option(
           '--property <property>',
           'property to check (repeatable): agreement, validity, termination, uniform (agreement ' +
             'including faulty processes), a custom property, or all of these (default: ' +
             'agreement, validity and termination)',
+          { group: 'problem', notFor: ['proofPage'] },
         ).argParser((name, names: readonly string[] | undefined) => [...(names ?? []), name]),
         [...STANDARD_PROPERTIES, 'all'],
       ),
@@ -186,9 +214,10 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
 }
 
 export function coinOption(otherwise: string) {
-  return new Option(
+  return option(
     '--coin <number>',
     `common coin for a randomised algorithm, in [0, 1) (default: ${otherwise})`,
+    { group: 'algorithm', notFor: ['proofPage'] },
   ).argParser((text) => {
     if (/^\d*\.?\d+(e-\d+)?$/.test(text) && Number(text) < 1) return Number(text);
     throw new InvalidArgumentError('It must be at least 0 and less than 1, such as 0.25.');
@@ -196,7 +225,9 @@ export function coinOption(otherwise: string) {
 }
 
 export function trialsOption(where: string) {
-  return new Option('--trials <count>', `count violations ${where} over this many random coins`)
+  return option('--trials <count>', `count violations ${where} over this many random coins`, {
+    group: 'simulation',
+  })
     .argParser(numberBetween(1, 100_000_000))
     .conflicts('coin');
 }

@@ -1,4 +1,4 @@
-import { type Command, Option, type OptionValues } from '@commander-js/extra-typings';
+import type { Command, OptionValues } from '@commander-js/extra-typings';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import {
@@ -8,13 +8,16 @@ import {
   type Strategy,
 } from '../../lower-bound/chain/strategy.js';
 import { CommandError } from '../framework/command-error.js';
+import { option } from '../framework/option.js';
+import { ALWAYS_WHOLE } from '../framework/subjects.js';
 import { modelArguments } from './model.js';
 import { parseBigInt } from './number.js';
 
 export function strategyOption() {
-  return new Option('--strategy <strategy>', 'how to build the chain (default: textbook)').choices(
-    STRATEGY_NAMES,
-  );
+  return option('--strategy <strategy>', 'how to build the chain (default: textbook)', {
+    group: 'chain',
+    notFor: ['file', 'assignment'],
+  }).choices(STRATEGY_NAMES);
 }
 
 /** Which executions of a chain to write, and whether to include their names. */
@@ -29,10 +32,25 @@ export function withExecutions<A extends unknown[], O extends OptionValues, G ex
   command: Command<A, O, G>,
 ) {
   return command
-    .option('--from <index>', 'start at this execution (0 is the first)', parseBigInt)
-    .option('--count <executions>', 'number of executions to write (default: all)', parseBigInt)
-    .option('--names', 'name every execution (default, except for ndjson)')
-    .option('--no-names', 'omit execution names');
+    .addOption(
+      option('--from <index>', 'start at this execution (0 is the first)', {
+        group: 'chain',
+        notFor: ALWAYS_WHOLE,
+      }).argParser(parseBigInt),
+    )
+    .addOption(
+      option('--count <executions>', 'number of executions to write (default: all)', {
+        group: 'chain',
+        notFor: ALWAYS_WHOLE,
+      }).argParser(parseBigInt),
+    )
+    .addOption(
+      option('--names', 'name every execution (default, except for ndjson)', {
+        group: 'chain',
+        notFor: ['simplices', 'windows'],
+      }),
+    )
+    .addOption(option('--no-names', 'omit execution names', { group: 'chain' }));
 }
 
 /** Builds a strategy's chain. @throws CommandError if the strategy has no chain in this model */

@@ -1,10 +1,11 @@
 import {
   type Command,
   InvalidArgumentError,
-  Option,
+  type Option,
   type OptionValues,
 } from '@commander-js/extra-typings';
 import type { LogOptions } from '../../events/format/log/read-log.js';
+import { option } from '../framework/option.js';
 
 /** Parses an option that is a regular expression. */
 function regularExpression(text: string): RegExp {
@@ -38,32 +39,44 @@ export type LogFileOptions = {
 };
 
 const OPTIONS: readonly Option[] = [
-  new Option('--log', 'read the file as a vector-clock log (ShiViz, GoVector and others)'),
-  new Option(
+  option('--log', 'read the file as a vector-clock log (ShiViz, GoVector and others)', {
+    group: 'log',
+    common: true,
+    notFor: ['generated'],
+  }),
+  option(
     '--parser <regex>',
     "pattern for a log event, with the groups event, host and clock (default: the log's first " +
       'line, or the best-matching known layout)',
+    { group: 'log', notFor: ['generated'] },
   ).argParser(eventExpression),
-  new Option(
+  option(
     '--separator <regex>',
     'pattern for the line between two executions in a log; the group trace names the next one',
+    { group: 'log', notFor: ['generated'] },
   ).argParser(regularExpression),
-  new Option('--execution <name>', 'execution to read from the log, by name or number (from 1)'),
-  new Option(
+  option('--execution <name>', 'execution to read from the log, by name or number (from 1)', {
+    group: 'log',
+    notFor: ['generated'],
+  }),
+  option(
     '--checkpoint-event <regex>',
     'pattern for checkpoint events in a log (default: the word "checkpoint")',
+    { group: 'log', notFor: ['generated'] },
   ).argParser(regularExpression),
-  new Option(
-    '--crash-event <regex>',
-    'pattern for crash events in a log (default: none)',
-  ).argParser(regularExpression),
-  new Option(
+  option('--crash-event <regex>', 'pattern for crash events in a log (default: none)', {
+    group: 'log',
+    notFor: ['generated'],
+  }).argParser(regularExpression),
+  option(
     '--send-first',
     'if a log event both sends and checkpoints, put the send first (default: checkpoint first)',
+    { group: 'log', notFor: ['generated'] },
   ),
-  new Option(
+  option(
     '--incomplete',
     'allow missing log events; messages from hosts with no events are treated as external',
+    { group: 'log', notFor: ['generated'] },
   ),
 ];
 
@@ -71,12 +84,12 @@ const OPTIONS: readonly Option[] = [
 export function withLogOptions<A extends unknown[], O extends OptionValues, G extends OptionValues>(
   command: Command<A, O, G>,
 ): Command<A, O & LogFileOptions, G> {
-  for (const option of OPTIONS) (command as unknown as Command).addOption(option);
+  for (const it of OPTIONS) (command as unknown as Command).addOption(it);
   return command as unknown as Command<A, O & LogFileOptions, G>;
 }
 
 /** The flag of the first log option that is given, such as `--log`. */
-export function logOptionIn(options: LogFileOptions): string | undefined {
+function logOptionIn(options: LogFileOptions): string | undefined {
   const given: OptionValues = { ...options };
   return OPTIONS.find((option) => given[option.attributeName()] !== undefined)?.long;
 }

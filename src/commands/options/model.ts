@@ -1,4 +1,4 @@
-import { type Command, Option, type OptionValues } from '@commander-js/extra-typings';
+import type { Command, OptionValues } from '@commander-js/extra-typings';
 import {
   type Failures,
   MAX_VALUES,
@@ -18,6 +18,8 @@ import {
 } from '../../lower-bound/failures/adversary.js';
 import { ALGORITHM_FAILURES, FAILURES } from '../../lower-bound/failures/failure-kinds.js';
 import { CommandError, usageError } from '../framework/command-error.js';
+import { option } from '../framework/option.js';
+import { WITH_OWN_SIZE } from '../framework/subjects.js';
 import { parseWholeNumber, processCount } from './number.js';
 
 /** The model options from the command line. */
@@ -56,24 +58,40 @@ export function withExecutionModel<
 }
 
 export function processesOption(description = 'number of processes') {
-  return new Option('-n, --processes <count>', description).argParser(processCount);
+  return option('-n, --processes <count>', description, {
+    group: 'model',
+    common: true,
+    notFor: WITH_OWN_SIZE,
+  }).argParser(processCount);
 }
 
 export function faultyOption(
   description = 'maximum number of faulty processes (message-loss: lost messages per round)',
 ) {
-  return new Option('-f, --faulty <count>', description).argParser(parseWholeNumber);
+  return option('-f, --faulty <count>', description, {
+    group: 'model',
+    common: true,
+    notFor: WITH_OWN_SIZE,
+  }).argParser(parseWholeNumber);
 }
 
 export function roundsOption(description = 'number of rounds (default: same as -f)') {
-  return new Option('-r, --rounds <count>', description).argParser(parseWholeNumber);
+  return option('-r, --rounds <count>', description, {
+    group: 'model',
+    common: true,
+    notFor: WITH_OWN_SIZE,
+  }).argParser(parseWholeNumber);
 }
 
 /** The `--failures` option with these choices. If `clean-crash` is missing, the error says why. */
 function failuresOptionWith<Name extends AlgorithmFailures>(names: readonly Name[]) {
-  const option = new Option('--failures <kind>', 'failure model (default: crash)').choices(names);
-  const parseChoice = option.parseArg!;
-  return option.argParser((text): Name => {
+  const declared = option('--failures <kind>', 'failure model (default: crash)', {
+    group: 'model',
+    common: true,
+    notFor: ['proofFile', 'simplicesFile', 'runFile'],
+  }).choices(names);
+  const parseChoice = declared.parseArg!;
+  return declared.argParser((text): Name => {
     if (text !== 'clean-crash' || names.includes(text as Name))
       return parseChoice(text, undefined) as never;
     throw cleanCrashError('this command does not support --failures clean-crash');
@@ -155,17 +173,22 @@ export function asChainOptions<O extends OrByzantine<Partial<Omit<ModelOptions, 
 }
 
 export function valuesOption() {
-  return new Option(
+  return option(
     '--values <count>',
     `number of possible input values, from 2 to ${MAX_VALUES} (default: 2)`,
+    {
+      group: 'model',
+      notFor: ['proofFile', 'simplicesFile', 'runFile', 'simplices', 'windowsText'],
+    },
   ).argParser(parseWholeNumber);
 }
 
 export function agreementOption() {
-  return new Option(
+  return option(
     '--agreement <k>',
     `allow k different decisions (k-set agreement), from 1 to ${MAX_AGREEMENT} ` +
       '(default: 1, which is consensus)',
+    { group: 'model', notFor: ['proofPage', 'windows'] },
   ).argParser(parseWholeNumber);
 }
 

@@ -1,5 +1,7 @@
-import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { InvalidArgumentError } from '@commander-js/extra-typings';
 import type { Naming } from '../../report/pictures/naming.js';
+import { option } from '../framework/option.js';
+import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';
 import { itemsOf } from './list.js';
 import { numberBetween } from './number.js';
 
@@ -25,32 +27,31 @@ export function namingOf(options: NamingOptions): Naming | undefined {
 const DOTS = ['…', '...', '\\dots', '\\ldots'];
 
 export function processNamesOption() {
-  return new Option(
+  return option(
     '--process-names <names>',
     'process names in order, such as "λ,q,r" or "p_0,…,p_{n-1}"',
+    { group: 'diagram' },
   ).argParser(namesOf);
 }
 
 export function firstProcessOption() {
-  return new Option(
-    '--first-process <number>',
-    'number of the first process in the output (0 or 1)',
-  ).argParser(numberBetween(0, 1));
+  return option('--first-process <number>', 'number of the first process in the output (0 or 1)', {
+    group: 'diagram',
+  }).argParser(numberBetween(0, 1));
 }
 
 /** Like `firstProcessOption`, but for the input of a command. */
 export function firstOption() {
-  return new Option(
-    '--first <number>',
-    'number of the first process in the input (0 or 1)',
-  ).argParser(numberBetween(0, 1));
+  return option('--first <number>', 'number of the first process in the input (0 or 1)', {
+    group: 'input',
+    notFor: ALL_BUT_CHAIN_FILES,
+  }).argParser(numberBetween(0, 1));
 }
 
 export function valueNamesOption() {
-  return new Option(
-    '--value-names <names>',
-    'names for the values, such as "abort,commit"',
-  ).argParser(namesOf);
+  return option('--value-names <names>', 'names for the values, such as "abort,commit"', {
+    group: 'diagram',
+  }).argParser(namesOf);
 }
 
 /** Any text can be a name, so only commas separate names. */

@@ -1,9 +1,10 @@
 import { extname } from 'node:path';
-import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
+import { option } from '../framework/option.js';
 
 /** The formats that each file extension selects. A command supports at most one of them. */
 const EXTENSIONS: Readonly<Record<string, string | readonly string[]>> = {
@@ -30,20 +31,25 @@ const EXTENSIONS: Readonly<Record<string, string | readonly string[]>> = {
 };
 
 export function outputOption() {
-  return new Option('-o, --output <file>', 'write to this file').default('-', 'standard output');
+  return option('-o, --output <file>', 'write to this file', {
+    group: 'output',
+    common: true,
+    path: 'output',
+  }).default('-', 'standard output');
 }
 
 export function jsonOption() {
-  return new Option('--json', 'print the result as JSON');
+  return option('--json', 'print the result as JSON', { group: 'output' });
 }
 
 /** The formats that a command writes, the default first. */
 type Formats<F extends string> = readonly [F, ...F[]];
 
 export function formatOption<const F extends string>(formats: Formats<F>) {
-  return new Option(
+  return option(
     '--format <format>',
     `output format (default: from the file extension, or ${formats[0]})`,
+    { group: 'output', common: ['draw', 'worksheet'], notFor: ['simplices', 'windowsText'] },
   ).choices<Formats<F>>(formats);
 }
 

@@ -1,7 +1,7 @@
 import {
   type Command,
   InvalidArgumentError,
-  Option,
+  type Option,
   type OptionValues,
 } from '@commander-js/extra-typings';
 import type { PictureOptions } from '../../draw/model/picture.js';
@@ -9,6 +9,8 @@ import type { PictureTheme } from '../../draw/render/svg-style.js';
 import { type PictureWidth, parseWidth } from '../../report/pictures/width.js';
 import { range } from '../../text/count.js';
 import { usageError } from '../framework/command-error.js';
+import { IMAGES, LAID_OUT, LATEX } from '../framework/ignored-options.js';
+import { option } from '../framework/option.js';
 import {
   firstProcessOption,
   type NamingOptions,
@@ -74,7 +76,7 @@ export function withOptionalPicture<
     formatOption(formats) as Option,
     ...diagramOptions(),
     ...styleOptions(),
-    new Option('-o, --output <file>', description),
+    option('-o, --output <file>', description, { group: 'output', common: true, path: 'output' }),
   ]);
 }
 
@@ -94,16 +96,26 @@ export function withExecutionStyle<
 
 function diagramOptions(): readonly Option[] {
   return [
-    new Option('--title <text>', 'title above the diagram ("" for none)'),
-    new Option('--no-caption', 'omit the caption and notes below the diagram'),
-    new Option('--no-legend', 'omit the legend'),
-    new Option('--standalone', 'write a complete LaTeX document (tikz and beamer)'),
-    new Option(
+    option('--title <text>', 'title above the diagram ("" for none)', {
+      group: 'diagram',
+      formats: [...LAID_OUT, 'mermaid', 'html'],
+    }),
+    option('--no-caption', 'omit the caption and notes below the diagram', { group: 'diagram' }),
+    option('--no-legend', 'omit the legend', { group: 'diagram', formats: LAID_OUT }),
+    option('--standalone', 'write a complete LaTeX document (tikz and beamer)', {
+      group: 'diagram',
+      formats: LATEX,
+    }),
+    option(
       '--width <length>',
       'maximum width, such as 12cm, 307pt or \\textwidth; a bare number means pixels, ' +
         'or columns for text (default for tikz: 345pt)',
+      { group: 'diagram', formats: LAID_OUT },
     ).argParser(pictureWidth),
-    new Option('--scale <factor>', 'scale the diagram by this factor').argParser(positiveNumber),
+    option('--scale <factor>', 'scale the diagram by this factor', {
+      group: 'diagram',
+      formats: [...IMAGES, ...LATEX],
+    }).argParser(positiveNumber),
     themeOption(),
     processNamesOption(),
     firstProcessOption(),
@@ -113,20 +125,22 @@ function diagramOptions(): readonly Option[] {
 
 function styleOptions(): readonly Option[] {
   return [
-    new Option('--highlight <process>', 'highlight the view of this process, such as p2').argParser(
-      processNumber,
-    ),
-    new Option('--lost <how>', 'show or hide lost messages')
+    option('--highlight <process>', 'highlight the view of this process, such as p2', {
+      group: 'diagram',
+      notFor: ['windows'],
+    }).argParser(processNumber),
+    option('--lost <how>', 'show or hide lost messages', { group: 'diagram' })
       .choices(['show', 'hide'] as const)
       .default('show' as const),
-    new Option(
-      '--messages <which>',
-      'draw all messages, or only those of the process being silenced',
-    )
+    option('--messages <which>', 'draw all messages, or only those of the process being silenced', {
+      group: 'diagram',
+    })
       .choices(['all', 'silenced'] as const)
       .default('all' as const),
-    new Option('--no-labels', 'omit process and round labels'),
-    new Option('--no-marks', 'do not mark what changes, or what leads to a violation'),
+    option('--no-labels', 'omit process and round labels', { group: 'diagram', formats: LAID_OUT }),
+    option('--no-marks', 'do not mark what changes, or what leads to a violation', {
+      group: 'diagram',
+    }),
   ] as Option[];
 }
 
@@ -145,9 +159,10 @@ export function highlightedProcess(
 }
 
 export function themeOption() {
-  return new Option(
+  return option(
     '--theme <theme>',
     'colour theme; auto makes an SVG follow the system theme (default: light)',
+    { group: 'diagram', formats: [...IMAGES, ...LATEX] },
   ).choices(['light', 'dark', 'auto'] as const);
 }
 

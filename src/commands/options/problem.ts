@@ -1,4 +1,4 @@
-import { type Command, Option, type OptionValues } from '@commander-js/extra-typings';
+import type { Command, Option, OptionValues } from '@commander-js/extra-typings';
 import {
   type AgreementProblem,
   type Model,
@@ -18,6 +18,7 @@ import {
   statedProblem,
 } from '../../lower-bound/problem/question.js';
 import { type CommandError, usageError } from '../framework/command-error.js';
+import { option } from '../framework/option.js';
 import { itemsOf } from './list.js';
 import { modelError } from './model.js';
 import { parseWholeNumber } from './number.js';
@@ -47,28 +48,31 @@ export function withQuestion<A extends unknown[], O extends OptionValues, G exte
     command.setOptionValueWithSource('question', questionIn(command.opts()), 'implied');
   });
   return withOptions(command, [
-    new Option(
+    option(
       '--problem <name>',
       "the problem to solve (in a broadcast, the processes agree on p0's input)",
+      { group: 'problem', common: ['solve', 'refute'] },
     ).choices(PROBLEM_NAMES) as Option,
     validityOption(aboutDefault),
-    new Option('--uniform', 'require agreement among faulty processes too'),
-    new Option(
+    option('--uniform', 'require agreement among faulty processes too', { group: 'problem' }),
+    option(
       '--deadline <rounds>',
       'the round by which to decide if 0, 1, … processes fail, such as 1,2 (default: the last)',
+      { group: 'problem' },
     ).argParser((text) => itemsOf(text).map((round) => parseWholeNumber(round))) as Option,
   ]);
 }
 
 function validityOption(aboutDefault: string): Option {
-  const option = new Option(
+  const declared = option(
     '--validity <kind>',
     'validity condition: proposed (decide some input), unanimous (if all inputs are equal, ' +
       'decide that value), commit (as in atomic commit), weak (like unanimous, but only in ' +
       `failure-free executions), or sender (decide p0's input if p0 is correct). ${aboutDefault}`,
+    { group: 'problem' },
   ).choices(VALIDITIES);
-  const parseChoice = option.parseArg!;
-  return option.argParser((text) => {
+  const parseChoice = declared.parseArg!;
+  return declared.argParser((text) => {
     if (text === 'commit' || !PROBLEM_NAMES.some((name) => name === text))
       return parseChoice(text, undefined);
     throw usageError(`${text} is a problem, not a validity condition`, `use --problem ${text}`);

@@ -1,8 +1,10 @@
-import { Option } from '@commander-js/extra-typings';
+import { option } from '../framework/option.js';
 import { parseWholeNumber } from './number.js';
 
 export function seedOption(description = 'seed for reproducible results (default: random)') {
-  return new Option('--seed <number>', description).argParser(parseWholeNumber);
+  return option('--seed <number>', description, { group: 'simulation' }).argParser(
+    parseWholeNumber,
+  );
 }
 
 /** A random seed, for when `--seed` is not given. */

@@ -5,6 +5,8 @@ import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
 import { parseTextbookName } from '../../lower-bound/chain/textbook-name.js';
+import { option } from '../framework/option.js';
+import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';
 import { parseArgument } from './execution.js';
 import { type ModelOptions, modelOf, type OrByzantine } from './model.js';
 import { expandExecutionNames } from './named-execution.js';
@@ -28,13 +30,30 @@ export function withRequirements<
 >(command: Command<A, O, G>) {
   return command
     .addOption(firstOption())
-    .option('--from <execution>', 'require the chain to start at this execution')
-    .option('--to <execution>', 'require the chain to end at this execution')
-    .option('--require-witnesses', 'require every link to name its witness')
-    .option(
-      '--min-links <count>',
-      'minimum number of links, not counting links between equal executions',
-      parseWholeNumber,
+    .addOption(
+      option('--from <execution>', 'require the chain to start at this execution', {
+        group: 'requirements',
+        notFor: ALL_BUT_CHAIN_FILES,
+      }),
+    )
+    .addOption(
+      option('--to <execution>', 'require the chain to end at this execution', {
+        group: 'requirements',
+        notFor: ALL_BUT_CHAIN_FILES,
+      }),
+    )
+    .addOption(
+      option('--require-witnesses', 'require every link to name its witness', {
+        group: 'requirements',
+        notFor: ALL_BUT_CHAIN_FILES,
+      }),
+    )
+    .addOption(
+      option(
+        '--min-links <count>',
+        'minimum number of links, not counting links between equal executions',
+        { group: 'requirements', notFor: ALL_BUT_CHAIN_FILES },
+      ).argParser(parseWholeNumber),
     );
 }
 

@@ -1,8 +1,13 @@
-import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { parseShard, type Shard } from '../../lower-bound/chain/shard/shard.js';
+import { option } from '../framework/option.js';
+import { ALWAYS_WHOLE } from '../framework/subjects.js';
 
 export function shardOption(description: string) {
-  return new Option('--shard <i/k>', description).argParser(shardArgument);
+  return option('--shard <i/k>', description, {
+    group: 'long',
+    notFor: [...ALWAYS_WHOLE, 'simplicesFile'],
+  }).argParser(shardArgument);
 }
 
 function shardArgument(text: string): Shard {

@@ -1,4 +1,4 @@
-import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { InvalidArgumentError, type Option } from '@commander-js/extra-typings';
 import { MAX_BIVALENT_PROCESSES } from '../../exercises/bivalent.js';
 import type { Roster } from '../../exercises/class/roster.js';
 import { MAX_STUDENTS } from '../../exercises/class/table.js';
@@ -20,6 +20,7 @@ import { length } from '../../lower-bound/chain/derivation.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
+import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
 import { chainFor } from './chain.js';
 import { withCompletions } from './completions.js';
@@ -48,41 +49,50 @@ export interface SheetChoice extends Partial<ModelOptions> {
 export function sheetOptions(): readonly Option[] {
   return [
     withCompletions(
-      new Option(
+      option(
         '--exercises <names>',
         'exercise types or subjects, separated by commas (default: witness,missing,mistake,next)',
+        { group: 'exercise', common: ['worksheet'] },
       ).argParser(exerciseNames) as Option,
       [...Object.keys(SUBJECTS), ...Object.keys(EXERCISES)],
     ),
-    new Option(
-      '--count <exercises>',
-      'number of exercises; exercise types repeat as needed',
-    ).argParser(numberBetween(1, 50)) as Option,
-    new Option('--difficulty <level>', 'exercise difficulty (default: medium)').choices(
-      DIFFICULTIES,
-    ) as Option,
-    new Option(
+    option('--count <exercises>', 'number of exercises; exercise types repeat as needed', {
+      group: 'exercise',
+    }).argParser(numberBetween(1, 50)) as Option,
+    option('--difficulty <level>', 'exercise difficulty (default: medium)', {
+      group: 'exercise',
+    }).choices(DIFFICULTIES) as Option,
+    option(
       '--salt <secret>',
       'secret that keeps students from deriving the solution from the seed',
+      { group: 'exercise' },
     ),
-    new Option(
+    option(
       '--points <numbers>',
       'points per exercise, such as 3,2,2.5, or one number for all (default: 1)',
+      { group: 'exercise', notFor: ['assignment'] },
     ).argParser(pointsOf) as Option,
-    new Option('--partial', 'give partial credit for each correct link or line'),
-    new Option('--roster <file>', 'class roster (CSV); each student gets a different worksheet'),
-    new Option(
-      '--variants <count>',
-      'number of different worksheets, assigned in rotation',
-    ).argParser(numberBetween(1, MAX_STUDENTS)) as Option,
-    new Option('--title <text>', 'title of the worksheet and the feedback'),
-    new Option(
-      '--language <code>',
-      'language of the worksheet and the feedback (default: en)',
-    ).choices(Object.keys(LANGUAGES)) as Option,
-    new Option(
+    option('--partial', 'give partial credit for each correct link or line', {
+      group: 'exercise',
+      notFor: ['assignment'],
+    }),
+    option('--roster <file>', 'class roster (CSV); each student gets a different worksheet', {
+      group: 'class',
+      common: true,
+      path: 'input',
+    }),
+    option('--variants <count>', 'number of different worksheets, assigned in rotation', {
+      group: 'class',
+      notFor: ['assignment'],
+    }).argParser(numberBetween(1, MAX_STUDENTS)) as Option,
+    option('--title <text>', 'title of the worksheet and the feedback', { group: 'page' }),
+    option('--language <code>', 'language of the worksheet and the feedback (default: en)', {
+      group: 'page',
+    }).choices(Object.keys(LANGUAGES)) as Option,
+    option(
       '--edition <number>',
       'worksheet edition; use 1 for older worksheets without short-answer forms',
+      { group: 'exercise', notFor: ['assignment'] },
     ).argParser(numberBetween(1, EDITION)) as Option,
   ];
 }

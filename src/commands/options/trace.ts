@@ -1,14 +1,15 @@
-import { Option } from '@commander-js/extra-typings';
 import { readTraceHeader } from '../../replication/trace/check.js';
 import type { TraceHeader } from '../../replication/trace/event.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { openFile } from '../framework/input.js';
+import { option } from '../framework/option.js';
 
 export function headerOption() {
-  return new Option(
+  return option(
     '--header <file>',
     'header file for a Raft log or Paxos trace; can map your own field names',
+    { group: 'log', common: true, path: 'input', notFor: ['generated'] },
   );
 }
 

@@ -6,6 +6,7 @@ import { usageError } from '../framework/command-error.js';
 import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { sourceName } from '../framework/input.js';
+import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
 import { numberBetween } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
@@ -87,7 +88,11 @@ export const declareZigzag: Declare = (recover, context, toAction) => {
     )
     .argument('<from>', "a checkpoint, such as p0.2 (p0's second checkpoint), or its label")
     .argument('[to]', 'another checkpoint (default: the same one)')
-    .option('--limit <paths>', 'maximum number of paths to list', numberBetween(1, MAX_PATHS), 100)
+    .addOption(
+      option('--limit <paths>', 'maximum number of paths to list', { group: 'search' })
+        .argParser(numberBetween(1, MAX_PATHS))
+        .default(100),
+    )
     .addOption(formatOption(FORMATS))
     .addOption(reporterOption().conflicts('format'))
     .addOption(outputOption())

@@ -25,6 +25,7 @@ import type { Declare, OutputForm } from '../framework/declaration.js';
 import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { sourceName } from '../framework/input.js';
+import { option } from '../framework/option.js';
 import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
@@ -53,9 +54,21 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
     .description(
       'Finds the recovery line: which processes must roll back after a crash, how far, and why.',
     )
-    .option('--crash <processes>', 'crash exactly these processes at the end, such as p1,p2')
-    .option('--logged <messages>', 'messages logged by their receivers, such as m3,m5')
-    .option('--steps', 'draw one diagram per rollback step');
+    .addOption(
+      option('--crash <processes>', 'crash exactly these processes at the end, such as p1,p2', {
+        group: 'recovery',
+        common: true,
+      }),
+    )
+    .addOption(
+      option('--logged <messages>', 'messages logged by their receivers, such as m3,m5', {
+        group: 'recovery',
+        common: true,
+      }),
+    )
+    .addOption(
+      option('--steps', 'draw one diagram per rollback step', { group: 'output', common: true }),
+    );
   withPicture(baseCommand, FORMATS)
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)

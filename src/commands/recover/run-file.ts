@@ -7,6 +7,7 @@ import { visible } from '../../text/escape.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type InputFile, openFor } from '../framework/input.js';
+import { pathArgument } from '../framework/option.js';
 import { type LogFileOptions, logOptions, withLogOptions } from '../options/log.js';
 
 /** A subcommand that takes a run from a file, which may be a log with vector clocks. */
@@ -14,7 +15,9 @@ export function runFileCommand(recover: Command, name: string, isDefault = false
   return withLogOptions(
     recover
       .command(name, { isDefault })
-      .argument('<file>', 'a run as text ("p0: [] a! b? x") or JSON; - for standard input'),
+      .addArgument(
+        pathArgument('<file>', 'a run as text ("p0: [] a! b? x") or JSON; - for standard input'),
+      ),
   );
 }
 

@@ -1,4 +1,4 @@
-import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { type SvgOptions, svg } from '../../draw/render/svg.js';
 import { formatRun } from '../../events/format/write.js';
 import type { Answer } from '../../report/answer.js';
@@ -14,6 +14,7 @@ import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
+import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
 import { withCompletions } from '../options/completions.js';
 import { itemsOf } from '../options/list.js';
@@ -44,26 +45,35 @@ export const declareSimulate: Declare = (recover, context, toAction) => {
         'times, and compares how far the processes roll back and how much work is lost.',
     )
     .addOption(policyOption())
-    .option('--processes <count>', 'number of processes', numberBetween(1, MAX_PROCESSES), 8)
-    .option(
-      '--messages <count>',
-      'number of application messages',
-      numberBetween(0, MAX_MESSAGES),
-      1000,
+    .addOption(
+      option('--processes <count>', 'number of processes', { group: 'model', common: true })
+        .argParser(numberBetween(1, MAX_PROCESSES))
+        .default(8),
     )
-    .option(
-      '--interval <events>',
-      "average number of events between a process's scheduled checkpoints",
-      numberBetween(1, MAX_MESSAGES),
-      20,
+    .addOption(
+      option('--messages <count>', 'number of application messages', { group: 'simulation' })
+        .argParser(numberBetween(0, MAX_MESSAGES))
+        .default(1000),
     )
-    .option(
-      '--crashes <count>',
-      'number of crashes to simulate',
-      numberBetween(0, MAX_CRASHES),
-      100,
+    .addOption(
+      option(
+        '--interval <events>',
+        "average number of events between a process's scheduled checkpoints",
+        { group: 'simulation' },
+      )
+        .argParser(numberBetween(1, MAX_MESSAGES))
+        .default(20),
     )
-    .option('--seed <number>', 'random seed', parseWholeNumber, 1)
+    .addOption(
+      option('--crashes <count>', 'number of crashes to simulate', { group: 'simulation' })
+        .argParser(numberBetween(0, MAX_CRASHES))
+        .default(100),
+    )
+    .addOption(
+      option('--seed <number>', 'random seed', { group: 'simulation' })
+        .argParser(parseWholeNumber)
+        .default(1),
+    )
     .addOption(formatOption(FORMATS))
     .addOption(themeOption())
     .addOption(outputOption())
@@ -79,9 +89,12 @@ export const declareSimulate: Declare = (recover, context, toAction) => {
 };
 
 function policyOption() {
-  const option = new Option('--policy <names>', `policies to compare: ${ALL_POLICIES.join(', ')}`);
+  const declared = option('--policy <names>', `policies to compare: ${ALL_POLICIES.join(', ')}`, {
+    group: 'simulation',
+    common: true,
+  });
   return withCompletions(
-    option.argParser(parsePolicies).default(ALL_POLICIES, 'all'),
+    declared.argParser(parsePolicies).default(ALL_POLICIES, 'all'),
     ALL_POLICIES,
   );
 }

@@ -1,32 +1,34 @@
-import { type Command, Option } from '@commander-js/extra-typings';
+import type { Command } from '@commander-js/extra-typings';
 import { type Instance, usualInstance } from '../../replication/protocol/instance.js';
 import { BREAKABLE_RULES, type BreakableRule } from '../../replication/protocol/rule.js';
 import { usageError } from '../framework/command-error.js';
+import { option } from '../framework/option.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';
 
 export function serversOption(min: number, max: number) {
-  return new Option('--servers <count>', `number of servers (${min} to ${max})`).argParser(
-    numberBetween(min, max),
-  );
+  return option('--servers <count>', `number of servers (${min} to ${max})`, {
+    group: 'cluster',
+    common: true,
+  }).argParser(numberBetween(min, max));
 }
 
 export function leadersOption(min: number, max: number) {
-  return new Option('--leaders <count>', 'number of servers that can become leader').argParser(
-    numberBetween(min, max),
-  );
+  return option('--leaders <count>', 'number of servers that can become leader', {
+    group: 'cluster',
+  }).argParser(numberBetween(min, max));
 }
 
 export function fillOption() {
-  return new Option('--fill <what>', 'how a new leader fills gaps in the log').choices([
-    'no-op',
-    'commands',
-  ] as const);
+  return option('--fill <what>', 'how a new leader fills gaps in the log', {
+    group: 'cluster',
+  }).choices(['no-op', 'commands'] as const);
 }
 
 export function breakOption() {
-  return new Option('--break <rule>', 'deliberately break a protocol rule').choices(
-    Object.keys(BREAKABLE_RULES) as BreakableRule[],
-  );
+  return option('--break <rule>', 'deliberately break a protocol rule', {
+    group: 'cluster',
+    common: true,
+  }).choices(Object.keys(BREAKABLE_RULES) as BreakableRule[]);
 }
 
 /** Throws CommandError if there are more leaders than servers. */
@@ -44,17 +46,38 @@ export function instanceCommand(replicate: Command, name: string) {
     .addOption(breakOption())
     .addOption(serversOption(1, MAX_SERVERS))
     .addOption(leadersOption(1, MAX_SERVERS))
-    .option('--slots <count>', 'maximum number of slots', numberBetween(1, 99))
-    .option('--ballots <count>', 'highest ballot a leader may use', numberBetween(1, 99))
-    .option('--crashes <count>', 'maximum number of crashes', parseWholeNumber)
-    .option(
-      '--commands <count>',
-      'number of commands per leader (default: one per slot)',
-      numberBetween(1, 99),
+    .addOption(
+      option('--slots <count>', 'maximum number of slots', {
+        group: 'cluster',
+        common: true,
+      }).argParser(numberBetween(1, 99)),
+    )
+    .addOption(
+      option('--ballots <count>', 'highest ballot a leader may use', {
+        group: 'cluster',
+      }).argParser(numberBetween(1, 99)),
+    )
+    .addOption(
+      option('--crashes <count>', 'maximum number of crashes', { group: 'simulation' }).argParser(
+        parseWholeNumber,
+      ),
+    )
+    .addOption(
+      option('--commands <count>', 'number of commands per leader (default: one per slot)', {
+        group: 'cluster',
+      }).argParser(numberBetween(1, 99)),
     )
     .addOption(fillOption())
-    .option('--limit <states>', 'stop after this many states', parseWholeNumber, 50_000_000)
-    .option('--no-symmetry', 'disable symmetry reduction for servers that never lead')
+    .addOption(
+      option('--limit <states>', 'stop after this many states', { group: 'search' })
+        .argParser(parseWholeNumber)
+        .default(50_000_000),
+    )
+    .addOption(
+      option('--no-symmetry', 'disable symmetry reduction for servers that never lead', {
+        group: 'search',
+      }),
+    )
     .addHelpText(
       'after',
       '\nThe default instance has 3 servers, 2 leaders, 2 slots, 2 ballots and 1 crash.\n' +

@@ -6,6 +6,7 @@ import type { MessagesChoice } from '../../report/replication/picture.js';
 import { usageError } from '../framework/command-error.js';
 import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
+import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
 import { numberBetween } from '../options/number.js';
 import { withPicture } from '../options/picture.js';
@@ -36,11 +37,10 @@ export const declareDuel: Declare = (replicate, context, toAction) => {
     .addOption(serversOption(3, 20).default(3))
     .addOption(leadersOption(2, MAX_LEADERS).default(2))
     .addOption(fillOption().default('no-op' as const))
-    .option(
-      '--limit <actions>',
-      'give up after this many actions',
-      numberBetween(1, MAX_ACTIONS),
-      MAX_ACTIONS,
+    .addOption(
+      option('--limit <actions>', 'give up after this many actions', { group: 'search' })
+        .argParser(numberBetween(1, MAX_ACTIONS))
+        .default(MAX_ACTIONS),
     )
     .addOption(messagesOption());
   withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)

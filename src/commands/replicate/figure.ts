@@ -1,14 +1,15 @@
-import { Option } from '@commander-js/extra-typings';
 import type { Recording } from '../../replication/protocol/run-recorder.js';
 import type { Drawable } from '../../report/pictures/render.js';
 import type { Account } from '../../report/replication/phases/phase-picture.js';
 import { type MessagesChoice, messagePicture } from '../../report/replication/picture.js';
 import { assertDrawable } from '../framework/drawable.js';
+import { option } from '../framework/option.js';
 
 export function messagesOption() {
-  return new Option(
+  return option(
     '--messages <which>',
     'draw one arrow per phase and receiver (the default), or all messages',
+    { group: 'output' },
   ).choices(['phases', 'all'] as const);
 }
 

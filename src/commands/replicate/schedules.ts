@@ -4,6 +4,7 @@ import { schedulesText } from '../../report/replication/exploration.js';
 import { schedulesFinding } from '../../report/replication/findings.js';
 import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
+import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
@@ -34,15 +35,24 @@ export const declareSchedules: Declare = (replicate, context, toAction) => {
       'Runs Multi-Paxos under random schedules and stops at the first safety violation. ' +
         'Messages are lost, duplicated and reordered, and servers crash and recover.',
     )
-    .option('--count <schedules>', 'number of schedules', numberBetween(1, 10_000_000), 1000)
-    .option('--seed <number>', 'first seed; each further schedule adds 1', parseWholeNumber, 1)
+    .addOption(
+      option('--count <schedules>', 'number of schedules', { group: 'simulation' })
+        .argParser(numberBetween(1, 10_000_000))
+        .default(1000),
+    )
+    .addOption(
+      option('--seed <number>', 'first seed; each further schedule adds 1', { group: 'simulation' })
+        .argParser(parseWholeNumber)
+        .default(1),
+    )
     .addOption(breakOption())
     .addOption(serversOption(1, 20).default(3))
     .addOption(leadersOption(1, 20))
-    .option(
-      '--slots <count>',
-      'maximum number of slots (default: unlimited)',
-      numberBetween(1, 999),
+    .addOption(
+      option('--slots <count>', 'maximum number of slots (default: unlimited)', {
+        group: 'cluster',
+        common: true,
+      }).argParser(numberBetween(1, 999)),
     )
     .addOption(fillOption().default('no-op' as const))
     .addOption(formatOption(FORMATS))

@@ -3,6 +3,7 @@ import { BACK_OFFS, runContests } from '../../replication/search/backoff.js';
 import { contestPlot, contestsText } from '../../report/replication/contests.js';
 import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
+import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
@@ -29,14 +30,23 @@ export const declareSimulate: Declare = (replicate, context, toAction) => {
     .addOption(serversOption(2, 20).default(3))
     .addOption(leadersOption(1, 20).default(2))
     .addOption(fillOption().default('no-op' as const))
-    .option('--trials <count>', 'number of trials per strategy', numberBetween(1, 100_000), 1000)
-    .option(
-      '--horizon <delays>',
-      'end a trial after this many message delays',
-      numberBetween(1, 10_000),
-      50,
+    .addOption(
+      option('--trials <count>', 'number of trials per strategy', { group: 'simulation' })
+        .argParser(numberBetween(1, 100_000))
+        .default(1000),
     )
-    .option('--seed <number>', 'random seed', parseWholeNumber, 1)
+    .addOption(
+      option('--horizon <delays>', 'end a trial after this many message delays', {
+        group: 'simulation',
+      })
+        .argParser(numberBetween(1, 10_000))
+        .default(50),
+    )
+    .addOption(
+      option('--seed <number>', 'random seed', { group: 'simulation' })
+        .argParser(parseWholeNumber)
+        .default(1),
+    )
     .addOption(formatOption(FORMATS))
     .addOption(themeOption())
     .addOption(outputOption())

@@ -1,4 +1,3 @@
-import { Option } from '@commander-js/extra-typings';
 import { renameServers } from '../../draw/slots/slot-tables.js';
 import { slotText } from '../../draw/slots/slot-text.js';
 import type { Answer } from '../../report/answer.js';
@@ -8,6 +7,7 @@ import { slotColours } from '../../report/replication/story.js';
 import { groupedCount, plural } from '../../text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { OutputForm } from '../framework/declaration.js';
+import { option } from '../framework/option.js';
 import { namingOf } from '../options/naming.js';
 import { parseWholeNumber } from '../options/number.js';
 
@@ -17,7 +17,10 @@ import { parseWholeNumber } from '../options/number.js';
  */
 
 export function tableOption() {
-  return new Option('--table <number>', 'draw only this slot table (numbered from 1)')
+  return option('--table <number>', 'draw only this slot table (numbered from 1)', {
+    group: 'diagram',
+    whyIgnored: () => undefined,
+  })
     .argParser(parseWholeNumber)
     .implies({ slots: true });
 }

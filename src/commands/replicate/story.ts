@@ -1,4 +1,3 @@
-import { Option } from '@commander-js/extra-typings';
 import { lastSlot } from '../../replication/protocol/server.js';
 import { playStory } from '../../replication/story/play-story.js';
 import { readStory } from '../../replication/story/read-story.js';
@@ -17,6 +16,7 @@ import { CommandError, usageError } from '../framework/command-error.js';
 import type { Declare, OutputForm } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { type InputFile, openFor, sourceName } from '../framework/input.js';
+import { option, pathArgument } from '../framework/option.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
@@ -48,19 +48,28 @@ export const declareStory: Declare = (replicate, context, toAction) => {
       'Plays a scripted Multi-Paxos scenario and narrates it slot by slot: what each leader ' +
         'knows and proposes, which values are chosen, and when they are executed.',
     )
-    .argument('<file>', 'story file, or - for standard input')
-    .option('--steps', 'show every step and the slots it changes')
+    .addArgument(pathArgument('<file>', 'story file, or - for standard input'))
     .addOption(
-      new Option('--slots', 'draw the slot table at each stage').conflicts([
-        'outcomes',
-        'reporter',
-      ]),
+      option('--steps', 'show every step and the slots it changes', {
+        group: 'output',
+        common: true,
+      }),
+    )
+    .addOption(
+      option('--slots', 'draw the slot table at each stage', {
+        group: 'diagram',
+        common: true,
+        whyIgnored: () => undefined,
+      }).conflicts(['outcomes', 'reporter']),
     )
     .addOption(tableOption())
     .addOption(messagesOption().conflicts('slots'))
-    .option(
-      '--outcomes',
-      'list the values that can still be chosen, starting from the initial state',
+    .addOption(
+      option(
+        '--outcomes',
+        'list the values that can still be chosen, starting from the initial state',
+        { group: 'output' },
+      ),
     );
   withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
     .addOption(reporterOption().conflicts('format'))

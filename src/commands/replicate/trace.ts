@@ -1,4 +1,4 @@
-import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { toInvalid } from '../../input/diagnostic.js';
 import { verifyTrace } from '../../replication/trace/check.js';
 import { type RecordedTrace, recordTrace } from '../../replication/trace/recorded-trace.js';
@@ -14,6 +14,7 @@ import type { Context } from '../framework/context.js';
 import type { Declare, OutputForm } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { openFile } from '../framework/input.js';
+import { option, pathArgument } from '../framework/option.js';
 import { otherCommand } from '../framework/other-command.js';
 import { withPicture } from '../options/picture.js';
 import { headerIn, headerOption } from '../options/trace.js';
@@ -52,17 +53,20 @@ export const declareTrace: Declare = (replicate, context, toAction) => {
       'Checks a log from your own Raft or Multi-Paxos implementation against the protocol rules, ' +
         'and reports the first event that violates one.',
     )
-    .argument('<file>', 'log file, or - for standard input')
+    .addArgument(pathArgument('<file>', 'log file, or - for standard input'))
     .addOption(headerOption())
-    .option(
-      '--parser <regex>',
-      'regular expression for text logs, with a named group per field (repeatable)',
-      collectParser,
+    .addOption(
+      option(
+        '--parser <regex>',
+        'regular expression for text logs, with a named group per field (repeatable)',
+        { group: 'log' },
+      ).argParser(collectParser),
     )
     .addOption(
-      new Option('--slots', 'draw the slot table (the default figure for Raft)').conflicts(
-        'reporter',
-      ),
+      option('--slots', 'draw the slot table (the default figure for Raft)', {
+        group: 'cluster',
+        common: true,
+      }).conflicts('reporter'),
     )
     .addOption(messagesOption().conflicts('slots'))
     .addOption(reporterOption());

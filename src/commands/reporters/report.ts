@@ -1,8 +1,8 @@
-import { Option } from '@commander-js/extra-typings';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { EARLIER_CODES } from '../../input/earlier-codes.js';
 import type { Report } from '../../report/answer.js';
 import { jsonDocument } from '../../text/json.js';
+import { option } from '../framework/option.js';
 import { github } from './github.js';
 import { gradescope } from './gradescope.js';
 import { junit } from './junit.js';
@@ -48,7 +48,7 @@ export function isReporter(name: string): name is Reporter {
 }
 
 export function reporterOption() {
-  return new Option('--reporter <reporter>', 'report format')
+  return option('--reporter <reporter>', 'report format', { group: 'output' })
     .choices(NAMES)
     .default('human' as const);
 }

@@ -34,7 +34,7 @@ export interface EvidenceFiles extends PictureSize, ExecutionStyle {
 /** @throws CommandError before the search if a file could not be written after it */
 export async function assertWritable({ files }: Context, given: EvidenceFiles): Promise<void> {
   const paths = [given.chain, given.output, given.algorithm].flatMap((path) => path ?? []);
-  if (paths.includes('-') || new Set(paths).size < paths.length)
+  if (paths.includes('-'))
     throw usageError('--chain, --algorithm and -o each need a file of their own');
   if (given.format !== undefined && given.output === undefined)
     throw usageError('--format requires -o', 'name the file for the figure');

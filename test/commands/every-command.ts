@@ -1,0 +1,24 @@
+import { Command, type CommandUnknownOpts } from '@commander-js/extra-typings';
+import { shellHost } from '../../src/cli/node-host.js';
+import { COMMANDS } from '../../src/commands/command-list.js';
+import { declareProgram } from '../../src/commands/framework/dispatch.js';
+import { contextOf } from '../../src/commands/framework/respond.js';
+import { testIo } from '../io.js';
+
+/** Every command and subcommand that can run, by a name such as "recover cut". */
+export async function everyCommand(): Promise<ReadonlyMap<string, CommandUnknownOpts>> {
+  const [program, host] = [new Command(), await shellHost(testIo())];
+  await declareProgram(
+    program,
+    COMMANDS.map((it) => it.name),
+    host.commands,
+    (declare, command) => declare(command, contextOf(host), () => async () => undefined),
+  );
+  return new Map(
+    program.commands.flatMap((command): [string, CommandUnknownOpts][] =>
+      command.commands.length === 0
+        ? [[command.name(), command]]
+        : command.commands.map((it) => [`${command.name()} ${it.name()}`, it]),
+    ),
+  );
+}
