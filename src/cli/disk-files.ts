@@ -23,9 +23,10 @@ import {
   type Sink,
   unwritable,
 } from '../commands/framework/files.js';
+import { realPathOf } from '../scenario/permissions.js';
 import { GuardedResultFile, type Publish } from './guarded-result-file.js';
 import type { Io, ProcessState } from './io.js';
-import { assertMayRun, assertMayWrite, realPathOf } from './scenario-guard.js';
+import { assertMayRun, assertMayWrite } from './scenario-guard.js';
 
 /** Chunk size for reading, in bytes. */
 const CHUNK_SIZE = 1 << 18;

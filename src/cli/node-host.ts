@@ -5,8 +5,9 @@ import type { HostWithoutStreams } from '../commands/framework/capture.js';
 import type { CommandHost, Stream } from '../commands/framework/host.js';
 import type { PageAssets } from '../explorer/html.js';
 import { PLAIN, type Style } from '../report/style.js';
-import { permissionsIn } from '../scenario/permissions.js';
+import { DISCARD_VARIABLE, permissionsIn } from '../scenario/permissions.js';
 import { shellOf } from '../text/shell.js';
+import { DiscardingFiles } from './discarding-files.js';
 import { DiskFiles } from './disk-files.js';
 import { yieldToEventLoop } from './interrupts.js';
 import type { Io, Output, ProcessState } from './io.js';
@@ -40,7 +41,9 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
 /** What Node gives a command line besides its streams. */
 export function nodeHost(io: ProcessState, argv: readonly string[]): HostWithoutStreams {
   return {
-    files: new DiskFiles(io, argv.includes('--force')),
+    files: io.env[DISCARD_VARIABLE]
+      ? new DiscardingFiles(io)
+      : new DiskFiles(io, argv.includes('--force')),
     signal: io.signal,
     holdInterrupts: io.holdInterrupts,
     progress: () => ({ at: yieldToEventLoop, end: async () => undefined }),

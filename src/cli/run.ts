@@ -4,6 +4,7 @@ import { Interrupted } from '../commands/framework/context.js';
 import { reasonOf, unreadable, unwritable } from '../commands/framework/files.js';
 import { EXIT, type Exit } from '../commands/framework/host.js';
 import { reportError, respond } from '../commands/framework/respond.js';
+import { REPORT_VARIABLE } from '../scenario/permissions.js';
 import { yieldToEventLoop } from './interrupts.js';
 import { BrokenOutput, ClosedPipe, type Io } from './io.js';
 import { shellHost } from './node-host.js';
@@ -17,15 +18,19 @@ export async function run(argv: readonly string[], baseIo: Io): Promise<Exit> {
     : baseIo;
   const host = await shellHost(io, argv);
   try {
-    const { answer } = await respond(argv, host);
+    const answered = await respond(argv, host);
+    const reportFile = io.env[REPORT_VARIABLE];
+    if (reportFile) await (await import('./scenario-report.js')).writeReport(reportFile, answered);
     await yieldToEventLoop();
     io.signal.throwIfAborted();
-    return EXIT[answer.outcome];
+    return EXIT[answered.answer.outcome];
   } catch (error) {
     if (error instanceof ClosedPipe) return EXIT.holds;
     if (error instanceof Interrupted) return EXIT.interrupted;
     const known = commandErrorOf(error);
-    return known ? EXIT[(await reportError(argv, host, known)).outcome] : reportBug(error, io);
+    return known
+      ? EXIT[(await reportError(argv, host, known)).answer.outcome]
+      : reportBug(error, io);
   }
 }
 

@@ -1,7 +1,7 @@
 import { realpath } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { CommandError } from '../commands/framework/command-error.js';
-import { isWithin, permissionsIn } from '../scenario/permissions.js';
+import { isWithin, permissionsIn, realPathOf } from '../scenario/permissions.js';
 import type { Io } from './io.js';
 
 const TRUST_HINT = 'add --trust if you trust the author of the scenario';
@@ -26,13 +26,6 @@ export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Pr
       `${path} is outside the scenario's folder`,
       'write the file inside that folder',
     );
-}
-
-/** Resolves the symbolic links in the part of an absolute path that exists. */
-export async function realPathOf(path: string): Promise<string> {
-  return realpath(path).catch(async () =>
-    dirname(path) === path ? path : join(await realPathOf(dirname(path)), basename(path)),
-  );
 }
 
 /** @throws CommandError if a scenario runs this command, which could recurse forever */

@@ -4,6 +4,7 @@ import { type Answer, combineAnswers } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
 import { checkChain } from './check/chain-file.js';
 import type { CheckFile, CheckOptions } from './check/options.js';
+import { CHECK_RESULT } from './check/result.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
@@ -98,7 +99,7 @@ export const declare: Declare = (command, context, toAction) => {
       ).argParser(numberBetween(1, 256)),
     )
     .addHelpText('after', HELP)
-    .action(toAction((files, options) => check(context, files, options)));
+    .action(toAction(CHECK_RESULT, (files, options) => check(context, files, options)));
 };
 
 /** Adds the options that check a chain in parts. */

@@ -3,6 +3,7 @@ import { SCRIPTS, SHELLS, type Shell, suggestionLine } from './completion/shell.
 import { suggestions } from './completion/suggest.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { NO_RESULT } from './framework/result.js';
 
 const HELP = `
 To enable completion permanently:
@@ -27,7 +28,7 @@ export const declare: Declare = (command, _, toAction) => {
     .argument('[word...]', 'a command line to complete, after -- and without "sameview"')
     .addHelpText('after', HELP)
     .action(
-      toAction((shell, words) => {
+      toAction(NO_RESULT, (shell, words) => {
         const text = words.length === 0 ? SCRIPTS[shell] : suggestionsText(shell, words);
         return { outcome: 'holds', document: text };
       }),

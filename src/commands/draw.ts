@@ -5,6 +5,7 @@ import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { withPlainCharacters } from '../lower-bound/chain/forgery-notation.js';
 import { parseTextbookName, textbookNameOf } from '../lower-bound/chain/textbook-name.js';
 import { valueNamesOf } from '../lower-bound/problem/describe.js';
+import type { Facts } from '../report/answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {
   type Arrangement,
@@ -14,8 +15,10 @@ import {
   lemmasOf,
   MAX_STRIP_LINKS,
 } from '../report/pictures/chain-picture.js';
+import { excerptFacts, ringFacts } from '../report/pictures/facts.js';
 import { type Drawable, PICTURE_FORMATS } from '../report/pictures/render.js';
 import { visible } from '../text/escape.js';
+import { exactNumber } from '../text/json.js';
 import { problemChain } from './chain/problem-chain.js';
 import { animationOf, assertAnimatable, assertShort, drawAnimation } from './draw/animation.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
@@ -29,6 +32,7 @@ import { exists } from './framework/files.js';
 import { type InputFile, openFor } from './framework/input.js';
 import { option, pathArgument } from './framework/option.js';
 import { perform } from './framework/perform.js';
+import { OWN_FACTS } from './framework/result.js';
 import { chainFor, strategyOption } from './options/chain.js';
 import {
   asChainOptions,
@@ -141,21 +145,22 @@ export const declare: Declare = (command, context, toAction) => {
       }).conflicts(['at', 'link', 'ends', 'animate']),
     )
     .action(
-      toAction(async (what, options) => {
+      toAction(OWN_FACTS, async (what, options) => {
         if (options.animate) assertAnimatable(options);
         const drawn = await draw(context, what, options);
         const firstProcess = options.firstProcess ?? (drawn.first || undefined);
         const valueNames = options.valueNames ?? drawn.valueNames;
         const form = { ...options, firstProcess, valueNames };
+        const { facts } = drawn;
         if ('animation' in drawn)
-          return { outcome: 'holds', document: drawAnimation(drawn.animation, form), form };
+          return { outcome: 'holds', document: drawAnimation(drawn.animation, form), form, facts };
         if (options.animate) throw usageError('--animate requires a chain');
         if ((options.blankExecutions ?? options.blankWitnesses) !== undefined && !drawn.isStrip)
           throw usageError(
             '--blank-executions and --blank-witnesses require a row of executions',
             'select part of a chain with --strip, or give at least three executions',
           );
-        return { outcome: 'holds', picture: () => drawn.picture, form };
+        return { outcome: 'holds', picture: () => drawn.picture, form, facts };
       }),
     );
 };
@@ -165,6 +170,7 @@ type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimat
   readonly first?: number | undefined;
   readonly valueNames?: readonly string[] | undefined;
   readonly isStrip?: boolean;
+  readonly facts: () => Facts;
 };
 
 /**
@@ -184,7 +190,11 @@ async function draw(
       return drawGiven(context, givenExecutions(what, { ...others, failures }), others);
     assertTextbookAnswers(others.question, 'an execution with Byzantine failures');
     const { byzantinePicture } = await import('./draw/byzantine.js');
-    return { picture: byzantinePicture(what, others), first: others.first };
+    return {
+      picture: byzantinePicture(what, others),
+      first: others.first,
+      facts: () => ({ executions: what }),
+    };
   }
   if (failures === 'clean-crash')
     throw cleanCrashError('--failures clean-crash requires an execution');
@@ -233,7 +243,7 @@ async function drawByzantineProof(
   const checked = await windowsOf(options, file);
   const [picture, { fault }] = [ringOf(checked, file?.name), checked];
   if (fault) await context.note((style) => `${renderDiagnostic(fault, file?.name, style)}\n`);
-  return { picture };
+  return { picture, facts: () => ringFacts(picture, fault === undefined) };
 }
 
 async function drawGenerated(
@@ -259,7 +269,10 @@ async function drawGenerated(
   const [from, to] = selection ? rangeIn(chain, selection) : [0n, last];
   if (options.animate) assertShort(to - from);
   if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS)
-    return { picture: lemmasOf(chain.derivation) };
+    return {
+      picture: lemmasOf(chain.derivation),
+      facts: () => ({ model, links: exactNumber(last) }),
+    };
   const { arrangement = 'strip' } = selection ?? {};
   return drawExcerpt(context, generatedExcerpt(chain, from, to), arrangement, options);
 }
@@ -316,20 +329,21 @@ async function drawExcerpt(
   arrangement: Arrangement,
   options: Omit<DrawOptions, 'failures'>,
 ): Promise<Drawn> {
-  const naming = { first: options.first ?? 0, valueNames: valueNamesOf(excerpt.model) };
+  const facts = (): Facts => excerptFacts(excerpt, options);
+  const common = { first: options.first ?? 0, valueNames: valueNamesOf(excerpt.model), facts };
   const highlight = highlightedProcess(options, excerpt.model.n);
   if (options.animate)
-    return { animation: animationOf(excerpt, { ...options, highlight }), ...naming };
+    return { animation: animationOf(excerpt, { ...options, highlight }), ...common };
   if (options.ends) {
     const broken = brokenLink(excerpt);
     if (broken !== undefined)
       throw usageError(`--ends: link ${broken} is invalid`, 'draw it without --ends to see why');
-    return { picture: endsPicture(excerpt, { ...options, highlight }), ...naming };
+    return { picture: endsPicture(excerpt, { ...options, highlight }), ...common };
   }
   const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
   const listed = options.blankExecutions;
   const blankIndices = listed === undefined ? undefined : blankIndicesIn(excerpt, listed);
   const work = chainPicture(excerpt, arrangement, { ...options, highlight, blankIndices });
   const picture = await perform(context, task, work);
-  return { picture, isStrip: arrangement === 'strip', ...naming };
+  return { picture, isStrip: arrangement === 'strip', ...common };
 }

@@ -1,6 +1,6 @@
 import { readableText } from '../input/bytes.js';
+import { isIncomplete } from '../input/code-kinds.js';
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
-import { isIncomplete } from '../input/incomplete-codes.js';
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import { isUnparsed } from '../lower-bound/chain/chain-judge.js';
@@ -22,6 +22,7 @@ import { type InputFile, openFor } from './framework/input.js';
 import { pathArgument } from './framework/option.js';
 import { assertApplicable } from './framework/option-rules.js';
 import { perform } from './framework/perform.js';
+import { DIAGNOSTICS, OWN_FACTS, selected } from './framework/result.js';
 import { type ExecutionOptions, withExecutions } from './options/chain.js';
 import {
   failuresOrByzantineOption,
@@ -70,7 +71,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(formatOption(FORMATS))
     .addOption(outputOption())
     .addHelpText('after', HELP)
-    .action(toAction((file, options) => expandFile(context, file, options)));
+    .action(toAction(OWN_FACTS, (file, options) => expandFile(context, file, options)));
 };
 
 interface ExpandOptions extends Partial<ModelOptions>, QuestionOptions, ExecutionOptions {
@@ -113,6 +114,7 @@ async function expandFile(
   }
   return {
     outcome: isIncomplete(expanded.code) ? 'incomplete' : 'fails',
+    facts: () => selected({ diagnostics: [expanded] }, DIAGNOSTICS),
     findings: [{ source: file.name, diagnostic: expanded }],
     error: ({ style }) => `${renderDiagnostic(expanded, file.name, style)}\n`,
   };

@@ -11,6 +11,7 @@ import { usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Files } from './framework/files.js';
+import { NO_RESULT } from './framework/result.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Explain an error, with an example and a fix', 'explain link.view-differs'],
@@ -22,7 +23,7 @@ export const declare: Declare = (command, { files }, toAction) => {
   withExamples(command, EXAMPLES)
     .description('Explains a diagnostic code: what it means, what causes it and how to fix it.')
     .argument('[code]', 'a code such as link.view-differs, or a group such as link')
-    .action(toAction((code) => explain(code, files)));
+    .action(toAction(NO_RESULT, (code) => explain(code, files)));
 };
 
 const ALL_CODES = Object.keys(CODES) as readonly Code[];

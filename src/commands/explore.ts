@@ -3,8 +3,10 @@ import { generatedChainSubject } from '../explorer/subject/generated-chain.js';
 import type { GeneratedChain } from '../explorer/subject/subject.js';
 import { commandOf } from '../isolation/load/modules.js';
 import { isAdversary } from '../lower-bound/failures/adversary.js';
+import type { Answer } from '../report/answer.js';
 import { shellWord } from '../text/shell.js';
 import { windowsSubject } from './byzantine.js';
+import { pageFacts } from './explore/facts.js';
 import { fileSubject, problemSubject } from './explore/file-subject.js';
 import type { SubjectOptions } from './explore/options.js';
 import { type CommandError, usageError } from './framework/command-error.js';
@@ -13,6 +15,7 @@ import type { Declare, OutputForm } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { option, pathArgument } from './framework/option.js';
 import { assertApplicable } from './framework/option-rules.js';
+import { OWN_FACTS } from './framework/result.js';
 import {
   ALGORITHMS,
   coinOption,
@@ -114,7 +117,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(async (file, typed) => {
+      toAction(OWN_FACTS, async (file, typed) => {
         const hasAlgorithm = (typed.algorithm ?? typed.exec) !== undefined;
         const algorithm = hasAlgorithm ? referenceOf(typed.algorithm, typed) : undefined;
         const options = { ...typed, algorithm };
@@ -122,10 +125,12 @@ export const declare: Declare = (command, context, toAction) => {
         if (!hasAlgorithm) assertApplicable(options, 'proofPage');
         const given = Object.keys(typed).filter((it) => command.getOptionValueSource(it) === 'cli');
         const isLesson = file === undefined && given.every((it) => it === 'output');
+        const form = formOf(options.output, given, isLesson);
+        if (file !== undefined) return { ...(await filePage(context, file, options)), form };
         const page = await (isLesson
           ? generatedPage(context, { ...options, processes: 4, faulty: 2 })
-          : subjectPage(context, file, options));
-        return { outcome: 'holds', page, form: formOf(options.output, given, isLesson) };
+          : generatedPage(context, options, 'proof'));
+        return { outcome: 'holds', page, form };
       }),
     );
 };
@@ -152,20 +157,15 @@ function proofOptions({ failures, ...others }: GivenOptions): OrByzantine<Subjec
   return { ...others, failures };
 }
 
-/** The page for what the user chose to explore: a file, an algorithm or a generated proof. */
-async function subjectPage(
-  context: Context,
-  file: string | undefined,
-  options: GivenOptions,
-): Promise<string> {
-  if (file === undefined) return generatedPage(context, options, 'proof');
+async function filePage(context: Context, file: string, options: GivenOptions): Promise<Answer> {
   if (/\.(py|[cm]?[jt]s)$/.test(file))
     throw usageError(
       'this file is an algorithm, but explore expects a chain, a proof, a run or a log',
       'test it with "sameview refute FILE -n 4 -f 2", or step through it with --algorithm FILE',
     );
   const subject = await fileSubject(context, file, proofOptions(options));
-  return explorerPage(subject, await context.pageAssets());
+  const page = explorerPage(subject, await context.pageAssets());
+  return { outcome: 'holds', page, facts: () => pageFacts(subject) };
 }
 
 /** The page for a generated chain or an algorithm. @throws CommandError */

@@ -19,6 +19,7 @@ import { type HelpExample, withExamples } from './framework/examples.js';
 import { option } from './framework/option.js';
 import { assertApplicable } from './framework/option-rules.js';
 import { performWithinLimit } from './framework/perform.js';
+import { OWN_FACTS } from './framework/result.js';
 import { FORMATS, type GenerateOptions } from './generate/options.js';
 import { assertBuilt, withExecutions } from './options/chain.js';
 import {
@@ -91,7 +92,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(async (options) => {
+      toAction(OWN_FACTS, async (options) => {
         const isChosen = command.getOptionValueSource('strategy') === 'cli';
         const strategy = isChosen ? options.strategy : undefined;
         const document = options.between

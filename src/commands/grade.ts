@@ -25,6 +25,7 @@ import { writeFilled } from './grade/filled-gradebook.js';
 import { gradeAll, rulesFiles } from './grade/grade-all.js';
 import { loadAssignment } from './grade/load-assignment.js';
 import { backUp, writeFeedback } from './grade/outputs.js';
+import { GRADE_RESULT } from './grade/result.js';
 import { listSubmittedFiles } from './grade/submitted-files.js';
 import { strategyOption } from './options/chain.js';
 import { faultyOption, processesOption, roundsOption } from './options/model.js';
@@ -150,7 +151,9 @@ export const declare: Declare = (command, context, toAction) => {
     )
     .addHelpText('after', HELP)
     .action(
-      toAction((sheet, path, options) => grade(context, sheet, path, options as GradeOptions)),
+      toAction(GRADE_RESULT, (sheet, path, options) =>
+        grade(context, sheet, path, options as GradeOptions),
+      ),
     );
 };
 

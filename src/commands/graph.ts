@@ -22,6 +22,7 @@ import { type HelpExample, withExamples } from './framework/examples.js';
 import { onFigure } from './framework/ignored-options.js';
 import { option } from './framework/option.js';
 import { performWithinLimit } from './framework/perform.js';
+import { reportFields } from './framework/result.js';
 import {
   type AlgorithmModelOptions,
   algorithmModelOf,
@@ -72,6 +73,17 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Export the problem for a SAT solver', 'graph -n 3 -f 1 --export dimacs'],
 ];
 
+const RESULT = reportFields(
+  'verdict',
+  'model',
+  'executions',
+  'facets',
+  'views',
+  'components',
+  'shortest',
+  'eccentricity',
+);
+
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withModel(withExamples(command, EXAMPLES))
     .description(
@@ -117,7 +129,7 @@ export const declare: Declare = (command, context, toAction) => {
   withPicture(baseCommand, FORMATS)
     .addHelpText('after', HELP)
     .action(
-      toAction(async (options) => {
+      toAction(RESULT, async (options) => {
         const answer = await graph(context, options);
         const error = () =>
           `incomplete: the graph has more than ${grouped(limitOf(options))} states (--limit)\n`;

@@ -8,6 +8,7 @@ import { faultAnswer, provenAnswer } from '../report/chain/check-answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import { shellWord, type UserShell } from '../text/shell.js';
 import type { AsyncWork } from '../work.js';
+import { CHECK_RESULT } from './check/result.js';
 import { readResultFile } from './check/result-file.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
@@ -45,7 +46,7 @@ export const declare: Declare = (command, context, toAction) => {
       }),
     )
     .action(
-      toAction(async (paths, { missing = false, claim, why }) => {
+      toAction(CHECK_RESULT, async (paths, { missing = false, claim, why }) => {
         const files = (await Promise.all(paths.map((it) => resultsIn(context.files, it)))).flat();
         const task = { doing: 'read', unit: 'results', total: files.length };
         const merged = await perform(context, task, mergeFiles(context, files, claim, missing));
@@ -61,9 +62,10 @@ function missingShardsAnswer(
   paths: readonly string[],
   shell?: UserShell,
 ): Answer {
-  if (merged.kind === 'accepted') return { outcome: 'holds' };
-  if (merged.kind === 'incomplete') return { outcome: 'holds', document: missingList(merged) };
   const { text, ...answer } = answerOf(merged, paths, shell);
+  const listed = { outcome: 'holds', data: answer.data! } as const;
+  if (merged.kind === 'accepted') return listed;
+  if (merged.kind === 'incomplete') return { ...listed, document: missingList(merged) };
   return { ...answer, error: text! };
 }
 

@@ -14,6 +14,7 @@ import { type HelpExample, withExamples } from './framework/examples.js';
 import { type Files, unwritable } from './framework/files.js';
 import { needsShell } from './framework/host.js';
 import { option } from './framework/option.js';
+import { NO_RESULT } from './framework/result.js';
 import { chainStarter } from './new/chain-starter.js';
 import {
   chainFailuresOption,
@@ -114,7 +115,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      toAction((kind, words, options) => {
+      toAction(NO_RESULT, (kind, words, options) => {
         if (kind === 'scenario') return scenario(context, words, options);
         if (words.length > 0)
           throw usageError(

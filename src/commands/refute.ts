@@ -35,6 +35,7 @@ import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
 import { option } from './framework/option.js';
+import { DIAGNOSTICS, reportFields } from './framework/result.js';
 import {
   algorithmArgument,
   COIN_HINT,
@@ -89,6 +90,18 @@ const EXAMPLES: readonly HelpExample[] = [
     'refute floodset -n 7 -f 5 --random --seed 1 --accept-unproven',
   ],
 ];
+
+/** Which counterexample is found first is no result, nor is the property that it violates. */
+const RESULT = reportFields(
+  'verdict',
+  'model',
+  'problem',
+  'assumptions.kind',
+  'lastDecisions.round',
+  'sometimes.name',
+  'sometimes.status',
+  ...DIAGNOSTICS,
+);
 
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
@@ -189,7 +202,7 @@ export const declare: Declare = (command, context, toAction) => {
       for (const option of command.options) option.makeOptionMandatory(false);
     })
     .action(
-      toAction((algorithm, options) =>
+      toAction(RESULT, (algorithm, options) =>
         options.list ? bundledList() : refute(context, referenceOf(algorithm, options), options),
       ),
     );

@@ -24,6 +24,7 @@ import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
 import { readAsOneLine, STDIN } from './framework/input.js';
 import { option, withTraits } from './framework/option.js';
+import { DIAGNOSTICS, type ResultOf, reportOf, selected } from './framework/result.js';
 import {
   algorithmArgument,
   coinOption,
@@ -72,6 +73,13 @@ const EXAMPLES: readonly HelpExample[] = [
     'run random-threshold 01 -f 1 --trials 1000 --seed 1',
   ],
 ];
+
+/** With --trials, the decisions are those for one of the random coins. */
+const RESULT: ResultOf = (answer) => {
+  const report = reportOf(answer)!;
+  const outcome = report['trials'] ? [] : ['decisions', 'violations.property'];
+  return selected(report, ['verdict', 'model', 'problem', 'execution', ...outcome, ...DIAGNOSTICS]);
+};
 
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
@@ -129,7 +137,9 @@ export const declare: Declare = (command, context, toAction) => {
   )
     .addHelpText('after', HELP)
     .action(
-      toAction((one, two, options) => run(context, ...argumentsOf(one, two, options), options)),
+      toAction(RESULT, (one, two, options) =>
+        run(context, ...argumentsOf(one, two, options), options),
+      ),
     );
 };
 
@@ -149,7 +159,9 @@ async function run(
   if (!hasFigure) return { ...answer, form: reportForm(options) };
   const drawn = { ...replayed, violation: replayed.violations[0], first: firstInCauses(options) };
   const figure = await figureReply(answer.outcome, drawn, options);
-  return reporter === 'human' ? figure : { ...answer, form: { reporter }, attachment: figure };
+  return reporter === 'human'
+    ? { ...figure, data: answer.data! }
+    : { ...answer, form: { reporter }, attachment: figure };
 }
 
 /** Removes what was computed for the figure alone. */

@@ -12,6 +12,7 @@ import { scenarioSchema } from '../scenario/scenario.js';
 import { jsonDocument } from '../text/json.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { NO_RESULT } from './framework/result.js';
 
 const SCHEMAS = {
   chain: chainSchema,
@@ -57,5 +58,10 @@ export const declare: Declare = (command, _, toAction) => {
       ),
     )
     .addHelpText('after', HELP)
-    .action(toAction((format) => ({ outcome: 'holds', document: jsonDocument(SCHEMAS[format]) })));
+    .action(
+      toAction(NO_RESULT, (format) => ({
+        outcome: 'holds',
+        document: jsonDocument(SCHEMAS[format]),
+      })),
+    );
 };

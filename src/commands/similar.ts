@@ -10,6 +10,7 @@ import { visible } from '../text/escape.js';
 import { CommandError } from './framework/command-error.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { reportFields } from './framework/result.js';
 import { executionArgument, parseArgument } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
@@ -30,6 +31,8 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Compare a send omission with a receive omission', "similar '0000 p0!1-p3' '0000 p3?1-p0'"],
 ];
 
+const RESULT = reportFields('similar', 'connected', 'model', 'witnesses');
+
 export const declare: Declare = (command, _, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
@@ -46,7 +49,7 @@ export const declare: Declare = (command, _, toAction) => {
     .addOption(jsonOption())
     .addHelpText('after', HELP)
     .action(
-      toAction((first, second, options) =>
+      toAction(RESULT, (first, second, options) =>
         similar(expandExecutionNames([first, second], options), options),
       ),
     );

@@ -16,6 +16,7 @@ import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { option } from './framework/option.js';
 import { perform } from './framework/perform.js';
+import { reportFields } from './framework/result.js';
 import {
   type AlgorithmModelOptions,
   agreementOption,
@@ -52,6 +53,16 @@ const EXAMPLES: readonly HelpExample[] = [
   ],
   ['Save both halves of the answer', 'solve -n 3 -f 1 --chain lower.chain --algorithm upper.mjs'],
 ];
+
+const RESULT = reportFields(
+  'verdict',
+  'model',
+  'problem',
+  'rounds',
+  'atLeast',
+  'atMost',
+  'deadline',
+);
 
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
@@ -101,7 +112,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(option('--signatures', '', { group: 'byzantine' }).hideHelp())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
-    .action(toAction((options) => answer(context, options)));
+    .action(toAction(RESULT, (options) => answer(context, options)));
 };
 
 interface SolveOptions extends AlgorithmModelOptions, QuestionOptions, EvidenceFiles {

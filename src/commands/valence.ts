@@ -18,6 +18,7 @@ import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { option } from './framework/option.js';
+import { DIAGNOSTICS, reportFields } from './framework/result.js';
 import {
   algorithmArgument,
   coinOption,
@@ -58,6 +59,16 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Draw the tree of configurations', 'valence floodset -n 4 -f 2 -o tree.svg'],
 ];
 
+const RESULT = reportFields(
+  'verdict',
+  'model',
+  'bivalentInputs',
+  'initial.execution',
+  'initial.valence',
+  'along.valence',
+  ...DIAGNOSTICS,
+);
+
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
@@ -83,7 +94,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(reporterOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(async (one, two, options): Promise<Reply> => {
+      toAction(RESULT, async (one, two, options): Promise<Reply> => {
         const { reporter } = options;
         const asked = { ...options, output: options.output === '-' ? undefined : options.output };
         const hasFigure = isDrawn(asked);
@@ -101,6 +112,7 @@ export const declare: Declare = (command, context, toAction) => {
         );
         const drawn: Reply = {
           outcome: answer.outcome,
+          data: answer.data!,
           picture: () => valenceTree(valences),
           form: { ...options, reporter: 'human', json: undefined },
         };

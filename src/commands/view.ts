@@ -15,6 +15,7 @@ import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { option } from './framework/option.js';
 import { perform } from './framework/perform.js';
+import { reportFields } from './framework/result.js';
 import { executionArgument, parseArgument } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
@@ -50,7 +51,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(jsonOption())
     .addHelpText('after', HELP)
     .action(
-      toAction((text, options) =>
+      toAction(reportFields('model', 'processes'), (text, options) =>
         view(context, expandExecutionNames([text], options)[0]!, options),
       ),
     );

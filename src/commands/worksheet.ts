@@ -9,12 +9,14 @@ import {
   FIRST_EDITION,
   type Worksheet,
 } from '../exercises/worksheet.js';
+import type { Facts } from '../report/answer.js';
 import { list } from '../text/list.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { option, withTraits } from './framework/option.js';
+import { OWN_FACTS } from './framework/result.js';
 import { pathsIn } from './grade/student-files.js';
 import { strategyOption } from './options/chain.js';
 import { faultyOption, modelOf, processesOption, roundsOption } from './options/model.js';
@@ -54,7 +56,7 @@ export const declare: Declare = (command, context, toAction) => {
   for (const it of OPTIONS()) command.addOption(it);
   command
     .addHelpText('after', HELP)
-    .action(toAction((given) => writeWorksheets(context, given as WorksheetOptions)));
+    .action(toAction(OWN_FACTS, (given) => writeWorksheets(context, given as WorksheetOptions)));
 };
 
 /**
@@ -87,10 +89,16 @@ async function writeWorksheets(context: Context, options: WorksheetOptions): Pro
   const record = recorded && (await recordOf(files, recorded, variants[0]!.texts, options));
   for (const note of notesOn(variants[0]!, shared, options)) await context.note(`${note}\n`);
   // A command returns one reply, so each output becomes the attachment of the next.
-  return [...replies, ...(record ? [record] : [])].reduce((attachment, it) => ({
+  const reply = [...replies, ...(record ? [record] : [])].reduce((attachment, it) => ({
     ...it,
     attachment,
   }));
+  const facts = (): Facts => ({
+    exercises: variants.map(({ exercises }) => exercises.map((it) => it.given)),
+    students: roster?.students.map(({ name, variant }) => ({ name, variant })),
+  });
+  // Without a seed, every run gives other exercises.
+  return options.seed === undefined ? reply : { ...reply, facts };
 }
 
 /** Warnings for the instructor. `shared` lists the exercises that some variants have in common. */

@@ -17,6 +17,8 @@ export interface Answer {
   readonly textHasPicture?: boolean;
   /** The machine-readable form. */
   readonly data?: object;
+  /** What a figure, page or document shows, for an answer without `data`. */
+  readonly facts?: (() => Facts) | undefined;
   /** For reporters: one finding per file, algorithm or case that was checked. */
   readonly findings?: readonly Finding[];
   /** For reporters: the points in all, if they are not the sum of the findings' points. */
@@ -32,6 +34,9 @@ export interface Answer {
   readonly documents?: Readonly<Record<string, () => Content>>;
 }
 
+/** The result of a command as plain data, without wording or statistics. */
+export type Facts = Readonly<Record<string, unknown>>;
+
 /** A string, or text that is streamed because it may not fit in memory. */
 export type Content = string | Pieces;
 
@@ -44,6 +49,7 @@ export interface Pieces {
   readonly task: TaskDescription;
   readonly pieces: Iterable<string> | Iterable<Uint8Array>;
   readonly done?: () => number;
+  readonly facts?: () => Facts;
 }
 
 /** The display that text is rendered for. `width` is omitted if lines can be any length. */
@@ -58,6 +64,8 @@ export interface Screen {
  */
 export type Finding = {
   readonly source: string;
+  /** The name of the test, if an error may point to another source than the one being tested. */
+  readonly name?: string;
   /** For a graded answer: its points, and what its author is told about it. */
   readonly score?: () => {
     readonly name: string;

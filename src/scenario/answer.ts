@@ -1,12 +1,13 @@
+import { isAbsolute, join } from 'node:path';
+import type { Position } from '../input/diagnostic.js';
 import type { Answer, Finding } from '../report/answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import type { Style } from '../report/style.js';
 import { count } from '../text/count.js';
 import { visible } from '../text/escape.js';
-import { causeIn } from './cause.js';
 import type { PipelineResult } from './pipeline.js';
 import { isMishap } from './record.js';
-import { type BrokenScenario, type FoundScenario, jsonIn, type ScenarioOutcome } from './replay.js';
+import type { BrokenScenario, FoundScenario, ScenarioOutcome } from './replay.js';
 import type { Scenario } from './scenario.js';
 
 /** A scenario that was replayed. */
@@ -52,32 +53,47 @@ function isFailure({ differences, isUpdated }: ScenarioOutcome): boolean {
  * A failure points to the error that the command found, if there is one, or else to the scenario.
  */
 function findingOf({ found, outcome }: ReplayedScenario): Finding {
-  const { manifest, folder, scenario } = found;
+  const { manifest, scenario } = found;
   if (!isFailure(outcome)) return { source: manifest, conclusion: scenario.title };
-  const cause = outcome.result && causeIn(outcome.result, folder);
-  const differences = outcome.differences.join('; ');
+  const cause = outcome.result && causeIn(outcome.result, found);
+  const differences = firstLines(outcome.differences).join('; ');
   const message = cause ? `${cause.message} (${manifest}: ${differences})` : differences;
   const hint = `the command was: ${scenario.run}`;
   const diagnostic = { code: 'scenario.differs', at: cause?.at ?? START, message, hint } as const;
-  return { source: cause?.file ?? manifest, diagnostic };
+  return { source: cause?.file ?? manifest, name: manifest, diagnostic };
+}
+
+/** The first error that a command found in an input file, with the file's path from here. */
+function causeIn(
+  { reports }: PipelineResult,
+  { folder, scenario: { directory = '.' } }: FoundScenario,
+): { readonly file: string; readonly at: Position; readonly message: string } | undefined {
+  const { source, diagnostic } = reports.find((it) => it.cause)?.cause ?? {};
+  if (source === undefined || diagnostic?.at === undefined) return undefined;
+  const file = [directory, source].reduce(
+    (from, to) => (isAbsolute(to) ? to : join(from, to)),
+    folder,
+  );
+  return { file, at: diagnostic.at, message: `${diagnostic.code}: ${diagnostic.message}` };
 }
 
 const START = { line: 1, column: 1 };
 
 /** One line per scenario, with its differences below. `width` is the longest name's length. */
 export function scenarioText(
-  { name, folder, scenario }: FoundScenario,
+  found: FoundScenario,
   outcome: ScenarioOutcome,
   width: number,
   style: Style,
 ): string {
+  const { name, scenario } = found;
   const { differences, printed, needsOutput, result, isUpdated, seconds } = outcome;
   const fails = isFailure(outcome);
   const mark = fails ? style.bad('FAIL') : isUpdated ? style.warning('new ') : style.good('ok  ');
   const time = style.faint(`(${seconds.toFixed(1)} s)`);
   const lines = isUpdated
     ? changeLines(scenario, differences)
-    : [...(fails && result ? reasonLines(result, folder) : []), ...differences];
+    : [...(fails && result ? reasonLines(result, found) : []), ...firstLines(differences)];
   const details = lines.map((it) => `      ${visible(it)}\n`).join('');
   const shown = needsOutput && fails ? excerpt(printed) : '';
   const heading = `${mark}  ${visible(name).padEnd(width)}  ${visible(scenario.title)}`;
@@ -85,16 +101,18 @@ export function scenarioText(
 }
 
 /** What the command itself says about a result that is not the expected one. */
-function reasonLines(result: PipelineResult, folder: string): readonly string[] {
-  const cause = causeIn(result, folder);
+function reasonLines(result: PipelineResult, found: FoundScenario): readonly string[] {
+  const cause = causeIn(result, found);
   if (cause) return [`${cause.file}:${cause.at.line}: ${cause.message}`];
-  const { claim, conclusion } = Object(jsonIn(result.stdout));
-  return claim === 'similar' ? String(conclusion).split('. ', 1) : [];
+  const { verdict, claim, start, end } = result.reports.at(-1)?.facts ?? {};
+  const isUnfinished = verdict === 'accepted' && claim === 'similar';
+  return isUnfinished ? [`a valid chain from ${start} to ${end}, but not the lower bound`] : [];
 }
 
 /** The differences of an updated scenario, whose expectation used to be that of `earlier`. */
 function changeLines(earlier: Scenario, differences: readonly string[]): readonly string[] {
-  const hadProof = Object(earlier.expect.json).claim === 'bound';
+  if (differences.length === 0) return ['added the facts that the command declares as its result'];
+  const hadProof = Object(earlier.expect.result ?? earlier.expect.json).claim === 'bound';
   const losesProof = hadProof && differences.some((it) => it.startsWith('/claim '));
   return [
     ...differences.map((it) => it.replace(', expected ', ', was ')),
@@ -102,16 +120,17 @@ function changeLines(earlier: Scenario, differences: readonly string[]): readonl
   ];
 }
 
-/** Maximum number of output lines shown. */
+/** Maximum number of differences, or of output lines, that are shown. */
 const MAX_LINES = 12;
 
-function excerpt(printed: string): string {
-  const lines = printed.trimEnd().split('\n');
-  if (printed.trim() === '') return '      (no output)\n';
+function firstLines(lines: readonly string[]): readonly string[] {
   const more = lines.length - MAX_LINES;
-  const shown = lines
-    .slice(0, MAX_LINES)
-    .concat(more > 0 ? [`… and ${count(more, 'more line')}`] : []);
+  return more > 0 ? [...lines.slice(0, MAX_LINES), `… and ${count(more, 'more line')}`] : lines;
+}
+
+function excerpt(printed: string): string {
+  if (printed.trim() === '') return '      (no output)\n';
+  const shown = firstLines(printed.trimEnd().split('\n'));
   return `      output:\n${shown.map((it) => `        ${visible(it)}\n`).join('')}`;
 }
 

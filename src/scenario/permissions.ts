@@ -1,4 +1,5 @@
-import nodePath, { type PlatformPath, resolve } from 'node:path';
+import { realpath } from 'node:fs/promises';
+import nodePath, { basename, dirname, join, type PlatformPath, resolve } from 'node:path';
 
 /**
  * What the commands of a scenario may do. They may always read. Only a trusted scenario may run
@@ -7,15 +8,26 @@ import nodePath, { type PlatformPath, resolve } from 'node:path';
 export interface ScenarioPermissions {
   readonly folder: string;
   readonly isTrusted: boolean;
+  /** If set, the commands run there, among the user's files, so what they write is discarded. */
+  readonly directory?: string | undefined;
 }
 
 /** The environment variable that tells a command its rights. No scenario can change it. */
 const PERMISSIONS_VARIABLE = 'SAMEVIEW_SCENARIO';
 
+/** The variable that is set if a command's output files are discarded. */
+export const DISCARD_VARIABLE = 'SAMEVIEW_SCENARIO_DISCARD';
+
+/** The variable that names the file for a command's `CommandReport`. */
+export const REPORT_VARIABLE = 'SAMEVIEW_SCENARIO_REPORT';
+
 type Environment = Readonly<Record<string, string | undefined>>;
 
-export function environmentOf({ folder, isTrusted }: ScenarioPermissions): Environment {
-  return { [PERMISSIONS_VARIABLE]: `${isTrusted ? 'trusted' : 'stranger'}:${resolve(folder)}` };
+export function environmentOf({ folder, isTrusted, directory }: ScenarioPermissions): Environment {
+  return {
+    [PERMISSIONS_VARIABLE]: `${isTrusted ? 'trusted' : 'stranger'}:${resolve(folder)}`,
+    [DISCARD_VARIABLE]: directory === undefined ? undefined : 'true',
+  };
 }
 
 /** The rights of a command; undefined if no scenario runs it. */
@@ -24,8 +36,16 @@ export function permissionsIn(environment: Environment): ScenarioPermissions | u
   return folder === undefined ? undefined : { folder, isTrusted: trust === 'trusted' };
 }
 
+/** Whether a path is a folder or lies below it. Use this for every such check. */
 export function isWithin(folder: string, path: string, paths: PlatformPath = nodePath): boolean {
   const relativePath = paths.relative(folder, path);
   // On Windows, there is no relative path to another drive or to a network share.
   return !paths.isAbsolute(relativePath) && relativePath.split(paths.sep)[0] !== '..';
+}
+
+/** Resolves the symbolic links in the part of an absolute path that exists. */
+export async function realPathOf(path: string): Promise<string> {
+  return realpath(path).catch(async () =>
+    dirname(path) === path ? path : join(await realPathOf(dirname(path)), basename(path)),
+  );
 }

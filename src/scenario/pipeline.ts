@@ -1,6 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { environmentOf, type ScenarioPermissions } from './permissions.js';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Diagnostic } from '../input/diagnostic.js';
+import type { Facts } from '../report/answer.js';
+import { environmentOf, REPORT_VARIABLE, type ScenarioPermissions } from './permissions.js';
 
 const PROGRAM = createRequire(import.meta.url).resolve('#program');
 
@@ -15,6 +20,21 @@ export interface PipelineResult {
   readonly exit: number;
   readonly stdout: string;
   readonly stderr: string;
+  /** One for each command. It is empty if the command ended without an answer. */
+  readonly reports: readonly CommandReport[];
+}
+
+/** What a command tells its scenario. It goes through a file, so it never mixes with the output. */
+export interface CommandReport {
+  /** The result that the command declares, if it has one. */
+  readonly facts?: Facts | undefined;
+  /** Why the command could not run. */
+  readonly failure?: Diagnostic | undefined;
+  /** The first error with a position in an input. */
+  readonly cause?: { readonly source: string; readonly diagnostic: Diagnostic } | undefined;
+  /** The values of the arguments and options that are declared as paths. */
+  readonly inputs?: readonly string[];
+  readonly outputs?: readonly string[];
 }
 
 /** The pipeline was stopped or could not start; the message says why. */
@@ -35,8 +55,13 @@ export async function runPipeline(
   const timeoutError = new PipelineStopped(`timed out after ${seconds} s`);
   const timer = setTimeout(() => end.abort(timeoutError), seconds * 1000);
   const combinedSignal = AbortSignal.any([signal, end.signal]);
+  let scratch: string | undefined;
   try {
-    const stages = commands.map((words) => start(words, permissions, combinedSignal));
+    if (!existsSync(permissions.directory ?? '.'))
+      throw new Error(`no folder ${permissions.directory}`);
+    scratch = mkdtempSync(join(tmpdir(), 'sameview-'));
+    const files = commands.map((_, i) => join(scratch!, `${i}.json`));
+    const stages = commands.map((words, i) => start(words, permissions, files[i]!, combinedSignal));
     for (const [i, stage] of stages.entries()) connect(stages[i - 1], stage);
     const [stdout, stderrs, exits] = await Promise.all([
       textOf(stages.at(-1)?.stdout, end),
@@ -44,13 +69,23 @@ export async function runPipeline(
       Promise.all(stages.map(exitOf)),
     ]);
     if (end.signal.aborted) throw end.signal.reason;
-    return { exit: exits.at(-1) ?? 0, stdout, stderr: stderrs.join('') };
+    return {
+      exit: exits.at(-1) ?? 0,
+      stdout,
+      stderr: stderrs.join(''),
+      reports: files.map(reportIn),
+    };
   } catch (error) {
     end.abort();
     throw error instanceof PipelineStopped ? error : notStarted(error);
   } finally {
     clearTimeout(timer);
+    if (scratch) rmSync(scratch, { recursive: true, force: true });
   }
+}
+
+function reportIn(file: string): CommandReport {
+  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
 }
 
 function notStarted(error: unknown): PipelineStopped {
@@ -62,11 +97,17 @@ function notStarted(error: unknown): PipelineStopped {
 function start(
   words: readonly string[],
   permissions: ScenarioPermissions,
+  reportFile: string,
   signal: AbortSignal,
 ): ChildProcess {
-  const env = { ...process.env, ...environmentOf(permissions), NO_COLOR: '1' };
+  const env = {
+    ...process.env,
+    ...environmentOf(permissions),
+    [REPORT_VARIABLE]: reportFile,
+    NO_COLOR: '1',
+  };
   const stage = spawn(process.execPath, [PROGRAM, ...words], {
-    cwd: permissions.folder,
+    cwd: permissions.directory ?? permissions.folder,
     env,
     detached: true,
     stdio: ['pipe', 'pipe', 'pipe'],

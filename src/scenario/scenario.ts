@@ -3,13 +3,14 @@ import { documentReader } from '../input/document.js';
 import type { Chunks } from '../input/input.js';
 import { MAX_LINE_BYTES } from '../input/lines.js';
 import { read, WholeReader } from '../input/reader.js';
+import type { Facts } from '../report/answer.js';
 import { commandLineFault } from './command-line.js';
 
 /** The JSON Schema of `scenario.json`, which describes a scenario. */
 export const scenarioSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
   title: 'sameview/scenario 1',
-  description: 'A command line, run in the folder of this file, and its expected result.',
+  description: 'A command line and its expected result.',
   type: 'object',
   properties: {
     format: { const: 'sameview/scenario' },
@@ -20,10 +21,21 @@ export const scenarioSchema = {
       minLength: 1,
       description: 'Commands without the program name, as in "generate -n 3 -f 1 | check -".',
     },
+    directory: {
+      type: 'string',
+      minLength: 1,
+      description:
+        'The working directory, relative to the folder of this file, which is the default. ' +
+        'If it is given, output files are discarded.',
+    },
     expect: {
       type: 'object',
       properties: {
         exit: { type: 'integer', description: 'The exit code of the last command.' },
+        result: {
+          type: 'object',
+          description: 'Facts that the last command declares as its result. Each must be equal.',
+        },
         json: {
           description:
             'The JSON expected on standard output. Objects may have additional fields, but ' +
@@ -52,8 +64,10 @@ export const scenarioSchema = {
 export interface Scenario {
   readonly title: string;
   readonly run: string;
+  readonly directory?: string;
   readonly expect: {
     readonly exit: number;
+    readonly result?: Facts;
     readonly json?: unknown;
     readonly stdout?: readonly string[];
     readonly stderr?: readonly string[];

@@ -32,6 +32,7 @@ import { renderJudgement } from '../report/refute/judgement.js';
 import { type Reproduction, reproductionOf, runCommand } from '../report/refute/reproduce.js';
 import { WAIVERS } from '../report/refute/side-effects.js';
 import { PLAIN } from '../report/style.js';
+import { isWithin } from '../scenario/permissions.js';
 import { shellOf } from '../text/shell.js';
 
 /** Options for `expectCorrect`. Only `n` and `f` are required. */
@@ -176,7 +177,7 @@ function nameInShell(reference: string): string {
   const { path, name } = readReference(reference, process.cwd());
   if (!isFile(path) || commandOf(reference)) return reference;
   const relativePath = relative(process.cwd(), resolve(path));
-  const file = relativePath.startsWith('..') ? relativePath : `./${relativePath}`;
+  const file = isWithin(process.cwd(), path) ? `./${relativePath}` : relativePath;
   return `${file}${name === undefined ? '' : `#${name}`}`;
 }
 

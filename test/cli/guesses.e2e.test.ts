@@ -121,7 +121,7 @@ test.each([
 
 test.each([
   ['view alpha^1', 'alpha^1 requires -n'],
-  ['view alpha_7^1 -n 3', 'there is no execution alpha_7^1 with n=3'],
+  ['view alpha_7^1 -n 3', 'there is no execution α_7^1 with n=3'],
   ['run floodset 0000 -n 3 -f 1', '-n is 3, but the execution has 4 inputs'],
 ])('the command "%s" is rejected with an explanation', async (line, message) => {
   expect(await run(line)).toMatchObject({ exit: 2, stderr: expect.stringContaining(message) });

@@ -6,7 +6,6 @@ import {
   judgeSketch,
   type Sketch,
 } from '../../src/lower-bound/sketch/judge-sketch.js';
-import { differences } from '../../src/scenario/replay.js';
 import { runToEnd } from '../../src/work.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
@@ -98,15 +97,6 @@ describe.each([
     const { stdout } = await sameview(['grade', ...files, '--single', '--json']);
     expect(JSON.parse(stdout).students[0].points).toBe(0);
     expect(stdout).toContain(code);
-  });
-
-  test.each([
-    ['', { stdout: ['sketch'] }],
-    ['--json', { json: { verdict: 'sketch' } }],
-  ])('fails a scenario for check %s that does not expect one', async (option, expected) => {
-    const result = await run(`check - ${option}`, HEADER + text);
-    expect(differences(result, { exit: 0 })).toHaveLength(1);
-    expect(differences(result, { exit: 0, ...expected })).toEqual([]);
   });
 });
 

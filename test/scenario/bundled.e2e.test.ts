@@ -3,7 +3,7 @@ import { findScenarios } from '../../src/cli/commands/scenarios/find.js';
 import { shellHost } from '../../src/cli/node-host.js';
 import { contextOf } from '../../src/commands/framework/respond.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
-import { differences } from '../../src/scenario/replay.js';
+import { differences } from '../../src/scenario/differences.js';
 import { pipeline } from '../cli/pipeline.js';
 import { testIo } from '../io.js';
 
@@ -13,6 +13,6 @@ test.each(bundled.map((found) => [found.name, found.scenario.title, found] as co
   'the bundled scenario %s passes: %s',
   async (_name, _title, { folder, scenario }) => {
     const result = await pipeline(commandsOf(scenario.run), folder);
-    expect(differences(result, scenario.expect)).toEqual([]);
+    expect(differences({ ...result, reports: [] }, scenario.expect)).toEqual([]);
   },
 );

@@ -24,14 +24,21 @@ function repository() {
   return { cwd, run, edit, manifest: () => JSON.parse(read('checks/a/scenario.json')) };
 }
 
+const STORED = { format: 'sameview/scenario', version: 1, title: 'T', expect: { exit: 0 } };
+
 const breakLink = (text: string) => text.replace('~p2 000 p0@1', '~p1 000 p0@1');
 
 test('a recorded scenario passes, and has no wording or statistics', () => {
   const { run, manifest } = repository();
   const { text } = run('new scenario checks/a -- npx sameview check proof.chain');
   expect(text).toContain('exit code 0 (accepted, proves the bound)');
-  expect(manifest()).toMatchObject({ run: 'check ../../proof.chain --json' });
-  expect(Object.keys(manifest().expect.json)).toEqual(['verdict', 'claim', 'model', 'diagnostics']);
+  expect(manifest()).toMatchObject({ run: 'check proof.chain', directory: '../..' });
+  expect(Object.keys(manifest().expect.result)).toEqual([
+    'verdict',
+    'claim',
+    'model',
+    'diagnostics',
+  ]);
   expect(run('scenarios checks').exit).toBe(0);
   run('generate -n 3 -f 1 --strategy shortest -o proof.chain --force');
   expect(run('scenarios checks').exit).toBe(0);
@@ -57,30 +64,32 @@ test('GitHub and JUnit reports point to the broken line of the chain', () => {
   run('new scenario checks/a -- check proof.chain');
   edit('proof.chain', breakLink);
   expect(run('scenarios checks --reporter github').text).toMatch(/file=proof.chain,line=6\b/);
-  expect(run('scenarios checks --reporter junit').text).toContain('proof.chain:6:2');
+  expect(run('scenarios checks --reporter junit').text).toMatch(
+    /name="checks.a.scenario.json">.*proof.chain:6:2/s,
+  );
 });
 
 test('--update records a new result, and keeps what was written by hand', () => {
   const { run, edit, manifest } = repository();
-  run('new scenario checks/a -- check proof.chain');
+  run('new scenario checks/a -- check proof.chain --json');
   const byHand = manifest();
   byHand.title = 'Our proof';
-  Object.assign(byHand.expect, { stdout: ['proof.chain'] }).json.links = 15;
+  Object.assign(byHand.expect, { stdout: ['proof.chain'], json: { links: 15 } });
   edit('checks/a/scenario.json', () => JSON.stringify(byHand));
   edit('proof.chain', breakLink);
   const { exit, text } = run('scenarios checks --update');
   expect([exit, text]).toEqual([0, expect.stringContaining('"rejected", was "accepted"')]);
   expect(text).toContain('no longer requires a proof');
   expect(manifest()).toMatchObject({ title: 'Our proof', expect: { stdout: ['proof.chain'] } });
-  expect(manifest().expect.json).toMatchObject({
-    links: 1,
+  expect(manifest().expect.json).toEqual({ links: 1 });
+  expect(manifest().expect.result).toMatchObject({
     diagnostics: [{ code: 'link.view-differs', at: { line: 6 } }],
   });
   expect(run('scenarios checks').exit).toBe(0);
 });
 
 test.each([
-  ['a missing file', (it: string) => it.replace('../../proof', 'lost')],
+  ['a missing file', (it: string) => it.replaceAll('proof.chain', 'lost.chain')],
   [
     'a text that was expected by hand',
     (it: string) => it.replace('"exit"', '"stdout":["?"],"exit"'),
@@ -95,10 +104,10 @@ test.each([
 });
 
 test.each([
-  ["'generate -n 4 -f 1 | sameview check -'", { json: { claim: 'bound' } }],
-  ['refute floodset -n 3 -f 1 -r 1', { exit: 1, json: { verdict: 'refuted' } }],
-  ['solve -n 3 -f 1', { json: { verdict: 'solved', rounds: 2 } }],
-  ['generate -n 2 -f 1', { exit: 2, stderr: ['bound.not-provable'] }],
+  ["'generate -n 4 -f 1 | sameview check -'", { result: { claim: 'bound' } }],
+  ['refute floodset -n 3 -f 1 -r 1', { exit: 1, result: { verdict: 'refuted' } }],
+  ['solve -n 3 -f 1', { result: { verdict: 'solved', rounds: 2 } }],
+  ['generate -n 2 -f 1', { exit: 2, result: { diagnostics: [{ code: 'bound.not-provable' }] } }],
   ['draw proof.chain', { exit: 0 }],
 ])('the command %s is recorded and replayed', (command, expected) => {
   const { run, manifest } = repository();
@@ -123,7 +132,47 @@ test.each([
   ['new scenario checks/a check -n 3 -f 1', 'and then "--"'],
   ['new scenario checks/a -- check lost.chain', 'file.unreadable'],
   ['new scenario checks/a -- chek proof.chain', 'usage'],
+  ["new scenario checks/a -- 'expand lost.proof | check -'", 'file.unreadable'],
   ['scenarios --update', 'requires a folder'],
 ])('%s is rejected with the reason', (line, words) => {
   expect(repository().run(line)).toMatchObject({ exit: 2, text: expect.stringContaining(words) });
+});
+
+test.each(['mine.mjs', "--exec 'node mine.mjs'"])(
+  '--update does not accept that the file of %s is gone',
+  (algorithm) => {
+    const { cwd, run, manifest } = repository();
+    mkdirSync(join(cwd, 'checks/a'), { recursive: true });
+    const stored = { ...STORED, run: `refute ${algorithm} -n 3 -f 1 --json` };
+    writeFileSync(join(cwd, 'checks/a/scenario.json'), JSON.stringify(stored));
+    expect(run('scenarios checks --trust --update').exit).toBe(1);
+    expect(manifest()).toEqual(stored);
+  },
+);
+
+test('a scenario without facts rejects a sketch, and --update adds its facts', () => {
+  const { cwd, run, edit, manifest } = repository();
+  mkdirSync(join(cwd, 'checks/a'), { recursive: true });
+  const stored = { ...STORED, run: 'check ../../proof.chain' };
+  writeFileSync(join(cwd, 'checks/a/scenario.json'), JSON.stringify(stored));
+  edit('proof.chain', () => 'n=3 f=1\nα^0 ≈ α^n');
+  expect(run('scenarios checks')).toMatchObject({
+    exit: 1,
+    text: expect.stringContaining('only a sketch'),
+  });
+  run('generate -n 3 -f 1 -o proof.chain');
+  expect(run('scenarios checks --update').text).toContain('added the facts');
+  expect(manifest()).toMatchObject({ ...stored, expect: { result: { claim: 'bound' } } });
+  expect(run('scenarios checks --update').text).toContain('all as expected');
+});
+
+test('nothing is saved if the replay gives another result', () => {
+  const { cwd, run } = repository();
+  // The second load fails, because the folder exists by then.
+  writeFileSync(join(cwd, 'once.mjs'), "import fs from 'node:fs'; fs.mkdirSync('loaded');");
+  const { text } = run('new scenario checks/a --trust -- run once.mjs 000 -f 1');
+  expect([text, existsSync(join(cwd, 'checks'))]).toEqual([
+    expect.stringContaining('nothing was saved'),
+    false,
+  ]);
 });

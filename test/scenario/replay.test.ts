@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
-import { differences } from '../../src/scenario/replay.js';
+import { differences } from '../../src/scenario/differences.js';
 
 const found = (result: Partial<Parameters<typeof differences>[0]>) => ({
   exit: 0,
   stdout: '',
   stderr: '',
+  reports: [],
   ...result,
 });
 

@@ -1,6 +1,7 @@
 import { Readable, Writable } from 'node:stream';
 import type { Declare } from '../../commands/framework/declaration.js';
 import { type HelpExample, withExamples } from '../../commands/framework/examples.js';
+import { NO_RESULT } from '../../commands/framework/result.js';
 import { serve } from '../../language-server/server.js';
 import type { Io } from '../io.js';
 
@@ -26,7 +27,7 @@ export const declareLsp =
       .option('--clientProcessId <id>', 'exit when the process with this ID exits')
       .addHelpText('after', HELP)
       .action(
-        toAction(async () => {
+        toAction(NO_RESULT, async () => {
           const output = new Writable({
             write: (chunk, _, next) => void io.stdout.write(chunk).then(() => next(), next),
           });

@@ -4,6 +4,7 @@ import type { Declare } from '../../commands/framework/declaration.js';
 import { type HelpExample, withExamples } from '../../commands/framework/examples.js';
 import type { Stream } from '../../commands/framework/host.js';
 import { option } from '../../commands/framework/option.js';
+import { NO_RESULT } from '../../commands/framework/result.js';
 import { withCompletions } from '../../commands/options/completions.js';
 import { numberBetween } from '../../commands/options/number.js';
 import { reporterOption } from '../../commands/reporters/report.js';
@@ -66,7 +67,7 @@ export const declareScenarios =
       .addOption(reporterOption())
       .addHelpText('after', HELP)
       .action(
-        toAction(async (paths, { timeout, trust, update, reporter }) => {
+        toAction(NO_RESULT, async (paths, { timeout, trust, update, reporter }) => {
           assertNoScenario(io);
           if (update && paths.length === 0)
             throw usageError('--update requires a folder', 'name the folder with your scenarios');

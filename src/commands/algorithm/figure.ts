@@ -83,7 +83,7 @@ export async function withCounterexample(
   }
   const all = { ...figure, ...(verdict.attachment && { attachment: verdict.attachment }) };
   return output === '-'
-    ? { ...all, outcome: verdict.outcome, error: verdict.text! }
+    ? { ...all, outcome: verdict.outcome, data: verdict.data!, error: verdict.text! }
     : { ...verdict, attachment: all };
 }
 

@@ -1,12 +1,15 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { type Chain, Walk } from '../../lower-bound/chain/chain.js';
+import { at, type Chain, Walk } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
 import { type ChainFormat, chainWriter } from '../../lower-bound/chain/format/write.js';
 import { type ChainHeading, heading } from '../../lower-bound/chain/heading.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { type Shard, type Stretch, stretchOf } from '../../lower-bound/chain/shard/shard.js';
-import type { Pieces } from '../../report/answer.js';
+import { normalizeModel } from '../../lower-bound/chain/variant.js';
+import type { Facts, Pieces } from '../../report/answer.js';
 import { renameProcesses } from '../../report/pictures/naming.js';
+import { exactNumber } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
 import type { ExecutionOptions } from '../options/chain.js';
 
@@ -29,7 +32,16 @@ export function chainText(chain: Chain, options: ChainOutput): Pieces {
   const pieces = chainChunks(chain, range, options, (count) => {
     links = count;
   });
-  return { task, pieces, done: () => links };
+  const facts = (): Facts => {
+    const [start, end] = [range.from, range.to].map((i) => formatExecution(at(chain, i).execution));
+    return {
+      model: normalizeModel(chain.model),
+      start,
+      end,
+      links: exactNumber(range.to - range.from),
+    };
+  };
+  return { task, pieces, done: () => links, facts };
 }
 
 function rangeOf(chain: Chain, { from = 0n, count, shard }: ChainOutput): Stretch {

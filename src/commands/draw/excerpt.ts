@@ -69,6 +69,7 @@ export async function fileExcerpt(
       assertChainDrawable(read.excerpt.model, read.excerpt.steps.length);
       return {
         ...read.excerpt,
+        hasLabels: true,
         steps: read.excerpt.steps.map((it) => ({
           ...it,
           name: zeroBasedName(it.name, input.reading.first),

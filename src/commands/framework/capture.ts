@@ -1,12 +1,12 @@
 import { once } from '../../collections/lazy.js';
 import { readableText } from '../../input/bytes.js';
 import type { Chunks } from '../../input/input.js';
-import type { Answer, Finding } from '../../report/answer.js';
-import { jsonDocument } from '../../text/json.js';
+import type { Finding } from '../../report/answer.js';
 import type { System } from './context.js';
 import { type CommandHost, EXIT, type Stream } from './host.js';
 import { MemorySink } from './memory-files.js';
 import { type FileNote, respond } from './respond.js';
+import { reportOf } from './result.js';
 import { FILE_SCREEN } from './write-answer.js';
 
 /** The result of a command line, and what it would print in a shell. */
@@ -49,7 +49,7 @@ export async function capture(
     if (output.isFull) break;
   }
   const { answer } = responses.at(-1)!;
-  const data = once(() => dataOf(answer));
+  const data = once(() => reportOf(answer));
   return {
     exit: EXIT[answer.outcome],
     stdout: readableText(printed!),
@@ -61,9 +61,4 @@ export async function capture(
     findings: responses.flatMap((it) => it.answer.findings ?? []),
     notes: responses.flatMap((it) => it.notes),
   };
-}
-
-function dataOf({ data, documents }: Answer): Captured['data'] {
-  const json = data ? jsonDocument(data) : documents?.['json']?.();
-  return json && JSON.parse(typeof json === 'string' ? json : [...json.pieces].join(''));
 }

@@ -3,6 +3,8 @@ import type { Answer } from '../../report/answer.js';
 import type { PictureSize } from '../options/picture.js';
 import type { Reporter } from '../reporters/report.js';
 import type { Context } from './context.js';
+import type { GivenPath } from './option.js';
+import type { ResultOf } from './result.js';
 
 /**
  * Declares a command's arguments and options, and wraps its handler in `toAction`. The handler
@@ -10,8 +12,9 @@ import type { Context } from './context.js';
  */
 export type Declare = (command: Command, context: Context, toAction: ToAction) => void;
 
-/** Turns a function that returns an answer into a commander action. */
+/** Turns a function that returns an answer into a commander action, and declares its result. */
 export type ToAction = <A extends unknown[]>(
+  result: ResultOf,
   answer: (...given: A) => Reply | Promise<Reply>,
 ) => (...given: A) => Promise<void>;
 
@@ -39,4 +42,7 @@ export interface CommandAnswer {
   readonly command: string;
   readonly answer: Answer;
   readonly form: OutputForm;
+  /** For scenarios: what the main answer's result is, and which paths the command was given. */
+  readonly result?: ResultOf;
+  readonly paths?: readonly GivenPath[];
 }

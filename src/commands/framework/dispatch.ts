@@ -15,7 +15,7 @@ import { quotedFor } from './examples.js';
 import { GET_STARTED, groupOptions, HELP_LAYOUT, useShortHelp } from './help.js';
 import { type CommandHost, needsShell } from './host.js';
 import { ignoredOptionNotes } from './ignored-options.js';
-import { option, traitsOf } from './option.js';
+import { option, pathsOf, traitsOf } from './option.js';
 import { checkOptions } from './option-rules.js';
 import { versionText } from './version.js';
 
@@ -54,13 +54,14 @@ export async function dispatch(
     });
   let answers: readonly CommandAnswer[] = [];
   const toAction: ToAction =
-    (answer) =>
+    (result, answer) =>
     async (...given) => {
       // Commander passes the command after its arguments and options.
       const command = given.at(-1) as CommandUnknownOpts;
       await checkOptions(command, context.files);
       await checkExtension(context, command);
-      answers = answersIn(await answer(...given), command);
+      const all = answersIn(await answer(...given), command);
+      answers = all.with(-1, { ...all.at(-1)!, result, paths: pathsOf(command) });
       for (const note of ignoredOptionNotes(command, answers)) await context.note(note);
     };
   await declareProgram(program, commandsToLoad(argv), hostCommands, (declareCommand, command) =>

@@ -33,7 +33,7 @@ export function assertApplicable(options: object, ...subjects: readonly CommandS
   for (const subject of subjects) {
     const option = givenIn(options).find((it) => traitsOf(it).notFor?.includes(subject));
     const [error, hint]: readonly string[] = SUBJECTS[subject];
-    if (option) throw usageError(`${option.long} ${error}`, hint);
+    if (option) throw usageError(`${option.short ?? option.long} ${error}`, hint);
   }
 }
 

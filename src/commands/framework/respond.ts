@@ -1,8 +1,8 @@
 import { Reading, type ReadingNote } from '../../input/reading.js';
-import type { Answer } from '../../report/answer.js';
 import { visible } from '../../text/escape.js';
 import { CommandError } from './command-error.js';
 import type { Context } from './context.js';
+import type { CommandAnswer } from './declaration.js';
 import { dispatch } from './dispatch.js';
 import type { CommandHost } from './host.js';
 import { STDIN } from './input.js';
@@ -16,8 +16,7 @@ export interface FileNote extends ReadingNote {
   readonly source: string;
 }
 
-interface Responded {
-  readonly answer: Answer;
+interface Responded extends CommandAnswer {
   readonly notes: readonly FileNote[];
 }
 
@@ -36,11 +35,11 @@ export async function respond(given: readonly string[], host: CommandHost): Prom
     for (const answered of all) await writeAnswer(host, answered, notes, sources);
     for (const { source, at, message } of notes)
       await context.note(`${visible(`${source}:${at.line}:${at.column}: note: ${message}`)}\n`);
-    return { answer: all.at(-1)!.answer, notes };
+    return { ...all.at(-1)!, notes };
   } catch (error) {
     host.signal.throwIfAborted();
     if (!(error instanceof CommandError)) throw error;
-    return { answer: await reportError(argv, host, error, sources), notes: [] };
+    return { ...(await reportError(argv, host, error, sources)), notes: [] };
   }
 }
 
@@ -50,12 +49,12 @@ export async function reportError(
   host: CommandHost,
   error: CommandError,
   sources = new Sources(host.files),
-): Promise<Answer> {
+): Promise<CommandAnswer> {
   const { errorAnswer } = await import('../reporters/error-answer.js');
   const answered = errorAnswer(argv, error);
   if (error.source && error.text) sources.add(error.source, error.text);
   await writeAnswer(host, answered, [], sources);
-  return answered.answer;
+  return answered;
 }
 
 /** The part of the host that commands can use. It has no output streams. */

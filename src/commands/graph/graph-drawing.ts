@@ -1,5 +1,9 @@
 import type { Model } from '../../kernel/model/model.js';
-import { similarityGraph } from '../../lower-bound/similarity-graph/similarity-graph.js';
+import { writtenModel } from '../../lower-bound/chain/variant.js';
+import {
+  componentsOf,
+  similarityGraph,
+} from '../../lower-bound/similarity-graph/similarity-graph.js';
 import type { Answer } from '../../report/answer.js';
 import { graphPicture } from '../../report/pictures/graph-picture.js';
 import { grouped } from '../../text/count.js';
@@ -27,7 +31,15 @@ export async function graphDrawing(context: Context, model: Model): Promise<Answ
   const search = similarityGraph(model, undefined, MAX_STATES);
   const graph = await performWithinLimit(context, { doing: 'searching' }, search);
   if (graph instanceof LimitReached || graph.facetCount > MAX_FACETS) throw graphTooLarge();
-  return { outcome: 'holds', picture: () => graphPicture(graph) };
+  const components = componentsOf(graph);
+  const isConnected = components.find(graph.zero) === components.find(graph.one);
+  const data = {
+    verdict: isConnected ? 'connected' : 'disconnected',
+    model: writtenModel(model),
+    facets: graph.facetCount,
+    components: components.sets,
+  };
+  return { outcome: 'holds', data, picture: () => graphPicture(graph) };
 }
 
 function graphTooLarge(): CommandError {

@@ -8,6 +8,7 @@ import { type HelpExample, withExamples } from '../framework/examples.js';
 import { sourceName } from '../framework/input.js';
 import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
+import { reportFields } from '../framework/result.js';
 import { numberBetween } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { reporterOption } from '../reporters/report.js';
@@ -43,12 +44,15 @@ export const declareCut: Declare = (recover, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', CUT_HELP)
     .action(
-      toAction(async (file, checkpoints, options) => {
-        const named = await readRunFile(context, file, options);
-        const through = checkpoints.map((word) => checkpointNamed(named, word));
-        assertOnePerProcess(through, checkpoints);
-        return cutAnswer(sourceName(file), named, through);
-      }),
+      toAction(
+        reportFields('consistency', 'orphans', 'inTransit'),
+        async (file, checkpoints, options) => {
+          const named = await readRunFile(context, file, options);
+          const through = checkpoints.map((word) => checkpointNamed(named, word));
+          assertOnePerProcess(through, checkpoints);
+          return cutAnswer(sourceName(file), named, through);
+        },
+      ),
     );
 };
 
@@ -98,7 +102,7 @@ export const declareZigzag: Declare = (recover, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', ZIGZAG_HELP)
     .action(
-      toAction(async (file, from, to, options) => {
+      toAction(reportFields('paths', 'complete'), async (file, from, to, options) => {
         const named = await readRunFile(context, file, options);
         const ends = { from: checkpointNamed(named, from), to: checkpointNamed(named, to ?? from) };
         const search = findZigzagPaths(patternOf(named.run), ends, options.limit);

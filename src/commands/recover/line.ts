@@ -26,6 +26,7 @@ import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { sourceName } from '../framework/input.js';
 import { option } from '../framework/option.js';
+import { reportFields } from '../framework/result.js';
 import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
@@ -47,6 +48,17 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Find the recovery line if p0 crashes', 'recover line demo.run --crash p0'],
   ['Treat two messages as logged', 'recover line demo.run --crash p0 --logged m3,m5'],
 ];
+
+const RESULT = reportFields(
+  'verdict',
+  'crashed',
+  'line.process',
+  'line.state',
+  'line.checkpoint',
+  'line.eventsKept',
+  'inTransit',
+  'useless',
+);
 
 export const declareLine: Declare = (recoverCommand, context, toAction) => {
   const baseCommand = withExamples(runFileCommand(recoverCommand, 'line', true), EXAMPLES)
@@ -73,7 +85,7 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
     .action(
-      toAction(async (file, options) => {
+      toAction(RESULT, async (file, options) => {
         const read = await readRunFile(context, file, options);
         const drawn = namingOf(options)?.processes;
         const run = options.crash === undefined ? read : crashedRun(read, options.crash, drawn);

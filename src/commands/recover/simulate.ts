@@ -16,6 +16,7 @@ import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
+import { reportFields } from '../framework/result.js';
 import { withCompletions } from '../options/completions.js';
 import { itemsOf } from '../options/list.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';
@@ -36,6 +37,14 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Compare all policies', 'recover simulate --processes 4 --messages 200 --seed 7'],
   ['Plot the work lost in each crash', 'recover simulate -o policies.svg'],
 ];
+
+const RESULT = reportFields(
+  'workload',
+  'policies.policy',
+  'policies.checkpoints',
+  'policies.useless',
+  'policies.dominoes',
+);
 
 export const declareSimulate: Declare = (recover, context, toAction) => {
   withExamples(recover.command('simulate'), EXAMPLES)
@@ -79,7 +88,7 @@ export const declareSimulate: Declare = (recover, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(async ({ policy, theme, ...options }) => {
+      toAction(RESULT, async ({ policy, theme, ...options }) => {
         const asked = { ...options, policies: policy };
         return formatOf(FORMATS, options) === 'run'
           ? { outcome: 'holds', documents: { run: () => singlePolicyRun(asked) } }

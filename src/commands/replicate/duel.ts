@@ -8,6 +8,7 @@ import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
+import { NO_RESULT } from '../framework/result.js';
 import { numberBetween } from '../options/number.js';
 import { withPicture } from '../options/picture.js';
 import { assertLeaders, fillOption, leadersOption, serversOption } from './cluster-options.js';
@@ -46,7 +47,7 @@ export const declareDuel: Declare = (replicate, context, toAction) => {
   withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
     .addHelpText('after', HELP)
     .action(
-      toAction(async ({ servers, leaders, fill, limit, messages }) => {
+      toAction(NO_RESULT, async ({ servers, leaders, fill, limit, messages }) => {
         assertLeaders(leaders, servers);
         const cluster = { servers, leaders, slots: undefined, fill, broken: undefined };
         const task = { doing: 'tried', unit: 'actions' };

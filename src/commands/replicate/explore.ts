@@ -20,6 +20,7 @@ import { usageError } from '../framework/command-error.js';
 import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
+import { reportFields } from '../framework/result.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
@@ -55,7 +56,7 @@ export const declareExplore: Declare = (replicate, context, toAction) => {
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
     .action(
-      toAction(async (options) => {
+      toAction(reportFields('outcome.kind'), async (options) => {
         const task = { doing: 'visited', unit: 'states' };
         const exploration = await perform(context, task, explore(instanceOf(options), options));
         return explorationAnswer(exploration, formatOf(FORMATS, options), options);

@@ -4,6 +4,7 @@ import { livenessFinding } from '../../report/replication/findings.js';
 import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
+import { reportFields } from '../framework/result.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { reporterOption } from '../reporters/report.js';
 import { instanceCommand, instanceOf } from './cluster-options.js';
@@ -41,7 +42,7 @@ export const declareLive: Declare = (replicate, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(async (options) => {
+      toAction(reportFields('outcome.kind'), async (options) => {
         const task = { doing: 'visited', unit: 'states' };
         const liveness = await perform(context, task, stableLeader(instanceOf(options), options));
         return {

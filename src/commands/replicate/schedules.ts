@@ -6,6 +6,7 @@ import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
+import { reportFields } from '../framework/result.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { reporterOption } from '../reporters/report.js';
@@ -60,18 +61,21 @@ export const declareSchedules: Declare = (replicate, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(async ({ servers, leaders = servers, slots, fill, break: broken, ...options }) => {
-        assertLeaders(leaders, servers);
-        const cluster = { servers, leaders, slots, fill, broken };
-        const task = { doing: 'ran', unit: 'schedules', total: options.count };
-        const { totals, last } = await perform(context, task, runSchedules(cluster, options));
-        return {
-          outcome: totals.found === undefined ? 'holds' : 'fails',
-          text: ({ style }) => schedulesText(totals, style),
-          data: totals,
-          findings: [schedulesFinding(totals)],
-          documents: { trace: () => formatTrace(traceOf(cluster, last)) },
-        };
-      }),
+      toAction(
+        reportFields('schedules', 'found.violation.kind'),
+        async ({ servers, leaders = servers, slots, fill, break: broken, ...options }) => {
+          assertLeaders(leaders, servers);
+          const cluster = { servers, leaders, slots, fill, broken };
+          const task = { doing: 'ran', unit: 'schedules', total: options.count };
+          const { totals, last } = await perform(context, task, runSchedules(cluster, options));
+          return {
+            outcome: totals.found === undefined ? 'holds' : 'fails',
+            text: ({ style }) => schedulesText(totals, style),
+            data: totals,
+            findings: [schedulesFinding(totals)],
+            documents: { trace: () => formatTrace(traceOf(cluster, last)) },
+          };
+        },
+      ),
     );
 };

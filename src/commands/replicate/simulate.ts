@@ -5,6 +5,7 @@ import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
+import { reportFields } from '../framework/result.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { themeOption } from '../options/picture.js';
@@ -19,6 +20,8 @@ const EXAMPLES: readonly HelpExample[] = [
 
 const HELP = `
 Exit codes: 0 success, 2 usage error.`;
+
+const RESULT = reportFields('cluster', 'results.backOff', 'results.contests');
 
 export const declareSimulate: Declare = (replicate, context, toAction) => {
   withExamples(replicate.command('simulate'), EXAMPLES)
@@ -52,7 +55,7 @@ export const declareSimulate: Declare = (replicate, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(async ({ servers, leaders, fill, theme, ...options }) => {
+      toAction(RESULT, async ({ servers, leaders, fill, theme, ...options }) => {
         assertLeaders(leaders, servers);
         const cluster = { servers, leaders, slots: undefined, fill, broken: undefined };
         const { trials, horizon, seed } = options;

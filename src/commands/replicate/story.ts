@@ -17,6 +17,7 @@ import type { Declare, OutputForm } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { type InputFile, openFor, sourceName } from '../framework/input.js';
 import { option, pathArgument } from '../framework/option.js';
+import { reportFields } from '../framework/result.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
@@ -39,6 +40,14 @@ const HELP = `
 "sameview schema replication" prints the story format.
 
 Exit codes: 0 safe, 1 safety violated, 2 invalid input or usage.`;
+
+const RESULT = reportFields(
+  'verdict',
+  'after.server',
+  'after.executed',
+  'after.store',
+  'after.log',
+);
 
 export const declareStory: Declare = (replicate, context, toAction) => {
   const baseCommand = replicate
@@ -75,7 +84,7 @@ export const declareStory: Declare = (replicate, context, toAction) => {
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
     .action(
-      toAction(async (path, options) => {
+      toAction(RESULT, async (path, options) => {
         rejectTextOptions(options);
         const played = await playStoryFile(await openFor(context, path, 'replicate'));
         const answer = storyAnswer(played, sourceName(path), options);

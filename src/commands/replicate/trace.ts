@@ -16,6 +16,7 @@ import { type HelpExample, withExamples } from '../framework/examples.js';
 import { openFile } from '../framework/input.js';
 import { option, pathArgument } from '../framework/option.js';
 import { otherCommand } from '../framework/other-command.js';
+import { DIAGNOSTICS, reportFields } from '../framework/result.js';
 import { withPicture } from '../options/picture.js';
 import { headerIn, headerOption } from '../options/trace.js';
 import { reporterOption } from '../reporters/report.js';
@@ -45,6 +46,8 @@ const MISSING_HEADER_ADVICE = 'use --header if it is in another file, and --pars
 /** The figure formats. Report formats are selected with --reporter. */
 const FORMATS = ['text', ...FIGURE_FORMATS] as const;
 
+const RESULT = reportFields('verdict', 'servers', 'chosen', 'executed', ...DIAGNOSTICS);
+
 export const declareTrace: Declare = (replicate, context, toAction) => {
   const baseCommand = replicate
     .command('trace')
@@ -72,7 +75,7 @@ export const declareTrace: Declare = (replicate, context, toAction) => {
     .addOption(reporterOption());
   withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
     .addHelpText('after', HELP)
-    .action(toAction((path, options) => checkTraceFile(context, path, options)));
+    .action(toAction(RESULT, (path, options) => checkTraceFile(context, path, options)));
 };
 
 interface TraceOptions extends OutputForm, MessagesChoice {
@@ -99,7 +102,8 @@ async function checkTraceFile(
   if (!other && (picture.slots || picture.format !== undefined || picture.output !== '-')) {
     const trace = await recordTrace(file.input, settings);
     if (trace.kind === 'invalid') throw new CommandError(trace.diagnostic, file.name);
-    return { ...drawTrace(trace, file.name, picture), form: picture };
+    const data = traceAnswer(file.name, trace.verdict).data!;
+    return { ...drawTrace(trace, file.name, picture), data, form: picture };
   }
   const verdict = other ? toInvalid(other) : await verifyTrace(file.input, settings);
   return { ...traceAnswer(file.name, verdict), form: { reporter } };

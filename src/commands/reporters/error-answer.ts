@@ -1,9 +1,10 @@
-import { isIncomplete } from '../../input/incomplete-codes.js';
+import { isIncomplete } from '../../input/code-kinds.js';
 import type { Answer } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { REFUTATION, RUN_RESULT, VALENCE } from '../../report/refute/formats.js';
 import type { CommandError } from '../framework/command-error.js';
 import type { CommandAnswer } from '../framework/declaration.js';
+import { DIAGNOSTICS, reportFields } from '../framework/result.js';
 import { isReporter, type Reporter } from './report.js';
 
 /** The JSON headers of the commands for which `--json` is short for `--reporter json`. */
@@ -28,7 +29,12 @@ export function errorAnswer(
     data: { ...HEADERS[command], verdict: 'invalid', source, diagnostics: [diagnostic] },
     findings: [{ source: source ?? `sameview ${command}`, diagnostic }],
   };
-  return { command, answer, form: { reporter: reporterIn(argv) } };
+  return {
+    command,
+    answer,
+    result: reportFields(...DIAGNOSTICS),
+    form: { reporter: reporterIn(argv) },
+  };
 }
 
 function reporterIn(argv: readonly string[]): Reporter {

@@ -13,7 +13,7 @@ export function gradescope({ findings, total }: Report): string {
 function testOf(finding: Finding): object {
   const isPassed = 'conclusion' in finding;
   const { name, points, most, feedback } = finding.score?.() ?? {
-    name: finding.source,
+    name: finding.name ?? finding.source,
     points: Number(isPassed),
     most: 1,
     feedback: isPassed ? finding.conclusion : finding.diagnostic.message,

@@ -17,8 +17,9 @@ export function junit({ command, findings }: Report): string {
 }
 
 function testCase(command: string, finding: Finding): readonly string[] {
+  const { source, name = source } = finding;
   return [
-    `    <testcase classname="sameview.${command}" name="${escapeXml(finding.source)}">`,
+    `    <testcase classname="sameview.${command}" name="${escapeXml(name)}">`,
     `      ${resultOf(finding)}`,
     '    </testcase>',
   ];

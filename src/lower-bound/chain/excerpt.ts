@@ -7,6 +7,8 @@ import type { ForcedDecision } from './forced-decision.js';
 export interface Excerpt {
   readonly model: Model;
   readonly steps: readonly NumberedStep[];
+  /** Whether the names are the labels of a file, instead of sameview's own wording. */
+  readonly hasLabels?: true;
   /** The decision that the chain up to the first execution forces in it, if that is known. */
   readonly forced?: ForcedDecision | undefined;
 }

@@ -293,7 +293,10 @@ function longName({ name, index }: NumberedStep): readonly string[] {
 }
 
 /** How execution `i` relates to the previous one, and which processes can distinguish them. */
-function linkTo({ model, steps }: Excerpt, i: number): Pick<DrawnLink, 'relation' | 'differ'> {
+export function linkTo(
+  { model, steps }: Excerpt,
+  i: number,
+): Pick<DrawnLink, 'relation' | 'differ'> {
   const [before, step] = [steps[i - 1], steps[i]];
   const result = before && step && similarity(model, before.execution, step.execution);
   if (result?.kind !== 'compared') throw new Error('an excerpt has an execution that is not valid');

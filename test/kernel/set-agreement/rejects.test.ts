@@ -189,7 +189,7 @@ test.each<[options: string, exit: number, told: string]>([
   ['-n 5 -f 2 --agreement 2 --from 1', 2, 'usage: --from applies to chains'],
   ['-n 5 -f 2 --agreement 2 --count 1', 2, 'usage: --count applies to chains'],
   ['-n 5 -f 2 --agreement 2 --shard 1/2', 2, 'usage: --shard applies to chains'],
-  ['-n 5 -f 2 --agreement 2 --strategy short', 2, 'usage: --strategy short'],
+  ['-n 5 -f 2 --agreement 2 --strategy short', 2, 'usage: --strategy applies'],
   ['-n 0 -f 0 --agreement 2', 2, 'model.processes'],
   ['-n 5 -f 6 --agreement 2', 2, 'model.faulty'],
   ['-n 5 -f 2 -r 1001 --agreement 2', 2, 'model.rounds'],

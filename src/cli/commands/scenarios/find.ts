@@ -7,6 +7,7 @@ import type { Context } from '../../../commands/framework/context.js';
 import { reasonOf, unreadable } from '../../../commands/framework/files.js';
 import { openFor } from '../../../commands/framework/input.js';
 import { diagnosticOf } from '../../../input/diagnostic.js';
+import { isWithin } from '../../../scenario/permissions.js';
 import type { BrokenScenario, FoundScenario } from '../../../scenario/replay.js';
 import { readScenario } from '../../../scenario/scenario.js';
 import { closest } from '../../../text/closest.js';
@@ -91,10 +92,9 @@ async function scenarioIn(
     const result = await readScenario(input);
     if (result.kind === 'invalid') return { manifest, diagnostic: result.diagnostic };
     const folder = dirname(manifest);
-    const bundled = relative(BUNDLED, folder);
-    const isBundled = !bundled.startsWith('..');
+    const isBundled = isWithin(BUNDLED, folder);
     return {
-      name: isBundled ? bundled : folder,
+      name: isBundled ? relative(BUNDLED, folder) : folder,
       folder,
       isTrusted: isBundled || isTrusted,
       manifest,

@@ -1,13 +1,16 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { usageError } from '../../../commands/framework/command-error.js';
+import { isDeepStrictEqual } from 'node:util';
+import { type CommandError, usageError } from '../../../commands/framework/command-error.js';
 import type { ScenarioRequest } from '../../../commands/framework/context.js';
 import { unwritable } from '../../../commands/framework/files.js';
 import type { Answer } from '../../../report/answer.js';
 import { commandLineFault, commandsOf, lineOf } from '../../../scenario/command-line.js';
-import { PipelineStopped, runPipeline } from '../../../scenario/pipeline.js';
-import { errorCodeIn, expectationOf, formatScenario, isMishap } from '../../../scenario/record.js';
-import { differences, type FoundScenario, type ScenarioOutcome } from '../../../scenario/replay.js';
+import { differences } from '../../../scenario/differences.js';
+import { isWithin, realPathOf } from '../../../scenario/permissions.js';
+import type { CommandReport } from '../../../scenario/pipeline.js';
+import { expectationOf, formatScenario, isMishap } from '../../../scenario/record.js';
+import { type FoundScenario, replay, type ScenarioOutcome } from '../../../scenario/replay.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { visible } from '../../../text/escape.js';
 import { shellOf, shellWord } from '../../../text/shell.js';
@@ -22,30 +25,22 @@ export const DEFAULT_TIMEOUT = 120;
 /** Runs a command, and saves it with its result as a scenario. */
 export async function recordScenario(io: Io, request: ScenarioRequest): Promise<Answer> {
   assertNoScenario(io);
-  const { folder, words, trust, force } = request;
+  const { folder, trust, force } = request;
   const manifest = join(folder, MANIFEST);
   if (existsSync(manifest) && !force)
     throw unwritable(manifest, 'the file already exists', 'choose another name, or add --force');
-  const typed = commandsIn(words);
-  const { commands, result } = await runWithReport(io, typed, trust ?? false);
-  if (isMishap(result))
-    throw usageError(
-      `the command gave no result to record: ${result.stderr.trim().split('\n')[0]}`,
-      errorCodeIn(result) === 'scenario.forbidden'
-        ? 'add --trust before the "--"'
-        : 'run the command on its own, and correct it',
-    );
-  const run = lineOf(
-    commands.map((it) => it.map((word, i) => (i ? seenFrom(folder, word) : word))),
-  );
-  const expect = expectationOf(result);
+  const release = io.holdInterrupts();
+  const { scenario, hasOutputs } = await scenarioFor(io, request).finally(release);
   await new DiskFiles(io).makeFolder(folder);
-  await save(io, manifest, { title: lineOf(typed), run, expect });
+  await save(io, manifest, scenario);
+  const { expect } = scenario;
   const path = shellWord(folder, shellOf(io.env));
-  const replay = `sameview scenarios ${path}${trust ? ' --trust' : ''}`;
+  const command = `sameview scenarios ${path}${trust ? ' --trust' : ''}`;
   const text =
     `Wrote ${visible(manifest)}, which expects ${visible(summaryOf(expect))}.\n` +
-    `Replay it with:\n  ${visible(replay)}\n`;
+    (expect.result ? '' : 'This command declares no result, so only its exit code is checked.\n') +
+    (hasOutputs ? 'A scenario discards the files that its command writes.\n' : '') +
+    `Replay it with:\n  ${visible(command)}\n`;
   return { outcome: 'holds', text: () => text };
 }
 
@@ -58,57 +53,84 @@ function commandsIn(words: readonly string[]): readonly (readonly string[])[] {
   return commandsOf(line);
 }
 
-/** Runs a pipeline here, with a JSON report if its last command has one. */
-async function runWithReport(io: Io, typed: readonly (readonly string[])[], isTrusted: boolean) {
-  const attempt = async (commands: typeof typed) => {
-    const permissions = { folder: process.cwd(), isTrusted };
-    return {
-      commands,
-      result: await runPipeline(commands, permissions, DEFAULT_TIMEOUT, io.signal),
-    };
-  };
-  const release = io.holdInterrupts();
-  try {
-    const last = typed.at(-1)!;
-    if (last.some((word) => /^--(?:json|reporter|format)\b/.test(word)))
-      return await attempt(typed);
-    const reported = await attempt(typed.with(-1, [...last, '--json']));
-    return errorCodeIn(reported.result) === 'usage' ? await attempt(typed) : reported;
-  } catch (error) {
-    if (!(error instanceof PipelineStopped)) throw error;
-    throw usageError(`the command gave no result to record: it ${error.message}`);
-  } finally {
-    await release();
+/** The scenario for a command. It has passed one replay. @throws CommandError */
+async function scenarioFor(
+  io: Io,
+  { folder, words, trust }: ScenarioRequest,
+): Promise<{ readonly scenario: Scenario; readonly hasOutputs: boolean }> {
+  const permissions = { folder, isTrusted: trust ?? false };
+  const typed = commandsIn(words);
+  const tryOut = async (scenario: Scenario): Promise<ScenarioOutcome> => {
+    const outcome = await replay(scenario, permissions, DEFAULT_TIMEOUT, io.signal);
     io.signal.throwIfAborted();
-  }
+    return outcome;
+  };
+  // A shell command, a module or a package may use any file, so the command keeps its directory.
+  const directory = portable(relative(await realPathOf(resolve(folder)), process.cwd()));
+  const first = await tryOut({ title: '', run: lineOf(typed), directory, expect: { exit: 0 } });
+  const { result } = first;
+  if (result === undefined || isMishap(result)) throw noResultError(first);
+  const run = lineOf(typed.map((command, i) => withRelativePaths(command, result.reports[i]!)));
+  const scenario = { title: run, run, directory, expect: expectationOf(result) };
+  const [difference] = (await tryOut(scenario)).differences;
+  if (difference !== undefined)
+    throw usageError(
+      `nothing was saved, because a replay gave another result: ${difference}`,
+      'make the command deterministic, for example with --seed',
+    );
+  return { scenario, hasOutputs: result.reports.some((it) => it.outputs?.length) };
 }
 
-/** A scenario runs in its own folder, so a word that names a file gets the path from there. */
-function seenFrom(folder: string, word: string): string {
-  const [, option = '', path = '', member = ''] = /^(--[\w-]+=)?(.*?)(#\w+)?$/s.exec(word)!;
-  const isFile = path !== '' && existsSync(path) && resolve(path) !== resolve(folder);
-  if (!isFile || isAbsolute(path)) return word;
-  const moved = relative(folder, path).replaceAll(sep, '/');
-  return `${option}${moved.startsWith('../') ? '' : './'}${moved}${member}`;
+function noResultError({ result, differences: [difference] }: ScenarioOutcome): CommandError {
+  const failure = result?.reports.find((it) => it.failure)?.failure;
+  const reason = failure ? `${failure.code}: ${failure.message}` : difference;
+  const needsTrust = failure?.code === 'scenario.forbidden' && failure.hint !== undefined;
+  return usageError(
+    `the command gave no result to record: ${reason}`,
+    needsTrust ? 'add --trust before the "--"' : 'run the command on its own, and correct it',
+  );
 }
 
-function summaryOf({ exit, json, stderr }: Scenario['expect']): string {
-  const { verdict, claim, diagnostics = [] } = Object(json);
+/** Makes the paths below the working directory relative, so that the repository can be moved. */
+function withRelativePaths(
+  words: readonly string[],
+  { inputs = [], outputs = [] }: CommandReport,
+): readonly string[] {
+  const paths = [...inputs, ...outputs].filter((it) => isAbsolute(it) && isWithin('.', it));
+  return words.map((word) => {
+    const [flag = ''] = /^(?:--[\w-]+=|-\w)/.exec(word) ?? [];
+    const value = word.slice(flag.length);
+    return paths.includes(value) ? `${flag}./${portable(relative('.', value))}` : word;
+  });
+}
+
+function portable(path: string): string {
+  return path.replaceAll(sep, '/') || '.';
+}
+
+function summaryOf({ exit, result = {} }: Scenario['expect']): string {
+  const { verdict, claim, diagnostics = [] } = Object(result);
   const extent = claim === 'bound' ? 'proves the bound' : claim && 'does not prove the bound';
-  const words = [verdict, extent, diagnostics[0]?.code, ...(stderr ?? [])].filter(Boolean);
-  return `exit code ${exit}${words.length > 0 ? ` (${words.join(', ')})` : ''}`;
+  const words = [verdict, extent, diagnostics[0]?.code].filter(Boolean);
+  const facts = words.length > 0 ? words : Object.keys(result).map((name) => `the same ${name}`);
+  return `exit code ${exit}${facts.length > 0 ? ` (${facts.join(', ')})` : ''}`;
 }
 
-/** Rewrites a scenario whose result has changed. Texts that a person expects are never dropped. */
+/**
+ * Rewrites a scenario whose result has changed, or which lacks some of its facts. Texts that a
+ * person expects are never dropped.
+ */
 export async function updateScenario(
   io: Io,
   { manifest, scenario }: FoundScenario,
   outcome: ScenarioOutcome,
 ): Promise<ScenarioOutcome> {
   const { result } = outcome;
-  if (outcome.differences.length === 0 || result === undefined || isMishap(result)) return outcome;
+  if (result === undefined || isMishap(result)) return outcome;
   const expect = expectationOf(result, scenario.expect);
-  if (differences(result, expect).length > 0) return outcome;
+  const isCurrent =
+    outcome.differences.length === 0 && isDeepStrictEqual(expect.result, scenario.expect.result);
+  if (isCurrent || differences(result, expect).length > 0) return outcome;
   await save(io, manifest, { ...scenario, expect });
   return { ...outcome, isUpdated: true };
 }

@@ -1,0 +1,16 @@
+import type { Facts } from '../../report/answer.js';
+import { DIAGNOSTICS, type ResultOf, reportOf, selected } from '../framework/result.js';
+
+/** What each file proves. Another proof of the same theorem has the same result. */
+export const CHECK_RESULT: ResultOf = (answer) => {
+  const report = reportOf(answer);
+  return report && provenFacts(report);
+};
+
+function provenFacts(report: Facts): Facts {
+  const { files, claim } = report;
+  if (Array.isArray(files)) return { files: files.map(provenFacts) };
+  // A chain that does not prove the bound proves only something about its ends.
+  const ends = claim === 'similar' ? ['start', 'end'] : [];
+  return selected(report, ['verdict', 'claim', 'model', ...ends, ...DIAGNOSTICS]);
+}

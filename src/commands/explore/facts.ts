@@ -1,0 +1,23 @@
+import type { PageSubject } from '../../explorer/subject/subject.js';
+import type { Facts } from '../../report/answer.js';
+import { ringFacts } from '../../report/pictures/facts.js';
+
+/** What the page for a file shows, without its wording. */
+export function pageFacts(subject: PageSubject): Facts {
+  switch (subject.kind) {
+    case 'generated':
+      return { model: subject.model };
+    case 'given': {
+      const { verdict, model, executions, witnesses } = subject;
+      return { verdict: verdict.kind, model, executions, witnesses };
+    }
+    case 'ring':
+      return ringFacts(subject.ring, subject.verdict.tone === 'good');
+    case 'run':
+      return {
+        holds: subject.verdict.tone !== 'bad',
+        events: subject.run.events.map((log) => log.map((it) => it.kind).join(' ')),
+        eventsKept: subject.steps.at(-1)?.kept,
+      };
+  }
+}
