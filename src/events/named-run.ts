@@ -16,6 +16,8 @@ export interface NamedRun {
    * can receive and send several messages, which have no names in the log.
    */
   readonly loggedAs?: (event: EventPosition) => unknown;
+  /** For a log: the process's own entry in the event's clock. */
+  readonly timeOf?: (event: EventPosition) => number;
 }
 
 /**

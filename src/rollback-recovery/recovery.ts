@@ -1,4 +1,4 @@
-import type { Event, EventPosition, Run } from '../events/run.js';
+import type { Event, Run } from '../events/run.js';
 import { type Cut, crossing, presentCut } from './cut.js';
 import { uselessCheckpoints } from './garbage.js';
 import { type CheckpointPattern, patternOf } from './pattern.js';
@@ -97,27 +97,14 @@ export function isTotal({ events, of }: Loss): boolean {
   return events === of;
 }
 
-/**
- * What a process loses by returning to a state.
- * @param unitOf gives equal values for consecutive events that count as one
- */
-export function lossOf(
-  { run, states }: CheckpointPattern,
-  p: number,
-  state: number,
-  unitOf: (event: EventPosition) => unknown = () => undefined,
-): Loss {
+/** What a process loses by returning to a state. */
+function lossOf({ run, states }: CheckpointPattern, p: number, state: number): Loss {
   const [from, to] = [states[p]!.at(-1)!, states[p]![state]!];
   // Counts the application events, which exclude checkpoints and control messages.
   const workFrom = (start: number): number => {
     let count = 0;
-    let previous: unknown;
-    for (let index = start; index < from.kept; index++) {
-      if (!isWork(run, run.events[p]![index]!)) continue;
-      const unit = unitOf({ process: p, index });
-      if (unit === undefined || unit !== previous) count++;
-      previous = unit;
-    }
+    for (let index = start; index < from.kept; index++)
+      if (isWork(run, run.events[p]![index]!)) count++;
     return count;
   };
   return {

@@ -40,24 +40,31 @@ export async function readNamedRun(
   const result = await readRun(input, logOptions(source));
   const mayBeLog = input.format === undefined && logOptions(source) === undefined;
   if (result.kind === 'invalid')
-    throw new CommandError(withOptionHint(result.diagnostic, mayBeLog), name);
+    throw new CommandError(withOptionHint(result.diagnostic, mayBeLog, source), name);
   for (const note of result.notes) await context.note(`${visible(`${name}: ${note}`)}\n`);
   return result;
 }
 
-/** Hints that name the option to use for each log error. */
-const HELP: Partial<Record<Code, string>> = {
-  'log.layout': 'describe the event format with --parser',
-  'log.no-event': 'describe the event format with --parser',
-  'log.execution': 'select one with --execution, or set the dividing line with --separator',
-  'log.clock-gap':
-    'use --incomplete if events are missing, or --separator if the log has several executions',
-  'log.unknown-event': 'use --incomplete if events are missing',
+/** The options that may help with each log error, and how. */
+const HELP: Partial<Record<Code, Partial<Record<keyof LogFileOptions, string>>>> = {
+  'log.layout': { parser: 'describe the event format with --parser' },
+  'log.no-event': { parser: 'describe the event format with --parser' },
+  'log.execution': {
+    execution: 'select one with --execution',
+    separator: 'set the dividing line with --separator',
+  },
+  'log.clock-gap': {
+    incomplete: 'use --incomplete if events are missing',
+    separator: 'use --separator if the log has several executions',
+  },
+  'log.unknown-event': { incomplete: 'use --incomplete if events are missing' },
 };
 
-function withOptionHint(fault: Diagnostic, mayBeLog: boolean): Diagnostic {
+function withOptionHint(fault: Diagnostic, mayBeLog: boolean, given: LogFileOptions): Diagnostic {
   if (mayBeLog && fault.hint !== undefined && fault.code !== 'format.encoding')
     return { ...fault, hint: `${fault.hint}; use --log for a vector-clock log` };
-  const help = HELP[fault.code];
-  return help === undefined ? fault : { ...fault, hint: help };
+  const help = Object.entries(HELP[fault.code] ?? {})
+    .filter(([name]) => given[name as keyof LogFileOptions] === undefined)
+    .map(([, advice]) => advice);
+  return help.length === 0 ? fault : { ...fault, hint: help.join(', or ') };
 }

@@ -12,6 +12,7 @@ import {
   asLogged,
   checkpointList,
   EXTENT_WORDS,
+  loggedCounts,
   messageList,
   rollbackText,
   stateText,
@@ -106,9 +107,10 @@ export function recoveryData({ subject, recovery, useless, garbage }: Findings):
   const { pattern, steps, line, losses, inTransit, extent } = asLogged(subject, recovery);
   const name = (process: number) => subject.names[process];
   const messages = (numbers: readonly number[]) => numbers.map((m) => nameOf(subject.run, m));
+  const counts = line.map((_, p) => loggedCounts(subject, p));
   const state = (process: number, index: number) => {
     const { kind, checkpoint, kept } = pattern.states[process]?.[index] ?? {};
-    return { state: kind, checkpoint, eventsKept: kept };
+    return { state: kind, checkpoint, eventsKept: counts[process]![kept!] };
   };
   const checkpoints = (all: readonly Checkpoint[]) =>
     all.map((it) => ({ ...it, process: name(it.process) }));

@@ -2,7 +2,6 @@ import { checkpointLabels, type NamedRun, nameOf } from '../../events/named-run.
 import type { Checkpoint, CheckpointPattern } from '../../rollback-recovery/pattern.js';
 import {
   dominoSteps,
-  lossOf,
   type Recovery,
   type Rollback,
   totalLoss,
@@ -55,7 +54,16 @@ export function checkpointText(subject: NamedRun, { process, checkpoint }: Check
   return `${subject.names[process]}.${checkpoint}${labelOf(subject, process, checkpoint)}`;
 }
 
-function labelOf({ run }: NamedRun, process: number, checkpoint: number): string {
+/** A log has no labels, so its checkpoints are named by their line and their local time. */
+function labelOf({ run, placeOf, timeOf }: NamedRun, process: number, checkpoint: number): string {
+  if (timeOf && checkpoint > 0) {
+    let seen = 0;
+    const index = run.events[process]!.findIndex(
+      (it) => it.kind === 'checkpoint' && ++seen === checkpoint,
+    );
+    const event = { process, index };
+    return index < 0 ? '' : ` (line ${placeOf!(event).line}, time ${timeOf(event)})`;
+  }
   const label = checkpointLabels(run, process)[checkpoint - 1];
   return label === undefined ? '' : ` (${label})`;
 }
@@ -69,10 +77,32 @@ function messageText(subject: NamedRun, pattern: CheckpointPattern, message: num
 }
 
 /** The same recovery, with a log's events counted as the log has them. */
-export function asLogged({ loggedAs }: NamedRun, recovery: Recovery): Recovery {
-  if (loggedAs === undefined) return recovery;
-  const losses = recovery.line.map((state, p) => lossOf(recovery.pattern, p, state, loggedAs));
+export function asLogged(subject: NamedRun, recovery: Recovery): Recovery {
+  if (subject.loggedAs === undefined) return recovery;
+  const losses = recovery.losses.map((loss, p) => {
+    const [counts, states] = [loggedCounts(subject, p), recovery.pattern.states[p]!];
+    const of = counts[states.at(-1)!.kept]!;
+    return { ...loss, events: of - counts[states[recovery.line[p]!]!.kept]!, of };
+  });
   return { ...recovery, losses };
+}
+
+/**
+ * For each k, how many of a process's events in the file lie wholly within its first k events in
+ * the run. One logged event may become several.
+ */
+export function loggedCounts({ run, loggedAs }: NamedRun, process: number): readonly number[] {
+  const events = run.events[process]!;
+  const counts = [0];
+  for (const index of events.keys()) {
+    const entry = loggedAs?.({ process, index });
+    const goesOn =
+      entry !== undefined &&
+      events[index + 1]?.kind !== 'crash' &&
+      entry === loggedAs!({ process, index: index + 1 });
+    counts.push(counts[index]! + Number(!goesOn));
+  }
+  return counts;
 }
 
 /** Like `shortList`, for messages. */
@@ -112,7 +142,7 @@ export function verdictText(subject: NamedRun, recovery: Recovery): string {
   const sum =
     `${goBack.length} of ${count(line.length, 'process')} ` +
     `${plural(goBack.length, 'rolls', 'roll')} back, undoing ${undone} of ` +
-    `${count(all, 'application event')}.`;
+    `${count(all, subject.loggedAs ? 'logged event' : 'application event')}.`;
   const others = [
     ...new Set(steps.filter((step) => step.reason.kind === 'orphan').map((step) => step.process)),
   ];

@@ -122,7 +122,7 @@ export function clockGap(
       const before = entries[i - 1];
       const message =
         (isIncomplete ? describeRepeat(entry, before) : describeSkip(entry, i + 1)) ??
-        describeDecrease(entry, before);
+        describeDecrease(entry, before, hosts);
       if (message !== undefined)
         return invalid('log.clock-gap', positionIn(logText, entry.start), message, HINT);
     }
@@ -146,11 +146,20 @@ function describeRepeat(entry: Entry, before: Entry | undefined): string | undef
     : `two events of ${entry.host} have clock value ${eventNumberOf(entry)}`;
 }
 
-function describeDecrease({ host, clock }: Entry, before: Entry | undefined): string | undefined {
+function describeDecrease(
+  { host, clock }: Entry,
+  before: Entry | undefined,
+  hosts: Hosts,
+): string | undefined {
   for (const [other, previous] of before?.clock ?? []) {
     const now = clock.get(other) ?? 0;
-    if (now < previous)
-      return `${host}'s clock entry for ${other} decreases from ${previous} to ${now}`;
+    if (now >= previous) continue;
+    const isDirect =
+      !clock.has(other) && [...hosts.values()].flat().every((it) => it.clock.size <= 2);
+    const cause = isDirect
+      ? "; the log seems to give only the local time and the sender's time, not a vector clock"
+      : '';
+    return `${host}'s clock entry for ${other} decreases from ${previous} to ${now}${cause}`;
   }
   return undefined;
 }

@@ -126,3 +126,28 @@ function linesIn(logText: string, { start, end }: Span): readonly Span[] {
     end: start + index + line.length,
   }));
 }
+
+const RECEIPT = /\b(?:receiv|recv|rcv|deliver)/i;
+
+/**
+ * A message that another has overtaken adds nothing to its receiver's clock, so only the text of
+ * the event suggests that it is a receipt.
+ */
+export function unidentifiedNotes(
+  hosts: Hosts,
+  { received }: LogMessages,
+  { text, inFile }: LogText,
+): readonly string[] {
+  const knowsOthers = ({ host, clock }: Entry): boolean =>
+    [...clock].some(([other, time]) => other !== host && time > 0);
+  const found = [...hosts.values()]
+    .flat()
+    .filter((it) => !received.has(it) && RECEIPT.test(it.text) && knowsOthers(it));
+  if (found.length === 0) return [];
+  const { line } = inFile(positionIn(text, found[0]!.start));
+  const more = found.length > 1 ? ` and ${count(found.length - 1, 'similar event')}` : '';
+  return [
+    `the clocks identify no message for ${quote(found[0]!.text)} on line ${line}${more}; an ` +
+      'overtaken message looks like a local step, and is never listed as lost in transit',
+  ];
+}

@@ -5,7 +5,14 @@ import { CHECKPOINT } from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
 import { catchTimeout, searchEach, timed } from '../time-limit.js';
 import { chooseLayout, hasPrefixes, uploadHeader } from './choose-layout.js';
-import { clockGap, type Entries, type Entry, entriesOf, withRepeatedClocks } from './entries.js';
+import {
+  clockGap,
+  type Entries,
+  type Entry,
+  entriesOf,
+  eventNumberOf,
+  withRepeatedClocks,
+} from './entries.js';
 import {
   type Layout,
   type LogText,
@@ -31,6 +38,7 @@ import {
   layoutNotes,
   missingNotes,
   recoveryNotes,
+  unidentifiedNotes,
   withIgnoredEvent,
 } from './notes.js';
 
@@ -127,6 +135,7 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
     ...interruptedCheckpointNotes(hosts, kinds),
     ...recoveryNotes(hosts, kinds),
     ...missingNotes(entries.hosts, found),
+    ...unidentifiedNotes(hosts, found, text),
     ...ignoredNotes(entries.ignored, text),
   ];
   const outside = run.events.length > hosts.size ? [externalName(hosts)] : [];
@@ -138,6 +147,7 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
     notes,
     placeOf: (event) => text.inFile(positionIn(logText, entryAt(event)?.start ?? 0)),
     loggedAs: entryAt,
+    timeOf: (event) => eventNumberOf(entryAt(event)!),
   };
 }
 
