@@ -16,7 +16,7 @@ import { type HelpExample, withExamples } from '../framework/examples.js';
 import { openFile } from '../framework/input.js';
 import { option, pathArgument } from '../framework/option.js';
 import { otherCommand } from '../framework/other-command.js';
-import { DIAGNOSTICS, reportFields } from '../framework/result.js';
+import { DIAGNOSTICS, type ResultOf, reportOf, selected } from '../framework/result.js';
 import { withPicture } from '../options/picture.js';
 import { headerIn, headerOption } from '../options/trace.js';
 import { reporterOption } from '../reporters/report.js';
@@ -46,7 +46,11 @@ const MISSING_HEADER_ADVICE = 'use --header if it is in another file, and --pars
 /** The figure formats. Report formats are selected with --reporter. */
 const FORMATS = ['text', ...FIGURE_FORMATS] as const;
 
-const RESULT = reportFields('verdict', 'servers', 'chosen', 'executed', ...DIAGNOSTICS);
+const RESULT: ResultOf = (answer) => {
+  const report = reportOf(answer)!;
+  const facts = selected(report, ['verdict', 'servers', 'chosen', 'executed', ...DIAGNOSTICS]);
+  return { ...facts, excerpt: 'undecided' in report };
+};
 
 export const declareTrace: Declare = (replicate, context, toAction) => {
   const baseCommand = replicate
@@ -58,6 +62,13 @@ export const declareTrace: Declare = (replicate, context, toAction) => {
     )
     .addArgument(pathArgument('<file>', 'log file, or - for standard input'))
     .addOption(headerOption())
+    .addOption(
+      option(
+        '--excerpt',
+        'the Raft log starts in mid-run, so check only what its own lines decide',
+        { group: 'log', common: true },
+      ),
+    )
     .addOption(
       option(
         '--parser <regex>',
@@ -81,18 +92,21 @@ export const declareTrace: Declare = (replicate, context, toAction) => {
 interface TraceOptions extends OutputForm, MessagesChoice {
   readonly header?: string | undefined;
   readonly parser?: readonly string[] | undefined;
+  readonly excerpt?: true | undefined;
   readonly slots?: boolean | undefined;
 }
 
 async function checkTraceFile(
   context: Context,
   path: string,
-  { reporter, header, parser, ...picture }: TraceOptions,
+  { reporter, header, parser, excerpt, ...picture }: TraceOptions,
 ) {
   const file = await openFile(context, path);
   const settings = {
     header: await headerIn(context, header),
     parser,
+    excerpt,
+    excerptAdvice: 'add --excerpt',
     missingHeaderAdvice: MISSING_HEADER_ADVICE,
     mayReadAhead: path !== '-' && (await context.files.status(path)).kind === 'file',
   };

@@ -55,7 +55,7 @@ export async function verdictOf(chunks: TextSource, reader: TraceReader): Promis
   if (result.kind === 'invalid') return result;
   const { verifier: judge, skipped: passedOver, header } = reader;
   const withRemarks = (unchecked: readonly string[]) => {
-    const remarks = [...(reader.remarksAtHalt ?? passedOver.remarks), ...unchecked];
+    const remarks = [...reader.remarks, ...unchecked];
     return remarks.length > 0 && { remarks };
   };
   if (result.kind === 'broken')

@@ -164,6 +164,8 @@ export interface TraceHeader extends TraceVoting {
    * log is an excerpt in which that server already leads `term`.
    */
   readonly start?: { readonly index: number; readonly term: TermName; readonly leader?: string };
+  /** Raft: the log begins in mid-run, so what the servers held before is unknown. */
+  readonly excerpt?: boolean;
   /** Raft: the events that this log never contains. */
   readonly without?: readonly RaftEvent['event'][];
   /**

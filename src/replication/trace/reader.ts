@@ -20,13 +20,15 @@ import type { RaftEvent, TraceEvent, TraceHeader } from './event.js';
 import { type EventReader, etcdReader, eventReader } from './event-reader.js';
 import { headerFault } from './header-fault.js';
 import { withExactIntegers } from './large-integers.js';
+import { LateStart } from './late-start.js';
 import type { Halt, Logged } from './order.js';
 import { TRACE_RULES } from './paxos/rules.js';
 import { paxosVerifier } from './paxos/verifier.js';
 import { RaftChecker, raftVerifier } from './raft/checker.js';
+import { FallingCommit } from './raft/falling-commit.js';
 import { RaftHistory } from './raft/history.js';
 import { fieldPosition, type LogRecord, RecordSplitter } from './record-splitter.js';
-import { isRule } from './rule.js';
+import { isRule, type TraceFault } from './rule.js';
 import { headerSchema } from './schema.js';
 import { SkippedLines } from './skipped-lines.js';
 import { UsageMistakes } from './usage-mistakes.js';
@@ -49,6 +51,10 @@ export interface TraceSettings {
   readonly header?: TraceHeader | undefined;
   /** Overrides the parser in the header's mapping. */
   readonly parser?: readonly string[] | undefined;
+  /** Like the header's field of that name. */
+  readonly excerpt?: true | undefined;
+  /** How a hint says to declare an excerpt, if not in the header. */
+  readonly excerptAdvice?: string;
   /** Extra advice to append to the hint if the log has no header. */
   readonly missingHeaderAdvice?: string;
   /** The log is not a live stream, so reading past a fault for a better hint cannot block. */
@@ -84,10 +90,11 @@ export class TraceReader implements Reader<ReadTrace> {
   history: RaftHistory | undefined;
   /** The event at which the check stopped. */
   halt: Halt | undefined;
-  /** Remarks on the lines that were skipped before the check stopped. */
-  remarksAtHalt: readonly string[] | undefined;
+  #remarksAtHalt: readonly string[] | undefined;
   /** Raft only: looks for logging mistakes that would explain a fault, to give a better hint. */
   #mistakes: UsageMistakes | undefined;
+  #lateStart: LateStart | undefined;
+  #commits: FallingCommit | undefined;
   #eventReader: EventReader | undefined;
   /** Used to skip repeated headers, because each of several concatenated files may have one. */
   #headerText: string | undefined;
@@ -144,6 +151,12 @@ export class TraceReader implements Reader<ReadTrace> {
     );
   }
 
+  /** Remarks on the lines that were read, up to the event at which the check stopped. */
+  get remarks(): readonly string[] {
+    const remark = this.#commits?.remark;
+    return this.#remarksAtHalt ?? [...this.skipped.remarks, ...(remark ? [remark] : [])];
+  }
+
   get #missingHeaderHint(): string {
     const advice = this.settings.missingHeaderAdvice;
     return advice === undefined ? FIRST_LINE : `${FIRST_LINE}; ${advice}`;
@@ -166,14 +179,22 @@ export class TraceReader implements Reader<ReadTrace> {
     const logged = this.#eventReader.read(record);
     // The record is either not an event, or a malformed one.
     if (logged === undefined || 'kind' in logged) return logged;
+    if (!this.#commits && (this.settings.excerpt || this.header?.excerpt))
+      return invalid('trace.protocol', { line: record.line, column: 1 }, NO_EXCERPTS);
     this.#hasEvents = true;
+    this.#commits?.observe(logged.event as RaftEvent, record.line);
+    this.#lateStart?.observe(logged as Logged<RaftEvent>);
     this.#mistakes?.observe(logged.event as RaftEvent, record.line);
     if (!this.halt) this.#stopAt(this.verifier!.order.add(logged as Logged<never>));
-    const { halt, settings } = this;
-    if (halt === undefined) return undefined;
-    const keepsReading =
-      settings.mayReadAhead && this.#mistakes?.needsRest(halt.event as RaftEvent, halt.fault);
-    return keepsReading ? undefined : this.#verdict(halt, false);
+    const { halt } = this;
+    return halt && !this.#needsRest(halt) ? this.#verdict(halt, false) : undefined;
+  }
+
+  /** Whether to read on after a fault. A live stream is only read on as an excerpt. */
+  #needsRest({ event, fault }: Halt): boolean | undefined {
+    const late = this.#lateStart;
+    if (!this.settings.mayReadAhead) return late?.evidence(fault) !== undefined && !late.halt;
+    return late?.isPossible || this.#mistakes?.needsRest(event as RaftEvent, fault);
   }
 
   /** Skips a line that may precede an etcd trace. Keeps the first error in case none follows. */
@@ -199,8 +220,12 @@ export class TraceReader implements Reader<ReadTrace> {
   }
 
   #begin(given: TraceHeader): void {
-    const { parser } = this.settings;
-    const header = parser ? { ...given, mapping: { ...given.mapping, parser } } : given;
+    const { parser, excerpt } = this.settings;
+    const header = {
+      ...given,
+      ...(parser && { mapping: { ...given.mapping, parser } }),
+      ...(excerpt && { excerpt }),
+    };
     this.header = header;
     this.#records.use(header.mapping);
     this.#eventReader = eventReader(header, this.skipped);
@@ -208,7 +233,10 @@ export class TraceReader implements Reader<ReadTrace> {
       if (this.isRecording) this.history = new RaftHistory();
       const checker = new RaftChecker(header, this.history);
       this.verifier = raftVerifier(header, checker);
+      this.#commits = new FallingCommit();
+      if (checker.state.isExcerpt) return;
       this.#mistakes = new UsageMistakes(checker.state);
+      this.#lateStart = new LateStart(checker.state, this.history && new RaftHistory());
     } else {
       if (this.isRecording) this.kept = [];
       this.verifier = paxosVerifier(header, this.kept);
@@ -219,6 +247,8 @@ export class TraceReader implements Reader<ReadTrace> {
   #beginEtcd(): void {
     this.#firstRecordError = undefined;
     this.#mistakes = undefined;
+    this.#lateStart = undefined;
+    this.#commits = undefined;
     this.#records.use();
     this.#eventReader = etcdReader(this.skipped);
     if (this.isRecording) this.history = new RaftHistory();
@@ -228,7 +258,7 @@ export class TraceReader implements Reader<ReadTrace> {
   #stopAt(halt: Halt | undefined): void {
     if (halt === undefined) return;
     this.halt = halt;
-    this.remarksAtHalt = this.skipped.remarks;
+    this.#remarksAtHalt = this.remarks;
     this.history?.stopAt(halt.record.line);
   }
 
@@ -236,16 +266,52 @@ export class TraceReader implements Reader<ReadTrace> {
     const { code, message } = fault;
     const at = fieldPosition(record, this.#eventReader!.pathOf(event, fault.path));
     if (!isRule(code)) return invalid(code, at, message);
-    const excerpt = this.#mistakes?.lateStart.advice(fault);
-    if (excerpt) return invalid('trace.start', at, excerpt.message, excerpt.hint);
+    const evidence = this.#lateStart?.evidence(fault);
+    if (evidence) return this.#excerptVerdict(evidence, at);
     const lines = `${plural(others.length, 'line')} ${list(others.map(String))}`;
     const also =
       others.length > 0 ? `; the cause may be at ${lines}, where other servers are blocked` : '';
     const mistakeHint = this.#mistakes?.hint(event as RaftEvent, fault, record.line, isFullyRead);
     const hint = mistakeHint ?? this.verifier!.hint(fault) + also;
-    return { kind: 'broken', diagnostic: diagnosticOf(code, at, message, hint) };
+    return {
+      kind: 'broken',
+      diagnostic: diagnosticOf(code, at, message, hint + this.#historyHint(fault, event)),
+    };
+  }
+
+  /** The verdict on a log that evidently starts late: a violation in it, or else an error. */
+  #excerptVerdict(evidence: string, at: Position): ReadTrace {
+    const { halt, verifier, history } = this.#lateStart!;
+    if (halt === undefined)
+      return invalid(
+        'trace.start',
+        at,
+        `the log is an excerpt, because ${evidence}`,
+        this.#excerptAdvice,
+      );
+    [this.verifier, this.history] = [verifier, history];
+    [this.#mistakes, this.#lateStart] = [undefined, undefined];
+    this.#stopAt(halt);
+    return this.#verdict(halt, true);
+  }
+
+  /** What to add to a hint if the events before the log could matter. */
+  #historyHint(fault: TraceFault, event: object): string {
+    const late = this.#lateStart;
+    if (!late?.mayExplain(fault, event as RaftEvent)) return '';
+    const advice = `; if the log begins in mid-run, ${this.#excerptAdvice}`;
+    const { record, fault: certain } = late.halt ?? {};
+    return certain && isRule(certain.code)
+      ? `${advice}. Either way, line ${record!.line} violates ${certain.code}: ${certain.message}`
+      : advice;
+  }
+
+  get #excerptAdvice(): string {
+    return this.settings.excerptAdvice ?? 'add "excerpt":true to the header';
   }
 }
+
+const NO_EXCERPTS = 'only a Raft log can be an excerpt, not a Paxos or etcd trace';
 
 const START: Position = { line: 1, column: 1 };
 

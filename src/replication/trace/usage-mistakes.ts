@@ -3,7 +3,6 @@ import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import { ClusterStarts } from './cluster-starts.js';
 import type { RaftEvent, RaftEventOf, TermName } from './event.js';
-import { LateStart } from './late-start.js';
 import type { RaftServer } from './raft/server.js';
 import type { RaftState } from './raft/state.js';
 import { setWithoutMajority } from './raft/voters.js';
@@ -25,17 +24,12 @@ export class UsageMistakes {
   /** The last entry that was stored before any election. */
   #initial: RaftEventOf<'append'> | undefined;
 
-  readonly lateStart: LateStart;
-
-  constructor(readonly state: RaftState) {
-    this.lateStart = new LateStart(state);
-  }
+  constructor(readonly state: RaftState) {}
 
   /** Observes each event in log order, before it is checked. */
   observe(event: RaftEvent, line: number): void {
     const { server } = event;
     this.starts.observe(event, line);
-    this.lateStart.observe(event);
     this.#seen.add(server);
     if ('voters' in event) for (const name of event.voters?.flat() ?? []) this.#seen.add(name);
     if (event.event === 'vote') this.#seen.add(event.candidate);
@@ -49,7 +43,6 @@ export class UsageMistakes {
   /** Whether the events after a fault could still confirm or rule out a mistake. */
   needsRest(event: RaftEvent, { code }: TraceFault): boolean {
     return (
-      this.lateStart.isPossible ||
       this.#unusedServers(event, code).length > 0 ||
       (this.#precedesElections(event, code) && !this.#elections.has(event.term))
     );

@@ -32,4 +32,6 @@ export interface TraceSummary {
   readonly chosen: number;
   /** The last slot that each server has executed, in header order, or `firstSlot - 1` if none. */
   readonly executed: readonly { readonly server: string; readonly slot: number }[];
+  /** For an excerpt, the codes of the rules that it cannot decide. Its commits are only claims. */
+  readonly undecided?: readonly string[];
 }

@@ -42,7 +42,9 @@ export function raftSlots(
     Math.max(0, ...ends),
     (violationIndex ?? Number.POSITIVE_INFINITY) + SHOWN_AFTER_VIOLATION,
   );
-  const grid = new RaftGrid(state, Math.max(state.root.index + 1, last - SHOWN_INDEXES + 1), last);
+  const indexes = moments.flatMap(({ event }) => ('index' in event ? event.index : []));
+  const first = state.isExcerpt ? Math.max(1, Math.min(last, ...indexes)) : state.root.index + 1;
+  const grid = new RaftGrid(state, Math.max(first, last - SHOWN_INDEXES + 1), last);
   const start = [...before].flatMap(([name, status]) => grid.update(name, status));
   const words = before.size > 0 ? `Before line ${moments[0]!.line}` : 'Before';
   const steps: SlotStep[] = [{ words, learned: start, ...grid.statuses() }];
@@ -79,7 +81,7 @@ class RaftGrid {
   /** Records a server's new state, and returns its changed cells. Call it before `statuses`. */
   update(name: string, status: RaftServerState): readonly Learned[] {
     const server = this.state.servers.get(name)!.id;
-    const words = statusText(status, this.#isHidden(status.log.index));
+    const words = statusText(status, !this.state.isExcerpt && this.#isHidden(status.log.index));
     this.#hasStatusChanged ||= words !== this.#statuses[server];
     this.#statuses[server] = words;
     const learned: Learned[] = [];
@@ -110,10 +112,10 @@ function cellOf(
   { log, committed, executed }: RaftServerState,
   index: number,
 ): SlotState {
-  // Without "append" events, an entry is only known from its execution.
-  if (!state.hasEntries && index <= executed)
+  const entry = log.loggedAt(index);
+  // Without its "append" event, an entry is only known from its execution.
+  if ((!state.hasEntries || (state.isExcerpt && !entry)) && index <= executed)
     return { kind: 'executed', value: cellText(state.valueAt(log, index)) };
-  const entry = log.at(index);
   if (entry === undefined) return { kind: 'unknown' };
   const kind = index > committed ? 'accepted' : index > executed ? 'chosen' : 'executed';
   return { kind, value: cellText(entry), ballot: String(entry.term.name) };

@@ -101,6 +101,16 @@ const WORDS = {
 function conclusion(summary: TraceSummary): readonly string[] {
   const { servers, events, ballots, protocol: key = 'paxos' } = summary;
   const { protocol, ballot, slot, chosen, safety } = WORDS[key];
+  if (summary.undecided)
+    return [
+      `an excerpt of ${groupedCount(events, 'event')} from ${groupedCount(servers, 'server')} ` +
+        'shows no violation of the Raft rules.',
+      'Its lines have no double vote, second leader, falling term, or ' +
+        'conflicting entry or execution.',
+      'Not decided without the earlier events: whether elections and commits have a majority, ' +
+        'leaders are up to date, logs match, entries are kept and executed without gaps, and ' +
+        'snapshots, restarts and changes of voters are safe.',
+    ];
   return [
     `${groupedCount(events, 'event')} from ${groupedCount(servers, 'server')} in ` +
       `${groupedCount(ballots, ballot)} ${plural(events, 'follows', 'follow')} ` +

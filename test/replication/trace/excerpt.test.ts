@@ -1,7 +1,11 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { verifyTrace } from '../../../src/replication/trace/check.js';
-import type { TraceHeader } from '../../../src/replication/trace/event.js';
+import type { RaftEvent, TraceHeader } from '../../../src/replication/trace/event.js';
+import { sameview } from '../../cli/sameview.js';
+import { law } from '../../law.js';
 import { ndjson } from './log.js';
+import * as cluster from './raft/cluster.js';
 
 const HEADER: TraceHeader = { protocol: 'raft', servers: [...'abc'] };
 const START = { ...HEADER, start: { index: 708, term: 4, leader: 'a' } };
@@ -13,64 +17,127 @@ const execute = (server: string, index: number) => ({ event: 'execute', server, 
 const check = (events: readonly object[], header = HEADER) =>
   verifyTrace(ndjson(events), { header, mayReadAhead: true });
 
-/** A healthy run with two leaders, in which c lags three entries behind. */
-const HEALTHY = [
-  { event: 'vote', server: 'b', term: 1, candidate: 'a' },
-  { event: 'lead', server: 'a', term: 1 },
-  ...Array.from({ length: 24 }, (_, i) => i + 1).flatMap((i) => {
-    const [term, leader, follower] = i <= 14 ? [1, 'a', 'b'] : [2, 'b', 'a'];
-    const claim = { lastIndex: 14, lastTerm: 1 };
-    const election = [
-      { event: 'vote', server: 'a', term: 2, candidate: 'b', ...claim },
-      { event: 'lead', server: 'b', term: 2 },
-    ];
-    return [
-      ...(i === 15 ? election : []),
-      ...[append(leader, i, term), append(follower, i, term), execute(leader, i)],
-      execute(follower, i),
-      ...(i > 3 ? [append('c', i - 3, i - 3 <= 14 ? 1 : 2), execute('c', i - 3)] : []),
-    ];
-  }),
-];
+const vote = (server: string, term: number, candidate: string, logs = {}) => {
+  return { event: 'vote', server, term, candidate, ...logs };
+};
+const lead = (server: string, term: number) => ({ event: 'lead', server, term });
+const commit = (server: string, index: number) => ({ event: 'commit', server, index });
+const OUTDATED = { lastIndex: 7, lastTerm: 1, voterLastIndex: 8, voterLastTerm: 1 };
 
-test('every excerpt of a healthy run gets a header with which it is accepted', async () => {
-  expect(await check(HEALTHY)).toMatchObject({ kind: 'accepted' });
-  for (let from = 30; from < HEALTHY.length - 12; from++) {
-    const verdict = await check(HEALTHY.slice(from));
-    if (verdict.kind !== 'invalid') return expect.fail(`excerpt ${from} is ${verdict.kind}`);
-    expect(verdict.diagnostic).toMatchObject({ code: 'trace.start' });
-    const header = JSON.parse(/\{.*/.exec(verdict.diagnostic.hint!)![0]);
-    expect(await check(HEALTHY.slice(from), header), `${from}`).toMatchObject({ kind: 'accepted' });
-  }
+const runs = new Map<number, readonly RaftEvent[]>();
+
+/** A contiguous part of a simulated run with leader changes and restarts. */
+const aPart = fc.noBias(fc.tuple(fc.nat(199), fc.nat(), fc.nat())).map(([seed, start, size]) => {
+  const isAsync = seed % 2 === 1;
+  const run =
+    runs.get(seed) ?? runs.set(seed, cluster.simulate(seed, undefined, isAsync)).get(seed)!;
+  const from = start % run.length;
+  const header: TraceHeader = {
+    ...(isAsync ? cluster.ASYNC_HEADER : cluster.HEADER),
+    excerpt: true,
+  };
+  return { header, events: run.slice(from, from + 1 + (size % (run.length - from))) };
 });
 
-test('a header without the leader gets one that names it', async () => {
-  const start = { index: 708, term: 4 };
-  const verdict = await check([append('a', 709), append('b', 709)], { ...HEADER, start });
-  const hint = expect.stringContaining(JSON.stringify(START.start));
-  expect(verdict).toMatchObject({ kind: 'invalid', diagnostic: { hint } });
+law([aPart], { numRuns: 2000 })(
+  'no part of a healthy log is rejected',
+  async ({ header, events }) => {
+    expect(await check(events, header)).toMatchObject({ kind: 'accepted' });
+  },
+);
+
+/** For each kind, the events that contradict a logged one, or nothing if it is of no use. */
+const PLANTS: Readonly<Record<string, (it: RaftEvent) => object | false>> = {
+  'voted-twice': (it) =>
+    it.event === 'vote' && { ...it, candidate: it.candidate === 'a' ? 'b' : 'a' },
+  'two-leaders': (it) => it.event === 'lead' && { ...it, server: 'e' },
+  'term-decreased': (it) =>
+    it.event === 'vote' && Number(it.term) > 1 && { ...it, term: Number(it.term) - 1 },
+  'execute-differs': (it) =>
+    it.event === 'execute' && 'value' in it && { ...it, server: 'e', value: 'other' },
+  'vote-outdated': (it) => vote(it.server, 9999, 'e', OUTDATED),
+};
+
+for (const [kind, plant] of Object.entries(PLANTS))
+  law([aPart, fc.nat(), fc.nat()], { numRuns: 400 })(
+    `a planted ${kind} is found in every part that has its events`,
+    async ({ header, events }, which, distance) => {
+      const usable = events.flatMap((it, i) => (plant(it) ? i : []));
+      fc.pre(usable.length > 0);
+      const cause = usable[which % usable.length]!;
+      const planted = plant(events[cause]!) as RaftEvent;
+      const at = cause + 1 + (distance % (events.length - cause));
+      fc.pre(events.slice(0, at).findLast((it) => it.server === planted.server)?.event !== 'crash');
+      const servers = [...header.servers, 'e'];
+      const verdict = await check(events.toSpliced(at, 0, planted), { ...header, servers });
+      // A second vote that comes after the voter has moved on is also a falling term.
+      const code = expect.stringMatching(
+        kind === 'voted-twice' ? /voted-twice|term-decreased/ : kind,
+      );
+      expect(verdict).toMatchObject({
+        kind: 'rejected',
+        diagnostic: { code, at: { line: at + 1 } },
+      });
+    },
+  );
+
+test.each([
+  ['voted-twice', [vote('b', 5, 'a'), vote('b', 5, 'c')]],
+  ['two-leaders', [lead('b', 5), lead('c', 5)]],
+  ['term-decreased', [{ event: 'recover', server: 'a' }, vote('a', 1, 'b')]],
+  ['vote-outdated', [vote('b', 5, 'c', OUTDATED)]],
+  ['execute-differs', ['b', 'c'].map((it) => ({ ...execute(it, 700), value: it }))],
+  ['execute-differs', [{ ...execute('a', 709), value: 'y' }]],
+  ['two-values-in-entry', [append('b', 709, 4, 'y')]],
+  ['executed-twice', [execute('b', 700), execute('b', 700)]],
+  ['execute-past-gap', [append('a', 710), execute('a', 708), execute('a', 710)]],
+  ['committed-removed', [commit('a', 709), append('a', 709, 5)]],
+])('%s is found however the excerpt is declared, and in a stream', async (rule, events) => {
+  for (const header of [HEADER, START, { ...HEADER, excerpt: true }])
+    for (const mayReadAhead of [true, false])
+      expect(
+        await verifyTrace(ndjson([append('a', 709), ...events]), { header, mayReadAhead }),
+      ).toMatchObject({
+        kind: 'rejected',
+        diagnostic: { code: `trace.${rule}`, hint: expect.not.stringContaining('excerpt') },
+      });
 });
 
 test.each([
-  ['trace.commit-without-quorum', [append('a', 709), execute('a', 709)]],
-  ['trace.append-unknown', [append('b', 709)]],
-  ['trace.two-values-in-entry', [append('a', 709), append('b', 709, 4, 'y')]],
-  ['trace.start', [append('b', 708, 5)]],
-])('an excerpt is still checked: %s', async (code, events) => {
-  expect(await check(events, START)).toMatchObject({ diagnostic: { code } });
+  ['a follower that catches up from an earlier term', [append('c', 1, 1), vote('c', 2, 'b')]],
+  ['a stale entry that is replaced', [append('c', 700, 2), append('c', 700, 3)]],
+  ['a commit whose copies came before', [append('a', 709), execute('a', 709)]],
+  ['its own election', [vote('a', 3, 'b'), vote('a', 4, 'a'), lead('a', 4)]],
+  ['a repeated grant', [vote('b', 5, 'c', { ...OUTDATED, voterLastTerm: 5 })]],
+])('a header with a leader allows %s', async (_, events) => {
+  const summary = { undecided: expect.arrayContaining(['trace.commit-without-quorum']) };
+  expect(await check(events, START)).toMatchObject({ kind: 'accepted', summary });
 });
 
-test('the verdict counts the events about the time before the excerpt', async () => {
-  const verdict = await check([append('c', 700, 3), execute('c', 700), append('a', 709)], START);
-  expect(verdict).toMatchObject({ remarks: [expect.stringContaining('2 events about entries')] });
+const run = (options: string, events: readonly object[], header: object = HEADER) => {
+  const lines = [{ format: 'sameview/replication-trace', version: 1, ...header }, ...events];
+  return sameview(`replicate trace - ${options}`, {
+    stdin: lines.map((it) => JSON.stringify(it)).join('\n'),
+  });
+};
+
+test.each([
+  ['', [append('a', 709)], 2, /trace.start.*add --excerpt/s],
+  ['', [lead('a', 5)], 1, /lead-without-quorum.*add --excerpt/s],
+  ['--excerpt', [append('a', 709)], 0, /an excerpt of 1 event.*Not decided/s],
+  ['--excerpt --slots', [append('a', 709), append('b', 700, 3)], 0, /x709.*x700|x700.*x709/s],
+  ['--excerpt', [commit('a', 9), commit('a', 8)], 0, /falls from 9 on line 2 to 8 on line 3/],
+  ['--excerpt', [commit('a', 9), { event: 'recover', server: 'a' }, commit('a', 8)], 0, /safe.\n$/],
+])('replicate trace %s answers %j with exit code %i', async (options, events, exit, words) => {
+  expect(await run(options, events)).toMatchObject({ exit, stdout: expect.stringMatching(words) });
 });
 
-test('a copy on a server that is in a later term is named as the missing one', async () => {
-  const later = { event: 'vote', server: 'b', term: 9, candidate: 'b' };
-  const verdict = await check(
-    [later, append('a', 709), append('b', 709), execute('a', 709)],
-    START,
-  );
-  const message = expect.stringContaining('b has moved on to term 9');
-  expect(verdict).toMatchObject({ diagnostic: { message } });
+test('a violation that needs no history is named even if the log may be whole', async () => {
+  const hint = expect.stringContaining('line 2 violates trace.two-leaders');
+  expect(await check([lead('a', 5), lead('b', 5)])).toMatchObject({ diagnostic: { hint } });
+});
+
+test('a Paxos trace is not silently checked as a whole under --excerpt', async () => {
+  const promise = { event: 'promise', server: 'a', ballot: 1 };
+  expect((await run('--excerpt', [promise], { servers: ['a'] })).exit).toBe(2);
 });

@@ -13,7 +13,7 @@ import { checkCommit } from './commitment.js';
 import { checkPersist, notingAssumedLoss, parallelWriteHint } from './durability.js';
 import { checkLead, checkVote } from './election.js';
 import type { RaftTerm } from './entry.js';
-import { withinExcerpt } from './excerpt.js';
+import { checkInExcerpt, excerptState, isExcerpt, UNDECIDED_RULES } from './excerpt.js';
 import {
   checkExecute,
   checkInstall,
@@ -35,6 +35,8 @@ import { checkAppend, checkReconfigure, checkRemove } from './storage.js';
 export class RaftChecker {
   readonly state: RaftState;
   readonly #terms = new Set<RaftTerm>();
+  /** The last entry that the header gives as committed. */
+  readonly #start: number;
   #events = 0;
 
   /** `headerFault` must accept the header. */
@@ -42,7 +44,8 @@ export class RaftChecker {
     header: TraceHeader,
     readonly history?: RaftHistory,
   ) {
-    this.state = new RaftState(header);
+    this.#start = header.start?.index ?? 0;
+    this.state = isExcerpt(header) ? excerptState(header) : new RaftState(header);
   }
 
   push(event: RaftEvent, line: number): TraceFault | undefined {
@@ -51,7 +54,7 @@ export class RaftChecker {
     const broken =
       unknownName(this.state, event) ??
       server.actsWhileDown(event.event) ??
-      checkKnownPart({ state: this.state, server, line }, event);
+      (this.state.isExcerpt ? checkInExcerpt : check)({ state: this.state, server, line }, event);
     this.history?.add(this.state, event, line, broken !== undefined);
     if (broken) return notingAssumedLoss(broken, server);
     this.#events++;
@@ -65,26 +68,28 @@ export class RaftChecker {
    * committed. Without "append" events (`hasEntries`), executed entries also count as committed.
    */
   get summary(): TraceSummary {
-    const { servers, root, committed, hasEntries } = this.state;
-    const executed = [...servers.values()].map((it) => ({ server: it.name, slot: it.executed }));
-    const last = Math.max(committed.index, ...(hasEntries ? [] : executed.map(({ slot }) => slot)));
+    const { servers, committed, hasEntries } = this.state;
+    const executed = [...servers.values()].map((it) => ({
+      server: it.name,
+      slot: it.executedIn > 0 ? it.executed : Math.max(it.executed, this.#start),
+    }));
+    const { isExcerpt: isPart } = this.state;
+    const last = Math.max(
+      committed.index,
+      ...(hasEntries ? [] : executed.map(({ slot }) => slot)),
+      ...(isPart ? [this.#start, ...[...servers.values()].map((it) => it.committed)] : []),
+    );
     return {
       protocol: 'raft',
-      firstSlot: root.index + 1,
+      firstSlot: this.#start + 1,
       servers: servers.size,
       events: this.#events,
       ballots: this.#terms.size,
-      chosen: last - root.index,
+      chosen: last - this.#start,
       executed,
+      ...(isPart && { undecided: UNDECIDED_RULES }),
     };
   }
-}
-
-function checkKnownPart(context: RaftContext, event: RaftEvent): TraceFault | undefined {
-  const known = withinExcerpt(context.state, event);
-  if (known !== undefined) return 'code' in known ? known : check(context, known);
-  context.state.eventsAboutPast++;
-  return undefined;
 }
 
 function check(context: RaftContext, event: RaftEvent): TraceFault | undefined {
@@ -142,6 +147,8 @@ function unknownName({ servers }: RaftState, event: ServerFields): TraceFault | 
 
 /** Checks a Raft log that uses sameview's event vocabulary. */
 export function raftVerifier(header: TraceHeader, checker: RaftChecker): TraceVerifier<RaftEvent> {
+  // No rule for an excerpt waits for another server, so the order among servers does not matter.
+  if (checker.state.isExcerpt) return orderedVerifier({ servers: header.servers }, checker);
   const verifier = orderedVerifier(header, checker);
   return {
     ...verifier,
@@ -156,9 +163,6 @@ export function raftVerifier(header: TraceHeader, checker: RaftChecker): TraceVe
 
 /** Describes the checks that were skipped because the events so far lack detail. */
 function* uncheckedSoFar(state: RaftState): Generator<string> {
-  if (state.eventsAboutPast > 0)
-    yield `Not checked: ${groupedCount(state.eventsAboutPast, 'event')} about entries or ` +
-      'elections from before the excerpt.';
   if (state.uncomparedVotes > 0)
     yield `Not checked in ${groupedCount(state.uncomparedVotes, 'vote')}: whether the ` +
       `candidate's log is up to date. Log "lastIndex", "lastTerm", "voterLastIndex" and ` +

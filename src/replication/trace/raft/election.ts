@@ -69,7 +69,7 @@ export function termDecreases(
   return fault('trace.term-decreased', [field], message);
 }
 
-function votesTwice(
+export function votesTwice(
   server: RaftServer,
   term: RaftTerm,
   candidate: string,
@@ -89,7 +89,7 @@ function logEnd(state: RaftState, index?: number, term?: TermName): LogEnd | und
 }
 
 /** Without `append` events, only the vote itself can say where the two logs end. */
-function compareClaims(
+export function compareClaims(
   { state, server: { name } }: RaftContext,
   event: RaftEventOf<'vote'>,
 ): TraceFault | undefined {
@@ -165,7 +165,7 @@ function lacksVotes({ state, server }: RaftContext, term: RaftTerm): TraceFault 
   return earlyFault('trace.lead-without-quorum', ['term'], message);
 }
 
-function secondLeaderFault({ name }: RaftServer, term: RaftTerm): TraceFault | undefined {
+export function secondLeaderFault({ name }: RaftServer, term: RaftTerm): TraceFault | undefined {
   const rival = term.leader?.server ?? serverIn(term.name) ?? name;
   if (rival === name) return undefined;
   const why = term.leader ? `has led it ${sinceLine(term.leader.line)}` : 'owns this term';

@@ -6,6 +6,8 @@ import type { VoterSets } from './voters.js';
 /** A term, which `Rank` parses and compares, and its leader once one is elected. */
 export class RaftTerm extends Rank {
   leader: Leadership | undefined;
+  /** In an excerpt, whose servers share no entries: what all copies at an index have shown. */
+  readonly copies = new Map<number, RaftEntry>();
 }
 
 /** What a leader has done during its term. */
@@ -64,6 +66,12 @@ export class RaftEntry implements LoggedValue {
     while (entry.index > index && entry.before !== undefined)
       entry = entry.#jump.index >= index ? entry.#jump : entry.before;
     return entry;
+  }
+
+  /** Like `at`, but undefined for the entries that the root represents. */
+  loggedAt(index: number): RaftEntry | undefined {
+    const entry = this.at(index);
+    return entry?.before && entry;
   }
 
   has(entry: RaftEntry): boolean {

@@ -1,43 +1,194 @@
-import type { RaftEvent, TermName } from '../event.js';
+import type { RaftEvent, RaftEventOf, TraceHeader } from '../event.js';
 import { fault, type TraceFault } from '../rule.js';
-import type { RaftState } from './state.js';
+import { compareClaims, secondLeaderFault, termDecreases, votesTwice } from './election.js';
+import { RaftEntry, type RaftTerm } from './entry.js';
+import { differentCommandFault, orderFault } from './execution.js';
+import { unannounced } from './opt-in.js';
+import { RAFT_RULES } from './rules.js';
+import { type RaftContext, RaftState } from './state.js';
+import { laterEntryFault, otherValueFault, otherVotersFault } from './storage.js';
+import { voterSets } from './voters.js';
 
 /*
- * An excerpt is a Raft log whose header names the leader at its start. Its servers may lag behind
- * the header's entry, and the log does not show what led up to it, so that is not checked.
+ * The rules for an excerpt, which is a Raft log that begins in mid-run. What a server held before
+ * its first line is unknown, so an event is only rejected if it contradicts logged events.
+ *
+ * A server's `term`, `committed` and `executed` are lower bounds here. Its `log` has the entries
+ * that it was last seen to store in a row, on top of a root that stands for the unknown ones.
  */
 
-/**
- * The part of an event that can be checked: all of it, or with its claims about earlier entries
- * moved up to the start. Undefined if it only concerns the time before the excerpt.
- */
-export function withinExcerpt(
-  state: RaftState,
-  event: RaftEvent,
-): RaftEvent | TraceFault | undefined {
-  const { start } = state.header;
-  if (start?.leader === undefined) return event;
-  const startTerm = state.term(start.term);
-  if (event.event === 'vote' && !startTerm.isBelow(state.term(event.term))) return undefined;
-  if (event.event === 'lead' && state.term(event.term).isBelow(startTerm)) return undefined;
-  if (!('index' in event)) return withClaimsRaised(event, start.index, start.term);
-  if (event.index > start.index) return event;
-  const isReplaced =
-    event.event === 'remove' ||
-    (event.event === 'append' && startTerm.isBelow(state.term(event.term)));
-  if (!isReplaced) return undefined;
-  const message =
-    `${event.server} replaces entry ${event.index}, which precedes the excerpt; ` +
-    'use a log that starts earlier';
-  return fault('trace.start', ['index'], message);
+/** Whether a header says that its log is an excerpt. */
+export function isExcerpt({ excerpt, start }: TraceHeader): boolean {
+  return excerpt === true || start?.leader !== undefined;
 }
 
-function withClaimsRaised(event: RaftEvent, index: number, term: TermName): RaftEvent {
-  const isEarlier = (claim: number | undefined): boolean => claim !== undefined && claim <= index;
-  return {
-    ...event,
-    ...('lastIndex' in event && isEarlier(event.lastIndex) && { lastIndex: index, lastTerm: term }),
-    ...('voterLastIndex' in event &&
-      isEarlier(event.voterLastIndex) && { voterLastIndex: index, voterLastTerm: term }),
-  };
+/** The rules whose violations consist of logged events, and so need no history. */
+const DECIDED: readonly string[] = [
+  'trace.term-decreased',
+  'trace.voted-twice',
+  'trace.two-leaders',
+  'trace.two-values-in-entry',
+  'trace.executed-twice',
+  'trace.execute-differs',
+  'trace.crashed-acts',
+  'trace.crashed-twice',
+] satisfies (keyof typeof RAFT_RULES)[];
+
+/** The rules about which an accepted excerpt claims nothing. */
+export const UNDECIDED_RULES = Object.keys(RAFT_RULES).filter((it) => !DECIDED.includes(it));
+
+/**
+ * The state at the start of an excerpt. The header may say who leads a term, but that election may
+ * itself lie in the excerpt, so even the leader's own state is unknown.
+ */
+export function excerptState({ start, ...header }: TraceHeader): RaftState {
+  const state = new RaftState(header, true);
+  if (start?.leader !== undefined)
+    state.recordLeader(state.serverNamed(start.leader), state.term(start.term), 0);
+  return state;
+}
+
+export function checkInExcerpt(context: RaftContext, event: RaftEvent): TraceFault | undefined {
+  const { state, server, line } = context;
+  switch (event.event) {
+    case 'crash':
+      return server.crash(line);
+    case 'recover':
+      return recover(context, event);
+    case 'vote':
+      return vote(context, event);
+    case 'lead':
+      return lead(context, state.term(event.term));
+    case 'append':
+      return append(context, event);
+    case 'remove':
+      return remove(context, event);
+    case 'execute':
+      return execute(context, event);
+    case 'commit':
+    case 'snapshot':
+      server.committed = Math.max(server.committed, event.index);
+      return undefined;
+    case 'install':
+      // The server may or may not keep its entries after the snapshot.
+      server.log = state.root;
+      return state.hasRestores ? undefined : server.reach(event.index, line);
+    case 'restore':
+      return state.hasRestores ? server.reach(event.index, line) : unannounced('restore');
+    case 'persist':
+      return state.hasPersists ? undefined : unannounced('persist');
+    case 'reconfigure':
+      return undefined;
+  }
+}
+
+function vote(context: RaftContext, event: RaftEventOf<'vote'>): TraceFault | undefined {
+  const { state, server, line } = context;
+  const { candidate } = event;
+  const term = state.term(event.term);
+  const broken =
+    termDecreases(server, term, 'votes', 'term') ??
+    votesTwice(server, term, candidate, `votes for ${candidate} in`, 'candidate') ??
+    (server.votes.has(term) ? undefined : outdatedVote(context, event));
+  if (!broken) server.vote(term, candidate, line);
+  return broken;
+}
+
+/** A voter that has an entry of the vote's own term may be repeating a grant from before that. */
+export function outdatedVote(
+  context: RaftContext,
+  event: RaftEventOf<'vote'>,
+): TraceFault | undefined {
+  const { state } = context;
+  const { term, voterLastTerm = term } = event;
+  return state.term(voterLastTerm).isBelow(state.term(term))
+    ? compareClaims(context, event)
+    : undefined;
+}
+
+function lead({ state, server, line }: RaftContext, term: RaftTerm): TraceFault | undefined {
+  if (server.leads(term) && term.leader!.line > 0) return undefined;
+  const broken =
+    termDecreases(server, term, 'leads', 'term') ??
+    votesTwice(server, term, server.name, 'leads', 'term') ??
+    secondLeaderFault(server, term);
+  if (!broken) state.elect(server, term, line);
+  return broken;
+}
+
+function append(context: RaftContext, event: RaftEventOf<'append'>): TraceFault | undefined {
+  const { state, server, line } = context;
+  const { index, currentTerm, value, voters } = event;
+  const entryTerm = state.term(event.term);
+  const lowest = server.term.isBelow(entryTerm) ? entryTerm : server.term;
+  const term = currentTerm === undefined ? lowest : state.term(currentTerm);
+  const held = server.log.loggedAt(index);
+  const copy = entryTerm.copies.get(index) ?? new RaftEntry(index, entryTerm, state.root);
+  const isNew = held?.term !== entryTerm;
+  const broken =
+    termDecreases(server, term, 'stores an entry', 'currentTerm') ??
+    laterEntryFault(server, entryTerm, term) ??
+    otherValueFault(state, copy, event) ??
+    otherVotersFault(state, copy, event) ??
+    (held && isNew ? removesCommitted(context, index) : undefined);
+  if (broken) return broken;
+  if (isNew) {
+    const before = server.log.loggedAt(index - 1) ?? new RaftEntry(index - 1, state.root.term);
+    server.log = new RaftEntry(index, entryTerm, before, voters && voterSets(voters));
+  }
+  state.recordValue(server.log, index, value, line);
+  state.recordValue(copy, index, value, line);
+  if (voters) copy.loggedVoters ??= { voters: voterSets(voters), line };
+  entryTerm.copies.set(index, copy);
+  server.enter(term, line);
+  return undefined;
+}
+
+function remove(
+  context: RaftContext,
+  { index, currentTerm }: RaftEventOf<'remove'>,
+): TraceFault | undefined {
+  const { state, server, line } = context;
+  const term = currentTerm === undefined ? server.term : state.term(currentTerm);
+  const broken =
+    termDecreases(server, term, 'removes entries', 'currentTerm') ??
+    removesCommitted(context, index);
+  if (broken) return broken;
+  if (index <= server.log.index) server.log = server.log.loggedAt(index - 1) ?? state.root;
+  server.enter(term, line);
+  return undefined;
+}
+
+function removesCommitted({ server }: RaftContext, index: number): TraceFault | undefined {
+  if (index > server.committed) return undefined;
+  const message = `${server.name} removes entry ${index}, but has committed ${server.committed}`;
+  return fault('trace.committed-removed', ['index'], message);
+}
+
+function execute(context: RaftContext, event: RaftEventOf<'execute'>): TraceFault | undefined {
+  const { state, server, line } = context;
+  const { index, value } = event;
+  const broken =
+    (server.executedIn > 0 ? orderFault(context, index) : undefined) ??
+    differentCommandFault(server, state.valueAt(state.root, index), event) ??
+    differentCommandFault(server, state.valueAt(server.log, index), event);
+  if (broken) return broken;
+  // The root has no entries, so this is what every server must execute at that index.
+  state.recordValue(state.root, index, value, line);
+  server.committed = Math.max(server.committed, index);
+  return server.reach(index, line);
+}
+
+function recover(
+  { state, server, line }: RaftContext,
+  { executed }: RaftEventOf<'recover'>,
+): undefined {
+  // With "persist" events, only a vote is known to have reached the disk.
+  if (state.hasPersists) {
+    [server.log, server.committed] = [state.root, 0];
+    server.enter(server.lastVote, line);
+  }
+  // Line 0 makes its state machine unknown again.
+  server.reach(executed ?? 0, executed === undefined ? 0 : line);
+  server.restart(line);
 }

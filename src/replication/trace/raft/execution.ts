@@ -3,6 +3,7 @@ import { earlyFault, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
 import { checkCommit } from './commitment.js';
 import { reloadLog } from './durability.js';
+import type { LoggedValue } from './entry.js';
 import { unannounced } from './opt-in.js';
 import type { RaftServer } from './server.js';
 import type { RaftContext } from './state.js';
@@ -15,20 +16,30 @@ import type { RaftContext } from './state.js';
 /** A server executes an entry. It may skip entries that have no command. */
 export function checkExecute(
   context: RaftContext,
-  { index, value }: RaftEventOf<'execute'>,
+  event: RaftEventOf<'execute'>,
 ): TraceFault | undefined {
   const { state, server, line } = context;
-  const broken = orderFault(context, index) ?? checkCommit(context, index, 'executes');
+  const { index, value } = event;
+  const broken =
+    orderFault(context, index) ??
+    checkCommit(context, index, 'executes') ??
+    differentCommandFault(server, state.valueAt(server.log, index), event);
   if (broken) return broken;
-  const known = state.valueAt(server.log, index);
-  if (value !== undefined && known.value !== undefined && !sameTraceValue(known.value, value)) {
-    const message =
-      `${server.name} executes ${showValue(value)} at index ${index}, but that entry is ` +
-      `${showValue(known.value)} on line ${known.valueIn}`;
-    return fault('trace.execute-differs', ['value'], message);
-  }
-  if (known.value === undefined) state.recordValue(server.log, index, value, line);
+  state.recordValue(server.log, index, value, line);
   return server.reach(index, line);
+}
+
+export function differentCommandFault(
+  { name }: RaftServer,
+  known: LoggedValue,
+  { index, value }: RaftEventOf<'execute'>,
+): TraceFault | undefined {
+  if (value === undefined || known.value === undefined || sameTraceValue(known.value, value))
+    return undefined;
+  const message =
+    `${name} executes ${showValue(value)} at index ${index}, but that entry is ` +
+    `${showValue(known.value)} on line ${known.valueIn}`;
+  return fault('trace.execute-differs', ['value'], message);
 }
 
 /** A server takes a snapshot of the state after an entry. */
@@ -89,9 +100,7 @@ export function checkRecover(
     const message = `${server.name} recovers with the state after entry ${executed}, but `;
     return fault('trace.recovered-ahead', ['executed'], message + describeProgress(server));
   } else server.reach(executed, line);
-  if (!server.isDown) server.crashedIn = line;
-  server.isDown = false;
-  return undefined;
+  return server.restart(line);
 }
 
 /**
@@ -104,7 +113,7 @@ function isUnreachable({ state, server }: RaftContext, index: number): boolean {
   return index > server.log.index || state.unexecuted(server, index) !== undefined;
 }
 
-function orderFault({ state, server }: RaftContext, index: number): TraceFault | undefined {
+export function orderFault({ state, server }: RaftContext, index: number): TraceFault | undefined {
   const words = (): string =>
     `${server.name} executes entry ${index}, but ${describeProgress(server)}`;
   if (index <= server.executed && !server.mayReplay)

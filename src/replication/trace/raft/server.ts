@@ -70,6 +70,11 @@ export class RaftServer extends TracedServer {
     }
   }
 
+  restart(line: number): undefined {
+    if (!this.isDown) this.crashedIn = line;
+    this.isDown = false;
+  }
+
   /** The term that survives any crash. */
   get durableTerm(): RaftTerm {
     const { term } = this.disk ?? this;

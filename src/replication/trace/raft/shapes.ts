@@ -112,6 +112,10 @@ export const RAFT_HEADER = {
       'log is an excerpt in which that server already leads the term.',
     ...object({ index: through, term, leader: name }, ['leader']),
   },
+  excerpt: {
+    description: 'The log begins in mid-run, so what the servers held before is unknown.',
+    type: 'boolean',
+  },
   without: {
     type: 'array',
     items: { enum: Object.keys(RAFT_FIELDS) },

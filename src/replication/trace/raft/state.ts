@@ -26,8 +26,6 @@ export class RaftState {
   readonly hasRestores: boolean;
   /** How many votes were accepted without comparing the voter's log with the candidate's. */
   uncomparedVotes = 0;
-  /** How many events of an excerpt were accepted unchecked, because they concern its past. */
-  eventsAboutPast = 0;
   /** The log with which every server starts. */
   readonly root: RaftEntry;
   /** The log of all committed entries, whether or not a server knows that they are. */
@@ -41,7 +39,11 @@ export class RaftState {
   /** The indexes at which some log has a command, in increasing order. */
   readonly #commands: number[] = [];
 
-  constructor(readonly header: TraceHeader) {
+  /** @param isExcerpt whether the servers start in unknown states (see `excerpt.ts`) */
+  constructor(
+    readonly header: TraceHeader,
+    readonly isExcerpt = false,
+  ) {
     const { servers, voters = servers, start, without = [] } = header;
     this.hasVotes = !without.includes('vote');
     this.hasEntries = !without.includes('append');
@@ -57,8 +59,13 @@ export class RaftState {
 
   /** Makes a server the leader of a term. */
   elect(server: RaftServer, term: RaftTerm, line: number): Leadership {
+    server.vote(term, server.name, line);
+    return this.recordLeader(server, term, line);
+  }
+
+  /** Like `elect`, but leaves the server's own state as it is. */
+  recordLeader(server: RaftServer, term: RaftTerm, line: number): Leadership {
     const { name, log } = server;
-    server.vote(term, name, line);
     const voters = this.votersOf(server);
     const [entries, stored] = [new Map(), new Map()];
     term.leader = { server: name, line, log, voters, entries, stored, hasCommitted: false };
@@ -70,7 +77,7 @@ export class RaftState {
     const { servers, header, root } = this;
     if (!servers.has(name)) {
       const server = new RaftServer(name, servers.size, this.term(header.start?.term ?? 0), root);
-      if (this.hasPersists) server.disk = new RaftDisk(root, server.term);
+      if (this.hasPersists && !this.isExcerpt) server.disk = new RaftDisk(root, server.term);
       servers.set(name, server);
     }
     return servers.get(name)!;
@@ -113,7 +120,8 @@ export class RaftState {
 
   /** What is known about the command at an index in a log. */
   valueAt(log: RaftEntry, index: number): LoggedValue {
-    if (this.hasEntries && index > this.root.index) return log.at(index)!;
+    const entry = this.hasEntries && log.loggedAt(index);
+    if (entry) return entry;
     if (!this.#values.has(index)) this.#values.set(index, { value: undefined, valueIn: 0 });
     return this.#values.get(index)!;
   }
@@ -134,6 +142,8 @@ export class RaftState {
     for (let i = this.#commandsThrough(executed); ; i++) {
       const index = this.#commands[i];
       if (index === undefined || index > Math.min(through, log.index)) return undefined;
+      // In an excerpt, an unknown entry may be a change of voters, which need not be executed.
+      if (this.isExcerpt && !log.loggedAt(index)) continue;
       const { value = null } = this.valueAt(log, index);
       if (value !== null && log.at(index)!.voters === undefined) return index;
     }

@@ -31,7 +31,8 @@ export function checkAppend(context: RaftContext, event: Append): TraceFault | u
   // The first fault, or else the entry with this index and term, which is created if it is new.
   const entry =
     termDecreases(server, term, 'stores an entry', 'currentTerm') ??
-    termOrGapFault(server, index, entryTerm, term) ??
+    laterEntryFault(server, entryTerm, term) ??
+    gapFault(server, index) ??
     state.entry(index, entryTerm) ??
     createEntry(context, event, entryTerm, term);
   if ('code' in entry) return entry;
@@ -66,17 +67,21 @@ export function checkRemove(
   return undefined;
 }
 
-function termOrGapFault(
-  { name, log }: RaftServer,
-  index: number,
+export function laterEntryFault(
+  { name }: RaftServer,
   entryTerm: RaftTerm,
   term: RaftTerm,
 ): TraceFault | undefined {
-  if (term.isBelow(entryTerm)) {
-    const message =
-      `${name} stores an entry of term ${entryTerm.name}, ` + `but is only in term ${term.name}`;
-    return fault('trace.term-decreased', ['currentTerm'], message);
-  }
+  if (!term.isBelow(entryTerm)) return undefined;
+  const stores = `${name} stores an entry of term ${entryTerm.name}`;
+  return fault(
+    'trace.term-decreased',
+    ['currentTerm'],
+    `${stores}, but is only in term ${term.name}`,
+  );
+}
+
+function gapFault({ name, log }: RaftServer, index: number): TraceFault | undefined {
   if (index <= log.index + 1) return undefined;
   const message = `${name} stores entry ${index}, but lacks entry ${log.index + 1}`;
   return fault('trace.append-past-gap', ['index'], message);
@@ -114,7 +119,7 @@ function lostOwnEntries(server: RaftServer, term: RaftTerm): TraceFault | undefi
   return fault('trace.log-forgotten', ['index'], message);
 }
 
-function otherVotersFault(
+export function otherVotersFault(
   state: RaftState,
   entry: RaftEntry,
   { index, term, voters }: Append,
@@ -128,7 +133,7 @@ function otherVotersFault(
   return fault('trace.two-values-in-entry', ['voters'], message);
 }
 
-function otherValueFault(
+export function otherValueFault(
   state: RaftState,
   entry: RaftEntry,
   { index, term, value }: Append,
