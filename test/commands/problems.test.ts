@@ -22,7 +22,7 @@ n=3 f=2 rounds=3 uniform=1 deadline=1
 const run = (line: string, chain = UNANIMOUS) => sameview(line, { files: { 'a.chain': chain } });
 
 test('check suggests the problem for which a chain proves the lower bound', async () => {
-  expect((await run('check a.chain')).stdout).toContain('with --problem consensus');
+  expect((await run('check a.chain')).stdout).toContain('(--problem consensus)');
   expect((await run('check a.chain --claim bound --validity unanimous')).exit).toBe(0);
   const { exit, stdout } = await run('check a.chain --claim bound --validity sender');
   expect([exit, stdout]).toEqual([1, expect.stringContaining('no decision because p0 is faulty')]);

@@ -20,6 +20,7 @@ import {
   firstFaultAnswer,
   provenAnswer,
 } from '../../report/chain/check-answer.js';
+import { ONLY_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { sketchAnswer } from '../../report/chain/sketch.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
@@ -97,10 +98,12 @@ function validityHint(rejected: Rejected | undefined, model: Model): { readonly 
   if (model.problem || !rejected?.execution || !rejected.fault.code.startsWith('claim.')) return {};
   const standard = { ...model, problem: { validity: 'unanimous' } } as const;
   const forced = modelFault(standard) ? undefined : forcedValue(standard, rejected.execution);
-  const wouldFit = rejected.fault.code === 'claim.start' ? forced !== undefined : forced === 1;
+  if (rejected.fault.code === 'claim.end')
+    return forced === 1 ? { hint: `the chain ${ONLY_STANDARD_VALIDITY}` } : {};
   const hint =
-    'with --problem consensus, either end may be any execution whose inputs are all equal';
-  return wouldFit ? { hint } : {};
+    'under standard validity (--problem consensus), either end may be any execution whose ' +
+    'inputs are all equal';
+  return forced === undefined ? {} : { hint };
 }
 
 /**

@@ -6,7 +6,7 @@ import { valueNamesOf } from '../../lower-bound/problem/describe.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
 import { diagnose } from '../../refute/algorithm/diagnose.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
-import { brokenProperty, explainViolation } from '../../refute/explanation.js';
+import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import type { NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
 import { render } from '../../report/pictures/render.js';
 import { assumptionSentences } from '../../report/refute/assumptions.js';
@@ -40,10 +40,15 @@ export interface TestContext extends RunContext {
 export function resultOf(test: AlgorithmTest, run: TestRun, context: TestContext): TestResult {
   const { n, f } = test.setting;
   const evidence = evidenceOf(test, run, context);
+  const note =
+    'uncounted' in run &&
+    run.uncounted &&
+    explainUncounted(run.uncounted, 0, valueNamesOf(run.model));
   const result = {
     title: `n=${n}, f=${f}, ${failuresName(test.setting)}`,
     weight: test.weight,
     status: evidence.status,
+    ...(note && { note }),
   };
   if (evidence.status === 'right') return result;
   const explained = explanationOf(test, run, evidence, context);

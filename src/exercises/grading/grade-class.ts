@@ -69,10 +69,18 @@ export async function* gradeClass(
   const book = {
     assignment,
     students,
-    warnings: [...(assignment.warnings ?? []), ...warnings],
+    warnings: [...(assignment.warnings ?? []), ...warnings, ...students.flatMap(notesOf)],
     folderName: submissions.name,
   };
   return assignment.variants ? reviewOtherSheets(book, variants.length > 1) : book;
+}
+
+/** What `refute` noted about a student's algorithms, once for each part that has a final grade. */
+function notesOf({ student, grades }: StudentGrades): string[] {
+  return grades.flatMap(({ part, status, tests = [] }) => {
+    const noted = status === 'open' ? undefined : tests.find((it) => it.note);
+    return noted ? [`${student.name}, ${part!.name} (${noted.title}): ${noted.note}`] : [];
+  });
 }
 
 /** Source files belong to the algorithms, and are not searched for the other answers. */

@@ -44,6 +44,8 @@ export interface ReviewCause {
 export interface TestResult extends Pick<Marking, 'status' | 'review'> {
   readonly title: string;
   readonly weight: number;
+  /** For the instructor: a decision that the test did not count. */
+  readonly note?: string;
   /** Missing if the test passed. */
   readonly diagnostic?: Diagnostic;
   /** A few words that are equal for algorithms that fail in the same way. */

@@ -5,11 +5,7 @@ import type { Reading } from '../../input/reading.js';
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import {
-  type ChainFault,
-  type FaultyChain,
-  judgeChain,
-} from '../../lower-bound/chain/chain-judge.js';
+import type { ChainFault, FaultyChain } from '../../lower-bound/chain/chain-judge.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
 import { explainFaults } from '../../lower-bound/chain/explain-fault.js';
 import { plainNotation } from '../../lower-bound/chain/format/markup.js';
@@ -17,12 +13,13 @@ import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink } from '../../lower-bound/chain/format/result.js';
 import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';
 import { hasSameMessages, isSame } from '../../lower-bound/chain/same-execution.js';
-import { exerciseConclusion } from '../../report/chain/conclusion.js';
+import { exerciseConclusion, ONLY_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { count } from '../../text/count.js';
 import type { Attempt } from '../submissions/attempt.js';
 import { MAX_TEXT_LENGTH } from '../submissions/sections.js';
 import type { ChainTask } from './assignment.js';
 import { type Marking, simpleMarking } from './grade.js';
+import { judgeAnswer } from './judge-answer.js';
 
 /**
  * Grades a chain with the checker. `demands` are the exercise's requirements, such as the model and
@@ -36,7 +33,12 @@ export async function markChain(
 ): Promise<Marking> {
   // Diagnosing every line of a long text that is not a chain would slow down grading.
   const wantsAll = isAnswer || text.length <= MAX_TEXT_LENGTH;
-  const checkResult = await judgeChain(await openInput([bytes], reading), demands, wantsAll);
+  const checkResult = await judgeAnswer(bytes, demands, { reading, all: wantsAll });
+  if (checkResult.kind === 'standard-validity')
+    return {
+      ...simpleMarking('open', 'claim.end', `the chain ${ONLY_STANDARD_VALIDITY}`),
+      review: WHICH_VALIDITY,
+    };
   if (checkResult.kind === 'accepted') {
     const { links } = checkResult.verdict;
     return {
@@ -67,6 +69,11 @@ export async function markChain(
       : contentHash(text),
   };
 }
+
+const WHICH_VALIDITY = {
+  title: 'the chain needs standard validity, but the part names no problem',
+  action: 'add "problem": "consensus" or "validity": "weak" to the part, and grade again',
+};
 
 const OTHER_TASK = /^claim\.(?:model|start)$/;
 const INCOMPLETE = /^(?:claim\.(?:start|end|links|witness)|chain\.empty|format\.syntax)$/;

@@ -125,7 +125,7 @@ function partOf(data: PartData, json: Located, path: Path): Part | Invalid {
   if (from && 'kind' in from) return from;
   const to = parseEndpoint(data.to, model, json, [...path, 'to']);
   if (to && 'kind' in to) return to;
-  const demands = { model, claim, from, to, witnesses, links };
+  const demands = { model, problem: statedProblem(question), claim, from, to, witnesses, links };
   return { name, points, isPartial: data.partial, demands };
 }
 

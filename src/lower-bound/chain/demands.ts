@@ -1,5 +1,5 @@
 import { areForcedApart } from '../../kernel/chain/problem.js';
-import type { Claim } from '../../kernel/chain/verdict.js';
+import type { Accepted, Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import {
   type AgreementProblem,
@@ -69,6 +69,15 @@ export type DemandFault = { readonly path: Path } & (
 /** What a chain with these ends proves: the bound if validity forces different decisions. */
 export function claimOf(model: Model, start: Execution, end: Execution): Claim {
   return areForcedApart(model, start, end) ? 'bound' : 'similar';
+}
+
+/** Whether validity would force different decisions at these ends under another condition. */
+export function provesBoundUnder(
+  validity: AgreementProblem['validity'],
+  { model, start, end }: Pick<Accepted, 'model' | 'start' | 'end'>,
+): boolean {
+  const other = { ...model, problem: { validity } };
+  return !modelFault(other) && areForcedApart(other, start, end);
 }
 
 /** The model that a chain must be for, if the demands specify all of it. It replaces the header. */

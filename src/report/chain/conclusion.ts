@@ -1,9 +1,9 @@
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Accepted } from '../../kernel/chain/verdict.js';
 import { isUnanimous } from '../../kernel/model/execution.js';
-import { type Model, modelFault } from '../../kernel/model/model.js';
+import type { Model } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { claimOf } from '../../lower-bound/chain/demands.js';
+import { claimOf, provesBoundUnder } from '../../lower-bound/chain/demands.js';
 import { describeWrongEnd } from '../../lower-bound/chain/explain-rejection.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { AcceptedLong, Merged } from '../../lower-bound/chain/shard/merge.js';
@@ -53,9 +53,22 @@ export function conclusion(
     const subject = 'cases' in proven ? length : `a valid chain of ${length}`;
     return [`${subject} ${ends}.`, capitalize(impossibility(askedModel(proven)))];
   }
+  if (!shard && needsStandardValidity(proven))
+    return [`${length} ${ends}, with failures at an end.`, `It ${ONLY_STANDARD_VALIDITY}.`];
   const part = shard ? `shard ${formatShard(shard)}` : 'a valid chain';
   return [`${length}, but not the lower bound (${part} ${ends}).`, whatIsMissing(proven, first)];
 }
+
+/** Whether a chain for the textbook's problem ends where only standard validity forces a value. */
+export function needsStandardValidity(chain: Pick<Accepted, 'model' | 'start' | 'end'>): boolean {
+  return (
+    !chain.model.problem && !provesBoundUnder('weak', chain) && provesBoundUnder('unanimous', chain)
+  );
+}
+
+export const ONLY_STANDARD_VALIDITY =
+  'proves the bound only under standard validity (--problem consensus), because weak validity ' +
+  'forces a decision only in executions without failures';
 
 /** The chain's model, with the failures and the problem that the user asked about. */
 function askedModel({ model, question }: ProvenChain): Model {
@@ -113,8 +126,8 @@ function witnessText(model: Model): string {
 
 /**
  * If the model states its own problem, explains why validity forces different decisions at the
- * chain's ends. Otherwise, if the chain does not prove the textbook bound, names a stronger
- * validity condition for which it does.
+ * chain's ends. Otherwise, if the chain does not prove the textbook bound, names another problem
+ * for which it does.
  */
 export function validityRemarks({ model, start, end, shard }: ProvenChain, first = 0): string[] {
   if (model.problem) {
@@ -125,21 +138,12 @@ export function validityRemarks({ model, start, end, shard }: ProvenChain, first
     );
     return [`Validity forces ${one} at the start (${from}), but ${other} at the end (${to}).`];
   }
-  const areBothEndsForced = [start, end].every((it) => forcedValue(model, it) !== undefined);
-  const validity = (['unanimous', 'commit', 'sender'] as const).find((it) => {
-    const stronger = { ...model, problem: { validity: it } };
-    return !modelFault(stronger) && claimOf(stronger, start, end) === 'bound';
-  });
-  return validity && !areBothEndsForced && !shard
-    ? [`It proves the bound with ${STRONGER[validity]}.`]
-    : [];
+  const chain = { model, start, end };
+  if (shard || provesBoundUnder('unanimous', chain)) return [];
+  const validity = (['commit', 'sender'] as const).find((it) => provesBoundUnder(it, chain));
+  const name = validity === 'sender' ? 'broadcast' : validity;
+  return name ? [`These ends would be enough for another problem, --problem ${name}.`] : [];
 }
-
-const STRONGER = {
-  unanimous: '--problem consensus',
-  commit: '--problem commit',
-  sender: '--problem broadcast',
-};
 
 function lengthText(proven: ProvenChain): string {
   const digits = proven.links.toString().length;
