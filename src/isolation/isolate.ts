@@ -8,6 +8,7 @@ import type { Limits } from '../refute/algorithm/limits.js';
 import { modelOf } from '../refute/algorithm/setting-model.js';
 import { bundled } from '../refute/bundled/bundled.js';
 import { refutationJobs } from '../refute/plan/follow-up.js';
+import { withReading } from '../refute/plan/reading.js';
 import type { Refutation } from '../refute/plan/refutation.js';
 import type { Method, Request } from '../refute/plan/request.js';
 import type { Replay, ReplaySetting } from '../refute/replay.js';
@@ -27,11 +28,12 @@ export async function refuteIsolated(
   request: Request,
   limits: Limits,
 ): Promise<Refutation> {
-  const jobs = refutationJobs();
+  const jobs = refutationJobs(request);
   let job = jobs.next();
   while (!job.done) {
-    const task = { reference, directory, job: { kind: job.value, setting: request } };
-    job = jobs.next(await (job.value === 'refute' ? performIsolatedTask : followUp)(task, limits));
+    const task = { reference, directory, job: job.value };
+    const perform = job.value.kind === 'refute' ? performIsolatedTask : followUp;
+    job = jobs.next(await perform(task, limits));
   }
   return job.value;
 }
@@ -47,7 +49,8 @@ export async function replayIsolated(
   const job = { kind: 'replay', execution, setting } as const;
   const result = (await performIsolatedTask({ reference, directory, job }, limits)) as Replay;
   if (result.kind !== 'replayed' || !mayBeIllFormed(result.model, execution)) return result;
-  const check = { ...job, kind: 'ill-formed', setting: { ...setting, coin: result.coin } } as const;
+  const used = withReading({ ...setting, coin: result.coin }, result.model);
+  const check = { ...job, kind: 'ill-formed', setting: used } as const;
   const more = await followUp({ reference, directory, job: check }, limits);
   const illFormed = more.kind === 'forms' ? more.illFormed : [];
   return illFormed.length === 0 ? result : { ...result, illFormed };

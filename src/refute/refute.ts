@@ -1,9 +1,12 @@
+import type { AlgorithmModel } from '../lower-bound/failures/adversary.js';
 import { runToEnd, type Work } from '../work.js';
 import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
+import type { RunSetting } from './algorithm/setting.js';
 import { modelOf } from './algorithm/setting-model.js';
 import { withEachCoin } from './plan/coins.js';
 import { followPlan } from './plan/follow-plan.js';
 import { refutationJobs, tryMalformed } from './plan/follow-up.js';
+import { nextReading, rejectsNumber, withReading } from './plan/reading.js';
 import type { NotFound, Refutation, Refuted, SystemSize } from './plan/refutation.js';
 import type { Request } from './plan/request.js';
 import { provableSize } from './plan/smaller-size.js';
@@ -24,11 +27,11 @@ const SHORT_LIMITS: SearchLimits = { ...DEFAULT_LIMITS, work: SECOND_OF_WORK };
  * consensus, or the properties in the request.
  */
 export function refute(algorithm: AnyAlgorithm, request: Request, recorder?: Recorder): Refutation {
-  const jobs = refutationJobs();
+  const jobs = refutationJobs(request);
   let job = jobs.next();
   while (!job.done) {
-    const run = job.value === 'refute' ? refuteInSteps : tryMalformed;
-    job = jobs.next(runToEnd<object>(run(algorithm, request, recorder)));
+    const run = job.value.kind === 'refute' ? refuteInSteps : tryMalformed;
+    job = jobs.next(runToEnd<object>(run(algorithm, job.value.setting, recorder)));
   }
   return job.value;
 }
@@ -93,6 +96,24 @@ function* refuteAtSize(
   const model = modelOf(algorithm, request);
   if ('kind' in model) return model;
   const given = new Simulator(algorithm, model, recorder);
+  const result = yield* search(given, request, limits);
+  const found = result.kind === 'refuted' ? [result, result.shrunk] : [];
+  const violations = found.map((it) => it.counterexample.violation);
+  const reading = yield* nextReading(given, request, result, violations);
+  if (!reading) return result;
+  return yield* refuteAtSize(algorithm, withReading(request, { reading }), limits, recorder);
+}
+
+/** Whether a short search finds an execution in which a process decides a number. */
+export function* decidesNumber(given: Simulator, setting: RunSetting): Work<boolean> {
+  const model: AlgorithmModel = { ...given.model, reading: 'booleans' };
+  const simulator = new Simulator(given.algorithm, model, given.recorder);
+  const noProperties = { ...setting, properties: [], uniform: false, deadline: undefined };
+  return rejectsNumber(yield* search(simulator, noProperties, SHORT_LIMITS));
+}
+
+function search(given: Simulator, request: Request, limits: SearchLimits): Work<Refutation> {
+  const { algorithm, model } = given;
   const question = { request, model, limits };
-  return yield* algorithm.usesCoin ? withEachCoin(given, question) : followPlan(given, question);
+  return algorithm.usesCoin ? withEachCoin(given, question) : followPlan(given, question);
 }

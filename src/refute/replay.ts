@@ -20,6 +20,8 @@ import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounte
 import { confirmOutcomes } from './plain-runs/confirm.js';
 import { varyingFault } from './plain-runs/varying-fault.js';
 import { withInstances } from './plan/follow-plan.js';
+import { nextReading, withReading } from './plan/reading.js';
+import { decidesNumber } from './refute.js';
 import { adapted } from './runtime/guarded.js';
 import { Instances } from './runtime/instances.js';
 import { moduleCodeOf } from './runtime/language.js';
@@ -41,6 +43,8 @@ export interface Replayed {
   readonly violations: readonly Violation[];
   /** A result of `decide` that was ignored. */
   readonly uncounted: UncountedAnswer | undefined;
+  /** Set if a process decides `null`. */
+  readonly decidesNull?: boolean;
   /** The round-by-round trace, if `isTraced` was set. */
   readonly trace: readonly TracedRound[] | undefined;
   /** The algorithm's own number of rounds, if the execution names a later round and ran longer. */
@@ -111,11 +115,17 @@ export function* replayInSteps(
   // So with checks, the processes share one instance that is `watched` for changes. Otherwise each
   // gets a `separate` one. `withInstances` tries another mode if this one turns out to be unsound.
   const firstMode = its.checks && moduleCodeOf(its) ? 'watched' : 'separate';
-  const instances = new Instances(given, { ...setting, n: model.n });
+  const sized = { ...setting, n: model.n };
+  const instances = new Instances(given, sized);
   const result = yield* withInstances(instances, firstMode, (it) =>
     replayIn(it, execution, setting),
   );
-  const isViolated = result.kind === 'replayed' && result.violations.length > 0;
+  const violations = result.kind === 'replayed' ? result.violations : [];
+  let reading = yield* nextReading(given, sized, result, violations);
+  if (reading === 'booleans' && (yield* decidesNumber(given, sized))) reading = 'mixed';
+  if (reading)
+    return yield* replayInSteps(algorithm, execution, withReading(setting, { reading }), recorder);
+  const isViolated = result.kind === 'replayed' && violations.length > 0;
   // The violation may be due to a variable that differs between instances, such as a random key.
   const varying = isViolated ? yield* varyingFault(instances, result) : undefined;
   if (varying) return varying;
@@ -189,6 +199,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
     outcome,
     violations,
     messages,
+    ...(outcome.decisions.some((it) => it?.value === null) && { decidesNull: true }),
     ...(sent && { sent }),
     ...(causes && { causes }),
     ...(coin !== undefined && { coin }),

@@ -145,6 +145,6 @@ function receiveAll(
 export function fromPython(value: unknown, none?: string): unknown {
   if (value === null) return none && new ForeignValue(none);
   if (typeof value !== 'object') return value;
-  const { repr, text } = value as { readonly repr: string; readonly text?: string };
-  return new ForeignValue(repr, text);
+  const { repr, text, word } = value as { repr: string; text?: string; word?: string };
+  return new ForeignValue(repr, text, word);
 }

@@ -2,6 +2,7 @@ import { nondeterminism } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { settingOf } from '../../refute/algorithm/setting.js';
+import { withReading } from '../../refute/plan/reading.js';
 import type { Refuted } from '../../refute/plan/refutation.js';
 import { isPython } from '../load/modules.js';
 import type { Task, TaskResult } from './task.js';
@@ -24,7 +25,7 @@ export async function performConfirmed(
   for (const { outcomes, ...judged } of claimsIn(answer))
     for (const outcome of outcomes) {
       const { execution } = outcome;
-      const setting = settingOf(task.job.setting, judged);
+      const setting = withReading(settingOf(task.job.setting, judged), judged.model);
       const rerun = await perform({ ...task, job: { kind: 'replay', execution, setting } }, quiet);
       if (rerun.kind !== 'replayed') return rerun;
       const fault = nondeterminism(outcome, { ...rerun.outcome, execution });

@@ -38,6 +38,12 @@ export interface AlgorithmModel extends Model {
   readonly statedProblem?: AgreementProblem;
   /** Set for a broadcast, which also allows any decision, such as "SF" for a faulty sender. */
   readonly isBroadcast?: true;
+  /**
+   * What ambiguous results of `decide` have turned out to mean. `booleans`: validity takes `false`
+   * and `true` for 0 and 1, and no process may decide a number. `mixed`: both are decided, so they
+   * differ. `nullable`: `null` means no decision, even with Byzantine failures.
+   */
+  readonly reading?: 'booleans' | 'mixed' | 'nullable' | undefined;
   /** With Byzantine failures: the messages that are tried. Default: `well-formed`. */
   readonly forge?: Forge;
   /** With Byzantine failures: whether a record with a field `signer` is a signature. */

@@ -1,3 +1,4 @@
+import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
 import type { Algorithm, Predicate } from '../algorithm/algorithm.js';
 import { allowsAnyData } from '../algorithm/decided-value.js';
 import { AlgorithmFaultError, evaluateProperty } from '../algorithm/fault.js';
@@ -60,11 +61,12 @@ export function problemFor(
     .filter((name) => invariants.every((it) => it.name !== name))
     .map((name) => (isStandardProperty(name) ? name : ownProperty(algorithm, name)));
   const invariantProperties = invariants.map((it) => propertyOfCheck(it, simulator));
-  const { model } = simulator;
+  const model: AlgorithmModel = simulator.model;
   const { defaults, forging } = adversaryOf(model);
   return {
     ...defaults,
     ...(validity && { validity }),
+    ...(model.reading === 'booleans' && { reading: model.reading }),
     ...(forging && !allowsAnyData(model) && { values: model.values ?? 2 }),
     ...(deadline && { deadline, ignoresEarlyDecisions: !algorithm.early }),
     agreement,

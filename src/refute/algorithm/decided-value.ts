@@ -2,8 +2,9 @@ import type { Value } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
 import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
 import { writeData } from './data-text.js';
-import { ForeignValue, safeSnippet } from './describe.js';
+import { describe, ForeignValue, safeSnippet } from './describe.js';
 import { copyMessage, NotPlainData } from './message.js';
+import { InvalidDecisionError } from './misbehaviour.js';
 
 /*
  * In a broadcast or with a custom property, a decision may be any data that a message may be. It
@@ -23,11 +24,38 @@ export function allowsAnyData({ customProperty, isBroadcast }: AlgorithmModel): 
   return customProperty !== undefined || isBroadcast === true;
 }
 
+/** Whether a result of `decide` means "no decision". See `../plan/reading.ts` for `null`. */
+export function isUndecided(answer: unknown, model: AlgorithmModel): boolean {
+  if (answer !== null) return answer === undefined;
+  return model.adversary === 'byzantine' ? model.reading === 'nullable' : !allowsAnyData(model);
+}
+
+const modelsWithNull = new WeakSet<Model>();
+
+/** Whether a process has decided `null` in a run or a search that used this model object. */
+export function hasDecidedNull(model: Model): boolean {
+  return modelsWithNull.has(model);
+}
+
 /**
- * The decision for a result of `decide`, or undefined if that result is not allowed. With Byzantine
+ * The value that a process decides with this result of `decide`, if any.
+ * @throws InvalidDecisionError if that result is not allowed
+ */
+export function checkedDecision(answer: unknown, model: AlgorithmModel): Value | undefined {
+  if (isUndecided(answer, model)) return undefined;
+  if (answer === null) modelsWithNull.add(model);
+  const value = decidedValue(answer, model);
+  if (value === undefined) throw new InvalidDecisionError(describe(answer));
+  return value;
+}
+
+/**
+ * The decision for a result of `decide`, or undefined if it is not a valid decision. With Byzantine
  * failures any data is a decision, because a forged message may be the cause. It violates validity.
  */
 export function decidedValue(answer: unknown, model: AlgorithmModel): Value | undefined {
+  if (isUndecided(answer, model)) return undefined;
+  if (model.reading === 'booleans' && typeof answer === 'number') return undefined;
   if (isValue(answer, model)) return Math.abs(answer);
   const spelled = spelledValue(answer, model);
   if (spelled !== undefined) return spelled;
@@ -46,8 +74,8 @@ function spelledValue(answer: unknown, model: AlgorithmModel): Value | undefined
   const isCommit = model.statedProblem?.validity === 'commit';
   if (typeof answer === 'boolean')
     return isCommit || !allowsAnyData(model) ? Number(answer) : undefined;
-  const value =
-    isCommit && typeof answer === 'string' ? OUTCOMES.indexOf(answer.toLowerCase()) : -1;
+  const word = answer instanceof ForeignValue ? answer.word : answer;
+  const value = isCommit && typeof word === 'string' ? OUTCOMES.indexOf(word.toLowerCase()) : -1;
   return value < 0 ? undefined : value;
 }
 

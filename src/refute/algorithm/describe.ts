@@ -28,6 +28,8 @@ export class ForeignValue {
   constructor(
     readonly text: string,
     readonly source?: string,
+    /** The value of an enum member, if that is a string. */
+    readonly word?: string,
   ) {}
 }
 

@@ -1,5 +1,6 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import { isWithin } from '../../kernel/model/model.js';
+import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
 import { allows, type Validity } from '../../lower-bound/problem/problem.js';
 import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
@@ -55,6 +56,8 @@ export interface Problem {
   readonly ignoresFaultyInputs?: boolean;
   /** If set, validity also requires every decision to be one of this many input values. */
   readonly values?: number;
+  /** Set if validity takes `false` and `true` for 0 and 1. */
+  readonly reading?: 'booleans';
   /** @deprecated No search reads this any more. */
   readonly within?: RoundInvariant['holdsAfter'];
 }
@@ -161,7 +164,8 @@ const VIOLATIONS: Readonly<
   agreement: (summary, { agreement }) =>
     disagreement(summary, 'agreement', agreement, (p) => summary.isCorrect[p]!),
   uniform: (summary, { agreement }) => disagreement(summary, 'uniform', agreement, () => true),
-  validity: (summary, { validity, ignoresFaultyInputs, values }) => {
+  validity: (summary, problem) => {
+    const { validity, ignoresFaultyInputs, values } = problem;
     const { inputs, decisions, isCorrect, isMessageLost = false } = summary;
     const facts = {
       inputs: inputs.filter((_, p) => !ignoresFaultyInputs || isCorrect[p]),
@@ -176,7 +180,7 @@ const VIOLATIONS: Readonly<
       (value, p) =>
         value !== undefined &&
         isBound(p) &&
-        (isOutOfRange(value) || !allows(validity, facts, value)),
+        (isOutOfRange(value) || !allows(validity, facts, comparedValue(value, problem))),
     );
     if (process < 0) return undefined;
     const value = decisions[process]!;
@@ -238,4 +242,9 @@ export function correctProcesses(outcome: Outcome): readonly number[] {
 export function involvedProcesses(violation: Violation): readonly number[] {
   if (violation.property === 'own') return [];
   return 'process' in violation ? [violation.process] : violation.processes;
+}
+
+/** A decision as validity sees it. */
+export function comparedValue(value: Value, { reading }: Partial<AlgorithmModel>): Value {
+  return reading === 'booleans' && typeof value === 'boolean' ? Number(value) : value;
 }

@@ -56,7 +56,7 @@ export interface Setting {
 
 /** The selected problem. A setting that is copied from a model has the model's fields instead. */
 interface Selection
-  extends Pick<AlgorithmModel, 'customProperty' | 'isBroadcast' | 'statedProblem'>,
+  extends Pick<AlgorithmModel, 'customProperty' | 'isBroadcast' | 'reading' | 'statedProblem'>,
     ProblemChoice {
   readonly properties?: readonly string[] | undefined;
 }
@@ -79,6 +79,7 @@ export function modelOf(
     ...(customProperty !== undefined && { customProperty }),
     ...(stated && { statedProblem: stated }),
     ...((setting.isBroadcast || setting.validity === 'sender') && { isBroadcast: true as const }),
+    ...(setting.reading && { reading: setting.reading }),
   };
   const fault = modelFault(model) ?? deadlineFault(setting.deadline, model.failures);
   if (fault) return { kind: 'no-model', fault };

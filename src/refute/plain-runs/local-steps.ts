@@ -6,7 +6,7 @@
 
 import type { Work } from '../../work.js';
 import type { Received } from '../algorithm/algorithm.js';
-import { decidedValue } from '../algorithm/decided-value.js';
+import { decidedValue, isUndecided } from '../algorithm/decided-value.js';
 import { describe } from '../algorithm/describe.js';
 import { copyMessage } from '../algorithm/message.js';
 import { catchMisbehaviour, Misbehaviour } from '../algorithm/misbehaviour.js';
@@ -111,9 +111,10 @@ function inboxOf(tables: RecordingTables, row: number, to: number): readonly Rec
 
 /** Makes the same calls as an execution does. @throws Misbehaviour */
 function play(
-  { algorithm, model: { n, rounds }, recorder }: Simulator,
+  { algorithm, model, recorder }: Simulator,
   { state: initial, process, inboxes }: HistoryToPlay,
 ): PlayedHistory {
+  const { n, rounds } = model;
   const sent: unknown[][] = [];
   let state = initial;
   let decision: PlayedHistory['decision'];
@@ -121,7 +122,7 @@ function play(
     if (!decision && (algorithm.early || round === rounds)) {
       recorder.enter('decide', process, round);
       const answer: unknown = algorithm.decide(state);
-      if (answer !== undefined) decision = { answer, round };
+      if (!isUndecided(answer, model)) decision = { answer, round };
     }
     if (round === inboxes.length) return { sent, decision };
     recorder.enter('send', process, round + 1);

@@ -13,6 +13,7 @@ import type { Recorder } from '../runtime/recorder.js';
 import { Simulator } from '../runtime/simulator/simulator.js';
 import type { MalformedAttack } from '../stages/follow-up-results.js';
 import { StageRunner } from '../stages/runner.js';
+import { withReading } from './reading.js';
 import type { Refutation } from './refutation.js';
 import type { Request } from './request.js';
 
@@ -22,13 +23,19 @@ export interface MalformedResult {
   readonly malformed?: MalformedAttack | undefined;
 }
 
-/** The jobs of a refutation. `yield kind` has that job run, and evaluates to its result. */
-export function* refutationJobs(): Generator<'refute' | 'malformed', Refutation, object> {
-  const result = (yield 'refute') as Refutation;
+interface RefutationJob {
+  readonly kind: 'refute' | 'malformed';
+  readonly setting: Request;
+}
+
+/** The jobs of a refutation. `yield job` has that job run, and evaluates to its result. */
+export function* refutationJobs(request: Request): Generator<RefutationJob, Refutation, object> {
+  const result = (yield { kind: 'refute', setting: request }) as Refutation;
   if (result.kind !== 'proven') return result;
   const { forge, isOpaque } = result.forgeries ?? {};
   if (forge !== 'well-formed' || isOpaque) return result;
-  const { malformed }: Partial<MalformedResult> = yield 'malformed';
+  const setting = withReading(request, result.model);
+  const { malformed }: Partial<MalformedResult> = yield { kind: 'malformed', setting };
   return { ...result, ...(malformed && { malformed }) };
 }
 

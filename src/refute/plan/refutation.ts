@@ -38,6 +38,8 @@ export interface CheckedAlgorithm {
   readonly notByProof?: string | undefined;
   /** The algorithm's custom properties that the request did not select, if there are any. */
   readonly unchecked?: readonly string[];
+  /** Set if `decide` has returned `null` where that counts as a decision. */
+  readonly decidesNull?: boolean;
   /** Where the algorithm comes from, if it was loaded from a file or package. */
   readonly tested?: TestedCode;
   /**

@@ -2,6 +2,7 @@ import type { Execution, Value } from '../../kernel/model/execution.js';
 import { LimitReached, type Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import type { Algorithm, Received } from '../algorithm/algorithm.js';
+import { isUndecided } from '../algorithm/decided-value.js';
 import { describeFully } from '../algorithm/describe.js';
 import { copyMessage } from '../algorithm/message.js';
 import type { Problem } from '../algorithm/property.js';
@@ -90,15 +91,17 @@ function approximated(simulator: Simulator): Algorithm {
 
 /** Runs one process alone, with the same calls as in a real execution. */
 function replayProcess(
-  { algorithm, model: { n, f, rounds }, recorder }: Simulator,
+  { algorithm, model, recorder }: Simulator,
   { process, input, inboxes }: LocalHistory,
 ): Omit<Observation, 'history'> & { readonly text: string } {
+  const { n, f, rounds } = model;
   recorder.enter('init', process, 0);
   let state = algorithm.init(process, n, f, input);
   let decision: Value | undefined;
   for (let round = 0; ; round++) {
     if (decision === undefined && (algorithm.early || round === rounds))
       decision = algorithm.decide(state);
+    if (isUndecided(decision, model)) decision = undefined;
     if (round === rounds) return { decision, messages: [], text: describeFully(decision) };
     const messages = Array.from({ length: n }, (_, to) =>
       to === process ? undefined : copyMessage(algorithm.send(state, round + 1, to)),

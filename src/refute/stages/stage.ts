@@ -230,6 +230,7 @@ export interface AlgorithmSummary {
   readonly effects: SideEffects;
   /** A result of `decide` that did not count as a decision. */
   readonly uncounted: UncountedAnswer | undefined;
+  readonly decidesNull?: boolean;
   /** Whether the adversary also sends the algorithm's `byzantineMessages`. */
   readonly addsMessages: boolean;
   /** The algorithm's custom properties that the request did not select. */

@@ -3,6 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { adversaryOf, executionsIn } from '../adversary/adversaries.js';
 import { toNamedProblem } from '../adversary/problem.js';
 import type { ExecutionList } from '../adversary/rules.js';
+import { hasDecidedNull } from '../algorithm/decided-value.js';
 import type { Counterexample, Problem } from '../algorithm/property.js';
 import { CONSENSUS } from '../algorithm/property.js';
 import { customProperties } from '../algorithm/selected-properties.js';
@@ -62,6 +63,7 @@ export function algorithmSummary(
   const unchecked = [...customProperties(algorithm).keys()].filter((it) => !checked.includes(it));
   return {
     ...(unchecked.length > 0 && { unchecked }),
+    ...(hasDecidedNull(model) && { decidesNull: true }),
     uncounted: uncountedAnswer(simulator, problem, executions),
     problem: toNamedProblem(problem),
     effects: { ...effects },

@@ -7,6 +7,7 @@ import { AlgorithmFaultError, nondeterminism, outcomeOf } from '../algorithm/fau
 import type { Outcome } from '../algorithm/outcome.js';
 import {
   type Counterexample,
+  comparedValue,
   correctProcesses,
   counterexample,
   type Problem,
@@ -74,7 +75,7 @@ function bisect(simulator: Simulator, chain: Chain, low: Place, high: Place): [P
   while (above.index - below.index > 1n) {
     const index = (below.index + above.index) / 2n;
     const outcome = outcomeOf(simulator.runOnce(at(chain, index).execution));
-    if (decision(outcome) === 0) below = { index, outcome };
+    if (decision(outcome) === decision(low.outcome)) below = { index, outcome };
     else above = { index, outcome };
   }
   for (const { outcome } of [below, above]) outcomeOf(simulator.repeat(outcome));
@@ -132,6 +133,7 @@ function decided(simulator: Simulator, chain: Chain, index: bigint): Sample['dec
   const outcome = simulator.run(at(chain, index).execution);
   if (outcome.kind === 'faulty') return 'broken';
   const values = new Set(correctProcesses(outcome).map((p) => outcome.decisions[p]?.value));
-  const [value] = values;
+  const [first] = values;
+  const value = first === undefined ? undefined : comparedValue(first, simulator.model);
   return values.size === 1 && isValue(value, simulator.model) ? value : 'broken';
 }

@@ -33,6 +33,7 @@ import {
   searchedText,
   searchScope,
 } from './judgement.js';
+import { readingWords } from './reading.js';
 import { reproduceLine } from './reproduce.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
@@ -96,6 +97,7 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
     ...(judgement.kind !== 'refuted' || why ? directSearchWords(judgement) : []),
     ...notes,
     ...leadingNotes,
+    ...readingWords(judgement),
     ...forgeryNotes(judgement),
   ];
   // A counterexample's diagram shows the decision that counts.
@@ -205,7 +207,7 @@ export function replayAnswer(
     ...uncountedNote(replayed, from),
     ...illFormedWords(replayed.illFormed ?? [], from),
   ];
-  const notes = [...extraRoundsNote(replayed), ...notesFrom(0)];
+  const notes = [...extraRoundsNote(replayed), ...notesFrom(0), ...readingWords(replayed)];
   const notation = quotedExecution(outcome.execution, first);
   const where = `in execution ${notation}${coinText(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;

@@ -105,6 +105,7 @@ export function modelData(full: AlgorithmModel): object {
     adversary,
     customProperty: _,
     isBroadcast: _broadcast,
+    reading: _reading,
     statedProblem: _problem,
     forge: _forge,
     signatures: _signatures,

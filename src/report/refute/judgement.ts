@@ -23,6 +23,7 @@ import {
   SUGGESTIONS,
   uncoveredWords,
 } from './forgeries.js';
+import { readingWords } from './reading.js';
 import { ruledOutWords } from './ruled-out.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
@@ -167,10 +168,14 @@ function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonl
   return [heading.join('\n'), malformed ? malformedText(malformed) + reproduceText : ''];
 }
 
-/** Names the problem if the user has stated any part of it. Otherwise it is consensus. */
-export function problemWords({ model, problem }: Pick<Judgement, 'model' | 'problem'>): string[] {
+/** Names the problem if the user has stated any part of it, and says what decisions mean. */
+export function problemWords(
+  result: Pick<Judgement, 'model' | 'problem' | 'decidesNull'>,
+): string[] {
+  const { model, problem } = result;
   const { statedProblem }: AlgorithmModel = model;
-  return statedProblem ? [problemSentence(model, problem.agreement)] : [];
+  const stated = statedProblem ? [problemSentence(model, problem.agreement)] : [];
+  return [...stated, ...readingWords(result)];
 }
 
 /** The limits of `scopeOf` in a line or two. */

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import enum
 import operator
 from typing import Any
 
@@ -19,6 +20,7 @@ class Results:
         self._constants = store.constants
         self._shared, self._messages = shared, messages
         self._decisions = Decisions()
+        self._strings: dict[str, str] = {}
 
     def as_json(self, value: Any) -> object:
         """A result as JSON data. Anything that JSON cannot hold becomes {"repr": text}."""
@@ -32,8 +34,12 @@ class Results:
 
     def decision(self, value: object) -> object:
         """Like `as_json`, but adds a "text" from which a property can get the value back."""
-        if value is None or type(value) is str:
+        if value is None:
             return value
+        if isinstance(value, str) and (type(value) is str or isinstance(value, enum.Enum)):
+            string = str.__str__(value)
+            self._strings.setdefault(string, value)
+            return string
         value = normalised(value)
         plain = self.as_json(value)
         if not isinstance(plain, dict):
@@ -46,11 +52,20 @@ class Results:
         except (NoText, Uncopyable):
             return plain
         self._decisions.add(Thawer(self._constants).thaw(tree), text)
+        if isinstance(value, enum.Enum) and isinstance(value.value, str):
+            plain["word"] = value.value
         return {**plain, "text": text}
 
     def read_decision(self, data: Any) -> object:
         """Turns a decision from sameview back into the value that `decision` was given."""
+        if isinstance(data, str):
+            return self._strings[data] if data in self._strings else self._member_for(data)
         if not isinstance(data, dict):
             return data
         with unprinted():
             return Thawer(self._constants).thaw(self._messages.text().read(data["$text"]))
+
+    def _member_for(self, string: str) -> object:
+        """A string that another interpreter has decided may be a member of a string enum."""
+        enums = (kind for kind in self._shared.classes if issubclass(kind, enum.Enum))
+        return next((member for kind in enums for member in kind if member == string), string)

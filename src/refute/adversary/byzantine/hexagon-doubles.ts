@@ -5,10 +5,9 @@
 
 import type { Double } from '../../../kernel/byzantine/checker.js';
 import type { Received } from '../../algorithm/algorithm.js';
-import { decidedValue } from '../../algorithm/decided-value.js';
-import { describe } from '../../algorithm/describe.js';
+import { checkedDecision } from '../../algorithm/decided-value.js';
 import { copyMessage } from '../../algorithm/message.js';
-import { InvalidDecisionError, Misbehaviour } from '../../algorithm/misbehaviour.js';
+import { Misbehaviour } from '../../algorithm/misbehaviour.js';
 import type { Decision } from '../../algorithm/outcome.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 
@@ -65,10 +64,8 @@ export function runDoubles(
     if (earlier || !(algorithm.early || round === model.rounds)) return;
     each('decide', round, (i) => {
       const answer = decisions[i] ? undefined : algorithm.decide(states[i]);
-      if (answer === undefined) return;
-      const value = decidedValue(answer, model);
-      if (value === undefined) throw new InvalidDecisionError(describe(answer));
-      decisions[i] = { value, round };
+      const value = checkedDecision(answer, model);
+      if (value !== undefined) decisions[i] = { value, round };
     });
   };
   recorder.beginState();

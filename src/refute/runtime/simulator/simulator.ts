@@ -10,7 +10,7 @@ import {
 import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { withCoin } from '../../algorithm/coin.js';
-import { allowsAnyData, decidedValue, isValue } from '../../algorithm/decided-value.js';
+import { allowsAnyData, checkedDecision, isValue } from '../../algorithm/decided-value.js';
 import { describe, ReturnedPromise, ThrownByAlgorithm } from '../../algorithm/describe.js';
 import {
   AlgorithmFaultError,
@@ -336,11 +336,11 @@ export class Simulator {
       if (decisions[p] !== undefined) continue;
       this.recorder.enter('decide', p, round);
       const answer: unknown = this.#calls.decide(this.#states[p]);
-      if (answer === undefined) continue;
-      const value = decidedValue(answer, this.model);
+      const value = checkedDecision(answer, this.model);
+      if (value === undefined) continue;
       // If nothing is forged, an impossible decision is a mistake in the code.
       const mayBeData = allowsAnyData(this.model) || this.#byzantine.size > 0;
-      if (value === undefined || !(mayBeData || isValue(value, this.model)))
+      if (!mayBeData && !isValue(value, this.model))
         throw new InvalidDecisionError(describe(answer));
       decisions[p] = { value, round };
     }

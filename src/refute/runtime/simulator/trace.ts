@@ -1,5 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
+import { isUndecided } from '../../algorithm/decided-value.js';
 import { describeFully, safeSnippet } from '../../algorithm/describe.js';
 import { type Display, displayed } from '../../algorithm/display.js';
 import { signedMessage } from '../message-text.js';
@@ -73,7 +74,9 @@ export function trace(
       note.state = stateText(state);
     },
     answered: (p, round, answer) => {
-      notes[round]![p]!.decides = answer === undefined ? 'nothing' : describe(answer);
+      notes[round]![p]!.decides = isUndecided(answer, simulator.model)
+        ? 'nothing'
+        : describe(answer);
     },
   });
   return notes.map((roundNotes, round) => ({ round, steps: roundNotes.flatMap(stepOf) }));

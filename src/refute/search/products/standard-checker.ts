@@ -10,6 +10,7 @@ import { MAX_VALUES, type Model } from '../../../kernel/model/model.js';
 import type { Work } from '../../../work.js';
 import { isValue, valueKey } from '../../algorithm/decided-value.js';
 import type { Problem } from '../../algorithm/property.js';
+import { comparedValue } from '../../algorithm/property.js';
 import { COST } from '../../runtime/work-meter.js';
 import { type PackedDecision, unpackDecision, withoutRound } from '../tables/packed-decision.js';
 import { Opaque } from '../values/kind.js';
@@ -156,7 +157,7 @@ export class StandardChecker implements PropertyChecker {
     const failure = this.#isBroadcast && process !== 0 ? 0 : FAILURE;
     const facts = (inputCounts ? 1 << input : 0) | (isCorrect ? 0 : failure);
     if (decision === 0) return isCorrect ? facts | UNDECIDED : facts;
-    const bit = 1 << this.#indexOf(unpackDecision(decision)!.value);
+    const bit = 1 << this.#indexOf(comparedValue(unpackDecision(decision)!.value, this.problem));
     return facts | (bit << BY_ANY) | (isCorrect ? bit << BY_CORRECT : 0);
   }
 

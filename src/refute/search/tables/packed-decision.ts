@@ -1,9 +1,7 @@
 import { Interner } from '../../../collections/interner.js';
 import type { Value } from '../../../kernel/model/execution.js';
 import { MAX_ROUNDS, MAX_VALUES, type Model } from '../../../kernel/model/model.js';
-import { decidedValue, isValue, valueKey } from '../../algorithm/decided-value.js';
-import { describe } from '../../algorithm/describe.js';
-import { InvalidDecisionError } from '../../algorithm/misbehaviour.js';
+import { checkedDecision, isValue, valueKey } from '../../algorithm/decided-value.js';
 import type { Decision } from '../../algorithm/outcome.js';
 import { Opaque } from '../values/kind.js';
 
@@ -22,10 +20,9 @@ const [FIRST_OTHER, LAST_OTHER] = [1 + MAX_VALUES * ROUNDS, 2 ** 31 - 1];
 
 /** @throws InvalidDecisionError if the result of `decide` is not a valid decision in the model */
 export function packDecision(answer: unknown, round: number, model: Model): PackedDecision {
-  if (answer === undefined) return 0;
-  if (isValue(answer, model)) return 1 + answer + MAX_VALUES * round;
-  const value = decidedValue(answer, model);
-  if (value === undefined) throw new InvalidDecisionError(describe(answer));
+  const value = checkedDecision(answer, model);
+  if (value === undefined) return 0;
+  if (isValue(value, model)) return 1 + value + MAX_VALUES * round;
   const packed = FIRST_OTHER + round + ROUNDS * otherValues.numberOf({ value });
   if (packed > LAST_OTHER) throw new Opaque('too many different decisions');
   return packed;

@@ -1,0 +1,82 @@
+/*
+ * Two results of `decide` mean different things in different algorithms. A job first takes them as
+ * plain data, and starts again with a `reading` in its model if that turns out to be wrong.
+ *
+ * Where any data may be decided, `false` may mean "the sender is faulty". It stands for 0 if the
+ * algorithm never decides a number. Only validity can tell the difference. Under the reading
+ * `booleans`, deciding a number is a fault, so a proof shows that there is none. A counterexample
+ * under that reading is one whatever the booleans mean.
+ *
+ * With Byzantine failures, `null` may come from a forged message, and then violates validity. It
+ * means "no decision" if the algorithm also returns it when nothing fails.
+ */
+
+import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
+import type { Work } from '../../work.js';
+import { allInputs } from '../adversary/executions/canonical.js';
+import { COINS } from '../algorithm/coin.js';
+import { allowsAnyData, hasDecidedNull } from '../algorithm/decided-value.js';
+import type { Unjudged } from '../algorithm/fault.js';
+import type { Violation } from '../algorithm/property.js';
+import type { RunSetting } from '../algorithm/setting.js';
+import { Instances } from '../runtime/instances.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import { withInstances } from './follow-plan.js';
+
+interface JobResult {
+  readonly kind: string;
+}
+
+/** Maximum number of failure-free executions in which to look for `null`. */
+const MAX_EXECUTIONS = 128;
+
+/** The reading with which to repeat a job, or undefined if its result stands. */
+export function* nextReading(
+  given: Simulator,
+  setting: RunSetting,
+  result: JobResult,
+  violations: readonly Violation[],
+): Work<AlgorithmModel['reading']> {
+  const model: AlgorithmModel = given.model;
+  if (model.reading === 'booleans' && rejectsNumber(result)) return 'mixed';
+  if (model.reading) return undefined;
+  if (allowsAnyData(model)) return violations.some(isInvalidBoolean) ? 'booleans' : undefined;
+  if (rejectedDecision(result) === 'null') return 'nullable';
+  if (!hasDecidedNull(model)) return undefined;
+  const failureFree = yield* withInstances(new Instances(given, setting), 'separate', (it) =>
+    runWithoutFailures(it.withCoin(() => setting.coin ?? COINS[0])),
+  );
+  return rejectedDecision(failureFree) === 'null' ? 'nullable' : undefined;
+}
+
+/** The setting for another job with the same reading. */
+export function withReading<Setting>(
+  setting: Setting,
+  { reading }: Partial<AlgorithmModel>,
+): Setting {
+  return { ...setting, reading };
+}
+
+/** Whether a job has ended because a process decides a number. */
+export function rejectsNumber(result: JobResult): boolean {
+  return Number.isFinite(Number(rejectedDecision(result)));
+}
+
+function rejectedDecision(result: JobResult): string | undefined {
+  const fault = result.kind === 'faulty' ? (result as Unjudged).fault : undefined;
+  return fault?.code === 'algorithm.decision' ? fault.found : undefined;
+}
+
+function isInvalidBoolean(violation: Violation): boolean {
+  return violation.property === 'validity' && typeof violation.value === 'boolean';
+}
+
+function* runWithoutFailures(simulator: Simulator): Work<JobResult> {
+  const { n, values = 2 } = simulator.model;
+  for (const inputs of allInputs(n, values)) {
+    const trial = simulator.runOnce({ inputs, crashes: [] });
+    if (trial.kind === 'faulty' || simulator.runs >= MAX_EXECUTIONS) return trial;
+    yield simulator.runs;
+  }
+  return { kind: 'ran' };
+}
