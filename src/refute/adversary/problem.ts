@@ -1,5 +1,5 @@
 import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
-import type { Algorithm, Predicate } from '../algorithm/algorithm.js';
+import type { Predicate } from '../algorithm/algorithm.js';
 import { allowsAnyData } from '../algorithm/decided-value.js';
 import { AlgorithmFaultError, evaluateProperty } from '../algorithm/fault.js';
 import type { Demands } from '../algorithm/property.js';
@@ -59,7 +59,7 @@ export function problemFor(
   const implied = [uniform ? 'uniform' : [], deadline ? 'termination' : []].flat();
   const asked = [...properties, ...implied.filter((name) => !properties.includes(name))]
     .filter((name) => invariants.every((it) => it.name !== name))
-    .map((name) => (isStandardProperty(name) ? name : ownProperty(algorithm, name)));
+    .map((name) => (isStandardProperty(name) ? name : ownProperty(simulator, name)));
   const invariantProperties = invariants.map((it) => propertyOfCheck(it, simulator));
   const model: AlgorithmModel = simulator.model;
   const { defaults, forging } = adversaryOf(model);
@@ -74,7 +74,7 @@ export function problemFor(
   };
 }
 
-function ownProperty(algorithm: Algorithm, name: string): OwnProperty {
+function ownProperty({ algorithm, model }: Simulator, name: string): OwnProperty {
   if (typeof name !== 'string')
     throw new TypeError('"properties" takes names; put always and sometimes in "checks"');
   const custom = customProperties(algorithm);
@@ -85,10 +85,19 @@ function ownProperty(algorithm: Algorithm, name: string): OwnProperty {
       name,
       known: [...custom.keys()],
     });
-  const ask: Predicate = ({ inputs, decisions, isCorrect, ...rest }) => {
-    // The property gets copies, because it may modify them (by sorting, for example).
-    const lists = { inputs: [...inputs], decisions: [...decisions], isCorrect: [...isCorrect] };
-    return evaluateProperty(name, () => holds({ ...rest, ...lists }));
-  };
+  // The property gets copies, because it may modify them (by sorting, for example).
+  const ask: Predicate = (summary) =>
+    evaluateProperty(name, holds, {
+      round: model.rounds,
+      inputs: [...summary.inputs],
+      decisions: [...summary.decisions],
+      // A search can ignore the rounds until a property reads them.
+      get decidedAfter() {
+        return [...summary.decidedAfter!];
+      },
+      correct: summary.isCorrect.map((_, p) => p).filter((p) => summary.isCorrect[p]),
+      isCorrect: [...summary.isCorrect],
+      isMessageLost: summary.isMessageLost === true,
+    });
   return { name, holds: ask };
 }

@@ -7,8 +7,12 @@ export interface Received<Message> {
   readonly message: Message;
 }
 
-/** The result of an execution. Arrays are indexed by process. */
-export interface Summary<Decided = Value> {
+/**
+ * The result of an execution. Arrays are indexed by process. A custom property receives every
+ * field, including the optional ones.
+ */
+export interface Summary<Decided = Value>
+  extends Partial<Pick<RoundSnapshot, 'round' | 'correct' | 'decidedAfter'>> {
   readonly inputs: readonly Value[];
   /** Undefined for a process that does not decide. */
   readonly decisions: readonly (Decided | undefined)[];
@@ -145,6 +149,8 @@ export interface RoundSnapshot<State = unknown, Decided = Value> {
   readonly states: readonly (State | undefined)[];
   /** The processes that are not Byzantine, and have not crashed or omitted a message so far. */
   readonly correct: readonly number[];
+  /** Whether each process is in `correct`. A check always receives this field. */
+  readonly isCorrect?: readonly boolean[];
   readonly inputs: readonly Value[];
   /** Each process's decision, even if it crashed later. Undefined until it decides. */
   readonly decisions: readonly (Decided | undefined)[];

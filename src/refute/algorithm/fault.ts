@@ -1,6 +1,7 @@
 import { types } from 'node:util';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
+import { list } from '../../text/list.js';
 import type { Work } from '../../work.js';
 import { valueKey } from './decided-value.js';
 import { describe, type SourcePlace, ThrownByAlgorithm } from './describe.js';
@@ -116,7 +117,7 @@ export function faultWithCoin(unjudged: Unjudged, coin: number | undefined): Unj
 /** A custom property that misbehaves, or does not exist (`known` lists those that do). */
 type PropertyFault = { readonly code: 'algorithm.property'; readonly name: string } & (
   | { readonly known: readonly string[] }
-  | { readonly found: string }
+  | { readonly found: string; readonly hint?: string }
 );
 
 /** How the algorithm misbehaved in one execution, and in which call. */
@@ -224,10 +225,14 @@ export function* catchFault<T>(search: Work<T>): Work<T | Unjudged> {
  * Evaluates the custom property called `name`.
  * @throws AlgorithmFaultError unless it returns a boolean or a string
  */
-export function evaluateProperty(name: string, ask: () => unknown): boolean | string {
+export function evaluateProperty<Fields extends object>(
+  name: string,
+  holds: (fields: Fields) => unknown,
+  fields: Fields,
+): boolean | string {
   let answer: unknown;
   try {
-    answer = ask();
+    answer = holds(fields);
   } catch (error) {
     if (error instanceof AlgorithmFaultError) throw error;
     const details = error instanceof ThrownByAlgorithm && {
@@ -239,6 +244,7 @@ export function evaluateProperty(name: string, ask: () => unknown): boolean | st
       name,
       found: `threw ${describe(error)}`,
       ...details,
+      hint: fieldsHint(fields, { isPython: error instanceof ThrownByAlgorithm }),
     });
   }
   if (typeof answer === 'boolean' || typeof answer === 'string') return answer;
@@ -248,5 +254,13 @@ export function evaluateProperty(name: string, ask: () => unknown): boolean | st
     code: 'algorithm.property',
     name,
     found: `returned ${describe(answer)}`,
+    ...(answer === undefined && { details: [fieldsHint(fields, { isPython: false })] }),
   });
+}
+
+/** The likeliest mistake in a property is a wrong field name. */
+function fieldsHint(fields: object, { isPython }: { readonly isPython: boolean }): string {
+  const names = list(Object.keys(fields).sort());
+  const spelled = isPython ? names.replace(/[A-Z]/g, '_$&').toLowerCase() : names;
+  return `its argument has the fields ${spelled}`;
 }

@@ -229,6 +229,7 @@ export function summaryOf({ execution, decisions }: Outcome): Summary {
     ...(isMessageLost && { isMessageLost }),
     inputs: execution.inputs,
     decisions: decisions.map((decision) => decision?.value),
+    decidedAfter: decisions.map((decision) => decision?.round),
     isCorrect: execution.inputs.map((_, p) => !faulty.has(p)),
   };
 }

@@ -17,6 +17,7 @@ from . import source
 from .assumptions import Reach
 from .effects import EffectChecks
 from .failure import Failure, call
+from .fields import Fields, needs_rounds
 from .hashing import SetUse
 from .load import Definition, Problem, checked_process, untested, with_problem
 from .messages import Messages
@@ -166,12 +167,24 @@ class Steps:
         )
 
     def holds(self, table: str, name: str, fields: dict[str, Any]) -> object:
-        """Evaluates a predicate from the user's "properties", "always" or "sometimes" table."""
+        """Evaluates a predicate from the user's "properties", "always" or "sometimes" table.
+
+        Returns None if the request must be repeated with the field `decided_after`.
+        """
         if "states" in fields:
             fields["states"] = [None if it is None else self._state(it) for it in fields["states"]]
         fields["decisions"] = [self._results.read_decision(it) for it in fields["decisions"]]
-        answer = call(self._algorithm.predicates[table][name], types.SimpleNamespace(**fields))
+        given = Fields(**fields)
+        try:
+            answer = call(self._algorithm.predicates[table][name], given)
+        except Failure:
+            if not needs_rounds(given):
+                raise
         self._checks.check_shared(f'"{name}"')
+        if needs_rounds(given):
+            return None
+        if answer is None:
+            return {"repr": "None"}
         return answer if isinstance(answer, bool) else self._results.as_json(answer)
 
     def show(self, kind: str, number: int) -> str:

@@ -70,7 +70,7 @@ export function propertyOfCheck(
   simulator: Simulator,
 ): OwnProperty {
   const answer = (round: number, snapshot: () => RoundSnapshot): boolean | string => {
-    const ask = () => evaluateProperty(name, () => holds(snapshot()));
+    const ask = () => evaluateProperty(name, holds, withIsCorrect(snapshot()));
     return kind === 'always' ? ask() : round < simulator.model.rounds || ask() !== true;
   };
   const firstBreak = (execution: Execution, from: number) => {
@@ -93,6 +93,10 @@ export function propertyOfCheck(
     holds: () => true,
     invariant: { holdsAfter: (round, snapshot) => answer(round, snapshot) === true, violationIn },
   };
+}
+
+function withIsCorrect(snapshot: RoundSnapshot): RoundSnapshot {
+  return { ...snapshot, isCorrect: snapshot.inputs.map((_, p) => snapshot.correct.includes(p)) };
 }
 
 /**

@@ -32,6 +32,8 @@ export class CustomChecker implements PropertyChecker {
   /** A row has the round, the tally and the members. */
   readonly #passed: Rows;
   readonly #row: Int32Array;
+  /** Whether the rounds of decisions matter, because of a deadline or since a property read them. */
+  #showsRounds: boolean;
 
   constructor(
     readonly problem: Problem,
@@ -43,13 +45,13 @@ export class CustomChecker implements PropertyChecker {
     this.#invariants = problem.properties.flatMap((it) =>
       typeof it === 'string' ? [] : (it.invariant ?? []),
     );
+    this.#showsRounds = problem.deadline !== undefined;
     this.#row = new Int32Array(model.n + 2);
     this.#passed = new Rows(this.#row.length);
   }
 
-  /** Only checks can see the round of a decision. */
   decisionAfterCrash(decision: PackedDecision): PackedDecision {
-    return this.#invariants.length > 0 ? decision : withoutRound(decision);
+    return decision;
   }
 
   tallyAfterLoss(): number {
@@ -60,10 +62,9 @@ export class CustomChecker implements PropertyChecker {
     return this.#invariants.length > 0 || round === this.model.rounds;
   }
 
-  *violationIn(
-    { sets, tally }: Product,
-    context: CheckContext,
-  ): Work<readonly Member[] | undefined> {
+  *violationIn(product: Product, context: CheckContext): Work<readonly Member[] | undefined> {
+    const { sets, tally } = product;
+    const showedRounds = this.#showsRounds;
     const { round, maxFaulty, tables } = context;
     const lists = Array.from(sets, (set) => this.#distinct(context.sets.members(set), tables));
     let count = 0;
@@ -79,7 +80,10 @@ export class CustomChecker implements PropertyChecker {
       if (!this.#holds(members, tally === LOST, context)) return members;
       this.#passed.intern(this.#row);
     }
-    return undefined;
+    // Members that differ only in their rounds were skipped.
+    return this.#showsRounds && !showedRounds
+      ? yield* this.violationIn(product, context)
+      : undefined;
   }
 
   /** One member for each combination of the facts that a property can see. */
@@ -91,7 +95,7 @@ export class CustomChecker implements PropertyChecker {
   }
 
   #visible(decision: PackedDecision): PackedDecision {
-    return this.problem.deadline ? decision : withoutRound(decision);
+    return this.#showsRounds ? decision : withoutRound(decision);
   }
 
   #holds(
@@ -117,7 +121,18 @@ export class CustomChecker implements PropertyChecker {
     if (!this.#invariants.every((it) => it.holdsAfter(round, snapshot))) return false;
     if (round < this.model.rounds) return true;
     const isCorrect = members.map((it) => !isFaulty(it));
-    const summary = { ...outcome(), isCorrect, ...(isMessageLost && { isMessageLost }) };
+    const readRounds = () => {
+      this.#showsRounds = true;
+      return decided.map((it) => it?.round);
+    };
+    const summary = {
+      ...outcome(),
+      isCorrect,
+      isMessageLost,
+      get decidedAfter() {
+        return readRounds();
+      },
+    };
     return violationIn(summary, this.problem, { decisions: decided }) === undefined;
   }
 }
