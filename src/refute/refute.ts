@@ -61,12 +61,12 @@ export function* refuteInSteps(
   const { method: _, ...byDefault } = request;
   const probe = (size: SystemSize) =>
     refuteAtSize(
-      adaptedAlgorithm,
+      size.values ? adapted(algorithm, { ...request, ...size }) : adaptedAlgorithm,
       { ...byDefault, ...size, overview: false, explain: false, shrinkLimit: 0 },
       SHORT_LIMITS,
       recorder,
     );
-  const provable = yield* provableSize(found.model, probe);
+  const provable = yield* provableSize(found.model, probe, found.problem.agreement + 1);
   return { ...found, ...(provable && { provable }) };
 }
 

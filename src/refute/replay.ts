@@ -15,6 +15,7 @@ import { counterexample, type Violation } from './algorithm/property.js';
 import type { RunSetting } from './algorithm/setting.js';
 import { modelOf, type NoModel } from './algorithm/setting-model.js';
 import { causesOf } from './counterexample/cause.js';
+import { nullMessageHint } from './counterexample/code-hints.js';
 import { markedTrace } from './counterexample/marked-trace.js';
 import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
 import { confirmOutcomes } from './plain-runs/confirm.js';
@@ -182,11 +183,12 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
     (it) => counterexample(outcome, { ...problem, properties: [it] })?.violation ?? [],
   );
   const [violation] = violations;
-  const causes =
-    setting.explain &&
+  const causes = setting.explain &&
     violation &&
-    sent &&
-    causesOf(simulator, problem, { ...outcome, violation }, sent, setting.first);
+    sent && [
+      ...causesOf(simulator, problem, { ...outcome, violation }, sent, setting.first),
+      ...nullMessageHint(simulator, { ...outcome, violation }, setting.first),
+    ];
   const traced = (): readonly TracedRound[] =>
     violation && sent
       ? markedTrace(simulator, problem, { ...outcome, violation })

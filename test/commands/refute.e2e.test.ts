@@ -39,7 +39,7 @@ test('--json reports the violated property, the counterexample and how it was fo
 });
 
 test.each([
-  ['floodset', /^The algorithm decides before its last round: p0 would decide \d after round 0/m],
+  ['own-value', /^The algorithm decides before its last round: p0 would decide \d after round 0/m],
   [
     'changes',
     /^The algorithm changes its decision: p0 decides 0 after .*Only the first decision counts/m,
@@ -52,7 +52,7 @@ test.each([
       'decide: (own) => (own === 2 ? 1 : 0)';
     const file = name === 'changes' ? algorithm(name, changing) : name;
     const { stdout } = await sameview(
-      `refute ${file} -n 3 -f 1 --exhaustive --property agreement --property uniform`,
+      `refute ${file} -n 3 -f 1 -r 2 --exhaustive --property agreement --property uniform`,
     );
     expect(stdout).toMatch(said);
   },

@@ -10,7 +10,12 @@ import type { Reference } from './reference.js';
 /** The algorithm that a module exports, or the reason why none can be chosen, with a hint. */
 export type Choice =
   | { readonly algorithm: Algorithm }
-  | { readonly reason: string; readonly hint: string; readonly choices?: readonly string[] };
+  | ({ readonly reason: string; readonly choices?: readonly string[] } & Hint);
+
+interface Hint {
+  readonly hint: string;
+  readonly details?: readonly string[];
+}
 
 const EXPORT_HINT =
   `write export default { name: 'mine', ${FUNCTIONS.join(', ')} }, ` +
@@ -76,17 +81,37 @@ function findAlgorithm(module: Exports, name: string | undefined, path: string):
     algorithms.length === 0
       ? `the module does not export an algorithm: ${shapeFault(named)}`
       : `the module exports several algorithms: ${list(algorithms)}`;
-  const hint =
-    algorithms.length === 0 ? EXPORT_HINT : `choose one, for example ${path}#${algorithms[0]}`;
-  return { reason, hint, ...(algorithms.length > 0 && { choices: algorithms }) };
+  if (algorithms.length === 0) return { reason, ...exportHint(all) };
+  return { reason, hint: `choose one, for example ${path}#${algorithms[0]}`, choices: algorithms };
 }
 
 function exportNamed(name: string, all: Exports, algorithms: readonly string[]): Choice {
   const it = all[name];
   if (isAlgorithm(it)) return { algorithm: it };
-  const hint = algorithms.length === 0 ? EXPORT_HINT : `use ${list(algorithms, 'or')}`;
-  if (it === undefined) return { reason: `the module has no export named ${quote(name)}`, hint };
-  return { reason: `${quote(name)} is not an algorithm: ${shapeFault(it)}`, hint };
+  const hint =
+    algorithms.length === 0
+      ? exportHint({ it, ...all })
+      : { hint: `use ${list(algorithms, 'or')}` };
+  if (it === undefined) return { reason: `the module has no export named ${quote(name)}`, ...hint };
+  return { reason: `${quote(name)} is not an algorithm: ${shapeFault(it)}`, ...hint };
+}
+
+/** If the module exports a class for a process, as in Python, this shows how to wrap it. */
+function exportHint(all: Exports): Hint {
+  const found = Object.values(all).find((it) => 'receive' in Object(Object(it).prototype));
+  if (typeof found !== 'function') return { hint: EXPORT_HINT };
+  const name = /^(?!default$)\w+$/.test(found.name) ? found.name : 'Process';
+  if ('init' in found.prototype) return { hint: `export an instance of the class: new ${name}()` };
+  const details = [
+    'export default {',
+    `  rounds: (n, f) => ${'rounds' in found ? `${name}.rounds(n, f)` : 'f + 1'},`,
+    `  init: (p, n, f, input) => new ${name}(p, n, f, input),`,
+    '  send: (state, round, to) => state.send(round, to),',
+    '  receive: (state, round, inbox) => { state.receive(round, inbox); return state; },',
+    '  decide: (state) => state.decide(),',
+    '};',
+  ];
+  return { hint: 'instead of the class, export functions that use it:', details };
 }
 
 function isAlgorithm(candidate: unknown): candidate is Algorithm {

@@ -38,9 +38,18 @@ export function uncountedAnswer(
   let looked = 0;
   for (const execution of executions) {
     const { found } = answersIn(simulator, execution);
-    if (found !== undefined || ++looked === MAX_EXECUTIONS) return found;
+    if (found) return found.counts || !returnsEstimate(simulator, execution) ? found : undefined;
+    if (++looked === MAX_EXECUTIONS) break;
   }
   return undefined;
+}
+
+/** Whether `decide` has a result before the first round that it later changes, as in FloodSet. */
+function returnsEstimate(simulator: Simulator, execution: Execution): boolean {
+  const [zeros, ones] = [0, 1].map((value) => execution.inputs.map(() => value));
+  const inputVectors = [ones!.with(0, 0), zeros!.with(0, 1), ones!];
+  const executions = [execution, ...inputVectors.map((inputs) => ({ inputs, crashes: [] }))];
+  return executions.some((it) => answersIn(simulator, it).hasEstimate);
 }
 
 /**
@@ -73,11 +82,16 @@ export function forgottenEarly(
 function answersIn(
   simulator: Simulator,
   execution: Execution,
-): { readonly first: Outcome['decisions']; readonly found: UncountedAnswer | undefined } {
+): {
+  readonly first: Outcome['decisions'];
+  readonly found: UncountedAnswer | undefined;
+  readonly hasEstimate: boolean;
+} {
   const { algorithm, model } = simulator;
   const byzantine = byzantineOf(model, execution);
   let first: (Decision | undefined)[] = [];
   let found: UncountedAnswer | undefined;
+  let hasEstimate = false;
   runWatched(simulator, execution, {
     stepped(process, round, _, state) {
       if (round === 0 && process === 0) first = [];
@@ -86,13 +100,13 @@ function answersIn(
       const answer = { value, round };
       const counts = first[process];
       first[process] ??= answer;
-      const isUncounted = algorithm.early
-        ? valueKey((counts ?? answer).value) !== valueKey(value)
-        : round < model.rounds;
+      const isChanged = valueKey((counts ?? answer).value) !== valueKey(value);
+      hasEstimate ||= isChanged && counts?.round === 0;
+      const isUncounted = algorithm.early ? isChanged : round < model.rounds;
       if (isUncounted) found ??= { execution, process, answer, counts };
     },
   });
-  return { first, found };
+  return { first, found, hasEstimate };
 
   function valueIn(state: unknown): Value | undefined {
     try {

@@ -112,6 +112,8 @@ export interface Proven extends CheckedAlgorithm {
 export interface SystemSize {
   readonly n: number;
   readonly f: number;
+  /** The number of input values, if it is lower than in the request. */
+  readonly values?: number;
 }
 
 /** No violation was found, but the search hit its limit or a `sometimes` was not reached. */

@@ -13,10 +13,12 @@ const GROWTH = 1.15;
  * A smaller size for which a short search is complete, to suggest when `model` is out of reach. It
  * raises f first, with few processes, because more failures expose more bugs. Then it raises n.
  * @param refuteAt runs a short search
+ * @param minValues the number of input values to fall back on if no size is small enough
  */
 export function* provableSize(
   model: Model,
   refuteAt: (size: SystemSize) => Work<Refutation>,
+  minValues = 2,
 ): Work<SystemSize | undefined> {
   const prober = new Prober(model, refuteAt);
   let best: SystemSize | undefined;
@@ -31,7 +33,16 @@ export function* provableSize(
     found = yield* prober.firstProven(Math.ceil(found.n * GROWTH), found.f)
   )
     best = found;
-  return best;
+  if (best || (model.values ?? 2) <= minValues) return best;
+  const fewer = { values: minValues };
+  const refuteWithFewer = (size: SystemSize) => refuteAt({ ...size, ...fewer });
+  // With fewer values, the requested n is worth a try too.
+  const found = yield* provableSize(
+    { ...model, ...fewer, n: model.n + 1 },
+    refuteWithFewer,
+    minValues,
+  );
+  return found && { ...found, ...fewer };
 }
 
 class Prober {

@@ -4,6 +4,7 @@ import { requireNoFault } from '../algorithm/fault.js';
 import type { Counterexample } from '../algorithm/property.js';
 import { CONSENSUS } from '../algorithm/property.js';
 import { causesOf } from '../counterexample/cause.js';
+import { extraRoundHint, nullMessageHint } from '../counterexample/code-hints.js';
 import { markedTrace } from '../counterexample/marked-trace.js';
 import type { Shrunk } from '../counterexample/shrink.js';
 import { shrink } from '../counterexample/shrink.js';
@@ -92,6 +93,10 @@ function explainFound(
 ): Pick<ConfirmedCounterexample, 'sent' | 'causes' | 'suggestions'> {
   const { sent = [] } = runRecordingSent(simulator, found.execution);
   const suggestions = suggestionsFor(simulator, problem, found, sent);
-  const causes = causesOf(simulator, problem, found, sent);
+  const causes = [
+    ...causesOf(simulator, problem, found, sent),
+    ...nullMessageHint(simulator, found),
+    ...extraRoundHint(simulator, problem, found),
+  ];
   return { sent, causes, ...(suggestions.length > 0 && { suggestions }) };
 }

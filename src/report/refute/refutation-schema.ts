@@ -67,7 +67,7 @@ const stop = object(
 
 const provable = object(
   { n: number, f: number },
-  {},
+  { values: number },
   { description: 'A smaller size for which a short search is complete.' },
 );
 

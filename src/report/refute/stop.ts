@@ -1,4 +1,4 @@
-import type { NotFound } from '../../refute/plan/refutation.js';
+import type { NotFound, SystemSize } from '../../refute/plan/refutation.js';
 import type { SearchStop } from '../../refute/search/extent.js';
 import { grouped } from '../../text/count.js';
 
@@ -22,8 +22,7 @@ export function stopWords(notFound: NotFound): readonly string[] {
     stop.asymmetry &&
       `The processes could not be treated as interchangeable, because ${stop.asymmetry}.`,
     outlookText(stop),
-    provable &&
-      `Try -n ${provable.n} -f ${provable.f}, for which the search is complete within seconds.`,
+    provable && `Try ${sizeOptions(provable)}, for which the search is complete within seconds.`,
   ];
   return sentences.filter((it) => typeof it === 'string');
 }
@@ -32,6 +31,10 @@ export function stopWords(notFound: NotFound): readonly string[] {
 export function mayFinish({ looked }: NotFound): boolean {
   const stop = looked.kind === 'merged' ? looked.stop : undefined;
   return stop === undefined || (stop.factor ?? Number.POSITIVE_INFINITY) <= FEASIBLE_FACTOR;
+}
+
+function sizeOptions({ n, f, values }: SystemSize): string {
+  return `-n ${n} -f ${f}${values === undefined ? '' : ` --values ${values}`}`;
 }
 
 function growthText({ statesByRound }: SearchStop): string {

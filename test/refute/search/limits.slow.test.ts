@@ -90,6 +90,18 @@ test.each([
   expect(runToEnd(provableSize(model, judge))).toEqual(expected);
 });
 
+test('if no size is small enough, the suggestion has fewer input values', () => {
+  // biome-ignore lint/correctness/useYield: it stands for a search
+  const judge = function* ({ values }: SystemSize) {
+    return { kind: values === 2 ? 'proven' : 'not-found' } as Refutation;
+  };
+  const model = { n: 5, f: 1, rounds: 4, values: 4 };
+  const provable = runToEnd(provableSize(model, judge));
+  const looked = { kind: 'merged', stop: { round: 2, statesByRound: [], seconds: 20 } };
+  const words = stopWords({ model, looked, provable } as unknown as NotFound);
+  expect(words.at(-1)).toContain('Try -n 5 -f 1 --values 2,');
+});
+
 test.each([
   [4.4, true, 'about 4 times as long, or more'],
   [12_345, false, 'about 10,000 times as long, so this size is out of reach'],
