@@ -68,4 +68,5 @@ class Results:
     def _member_for(self, string: str) -> object:
         """A string that another interpreter has decided may be a member of a string enum."""
         enums = (kind for kind in self._shared.classes if issubclass(kind, enum.Enum))
-        return next((member for kind in enums for member in kind if member == string), string)
+        members: list[object] = [member for kind in enums for member in kind]
+        return next((member for member in members if member == string), string)

@@ -70,7 +70,7 @@ export function propertyOfCheck(
   simulator: Simulator,
 ): OwnProperty {
   const answer = (round: number, snapshot: () => RoundSnapshot): boolean | string => {
-    const ask = () => evaluateProperty(name, holds, withIsCorrect(snapshot()));
+    const ask = () => evaluateProperty(name, holds, snapshot());
     return kind === 'always' ? ask() : round < simulator.model.rounds || ask() !== true;
   };
   const firstBreak = (execution: Execution, from: number) => {
@@ -93,10 +93,6 @@ export function propertyOfCheck(
     holds: () => true,
     invariant: { holdsAfter: (round, snapshot) => answer(round, snapshot) === true, violationIn },
   };
-}
-
-function withIsCorrect(snapshot: RoundSnapshot): RoundSnapshot {
-  return { ...snapshot, isCorrect: snapshot.inputs.map((_, p) => snapshot.correct.includes(p)) };
 }
 
 /**
@@ -129,10 +125,12 @@ function snapshotOf(
   ...[round, states, decisions]: Parameters<RoundObserver>
 ): RoundSnapshot {
   const summary = summaryOf({ execution: upToRound(execution, round), decisions });
+  const isCorrect = summary.isCorrect.map((it, p) => it && !byzantine.has(p));
   return {
     round,
     states: states.map((it, p) => (byzantine.has(p) ? undefined : it)),
-    correct: summary.isCorrect.flatMap((it, p) => (it && !byzantine.has(p) ? [p] : [])),
+    correct: isCorrect.flatMap((it, p) => (it ? [p] : [])),
+    isCorrect,
     inputs: [...execution.inputs],
     decisions: summary.decisions,
     decidedAfter: decisions.map((it) => it?.round),

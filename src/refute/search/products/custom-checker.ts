@@ -32,7 +32,7 @@ export class CustomChecker implements PropertyChecker {
   /** A row has the round, the tally and the members. */
   readonly #passed: Rows;
   readonly #row: Int32Array;
-  /** Whether the rounds of decisions matter, because of a deadline or since a property read them. */
+  /** Whether the rounds of decisions matter: there is a deadline, or a property read them. */
   #showsRounds: boolean;
 
   constructor(
@@ -105,6 +105,7 @@ export class CustomChecker implements PropertyChecker {
   ): boolean {
     const decided = members.map((it) => unpackDecision(tables.decisionOf(localOf(it))));
     const outcome = () => ({
+      isCorrect: members.map((it) => !isFaulty(it)),
       inputs: members.map(inputOf),
       decisions: decided.map((it) => it?.value),
     });
@@ -120,14 +121,12 @@ export class CustomChecker implements PropertyChecker {
     });
     if (!this.#invariants.every((it) => it.holdsAfter(round, snapshot))) return false;
     if (round < this.model.rounds) return true;
-    const isCorrect = members.map((it) => !isFaulty(it));
     const readRounds = () => {
       this.#showsRounds = true;
       return decided.map((it) => it?.round);
     };
     const summary = {
       ...outcome(),
-      isCorrect,
       isMessageLost,
       get decidedAfter() {
         return readRounds();

@@ -8,7 +8,12 @@ import { forgeriesIn } from '../../../../src/lower-bound/failures/adversary.js';
 import { faultyIn, upToRound } from '../../../../src/lower-bound/failures/omissions.js';
 import { randomAttacks } from '../../../../src/refute/adversary/byzantine/random-attacks.js';
 import { problemFor } from '../../../../src/refute/adversary/problem.js';
-import { type Algorithm, always, sometimes } from '../../../../src/refute/algorithm/algorithm.js';
+import {
+  type Algorithm,
+  always,
+  type Summary,
+  sometimes,
+} from '../../../../src/refute/algorithm/algorithm.js';
 import { outcomeOf } from '../../../../src/refute/algorithm/fault.js';
 import { counterexample, summaryOf } from '../../../../src/refute/algorithm/property.js';
 import { modelWith } from '../../../../src/refute/algorithm/setting-model.js';
@@ -70,16 +75,17 @@ function compareWithOracle(seed: number): number {
       expect(holds(summaryOf(replayed), agreement), `${name}, seed ${seed}`).toBe(false);
     }
   }
-  const possible = new Set(results.map((it) => JSON.stringify(it)));
+  const keyOf = (it: Summary) => JSON.stringify([it.inputs, it.decisions, it.isCorrect]);
+  const possible = new Set(results.map(keyOf));
   const seen = new Set<string>();
-  const collect = { name: 'collect', holds: (it: object) => seen.add(JSON.stringify(it)).size > 0 };
+  const collect = { name: 'collect', holds: (it: Summary) => seen.add(keyOf(it)).size > 0 };
   const collecting = { ...problemFor(simulator, {}), properties: [collect] };
   runToEnd(exhausting(simulator, collecting, limitsFor()));
   expect([...seen].sort(), `results, seed ${seed}`).toEqual([...possible].sort());
   const attacks = randomAttacks(simulator, seed);
   for (let i = 0; i < 6; i++) {
     const { execution, decisions } = outcomeOf(simulator.run(attacks.next().value));
-    expect(possible.has(JSON.stringify(summaryOf({ execution, decisions })))).toBe(true);
+    expect(possible.has(keyOf(summaryOf({ execution, decisions })))).toBe(true);
   }
   return holding;
 }

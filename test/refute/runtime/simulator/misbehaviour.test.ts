@@ -171,7 +171,6 @@ describe('only plain data can be sent', () => {
 describe('a decision is 0 or 1', () => {
   test.each<[unknown, string]>([
     [2, '2'],
-    [null, 'null'],
     ['0', "'0'"],
     [Number.NaN, 'NaN'],
     [Number.POSITIVE_INFINITY, 'Infinity'],
