@@ -294,9 +294,11 @@ async function reply(
   // An algorithm that is proven for well-formed Byzantine messages may still fail on malformed
   // ones.
   const attack = judgement.kind === 'proven' ? malformedReproduction(asked, judgement) : undefined;
+  // What `all` stands for is only known once the algorithm is loaded.
+  const { properties } = asked.properties?.includes('all') ? judgement.problem : asked;
   const remarks = {
     source: sourceOf(reference, context.files.directory),
-    asked,
+    asked: { ...asked, properties },
     warnings: await optionWarnings(context, reference, judgement, options),
     withOptions: (added: readonly string[]) => withExtraOptions(context, added),
     notes: [...limitNotes(judgement), ...traceNotes(judgement, options)],

@@ -132,3 +132,12 @@ test.each([
     expect(stdout.includes('textbook bound')).toBe(isShown);
   },
 );
+
+test.each([
+  ['floodset', []],
+  [write('custom.mjs', source('(v) => v, properties: { never: () => false }')), ['never']],
+])('the JSON setting lists the properties that "all" selects (%#)', async (algorithm, custom) => {
+  const { stdout } = await refuting(algorithm, '-n 3 -f 1 --property all --json');
+  const standard = ['agreement', 'validity', 'termination', 'uniform'];
+  expect(JSON.parse(stdout).setting.properties).toEqual([...standard, ...custom]);
+});
