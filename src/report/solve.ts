@@ -1,11 +1,11 @@
 import type { Model } from '../kernel/model/model.js';
-import { failuresName } from '../lower-bound/failures/adversary.js';
+import { failuresName, isByzantine } from '../lower-bound/failures/adversary.js';
 import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
 import { deadlineClause, problemName } from '../lower-bound/problem/describe.js';
 import type { Budget } from '../refute/solve/budget.js';
 import type { EarliestDeadlines } from '../refute/solve/earliest.js';
 import type { Impossibility, Possibility } from '../refute/solve/evidence.js';
-import { knownAlgorithms } from '../refute/solve/known-results.js';
+import { type KnownAlgorithm, knownAlgorithms } from '../refute/solve/known-results.js';
 import type { RoundBounds } from '../refute/solve/solve.js';
 import { count, groupedCount } from '../text/count.js';
 import { exactNumber } from '../text/json.js';
@@ -43,11 +43,16 @@ export function boundsAnswer(model: Model, bounds: RoundBounds, asking: Asking):
   const rows = [impossible, possible].flatMap((it) =>
     it ? [[roundsText(it), it.kind, evidenceText(it)]] : [],
   );
+  const isOpen = verdict === 'incomplete';
+  const known = isOpen ? uncheckedBound(budget, possible) : undefined;
+  // With Byzantine failures there is no search, so finding no algorithm means little.
+  const mayBeUnsolvable = !possible && !isByzantine(model) && knownAlgorithms(model).length === 0;
   const remarks = [
     theorem && THEOREMS[theorem],
     possible && scopeText(possible),
     model.problem?.deadline && possible && NOT_STOPPING,
-    ...(verdict === 'incomplete' ? whyIncomplete(model, budget, possible !== undefined) : []),
+    isOpen && mayBeUnsolvable && 'No algorithm was found, so the problem may be unsolvable.',
+    isOpen && whyIncomplete(model, budget, possible),
     ...notes,
   ];
   const headline = `${claim} ${sizeText(model)}${deadlineClause(model.problem)}`;
@@ -58,6 +63,7 @@ export function boundsAnswer(model: Model, bounds: RoundBounds, asking: Asking):
     theorem,
     impossible: impossible && evidenceData(impossible),
     possible: possible && evidenceData(possible),
+    unchecked: known && { rounds: known.rounds, algorithm: known.name },
   });
 }
 
@@ -123,7 +129,7 @@ export function earliestAnswer(
     verdict,
     headline,
     table,
-    [...(joint ? [joint] : whyIncomplete(model, budget, true)), NOT_STOPPING, ...notes],
+    [joint ?? whyIncomplete(model, budget), NOT_STOPPING, ...notes],
     {
       rounds: model.rounds,
       deadline,
@@ -187,24 +193,23 @@ function scopeText({ proven }: Possibility): string | undefined {
   return proven.forgeries && `The algorithm's proof covers ${executionScope(proven)}`;
 }
 
-/** @param isSolvable whether some algorithm has been proven */
-function whyIncomplete(model: Model, budget: Budget, isSolvable: boolean): readonly string[] {
-  const known = knownAlgorithms(model).find(({ name }) => budget.unproven.has(name));
-  const isByzantine = failuresName(model) === 'byzantine';
+/** A known algorithm that would improve the upper bound if it could be checked. */
+function uncheckedBound({ unchecked }: Budget, possible?: Possibility): KnownAlgorithm | undefined {
+  return unchecked && (!possible || unchecked.rounds < possible.rounds) ? unchecked : undefined;
+}
+
+function whyIncomplete(model: Model, budget: Budget, possible?: Possibility): string {
+  const known = uncheckedBound(budget, possible);
   const { suggestedLimit } = budget;
   const advice = suggestedLimit ? `, or try --limit ${suggestedLimit}` : '';
   if (known)
-    return [
-      `The algorithm ${known.name} is known to take ${count(known.rounds, 'round')}, but refute ` +
-        `could not prove it at this size. Use a smaller n or f${advice}.`,
-    ];
-  const hasAlgorithm = isSolvable || knownAlgorithms(model).length > 0;
-  return [
-    ...(hasAlgorithm ? [] : ['No algorithm was found, so the problem may be unsolvable.']),
-    isByzantine
-      ? 'With Byzantine failures, only the known proofs and the bundled algorithms are tried.'
-      : `There are too many executions to search. Use a smaller n or f${advice}.`,
-  ];
+    return (
+      `The algorithm ${known.name} is known to take ${count(known.rounds, 'round')}, but that ` +
+      `was not checked at this size. Use a smaller n or f${advice}.`
+    );
+  return isByzantine(model)
+    ? 'With Byzantine failures, only the known proofs and the bundled algorithms are tried.'
+    : `There are too many executions to search. Use a smaller n or f${advice}.`;
 }
 
 function evidenceData(evidence: Impossibility | Possibility): object {

@@ -72,6 +72,7 @@ test.each(
     ['--problem commit --deadline 2,2', 'uniform-early', '-n 4 -f 2'],
     ['--uniform --failures general-omission', 'trusted-flooding'],
     ['--failures message-loss', 'follow-p0'],
+    ['--failures message-loss --problem commit', 'floodset'],
     ['--failures byzantine', 'eig-majority'],
     ['--problem broadcast --failures byzantine', 'oral-messages'],
   ].map(([options, name, size]) => ({ options: options!, name, size })),
@@ -113,6 +114,43 @@ test.each([
   ['-n 3 -f 1 --early', /keeps sending/],
 ])('solve %s says what its answer means', async (options, words) => {
   expect((await sameview(`solve ${options}`)).stdout).toMatch(words);
+});
+
+test.each([
+  ['-n 6 -f 2 --failures message-loss --validity commit', 2],
+  ['-n 9 -f 1 --failures message-loss --validity commit', 2],
+  ['-n 13 -f 1 --failures receive-omission --validity commit', 2],
+  ['-n 6 -f 1 --failures receive-omission --deadline 1 --limit 1000', 2],
+  ['-n 13 -f 0 --failures send-omission --validity commit', 1],
+  ['-n 2 -f 1 --failures byzantine --problem broadcast', 1],
+  ['-n 2 -f 1 --failures byzantine --validity weak', 1],
+  ['-n 7 -f 1 --failures byzantine', 2],
+])('solve %s gives exactly %i, without a decision table', async (options, rounds) => {
+  const answer = await solved(options);
+  expect(answer).toMatchObject({ verdict: 'solved', rounds });
+  expect(KNOWN_ALGORITHMS).toContain(answer.possible.algorithm);
+});
+
+test('a known upper bound that is out of reach is kept apart from the checked bounds', async () => {
+  expect(await solved('-n 7 -f 2 --failures byzantine --problem broadcast')).toMatchObject({
+    verdict: 'incomplete',
+    atLeast: 3,
+    atMost: null,
+    unchecked: { rounds: 3, algorithm: 'oral-messages' },
+  });
+});
+
+test('Byzantine commit is called neither known nor unsolvable', async () => {
+  const { stdout } = await sameview('solve -n 4 -f 1 --failures byzantine --validity commit');
+  expect(stdout).toContain('at least 2 rounds');
+  expect(stdout).not.toMatch(/is known|unsolvable/);
+});
+
+test('--chain NAME.ndjson writes NDJSON that check accepts', async () => {
+  const file = join(folder, 'lower.ndjson');
+  await solved(`-n 3 -f 1 --chain '${file}'`);
+  expect(readFileSync(file, 'utf8')).toMatch(/^\{"format":.*\}\n/);
+  expect((await sameview(['check', file])).exit).toBe(0);
 });
 
 test('the --limit that solve suggests settles the question', async () => {

@@ -6,24 +6,34 @@ import { KNOWN_ALGORITHMS } from '../../src/refute/solve/known-results.js';
 /** What `solve --algorithm` writes for each bundled algorithm: its source, as plain JavaScript. */
 export function algorithmSources(): Readonly<Record<string, AlgorithmSource>> {
   return Object.fromEntries(
-    Array.from(KNOWN_ALGORITHMS, (name) => {
-      const variable = name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
-      return [name, { code: standalone(name), variable }];
-    }),
+    Array.from(KNOWN_ALGORITHMS, (name) => [
+      name,
+      { code: standalone(name), variable: variableOf(name) },
+    ]),
   );
 }
 
-/** Only keeps what defines the algorithm. A helper from another file is copied from there. */
+function variableOf(name: string): string {
+  return name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+}
+
+/** Only keeps what defines the algorithm. Imported helpers and algorithms are copied in. */
 function standalone(name: string): string {
-  const code = withoutTypes(name).replace(/^setDisplay\(.*?\);$/gms, '');
-  const helpers = Array.from(code.matchAll(/^import \{(.*)\} from '\.\/(.*)\.js';$/gm)).flatMap(
-    ([, names = '', file = '']) =>
-      (names.match(/\w+/g) ?? [])
-        .filter((helper) => code.includes(`${helper}(`))
-        .map((helper) => functionIn(withoutTypes(file), helper)),
+  const code = withoutTypes(name).replace(
+    /^setDisplay\(.*?\);$|^export const \w+_DISPLAY\b.*?^};$/gms,
+    '',
+  );
+  const imports = Array.from(code.matchAll(/^import \{(.*)\} from '\.\/(.*)\.js';$/gm));
+  const bases = imports.flatMap(([, , file = '']) =>
+    code.includes(`...${variableOf(file)},`) ? standalone(file) : [],
+  );
+  const helpers = imports.flatMap(([, names = '', file = '']) =>
+    (names.match(/\w+/g) ?? [])
+      .filter((helper) => code.includes(`${helper}(`))
+      .map((helper) => functionIn(withoutTypes(file), helper)),
   );
   const own = code.replace(/^import .*$/gm, '');
-  const all = [own, ...helpers].join('\n').replace(/^export /gm, '');
+  const all = [...bases, own, ...helpers].join('\n').replace(/^export /gm, '');
   return `${all
     .replace(/ +$/gm, '')
     .replace(/\n{3,}/g, '\n\n')

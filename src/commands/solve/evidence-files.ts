@@ -14,6 +14,7 @@ import { chainText } from '../chain/chain-text.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { Reply } from '../framework/declaration.js';
+import { formatOf } from '../options/output.js';
 import { type ExecutionStyle, highlightedProcess, type PictureSize } from '../options/picture.js';
 import { proofAsJson } from '../proof/proof-json.js';
 import { algorithmModule } from './algorithm-source.js';
@@ -51,10 +52,7 @@ export async function withEvidence(
   options: EvidenceFiles,
 ): Promise<Reply> {
   const { chain, output: figure, algorithm, json } = options;
-  const isJson = /\.json$/i.test(chain ?? '');
-  if (isJson && impossible?.by === 'windows')
-    await context.note('note: the proof for n ≤ 3f has no JSON format, so it is written as text\n');
-  const text = chain && impossible && (await textOf(impossible, isJson));
+  const text = chain && impossible && (await textOf(context, impossible, chain));
   const files = [
     [chain, 'chain', text && { document: text }],
     [figure, 'chain', figure && impossible && figureOf(impossible, options)],
@@ -75,11 +73,19 @@ export async function withEvidence(
   return { ...answer, form: { json, format: 'text' }, ...(attachment && { attachment }) };
 }
 
-async function textOf(impossible: Impossibility, isJson: boolean): Promise<Content> {
-  if (impossible.by === 'windows') return formatWindows(impossible.proof);
-  if (impossible.by === 'chain')
-    return chainText(impossible.chain, { format: isJson ? 'json' : 'chain' });
-  return isJson ? proofAsJson(impossible.text, impossible.model) : impossible.text;
+async function textOf(
+  { note }: Context,
+  impossible: Impossibility,
+  output: string,
+): Promise<Content> {
+  const format = formatOf(['chain', 'json', 'ndjson'], { output });
+  if (impossible.by === 'chain') return chainText(impossible.chain, { format });
+  if (impossible.by === 'proof' && format === 'json')
+    return proofAsJson(impossible.text, impossible.model);
+  const what = impossible.by === 'proof' ? 'a proof with lemmas' : 'the proof for n ≤ 3f';
+  if (format !== 'chain')
+    await note(`note: ${what} has no ${format.toUpperCase()} format, so it is written as text\n`);
+  return impossible.by === 'proof' ? impossible.text : formatWindows(impossible.proof);
 }
 
 function figureOf(

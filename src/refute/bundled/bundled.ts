@@ -5,6 +5,7 @@ import { dolevStrong, lenientDolevStrong } from './dolev-strong.js';
 import { earlyCount } from './early-count.js';
 import { earlyFloodset } from './early-floodset.js';
 import { eig } from './eig.js';
+import { eigCommittee } from './eig-committee.js';
 import { eigMajority } from './eig-majority.js';
 import { floodmin } from './floodmin.js';
 import { floodset } from './floodset.js';
@@ -63,4 +64,5 @@ export const bundled: ReadonlyMap<string, Algorithm> = new Map<string, Algorithm
   ['uniform-early', uniformEarly],
   ['trusted-flooding', trustedFlooding],
   ['follow-p0', followP0],
+  ['eig-committee', eigCommittee],
 ]);

@@ -86,6 +86,7 @@ export const CATALOGUE: readonly CatalogueSection[] = [
       entry('phase-king', 'consensus for n > 4f', 5, 1, BYZANTINE),
       entry('phase-king-3', 'consensus for n > 3f, with three rounds per phase', 4, 1, BYZANTINE),
       entry('eig-majority', 'consensus for n > 3f, in f+1 rounds', 4, 1, BYZANTINE),
+      entry('eig-committee', 'eig-majority in which only 3f+1 processes send', 5, 1, BYZANTINE),
       entry('oral-messages', 'broadcast for n > 3f', 4, 1, ...BROADCAST),
       entry('dolev-strong', 'broadcast with signatures', 3, 1, ...BROADCAST, '--signatures'),
     ],

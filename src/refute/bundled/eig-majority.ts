@@ -1,5 +1,5 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
-import { setDisplay } from '../algorithm/display.js';
+import { type Display, setDisplay } from '../algorithm/display.js';
 
 /**
  * `leaves` has one digit for each path of `depth` distinct processes, in lexicographic order. The
@@ -64,9 +64,11 @@ export const eigMajority: Algorithm<State, unknown> = {
   },
 };
 
-setDisplay(eigMajority, {
+export const TREE_DISPLAY: Display<State> = {
   state: ({ leaves }) => `leaves [${[...leaves].join(', ')}]`,
-});
+};
+
+setDisplay(eigMajority, TREE_DISPLAY);
 
 function isComplete({ n, f, depth }: State): boolean {
   return depth > f || depth === n;

@@ -2,7 +2,9 @@ import type { Model } from '../../kernel/model/model.js';
 import { LimitReached, type Work } from '../../work.js';
 import { SAMPLE_LIMITS } from '../adversary/executions/sample.js';
 import { DEFAULT_LIMITS, type SearchLimits } from '../search/extent.js';
+import { type FailedProof, type Possibility, provenBundled } from './evidence.js';
 import { TooManyExecutions } from './execution-table.js';
+import type { KnownAlgorithm } from './known-results.js';
 import { DEFAULT_SEARCH_LIMIT, type SearchOutcome, searchProblem } from './search.js';
 
 /** A search of more executions than this takes several gigabytes. */
@@ -22,7 +24,7 @@ export class Budget {
   /** A limit with which the last search that gave up may finish, if memory allows one. */
   suggestedLimit: number | undefined;
   /** The algorithms whose proofs have failed, so that none is tried twice. */
-  readonly unproven = new Set<string>();
+  readonly #unproven: (KnownAlgorithm & { readonly outcome: FailedProof })[] = [];
   #left: number;
 
   /** @param limit the maximum number of executions in one search */
@@ -30,14 +32,33 @@ export class Budget {
     this.#left = SEARCHES_PER_QUESTION * limit;
   }
 
+  /** Has `refute` test a known algorithm. Returns undefined unless it is proven. */
+  *prove(model: Model, known: KnownAlgorithm): Work<Possibility | undefined> {
+    const { name, rounds } = known;
+    if (this.#unproven.some((it) => it.name === name)) return undefined;
+    const limits = this.#proofLimits(model, known);
+    const outcome = limits ? yield* provenBundled({ ...model, rounds }, name, limits) : 'unchecked';
+    if (typeof outcome === 'object') return outcome;
+    this.#unproven.push({ ...known, outcome });
+    return undefined;
+  }
+
+  /** The fastest known algorithm that was needed, and was neither proven nor refuted. */
+  get unchecked(): KnownAlgorithm | undefined {
+    return this.#unproven.find(({ outcome }) => outcome === 'unchecked');
+  }
+
   /**
-   * The limits of `refute` for a known algorithm, which each failed proof reduces. Returns
-   * undefined if even one execution is too large to run.
+   * The limits of `refute`, which each failed proof of the same bound reduces. Returns undefined if
+   * the proof cannot finish, or if even one execution is too large to run.
    */
-  proofLimits({ n, rounds }: Model): SearchLimits | undefined {
-    if (n * n * rounds > SAMPLE_LIMITS.messages) return undefined;
+  #proofLimits({ n }: Model, known: KnownAlgorithm): SearchLimits | undefined {
+    const { rounds, needsHigherLimit } = known;
     const asked = Math.max(MIN_PROOF_SHARE, this.limit / DEFAULT_SEARCH_LIMIT);
-    const share = (asked * Math.min(1, MANY_ROUNDS / rounds)) / 8 ** this.unproven.size;
+    if (needsHigherLimit && asked <= 1) return undefined;
+    if (n * n * rounds > SAMPLE_LIMITS.messages) return undefined;
+    const failed = this.#unproven.filter((it) => it.rounds === rounds).length;
+    const share = (asked * Math.min(1, MANY_ROUNDS / rounds)) / 8 ** failed;
     return { ...DEFAULT_LIMITS, work: DEFAULT_LIMITS.work * share };
   }
 

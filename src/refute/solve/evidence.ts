@@ -94,16 +94,18 @@ export function checkedWindows(proof: NamedWindows, { rounds }: Model): Impossib
   return { kind: 'impossible', rounds, lastFailure: rounds, by: 'windows', proof };
 }
 
-/**
- * Has `refute` test a bundled algorithm. Returns undefined unless it is proven without assumptions.
- */
+/** An algorithm is `unchecked` if its proof is out of reach, or needs assumptions. */
+export type FailedProof = 'refuted' | 'unchecked';
+
+/** Has `refute` test a bundled algorithm. */
 export function* provenBundled(
   model: Model,
   name: string,
   limits: SearchLimits,
-): Work<Possibility | undefined> {
+): Work<Possibility | FailedProof> {
   const proven = yield* refuteInSteps(bundled.get(name)!, requestFor(model), undefined, limits);
-  if (proven.kind !== 'proven' || proven.assumptions?.length) return undefined;
+  if (proven.kind === 'refuted') return 'refuted';
+  if (proven.kind !== 'proven' || proven.assumptions?.length) return 'unchecked';
   return { kind: 'possible', rounds: model.rounds, bundled: name, proven };
 }
 

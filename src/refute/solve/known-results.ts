@@ -18,6 +18,7 @@ import {
   textbookModelFor,
 } from '../../lower-bound/problem/construction.js';
 import { bundled } from '../bundled/bundled.js';
+import { followP0 } from '../bundled/follow-p0.js';
 
 /** Why one construction rules out every number of rounds. */
 export type KnownTheorem = 'message-loss' | 'byzantine' | 'two-halves';
@@ -27,6 +28,7 @@ interface Facts extends Pick<Model, 'n' | 'f'> {
   readonly model: Model;
   readonly failures: AlgorithmFailures;
   readonly problem: 'consensus' | 'broadcast' | 'commit';
+  readonly validity: AgreementProblem['validity'];
   readonly uniform: boolean;
 }
 
@@ -38,7 +40,9 @@ type KnownResult = { readonly applies: (facts: Facts) => boolean } & (
       /** The name of a bundled algorithm. */
       readonly algorithm: string;
       /** Its number of rounds, if that is not its own. */
-      readonly rounds?: number;
+      readonly rounds?: (n: number, f: number) => number;
+      /** The largest f for which the default limit can be enough to prove it. */
+      readonly maxProvableF?: number;
       /** The round by which it decides with e crashes, if that can be before its last round. */
       readonly decidesBy?: (e: number, facts: Facts) => number;
     }
@@ -64,15 +68,23 @@ const KNOWN_RESULTS: readonly KnownResult[] = [
   // The textbook's f+1 rounds, and Keidar and Rajsbaum's e+2 rounds for uniform agreement.
   { applies: () => true, chain: constructedChain },
 
-  { applies: (it) => isClean(it) && it.problem === 'consensus', algorithm: 'floodset', rounds: 1 },
-  { applies: (it) => isClean(it) && it.problem === 'commit', algorithm: 'commit-bit', rounds: 1 },
+  {
+    applies: (it) => isClean(it) && it.problem === 'consensus',
+    algorithm: 'floodset',
+    rounds: () => 1,
+  },
+  {
+    applies: (it) => isClean(it) && it.problem === 'commit',
+    algorithm: 'commit-bit',
+    rounds: () => 1,
+  },
   {
     applies: (it) => isClean(it) && it.problem === 'broadcast',
     algorithm: 'relay-once',
-    rounds: 1,
+    rounds: () => 1,
   },
-  { applies: (it) => onlyCrashes(it) && it.problem === 'consensus', algorithm: 'floodset' },
-  { applies: (it) => onlyCrashes(it) && it.problem === 'commit', algorithm: 'commit-bit' },
+  { applies: (it) => canFlood(it) && it.problem === 'consensus', algorithm: 'floodset' },
+  { applies: (it) => canFlood(it) && it.problem === 'commit', algorithm: 'commit-bit' },
   {
     applies: (it) =>
       (onlyCrashes(it) || it.failures === 'send-omission') && it.problem !== 'commit',
@@ -93,17 +105,43 @@ const KNOWN_RESULTS: readonly KnownResult[] = [
     decidesBy: (e, { f }) => (e <= f - 2 ? e + 2 : e + 1),
   },
   {
+    applies: (it) => canFlood(it) && omits(it) && it.problem === 'consensus',
+    algorithm: 'early-floodset',
+    decidesBy: (e) => e + 1,
+  },
+  {
     applies: (it) => omits(it) && it.n > 2 * it.f && it.problem === 'consensus',
     algorithm: 'trusted-flooding',
   },
+  { applies: (it) => losesFew(it) && it.problem !== 'commit', algorithm: 'follow-p0' },
+  // Every input spreads as fast as p0's, so all processes decide the minimum of all inputs.
   {
-    applies: ({ failures, n, f, problem }) =>
-      failures === 'message-loss' && f <= n - 2 && problem !== 'commit',
-    algorithm: 'follow-p0',
+    applies: (it) => losesFew(it) && it.problem !== 'broadcast',
+    algorithm: 'floodset',
+    rounds: followP0.rounds,
   },
-  { applies: (it) => hasQuorums(it) && it.problem === 'broadcast', algorithm: 'oral-messages' },
-  { applies: (it) => hasQuorums(it) && it.problem !== 'broadcast', algorithm: 'eig-majority' },
-  { applies: (it) => hasQuorums(it) && it.problem !== 'broadcast', algorithm: 'phase-king-3' },
+  {
+    applies: (it) => (hasQuorums(it) || isByzantinePair(it)) && it.problem === 'broadcast',
+    algorithm: 'oral-messages',
+    rounds: (n, f) => Math.min(f + 1, n - 1),
+    maxProvableF: 1,
+  },
+  {
+    applies: (it) => isByzantinePair(it) && (it.validity === 'weak' || it.problem === 'commit'),
+    algorithm: 'eig-majority',
+    rounds: () => 1,
+  },
+  {
+    applies: (it) => hasQuorums(it) && it.problem === 'consensus' && it.n === 3 * it.f + 1,
+    algorithm: 'eig-majority',
+    maxProvableF: 1,
+  },
+  {
+    applies: (it) => hasQuorums(it) && it.problem === 'consensus' && it.n > 3 * it.f + 1,
+    algorithm: 'eig-committee',
+    maxProvableF: 1,
+  },
+  { applies: (it) => hasQuorums(it) && it.problem === 'consensus', algorithm: 'phase-king-3' },
 ];
 
 /** The bundled algorithms that `solve` may write. */
@@ -111,12 +149,22 @@ export const KNOWN_ALGORITHMS: ReadonlySet<string> = new Set(
   KNOWN_RESULTS.flatMap((row) => ('algorithm' in row ? row.algorithm : [])),
 );
 
-function isClean({ failures }: Facts): boolean {
-  return failures === 'clean-crash';
+/** Whether a process's messages of one round reach either all processes or none. */
+function isClean({ failures, f }: Facts): boolean {
+  return failures === 'clean-crash' || f === 0;
 }
 
 function onlyCrashes({ failures }: Facts): boolean {
   return failures === 'crash' || failures === 'one-per-round' || failures === 'clean-crash';
+}
+
+/** Whether a round without a crash gives the same messages to all processes that must agree. */
+function canFlood(facts: Facts): boolean {
+  return onlyCrashes(facts) || (facts.failures === 'receive-omission' && !facts.uniform);
+}
+
+function losesFew({ failures, n, f }: Facts): boolean {
+  return failures === 'message-loss' && f <= n - 2;
 }
 
 function omits({ failures }: Facts): boolean {
@@ -124,8 +172,12 @@ function omits({ failures }: Facts): boolean {
 }
 
 /** With two processes, agreement is trivial once one of them is Byzantine. */
+function isByzantinePair({ failures, n }: Facts): boolean {
+  return failures === 'byzantine' && n === 2;
+}
+
 function hasQuorums({ failures, n, f }: Facts): boolean {
-  return failures === 'byzantine' && (n > 3 * f || n === 2);
+  return failures === 'byzantine' && n > 3 * f;
 }
 
 /** The proof that no number of rounds is enough with Byzantine failures, if there is one. */
@@ -151,6 +203,8 @@ export function knownChain(model: Model): Chain | undefined {
 export interface KnownAlgorithm {
   readonly name: string;
   readonly rounds: number;
+  /** Whether its proof is known to take more work than the default limit allows. */
+  readonly needsHigherLimit: boolean;
 }
 
 /** The algorithms that should meet the problem's deadline, those with the fewest rounds first. */
@@ -159,11 +213,13 @@ export function knownAlgorithms(model: Model): readonly KnownAlgorithm[] {
   const facts = factsOf(model);
   return rowsFor(model)
     .filter((row) => 'algorithm' in row)
-    .flatMap(({ algorithm: name, rounds = bundled.get(name)!.rounds(n, f), decidesBy }) => {
+    .flatMap(({ algorithm: name, rounds: roundsFor, decidesBy, maxProvableF = f }) => {
+      const rounds = (roundsFor ?? bundled.get(name)!.rounds)(n, f);
+      const known = { name, rounds, needsHigherLimit: f > maxProvableF };
       const isInTime = (round: number, e: number): boolean =>
         e > f || Math.min(rounds, decidesBy?.(e, facts) ?? rounds) <= round;
       const isNeeded = decidesBy === undefined || problem?.deadline !== undefined;
-      return isNeeded && (problem?.deadline ?? []).every(isInTime) ? { name, rounds } : [];
+      return isNeeded && (problem?.deadline ?? []).every(isInTime) ? known : [];
     })
     .toSorted((a, b) => a.rounds - b.rounds);
 }
@@ -174,10 +230,18 @@ function rowsFor(model: Model): readonly KnownResult[] {
 }
 
 function factsOf(model: Model): Facts {
-  const { validity, uniform = false }: Partial<AgreementProblem> = model.problem ?? {};
+  const { validity = 'weak', uniform = false }: Partial<AgreementProblem> = model.problem ?? {};
   const problem =
     validity === 'sender' ? 'broadcast' : validity === 'commit' ? validity : 'consensus';
-  return { model, n: model.n, f: model.f, failures: failuresName(model), problem, uniform };
+  return {
+    model,
+    n: model.n,
+    f: model.f,
+    failures: failuresName(model),
+    problem,
+    validity,
+    uniform,
+  };
 }
 
 /**

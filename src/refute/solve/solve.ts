@@ -22,7 +22,6 @@ import {
   checkedWindows,
   type Impossibility,
   type Possibility,
-  provenBundled,
   provenTable,
 } from './evidence.js';
 import {
@@ -171,12 +170,9 @@ function fastEnough(model: Model): readonly KnownAlgorithm[] {
 }
 
 function* provenKnown(model: Model, budget: Budget): Work<Possibility | undefined> {
-  for (const { name, rounds } of fastEnough(model)) {
-    if (budget.unproven.has(name)) continue;
-    const limits = budget.proofLimits({ ...model, rounds });
-    const possible = limits && (yield* provenBundled({ ...model, rounds }, name, limits));
+  for (const known of fastEnough(model)) {
+    const possible = yield* budget.prove(model, known);
     if (possible) return possible;
-    budget.unproven.add(name);
   }
   return undefined;
 }

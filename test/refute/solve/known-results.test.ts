@@ -1,16 +1,21 @@
 import fc from 'fast-check';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { type Model, modelFault, VALIDITIES } from '../../../src/kernel/model/model.js';
 import { at, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { failureFields } from '../../../src/lower-bound/failures/adversary.js';
 import { textbookModelFor } from '../../../src/lower-bound/problem/construction.js';
 import { DEFAULT_LIMITS } from '../../../src/refute/search/extent.js';
+import { Budget } from '../../../src/refute/solve/budget.js';
 import { checkedChain, provenBundled } from '../../../src/refute/solve/evidence.js';
-import { knownAlgorithms, knownChain } from '../../../src/refute/solve/known-results.js';
-import { searchShortest } from '../../../src/refute/solve/search.js';
+import {
+  KNOWN_ALGORITHMS,
+  knownAlgorithms,
+  knownChain,
+} from '../../../src/refute/solve/known-results.js';
+import { DEFAULT_SEARCH_LIMIT, searchShortest } from '../../../src/refute/solve/search.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
-import { law } from '../../law.js';
+import { law, slowTest } from '../../law.js';
 
 const FAILURES = [
   ...['crash', 'one-per-round', 'clean-crash', 'message-loss'],
@@ -72,6 +77,70 @@ law([models(4, 0)], { numRuns: 200 })(
       expect(
         runToEnd(provenBundled({ ...model, rounds }, name, DEFAULT_LIMITS)),
         name,
-      ).toBeDefined();
+      ).toMatchObject({ kind: 'possible' });
   },
 );
+
+const SMALLEST = [
+  { n: 3, f: 0 },
+  { n: 2, f: 1 },
+  { n: 3, f: 1 },
+  { n: 4, f: 1 },
+  { n: 5, f: 1 },
+];
+
+/** For each combination of failures and problem, its models from the smallest size up. */
+const QUESTIONS = [...FAILURES, 'byzantine' as const].flatMap((failures) => {
+  const variants =
+    failures === 'byzantine'
+      ? [{}]
+      : [{}, { uniform: true }, { deadline: [1] }, { uniform: true, deadline: [1] }];
+  return VALIDITIES.flatMap((validity) =>
+    variants.map((variant) =>
+      SMALLEST.map(
+        (size): Model => ({
+          ...size,
+          rounds: 0,
+          ...failureFields(failures),
+          problem: { validity, ...variant },
+        }),
+      ).filter((model) => !modelFault(model)),
+    ),
+  );
+});
+
+slowTest.each([...KNOWN_ALGORITHMS])(
+  '%s is proven at the smallest sizes of each question that it is listed for',
+  (name) => {
+    const smallest = QUESTIONS.flatMap((sizes) => {
+      const listed = sizes.flatMap((model) =>
+        knownAlgorithms(model).flatMap((it) =>
+          it.name === name ? { ...model, rounds: it.rounds } : [],
+        ),
+      );
+      const nontrivial = listed.find(({ n, f }) => n > 2 && f > 0);
+      return listed.filter((it) => it.n <= 3 || it === nontrivial);
+    });
+    expect(smallest).not.toEqual([]);
+    for (const model of smallest)
+      expect(
+        runToEnd(provenBundled(model, name, DEFAULT_LIMITS)),
+        JSON.stringify(model),
+      ).toMatchObject({ kind: 'possible' });
+  },
+);
+
+test('a refuted algorithm is not kept as an unchecked upper bound', () => {
+  const budget = new Budget(DEFAULT_SEARCH_LIMIT);
+  const wrong = { name: 'own-value', rounds: 2, needsHigherLimit: false };
+  expect(runToEnd(budget.prove({ n: 3, f: 1, rounds: 2 }, wrong))).toBeUndefined();
+  expect(budget.unchecked).toBeUndefined();
+});
+
+test('a proof that needs a higher limit is only tried with one', () => {
+  const costly = { name: 'floodset', rounds: 2, needsHigherLimit: true };
+  const prove = (limit: number) =>
+    runToEnd(new Budget(limit).prove({ n: 3, f: 1, rounds: 2 }, costly));
+  expect(prove(DEFAULT_SEARCH_LIMIT)).toBeUndefined();
+  expect(prove(2 * DEFAULT_SEARCH_LIMIT)).toMatchObject({ bundled: 'floodset' });
+});
