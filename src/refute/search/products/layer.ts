@@ -2,6 +2,7 @@ import { IntList } from '../../../collections/int-list.js';
 import { Rows, sortDescending } from '../../../collections/rows.js';
 import type { Work } from '../../../work.js';
 import type { AdversaryState } from '../forgeries/adversary-state.js';
+import { Containers } from './containers.js';
 import type { MemberSets } from './members.js';
 
 /**
@@ -79,7 +80,8 @@ export class Layer implements Products {
 
   /**
    * The same configurations in fewer products. Products that differ at only one process are
-   * replaced by one that has the union of their sets there.
+   * replaced by one that has the union of their sets there. Then products that lie within another
+   * are dropped.
    */
   *joined(sets: MemberSets): Work<Layer> {
     const joiner = new Joiner(this.#rows, this.#messages, sets);
@@ -87,6 +89,7 @@ export class Layer implements Products {
       joiner.joinAt(p);
       yield 0;
     }
+    yield* joiner.dropContained();
     const joined = new Layer(this.n, this.isSymmetric, this.countsMessages);
     for (const index of joiner.remaining) joined.add(joiner.productAt(index));
     return joined;
@@ -150,6 +153,28 @@ class Joiner {
       return true;
     });
     for (const [first, others] of groups) this.#join(first, others, p);
+  }
+
+  /** Drops products that lie within another, unless they may have more messages. */
+  *dropContained(): Work<void> {
+    const [cells, width, messages] = [this.#cells, this.#width, this.#messages];
+    const n = width - 2;
+    const sizes = new Int32Array(messages.length);
+    for (const index of this.remaining)
+      for (let p = 0; p < n; p++) sizes[index]! += this.sets.sizeOf(cells[index * width + p]!);
+    const largestFirst = this.remaining.toSorted((a, b) => sizes[b]! - sizes[a]!);
+    const containers = new Containers(n, cells, this.sets);
+    const isKept = new Uint8Array(messages.length);
+    for (const [i, index] of largestFirst.entries()) {
+      const start = index * width;
+      const canReplace = (other: number): boolean =>
+        cells[other + n] === cells[start + n] &&
+        cells[other + n + 1] === cells[start + n + 1] &&
+        messages[other / width]! >= messages[index]!;
+      if (containers.addIfNew(start, canReplace)) isKept[index] = 1;
+      if (i % 256 === 255) yield 0;
+    }
+    this.remaining = this.remaining.filter((index) => isKept[index]);
   }
 
   #join(into: number, others: readonly number[], p: number): void {

@@ -81,6 +81,15 @@ export class MemberSets {
     return this.#sets.list(set).includes(member);
   }
 
+  /** Whether every member of `b` is in `a`. */
+  includes(a: number, b: number): boolean {
+    if (a === b) return true;
+    const size = this.sizeOf(b);
+    let k = 0;
+    for (let i = 0; i < this.sizeOf(a) && k < size; i++) if (this.at(a, i) === this.at(b, k)) k++;
+    return k === size;
+  }
+
   union(a: number, b: number): number {
     if (a === b) return a;
     const sets = this.#sets;

@@ -16,6 +16,7 @@
  * states and inboxes that it could really meet.
  *
  *   members.ts, layer.ts        members, their sets, products, and how products are joined
+ *   containers.ts               finds a product that makes another redundant
  *   senders.ts, receivers.ts    the two halves of a round, which round.ts puts together
  *   ../forgeries/               the messages that a Byzantine process can choose from
  *   *-checker.ts                find a violating configuration in a product
