@@ -23,6 +23,18 @@ describe('generate', () => {
     ).toBe(0);
   });
 
+  slowTest.each(['chain', 'ndjson'])(
+    'a long %s file equals the standard output, which is written in smaller chunks',
+    async (format) => {
+      const line = `generate -n 7 -f 5 --count 20000 --format ${format}`;
+      const file = join(folder, `long.${format}`);
+      await sameview([...line.split(' '), '-o', file]);
+      const { stdout } = await sameview(line);
+      expect(stdout.length).toBeGreaterThan(1_500_000);
+      expect(readFileSync(file).equals(Buffer.from(stdout))).toBe(true);
+    },
+  );
+
   test('with --from, the first execution is written without a witness', async () => {
     const { stdout } = await sameview('generate -n 3 -f 1 --from 3 --count 2 --no-names');
     expect(stdout.split('\n').slice(3)).toEqual(['100 p0@1', '~p2 100 p0@1-p2', '']);

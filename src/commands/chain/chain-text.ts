@@ -19,6 +19,8 @@ interface ChainOutput extends ExecutionOptions {
   readonly shard?: Shard | undefined;
   /** The number of the first process in the text format. */
   readonly first?: number | undefined;
+  /** The file that the text is for, or `-` for standard output. */
+  readonly output?: string | undefined;
 }
 
 /**
@@ -54,15 +56,19 @@ function rangeOf(chain: Chain, { from = 0n, count, shard }: ChainOutput): Stretc
 }
 
 /** Half of a pipe's capacity, so that the reader and the writer can work at the same time. */
-const CHUNK_SIZE = 1 << 15;
+const PIPE_CHUNK_SIZE = 1 << 15;
+/** Each write to a file goes through another thread, so fewer and larger writes are faster. */
+const FILE_CHUNK_SIZE = 500_000;
 
 /** Yields the formatted executions, and calls `progress` with the number of links so far. */
 function* chainChunks(
   chain: Chain,
   { from, to }: Stretch,
-  { format, first = 0, names = format !== 'ndjson' && chain.outline !== undefined }: ChainOutput,
+  options: ChainOutput,
   progress: (links: number) => void,
 ): Generator<Uint8Array> {
+  const { format, first = 0, names = format !== 'ndjson' && chain.outline !== undefined } = options;
+  const chunkSize = (options.output ?? '-') === '-' ? PIPE_CHUNK_SIZE : FILE_CHUNK_SIZE;
   const isText = format === 'chain';
   const writer = isText ? new TextWriter(first) : chainWriter(format);
   const walk = new Walk(isText && first !== 0 ? withTitlesFrom(chain, first) : chain, from);
@@ -77,7 +83,7 @@ function* chainChunks(
     const step = walk.next();
     if (step === undefined) break;
     write(step.execution, step.witness);
-    if (writer.length <= CHUNK_SIZE) continue;
+    if (writer.length <= chunkSize) continue;
     progress(links);
     yield writer.take();
   }
