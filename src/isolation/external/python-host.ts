@@ -21,7 +21,7 @@ export interface PythonHost {
 export interface PythonInterpreter {
   /**
    * Sends a request as JSON (see `dispatch.py`). Returns the reply, or the reason why none came.
-   * @param onCall is told when each call of a batch begins
+   * @param onCall is told which call of a batch has begun. It may miss any but the last
    */
   exchange(request: string, onCall?: (number: number) => void): string | AlgorithmFault;
   stop(): void;

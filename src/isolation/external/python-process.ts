@@ -1,6 +1,8 @@
 import { statSync } from 'node:fs';
+import { once } from '../../collections/lazy.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import { timeLimit } from '../stopwatch.js';
+import { CallCell } from './call-cell.js';
 import { startPython } from './find-python.js';
 import type { ExternalOptions } from './options.js';
 import { exitText, type NoLineReason, type Program } from './program.js';
@@ -23,15 +25,24 @@ export function processHost(directory: string, options: ExternalOptions): Python
 }
 
 function interpreterIn(program: Program, { timeout }: ExternalOptions): PythonInterpreter {
+  const exchange: PythonInterpreter['exchange'] = (request, onCall) => {
+    program.write(`${request}\n`);
+    for (;;) {
+      const read = program.read(timeLimit(timeout + GRACE_MS));
+      if (typeof read === 'string') return faultOf(program, read);
+      if (read.line.startsWith('{')) return read.line;
+      onCall?.(Number(read.line));
+    }
+  };
+  const sharedCell = once(() => CallCell.create((path) => exchange(JSON.stringify(path))));
   return {
     exchange(request, onCall) {
-      program.write(`${request}\n`);
-      for (;;) {
-        const read = program.read(timeLimit(timeout + GRACE_MS));
-        if (typeof read === 'string') return faultOf(program, read);
-        if (read.line.startsWith('{')) return read.line;
-        onCall?.(Number(read.line));
-      }
+      const cell = onCall && sharedCell();
+      cell?.clear();
+      const reply = exchange(request, onCall);
+      const lastCall = cell?.read();
+      if (lastCall !== undefined) onCall?.(lastCall);
+      return reply;
     },
     stop: () => program.stop('process'),
   };

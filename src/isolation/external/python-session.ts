@@ -81,7 +81,7 @@ export class PythonSession {
   }
 
   /**
-   * @param onCall is told when each call of a batch begins. The time limit then starts again
+   * @param onCall is told which call of a batch has begun. Each call has its own time limit
    * @throws ThrownByAlgorithm, NotPlainData or AlgorithmFaultError
    */
   request<T>(request: PythonRequest, onCall?: (number: number) => void): T {

@@ -11,7 +11,7 @@ export interface ReceiveBatch<State = unknown, Message = unknown> {
     /** Whether `decide` is called after `receive`. */
     readonly isAsked: boolean;
   }[];
-  /** Must be called as each call begins, so that a time limit applies to that call alone. */
+  /** Must be called regularly, to restart the time limit, and for the last call that begins. */
   readonly onCall: (step: number, called: 'receive' | 'decide') => void;
 }
 
@@ -57,7 +57,7 @@ export interface PlayedHistory {
 /**
  * Makes all calls of several histories in one round trip. A history in which a call fails gives
  * undefined.
- * @param onStart must be called as each history begins, so that a time limit applies to it alone
+ * @param onStart is told which history has begun, like `onCall` in `ReceiveBatch`
  */
 export type PlayHistories<State = unknown, Message = unknown> = (
   histories: readonly HistoryToPlay<State, Message>[],

@@ -1,11 +1,15 @@
 """Answers one request per line with one reply per line, in a process of its own.
 
-A request that makes many calls writes a line with a number as each call begins.
+A request that makes many calls writes a line with a number as each call begins. A request that is
+only a string names a file to note these numbers in (`call-cell.ts`). After that, an occasional line
+is enough to show that this process is alive.
 """
 
 from __future__ import annotations
 
 import contextlib
+import json
+import mmap
 import os
 import sys
 import threading
@@ -20,6 +24,7 @@ from .printed import collect_output
 if sys.platform != "win32":
     import resource
 
+REPORT_EVERY_SECONDS = 0.1
 LOOK_EVERY_SECONDS = 0.05
 LONGEST_GAP_SECONDS = 0.5
 """A longer gap between two looks means that this process was suspended."""
@@ -35,6 +40,8 @@ class Server:
         os.dup2(2, 1)
         collect_output()
         self.started: float | None = None
+        self.cell: memoryview | None = None
+        self.reported = 0.0
         self.lock = threading.Lock()
         if sys.platform != "win32":
             os.register_at_fork(before=reap_children)
@@ -43,15 +50,29 @@ class Server:
         threading.Thread(target=self.enforce_limits, daemon=True).start()
         dispatcher = Dispatcher(self.begin_call, self.reply)
         for line in self.requests:
+            if line.startswith(b'"'):
+                self.map_cell(json.loads(line))
+                continue
             self.started = time.monotonic()
             dispatcher.answer(line)
         # A normal exit would wait for the algorithm's threads.
         os._exit(0)
 
+    def map_cell(self, path: str) -> None:
+        # An interpreter in a container may not see the file.
+        with contextlib.suppress(OSError), open(path, "r+b") as file:
+            self.cell = memoryview(mmap.mmap(file.fileno(), 0)).cast("i")
+        self.reply({})
+
     def begin_call(self, number: int) -> None:
         """Restarts the time limit, and says which call it is in case this process never replies."""
+        self.started = now = time.monotonic()
+        if self.cell is not None:
+            self.cell[0] = number
+            if now - self.reported < REPORT_EVERY_SECONDS:
+                return
+        self.reported = now
         with self.lock:
-            self.started = time.monotonic()
             os.write(self.replies.fileno(), b"%d\n" % number)
 
     def reply(self, content: Reply) -> None:
