@@ -18,6 +18,9 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   trace: () => import('./replication-trace.js'),
 };
 
+// Loading extra certificates can triple the start-up time of each Node process.
+delete process.env['NODE_EXTRA_CA_CERTS'];
+
 // A benchmark reads its own arguments from `process.argv`, so its name is removed first.
 const hasName = /^[^-]/.test(process.argv[2] ?? '');
 const [name = 'speed'] = process.argv.splice(2, hasName ? 1 : 0);

@@ -8,6 +8,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 export interface Measured {
   readonly seconds: number;
   readonly wallSeconds?: number;
+  /** The processor time of generating and compiling the program, which `seconds` excludes. */
+  readonly compileSeconds?: number;
   readonly mebibytes: number | undefined;
   readonly output: string;
   readonly isTimedOut: boolean;
@@ -67,7 +69,8 @@ export function measureBrief(command: string, args: readonly string[], cwd: stri
   return { seconds, mebibytes: undefined, output: outputs[0]!, isTimedOut: false };
 }
 
-function secondsOfChildren(): number {
+/** The processor time of all child processes that have exited. */
+export function secondsOfChildren(): number {
   const fields = readFileSync('/proc/self/stat', 'utf8').split(') ')[1]!.split(' ');
   return (Number(fields[13]) + Number(fields[14])) / TICKS_PER_SECOND;
 }

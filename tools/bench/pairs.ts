@@ -59,6 +59,13 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
     ...example('Python', [`${PYTHON}/algorithms.py#Eig`], '-n 4 -f 2', 'proven'),
     ...example('TypeScript', ['tools/bench/algorithms/eig-maps.ts'], '-n 4 -f 2', 'proven'),
   ],
+  'python-byzantine': () =>
+    example(
+      'Python',
+      ['tools/bench/algorithms/byzantine_eig.py'],
+      `-n 4 -f 1 ${BYZANTINE}`,
+      'proven',
+    ),
   'python-30': () => example('Python', [`${FLOODSET}.py`], '-n 30 -f 28 -r 28', 'refuted'),
   exec: () => example('C', ['--exec', compiledFloodSet()], '-n 4 -f 2', 'proven'),
   'solve-commit': () => sameview('solve -n 7 -f 3 --problem commit'.split(' '), 'solved'),
@@ -169,17 +176,19 @@ async function compare(name: string, runners: readonly Runner[]): Promise<void> 
   for (const [i, runs] of all.entries()) {
     const ratio = median(runs.map((it, turn) => all[0]![turn]!.seconds / it.seconds));
     const mebibytes = median(runs.map((it) => it.mebibytes ?? 0));
+    const total = median(runs.map((it) => it.seconds + (it.compileSeconds ?? 0)));
     const figures = [
       `${median(runs.map((it) => it.seconds)).toPrecision(3)} s`,
       runs[0]!.wallSeconds
         ? `${median(runs.map((it) => it.wallSeconds!)).toPrecision(3)} s wall time`
         : '',
+      runs[0]!.compileSeconds ? `${total.toPrecision(3)} s with compiling` : '',
       mebibytes > 0 ? `${Math.round(mebibytes)} MiB` : '',
       i > 0 ? `the first takes ${ratio.toFixed(2)} times as long` : '',
     ];
     console.log(
       [name, runners[i]![0], ...figures]
-        .map((it) => it.padEnd(22))
+        .map((it) => it.padEnd(24))
         .join('')
         .trim(),
     );

@@ -26,9 +26,8 @@ const TASKS: readonly (readonly [name: string, line: string, expected: string])[
 
 function seconds(line: string, expected: string): number {
   const script = `node=$0 program=$1; sv() { "$node" "$program" "$@"; }; ${line}`;
-  const env = { ...process.env, NODE_EXTRA_CA_CERTS: '' };
   const start = performance.now();
-  const { stdout, stderr } = spawnSync('sh', ['-c', script, process.execPath, PROGRAM], { env });
+  const { stdout, stderr } = spawnSync('sh', ['-c', script, process.execPath, PROGRAM]);
   if (!stdout.includes(expected)) throw new Error(`expected "${expected}": ${stdout}${stderr}`);
   return (performance.now() - start) / 1000;
 }

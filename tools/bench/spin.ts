@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Measured, measure } from './measure.js';
+import { type Measured, measure, secondsOfChildren } from './measure.js';
 
 /** A Promela model of this folder, and how to compile its search. */
 export interface SpinModel {
@@ -21,10 +21,7 @@ export function isInstalled(): boolean {
   return ['spin', 'gcc'].every((program) => spawnSync(program, ['--version']).error === undefined);
 }
 
-/**
- * Searches all of a model or up to a counterexample; what spin and gcc take to make the search is
- * not counted.
- */
+/** Compiles a model, and searches all of it or up to a counterexample. */
 export async function search(
   model: SpinModel,
   n: number,
@@ -39,6 +36,7 @@ export async function search(
     const defined = [`-DN=${n}`, `-DF=${f}`, `-DR=${rounds}`, `-DSIZE=${size}`];
     const source = fileURLToPath(new URL(`promela/${model.file}`, import.meta.url));
     const quiet = { cwd: folder, stdio: 'ignore' } as const;
+    const start = secondsOfChildren();
     execFileSync('spin', [...defined, '-a', source], quiet);
     const flags = [
       '-O2',
@@ -48,7 +46,8 @@ export async function search(
       ...model.compile,
     ];
     execFileSync('gcc', [...flags, '-o', 'pan', 'pan.c'], quiet);
-    return await measure('./pan', ['-m100000'], folder, limit);
+    const compileSeconds = secondsOfChildren() - start;
+    return { ...(await measure('./pan', ['-m100000'], folder, limit)), compileSeconds };
   } finally {
     rmSync(folder, { recursive: true });
   }
