@@ -72,7 +72,7 @@ async function connect(
     const found = await perform(context, { doing: 'searching' }, connector.search(...ends));
     if (found.kind !== 'undecided' || constructed.kind === 'undecided') return found;
   }
-  if (!mayConstruct) throw refusal(model, isSearchable, strategy);
+  if (!mayConstruct) throw outOfReach(model, isSearchable, strategy);
   const links = groupedCount(length(constructed.chain.derivation), 'link');
   await context.note(
     `note: the textbook's construction gives ${links}, which may not be the shortest chain\n`,
@@ -80,7 +80,11 @@ async function connect(
   return constructed;
 }
 
-function refusal(model: Model, isSearchable: boolean, strategy: string | undefined): CommandError {
+function outOfReach(
+  model: Model,
+  isSearchable: boolean,
+  strategy: string | undefined,
+): CommandError {
   if (!isSearchable)
     return usageError(
       '--between does not search the links that uniform agreement and deadlines add',
