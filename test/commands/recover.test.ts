@@ -326,6 +326,6 @@ refuses('recover simulate', '', [
 test('a log’s events are counted as it has them, and its messages get their lines', async () => {
   const log = 'a {"a":1} asks both\nb {"a":1,"b":1} is asked\nc {"a":1,"c":1} is asked\n';
   const { stdout } = await recover('- --log --crash a', log);
-  expect(stdout).toContain('undoing 3 of 3 application events');
+  expect(stdout).toContain('undoing 3 of 3 logged events');
   expect(stdout).toContain('c rolls back to its initial state (before it received m2 on line 3)');
 });

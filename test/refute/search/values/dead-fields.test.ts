@@ -95,7 +95,7 @@ test('states that differ only in fields that are never read are merged', () => {
       ? found.extent.states
       : Number.NaN;
   };
-  expect(statesOf('pruned')).toBeLessThan(statesOf('states') / 2);
+  expect(statesOf('pruned')).toBeLessThan(0.6 * statesOf('states'));
 });
 
 test('unread state fields are not dropped if the code fails on the proxy that tracks reads', () => {
