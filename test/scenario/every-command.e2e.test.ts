@@ -91,7 +91,7 @@ const ROWS: readonly (readonly [line: string, change?: Change | 'forbidden'])[] 
   ],
   [
     'grade hw.json class --feedback out -o out.csv',
-    ['class/ada/proof.chain', ...CUT, '/points/ada/proof is 0, expected 4'],
+    ['class/ada/proof.chain', '~p2 000', '~p1 000', '/points/ada/proof is 0, expected 4'],
   ],
   ['recover line a.run -o out.svg', [...EARLY, /line\/1\/eventsKept is \d, expected \d/]],
   ['recover cut a.run p0.2 p1.1', [...EARLY, '/inTransit/0 is missing, expected "a"']],

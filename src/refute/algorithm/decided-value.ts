@@ -74,8 +74,9 @@ function spelledValue(answer: unknown, model: AlgorithmModel): Value | undefined
   const isCommit = model.statedProblem?.validity === 'commit';
   if (typeof answer === 'boolean')
     return isCommit || !allowsAnyData(model) ? Number(answer) : undefined;
+  if (!isCommit) return undefined;
   const word = answer instanceof ForeignValue ? answer.word : answer;
-  const value = isCommit && typeof word === 'string' ? OUTCOMES.indexOf(word.toLowerCase()) : -1;
+  const value = typeof word === 'string' ? OUTCOMES.indexOf(word.toLowerCase()) : -1;
   return value < 0 ? undefined : value;
 }
 
