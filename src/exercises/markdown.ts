@@ -1,6 +1,6 @@
 import type { Picture } from '../draw/model/picture.js';
-import type { Naming } from '../report/pictures/naming.js';
 import { escapeMarkdown } from '../text/escape.js';
+import type { Names } from '../text/names.js';
 import { formatProse, type Prose } from './prose.js';
 import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
@@ -28,7 +28,7 @@ export function markdown(
 }
 
 /** Escapes custom names for use in Markdown text. Diagrams use the unescaped names. */
-function escapeNames({ processes, values, first }: Naming): Naming {
+function escapeNames({ processes, values, first }: Names): Names {
   return { processes: processes?.map(escapeMarkdown), values: values?.map(escapeMarkdown), first };
 }
 

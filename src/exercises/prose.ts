@@ -1,4 +1,5 @@
-import { type Naming, renameProcesses } from '../report/pictures/naming.js';
+import { renameProcesses } from '../report/pictures/naming.js';
+import type { Names } from '../text/names.js';
 
 /** A paragraph in which file syntax is kept apart from the words around it. */
 export type Prose = readonly ProseSpan[];
@@ -14,7 +15,7 @@ interface ProseSpan {
  * are renamed afterwards and only outside code, so a custom name can neither start a code span nor
  * end up in file syntax.
  */
-export function prose(text: string, naming: Naming = {}): Prose {
+export function prose(text: string, naming: Names = {}): Prose {
   const inAnswers = { first: firstInAnswers(naming) };
   const span = (it: string, i: number): ProseSpan =>
     i % 2 === 0
@@ -30,7 +31,7 @@ export function prose(text: string, naming: Naming = {}): Prose {
 const CHECKPOINT = /^p\d+\.\d+$/;
 
 /** The number of the first process in short answers. Chains always count from 0. */
-export function firstInAnswers({ processes, first = 0 }: Naming = {}): number {
+export function firstInAnswers({ processes, first = 0 }: Names = {}): number {
   return processes ? 0 : first;
 }
 

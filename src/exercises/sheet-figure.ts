@@ -4,14 +4,15 @@ import type { LegendWords } from '../draw/layout/legend.js';
 import type { Size } from '../draw/layout/metrics.js';
 import type { Picture } from '../draw/model/picture.js';
 import { svg } from '../draw/render/svg.js';
-import { type Naming, renamePicture } from '../report/pictures/naming.js';
+import { renamePicture } from '../report/pictures/naming.js';
+import type { Names } from '../text/names.js';
 
 /** The width of a worksheet's figures in pixels at 96 dpi. It fits both A4 and letter paper. */
 export const TEXT_WIDTH = 650;
 
 /** The names and labels used in a worksheet's diagrams. */
 export interface PictureLabels {
-  readonly naming: Naming;
+  readonly naming: Names;
   readonly legend: LegendWords;
 }
 

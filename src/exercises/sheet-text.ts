@@ -1,6 +1,7 @@
 import type { Picture } from '../draw/model/picture.js';
-import { type Naming, processName, renameProcesses } from '../report/pictures/naming.js';
+import { renameProcesses } from '../report/pictures/naming.js';
 import { visible } from '../text/escape.js';
+import { type Names, processName } from '../text/names.js';
 import {
   allowsPartialCredit,
   answersOf,
@@ -23,7 +24,7 @@ export interface SheetStyle {
   readonly paper: 'a4' | 'letter';
   /** Omits the seed, which (with the salt, if there is one) is enough to print the solution. */
   readonly hidesSeed?: boolean | undefined;
-  readonly naming?: Naming | undefined;
+  readonly naming?: Names | undefined;
   readonly course?: string | undefined;
   readonly date?: string | undefined;
 }

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
-import type { Naming } from '../../report/pictures/naming.js';
+import type { Names } from '../../text/names.js';
 import { option } from '../framework/option.js';
 import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';
 import { itemsOf } from './list.js';
@@ -13,7 +13,7 @@ export interface NamingOptions {
 }
 
 /** The custom names from the options, or undefined if nothing is renamed. */
-export function namingOf(options: NamingOptions): Naming | undefined {
+export function namingOf(options: NamingOptions): Names | undefined {
   const { processNames: names, firstProcess: first, valueNames: values } = options;
   if (names === undefined) return (first ?? values) === undefined ? undefined : { first, values };
   const [processes, dots]: [string[], number[]] = [[], []];

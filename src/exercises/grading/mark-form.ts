@@ -177,7 +177,7 @@ export function choicesIn(
     .filter((it) => !FILLER_WORDS.has(it));
   const named = words.map((it) => choiceOf(shiftChoice(it, -first), choices));
   if (named.length === 0 || !named.every((it) => it !== undefined)) return undefined;
-  // Naming both `0-valent` and `1-valent`, for example, means `bivalent`.
+  // Names both `0-valent` and `1-valent`, for example, means `bivalent`.
   const isBoth = both !== undefined && choices.every((it) => it === both || named.includes(it));
   return isBoth ? [both] : [...new Set(named)].sort();
 }

@@ -3,36 +3,21 @@ import type { Ring } from '../../draw/layout/ring.js';
 import type { Diagram, Row } from '../../draw/model/diagram.js';
 import type { Picture, PictureCell } from '../../draw/model/picture.js';
 import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
+import { type Names, processName } from '../../text/names.js';
 
-/** Custom names for processes (from p0) and values (from 0). The rest keep their defaults. */
-export interface Naming {
-  readonly processes?: readonly string[] | undefined;
-  readonly values?: readonly string[] | undefined;
-  /** Processes with an ellipsis drawn below them. */
-  readonly dots?: readonly number[] | undefined;
-  /** The word for a round. */
-  readonly round?: string | undefined;
-  /** The number of the first process; default 0. */
-  readonly first?: number | undefined;
-}
-
-export function processName({ processes, first = 0 }: Naming, process: number): string {
-  return processes?.[process] ?? `p${process + first}`;
-}
-
-function valueName({ values }: Naming, value: string): string {
+function valueName({ values }: Names, value: string): string {
   return (/^\d$/.test(value) ? values?.[Number(value)] : undefined) ?? value;
 }
 
 /** Replaces p0, p1 … in a text with their custom names. */
-export function renameProcesses(text: string, naming: Naming): string {
+export function renameProcesses(text: string, naming: Names): string {
   return text.replace(/(?<![\p{L}\p{N}])p(\d{1,4})(?![\p{L}\p{N}])/gu, (_, process) =>
     processName(naming, Number(process)),
   );
 }
 
 /** Applies custom names to a picture, including its title, caption and notes. */
-export function renamePicture(picture: Picture, naming: Naming): Picture {
+export function renamePicture(picture: Picture, naming: Names): Picture {
   const renamed = (text: string) => renameProcesses(text, naming);
   return {
     ...picture,
@@ -45,7 +30,7 @@ export function renamePicture(picture: Picture, naming: Naming): Picture {
   };
 }
 
-function renameCell(cell: PictureCell, naming: Naming): PictureCell {
+function renameCell(cell: PictureCell, naming: Names): PictureCell {
   const { diagram, name, relation } = cell;
   const witness = relation?.kind === 'asked' ? undefined : relation?.witness;
   return {
@@ -60,7 +45,7 @@ function renameCell(cell: PictureCell, naming: Naming): PictureCell {
   };
 }
 
-function renameDiagram(diagram: Diagram, naming: Naming): Diagram {
+function renameDiagram(diagram: Diagram, naming: Names): Diagram {
   return {
     ...diagram,
     roundWord: naming.round,
@@ -80,7 +65,7 @@ function renameDiagram(diagram: Diagram, naming: Naming): Diagram {
   };
 }
 
-export function renameRing({ title, nodes, windows }: Ring, naming: Naming): Ring {
+export function renameRing({ title, nodes, windows }: Ring, naming: Names): Ring {
   const renamed = (text: string) =>
     renameProcesses(text, naming).replace(/(?<=(?:input|decide) )\d/g, (it) =>
       valueName(naming, it),
@@ -96,7 +81,7 @@ export function renameRing({ title, nodes, windows }: Ring, naming: Naming): Rin
   };
 }
 
-export function renameTree(tree: ConfigurationTree, naming: Naming): ConfigurationTree {
+export function renameTree(tree: ConfigurationTree, naming: Names): ConfigurationTree {
   const renamed = (text: string) =>
     renameProcesses(text, naming).replace(/(?<=decides )\d|\d(?=-valent)/g, (it) =>
       valueName(naming, it),
@@ -117,7 +102,7 @@ export function renameTree(tree: ConfigurationTree, naming: Naming): Configurati
 }
 
 /** Applies custom names to a graph's decisions, and to the processes in its chain. */
-export function renameGraph(graph: DrawnGraph, naming: Naming): DrawnGraph {
+export function renameGraph(graph: DrawnGraph, naming: Names): DrawnGraph {
   const { decisions, end } = graph;
   const named: DrawnGraph = {
     ...graph,

@@ -6,8 +6,9 @@ import { hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
+import { type Names, processName } from '../../text/names.js';
 import { shownTrace } from '../refute/shown-trace.js';
-import { type Naming, processName, renamePicture } from './naming.js';
+import { renamePicture } from './naming.js';
 
 /** With more processes or longer text, there is no room to label arrows with their messages. */
 const [MAX_LABELLED, MAX_LABEL_LENGTH] = [5, 12];
@@ -36,7 +37,7 @@ export function outcomePicture(
 }
 
 export interface OutcomeDetails extends PictureOptions {
-  readonly naming?: Naming | undefined;
+  readonly naming?: Names | undefined;
   readonly trace?: Trace | undefined;
   /** The messages that were sent. By default, every process sends to all others. */
   readonly run?: Run | undefined;
@@ -88,7 +89,7 @@ export function withContent(message: Message, trace: Trace): Message {
 }
 
 /** One line of states per round, or no lines if they do not fit. */
-function statesOf(trace: Trace, naming: Naming = {}): readonly string[] {
+function statesOf(trace: Trace, naming: Names = {}): readonly string[] {
   const lines = trace.map(({ round, steps }) => {
     const states = steps.flatMap(({ process, state }) =>
       state === undefined ? [] : [`${processName(naming, process)} ${state}`],

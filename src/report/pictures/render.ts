@@ -24,15 +24,9 @@ import { slotText } from '../../draw/slots/slot-text.js';
 import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
 import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
+import type { Names } from '../../text/names.js';
 import { type Drawable, withoutCaption, withoutTitle } from './drawable.js';
-import {
-  type Naming,
-  renameGraph,
-  renamePicture,
-  renameProcesses,
-  renameRing,
-  renameTree,
-} from './naming.js';
+import { renameGraph, renamePicture, renameProcesses, renameRing, renameTree } from './naming.js';
 import { type PictureWidth, pixels, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
 
 /** The formats of every command that draws. */
@@ -57,7 +51,7 @@ export interface Rendering {
   /** Defaults to light. In TeX, `auto` also means light. */
   readonly theme?: PictureTheme | undefined;
   readonly legend?: SheetOptions['legend'];
-  readonly naming?: Naming | undefined;
+  readonly naming?: Names | undefined;
   /** Replaces the title, and shows it above the figure. An empty title shows none. */
   readonly title?: string | undefined;
   /** `false` omits the caption and the notes. */

@@ -10,7 +10,8 @@ import type { Violation } from '../../refute/algorithm/property.js';
 import { explainViolation } from '../../refute/explanation.js';
 import type { Judgement } from '../../refute/plan/refutation.js';
 import { list } from '../../text/list.js';
-import { type Naming, renameProcesses } from '../pictures/naming.js';
+import type { Names } from '../../text/names.js';
+import { renameProcesses } from '../pictures/naming.js';
 import { describeByzantineSends } from './byzantine-sends.js';
 import { coinText, problemWords, violatedName } from './judgement.js';
 import { type FigureStyle, type MarkedOutcome, markedPicture } from './marked-picture.js';
@@ -63,7 +64,7 @@ export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}):
  * The caption, which explains the violation. It lists the forged Byzantine messages only if the
  * diagram does not show them all, or if no cause is known.
  */
-function captionText(drawn: DrawnOutcome, { arrows }: Diagram, naming: Naming): string {
+function captionText(drawn: DrawnOutcome, { arrows }: Diagram, naming: Names): string {
   const { outcome, sent, causes = [] } = drawn;
   const { first = 0 } = naming;
   const shown = arrows.filter((it) => it.tampered === 'withheld' || (it.tampered && it.label));
@@ -83,7 +84,7 @@ function captionText(drawn: DrawnOutcome, { arrows }: Diagram, naming: Naming): 
  * a quoted message of the user's, so it is skipped if the text already has the right names.
  * @param firstInText the number that `text` uses for the first process
  */
-function withFigureNames(text: string, firstInText: number, naming: Naming): string {
+function withFigureNames(text: string, firstInText: number, naming: Names): string {
   if (naming.processes === undefined && firstInText === (naming.first ?? 0)) return text;
   return renameProcesses(renameProcesses(text, { first: -firstInText }), naming);
 }
@@ -95,7 +96,7 @@ function withFigureNames(text: string, firstInText: number, naming: Naming): str
 function violationText(
   outcome: Outcome,
   violation: Violation,
-  { first = 0, values }: Naming,
+  { first = 0, values }: Names,
 ): string {
   if (violation.property !== 'agreement')
     return explainViolation({ ...outcome, violation }, first, values);

@@ -9,7 +9,8 @@ import { involvedProcesses, type Violation } from '../../refute/algorithm/proper
 import type { TracedRound, TraceMarks } from '../../refute/runtime/simulator/trace.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { type Naming, renameProcesses } from '../pictures/naming.js';
+import type { Names } from '../../text/names.js';
+import { renameProcesses } from '../pictures/naming.js';
 import { type OutcomeDetails, outcomePicture, withContent } from '../pictures/outcome-picture.js';
 import { sentRun } from './sent-run.js';
 import { shownTrace } from './shown-trace.js';
@@ -69,7 +70,7 @@ class CausalPath {
   readonly #trace: readonly TracedRound[];
   readonly #marks: readonly ReadonlyMap<number, TraceMarks | undefined>[];
 
-  constructor(trace: readonly TracedRound[] | undefined, { first }: Naming) {
+  constructor(trace: readonly TracedRound[] | undefined, { first }: Names) {
     this.#trace = shownTrace(trace ?? [], first);
     this.#marks = this.#trace.map(
       ({ steps }) => new Map(steps.map((it) => [it.process, it.marks])),
@@ -113,7 +114,7 @@ function withViolationMarked(
   run: Run,
   path: CausalPath,
   violation: Violation,
-  naming: Naming,
+  naming: Names,
 ): Diagram {
   const isForged = run.messages.some(({ tampered }) => tampered);
   const markedArrow = (arrow: Arrow): Arrow => {
@@ -139,7 +140,7 @@ function withViolationMarked(
   return { ...diagram, rows, arrows, marks, violation: legend };
 }
 
-function pathWords(origins: Diagram['rows'], naming: Naming): string {
+function pathWords(origins: Diagram['rows'], naming: Names): string {
   if (origins[0] === undefined) return 'leads to the violation';
   const values = [...groupBy(origins, ({ value }) => value)].map(([value, rows]) => {
     const names = rows.map(({ process }) => renameProcesses(`p${process}`, naming));
