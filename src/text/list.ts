@@ -1,3 +1,5 @@
+import { DEFAULT_NAMES, type Names, processName } from './names.js';
+
 /** Joins names: `p1`, `p1 and p2`, `p1, p2 and p3`. The conjunction can be changed. */
 export function list(names: readonly string[], last: 'and' | 'or' = 'and'): string {
   const [final = '', ...others] = names.toReversed();
@@ -5,13 +7,16 @@ export function list(names: readonly string[], last: 'and' | 'or' = 'and'): stri
 }
 
 /** `p0`, `p1–p4 and p7`: in increasing order, three or more in a row as a range. */
-export function processNames(processes: readonly number[]): string {
-  return list(processRanges(processes));
+export function processNames(processes: readonly number[], names: Names = DEFAULT_NAMES): string {
+  return list(processRanges(processes, names));
 }
 
 /** The items that `processNames` joins, such as `p1–p4` and `p7`. */
-export function processRanges(processes: readonly number[]): readonly string[] {
-  return ranges(processes).flatMap(rangeNames);
+export function processRanges(
+  processes: readonly number[],
+  names: Names = DEFAULT_NAMES,
+): readonly string[] {
+  return ranges(processes).flatMap((range) => rangeNames(range, names));
 }
 
 function ranges(processes: readonly number[]): readonly (readonly number[])[] {
@@ -24,6 +29,7 @@ function ranges(processes: readonly number[]): readonly (readonly number[])[] {
   return found;
 }
 
-function rangeNames(range: readonly number[]): readonly string[] {
-  return range.length < 3 ? range.map((p) => `p${p}`) : [`p${range[0]}–p${range.at(-1)}`];
+function rangeNames(range: readonly number[], names: Names): readonly string[] {
+  const all = range.map((p) => processName(names, p));
+  return all.length < 3 ? all : [`${all[0]}–${all.at(-1)}`];
 }

@@ -6,54 +6,71 @@ import { FORGERY_SIGN } from '../../lower-bound/chain/forgery-notation.js';
 import { isFault, OMISSION_KINDS, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
 import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { eventValueName } from './named-cell.js';
 
 /** More processes than this are counted, not listed. */
 const MAX_LISTED = 6;
 
+interface DescriptionOptions {
+  readonly isSigned?: boolean | undefined;
+  readonly names?: Names | undefined;
+}
+
 /** Describes a run in words, for readers who cannot see the diagram. */
 export function describe(
   run: Run,
-  { isSigned = false }: { readonly isSigned?: boolean | undefined } = {},
+  { isSigned = false, names = DEFAULT_NAMES }: DescriptionOptions = {},
 ): string {
   const lost = lostByCrash(run);
   const events = run.events.flatMap((log, process) =>
-    log.flatMap((event) => eventSentence(process, event, lost.get(process) ?? [])),
+    log.flatMap((event) => eventSentence(process, event, lost.get(process) ?? [], names)),
   );
   const isQuiet = run.events.flat().every((event) => event.kind !== 'crash');
   return [
     `${count(run.events.length, 'process')}, ${count(run.messages.length, 'message')}.`,
-    ...valueSentence(run),
+    ...valueSentence(run, names),
     ...(isQuiet && !run.byzantine ? ['No process crashes.'] : []),
     ...events,
-    ...omissionSentences(run),
-    ...byzantineSentences(run, isSigned),
+    ...omissionSentences(run, names),
+    ...byzantineSentences(run, isSigned, names),
   ].join(' ');
 }
 
-export function processText(all: readonly number[]): string {
-  return all.length > MAX_LISTED ? `${all.length} others` : list(all.map((p) => `p${p}`));
+export function processText(all: readonly number[], names: Names = DEFAULT_NAMES): string {
+  return all.length > MAX_LISTED
+    ? `${all.length} others`
+    : list(all.map((p) => processName(names, p)));
 }
 
-function valueSentence(run: Run): readonly string[] {
+function valueSentence(run: Run, names: Names): readonly string[] {
   const values = run.events
     .map((log) => log.find((event) => event.kind === 'init'))
-    .flatMap((event) => (event === undefined ? [] : [event.value]));
-  return values.length === 0 ? [] : [`Inputs, starting with p0: ${values.join(', ')}.`];
+    .flatMap((event) => (event === undefined ? [] : [eventValueName(names, event.value)]));
+  return values.length === 0
+    ? []
+    : [`Inputs, starting with ${processName(names, 0)}: ${values.join(', ')}.`];
 }
 
 /** `lost` lists the receivers of the messages that are lost because the process crashes. */
-function eventSentence(process: number, event: Event, lost: readonly number[]): readonly string[] {
-  if (event.kind === 'decide') return [`p${process} decides ${event.value}.`];
+function eventSentence(
+  process: number,
+  event: Event,
+  lost: readonly number[],
+  names: Names,
+): readonly string[] {
+  if (event.kind === 'decide')
+    return [`${processName(names, process)} decides ${eventValueName(names, event.value)}.`];
   if (event.kind !== 'crash') return [];
   const round = event.round === undefined ? '' : ` in round ${event.round}`;
-  return [`p${process} crashes${round}${lossText(lost)}.`];
+  return [`${processName(names, process)} crashes${round}${lossText(lost, names)}.`];
 }
 
-function lossText(lost: readonly number[]): string {
+function lossText(lost: readonly number[], names: Names): string {
   if (lost.length === 0) return '';
   return lost.length > MAX_LISTED
     ? `, and ${lost.length} of its messages are lost`
-    : `, and its message to ${processText(lost)} is lost`;
+    : `, and its message to ${processText(lost, names)} is lost`;
 }
 
 /** For each sender, the receivers that miss a message due to its crash and have not crashed. */
@@ -67,7 +84,7 @@ function lostByCrash(run: Run): ReadonlyMap<number, readonly number[]> {
 }
 
 /** One sentence per omission, and one per faulty process that omits no messages. */
-function omissionSentences({ messages, omitters = [] }: Run): readonly string[] {
+function omissionSentences({ messages, omitters = [] }: Run, names: Names): readonly string[] {
   const omissions = groupBy(
     messages.flatMap(omissionOf),
     (it) => `${it.round} ${it.kind} ${it.process}`,
@@ -75,26 +92,30 @@ function omissionSentences({ messages, omitters = [] }: Run): readonly string[] 
   const faulty = new Set(omitters.map(({ process }) => process));
   for (const [first] of omissions.values()) faulty.delete(first!.process);
   return [
-    ...[...omissions.values()].map(omissionSentence),
-    ...[...faulty].map((p) => `p${p} is faulty, but omits no messages.`),
+    ...[...omissions.values()].map((it) => omissionSentence(it, names)),
+    ...[...faulty].map((p) => `${processName(names, p)} is faulty, but omits no messages.`),
   ];
 }
 
 function byzantineSentences(
   { messages, byzantine = [] }: Run,
   isSigned: boolean,
+  names: Names,
 ): readonly string[] {
   const groups = groupBy(
     messages.filter((it) => it.tampered),
     (it) => `${it.round} ${it.from} ${it.tampered}`,
   );
   return [
-    ...byzantine.map((p) => `p${p} is Byzantine.`),
+    ...byzantine.map((p) => `${processName(names, p)} is Byzantine.`),
     ...[...groups.values()].map((group) => {
       const { from, round, tampered } = group[0]!;
       const verb = tampered === 'withheld' ? 'withholds' : isSigned ? 'deviates in' : 'forges';
-      const peers = processText(group.map(({ to }) => to));
-      return `p${from} ${verb} its round-${round} message to ${peers}.`;
+      const peers = processText(
+        group.map(({ to }) => to),
+        names,
+      );
+      return `${processName(names, from)} ${verb} its round-${round} message to ${peers}.`;
     }),
   ];
 }
@@ -114,12 +135,16 @@ function omissionOf({ from, to, omitted: kind, round }: Message): readonly Omiss
 }
 
 /** Describes the messages that one process omits in one round. */
-function omissionSentence(omissions: readonly Omission[]): string {
+function omissionSentence(omissions: readonly Omission[], names: Names): string {
   const { process, kind, round } = omissions[0]!;
-  const peers = processText(omissions.map(({ peer }) => peer));
-  if (!isFault(kind)) return `p${process}’s round-${round} message to ${peers} is lost.`;
+  const peers = processText(
+    omissions.map(({ peer }) => peer),
+    names,
+  );
+  const name = processName(names, process);
+  if (!isFault(kind)) return `${name}’s round-${round} message to ${peers} is lost.`;
   const direction = kind === 'send' ? 'to' : 'from';
-  return `p${process} ${omissionText([kind])} ${direction} ${peers} in round ${round}.`;
+  return `${name} ${omissionText([kind])} ${direction} ${peers} in round ${round}.`;
 }
 
 /** What a process omits. `changed` is set if it omits something else in the other execution. */

@@ -1,9 +1,11 @@
 import type { Run } from '../../events/run.js';
 import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
 import { count, plural } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import { changes } from './changes.js';
 import { describe, processText } from './describe.js';
 import { type Diagram, type DiagramOptions, diagram, type Row } from './diagram.js';
+import { namedCell, namedRelation } from './named-cell.js';
 import { SILENCED_NOTE, sentBy, silencedIn } from './silenced.js';
 
 /** A run to draw, with its name. */
@@ -34,6 +36,8 @@ export interface Picture {
   readonly caption: string | undefined;
   /** Notes that list everything the picture omits. */
   readonly notes: readonly string[];
+  /** The names that the picture was built with, if any were given. */
+  readonly names?: Names | undefined;
   /** Whether the title is shown above the diagrams. Otherwise it only names the file or slide. */
   readonly showsTitle?: boolean | undefined;
   /** Whether to lay out the cells as a chain, in rows of equal length that name processes once. */
@@ -49,6 +53,8 @@ export interface PictureOptions
   readonly marks?: boolean | undefined;
   /** `silenced` draws only the messages of the processes being silenced (default `all`). */
   readonly messages?: 'all' | 'silenced' | undefined;
+  /** What labels, titles and captions call the processes and values. */
+  readonly names?: Names | undefined;
   /** Extra lines of text below the picture. */
   readonly remarks?: readonly string[] | undefined;
 }
@@ -58,7 +64,8 @@ export function single(shown: DrawnRun, options: PictureOptions = {}): Picture {
   const { run, name, blank, isSigned } = shown;
   const drawn = withChosenMessages(diagram(run, { ...options, blank }), [run], options);
   const cell = { diagram: isSigned ? { ...drawn, isSigned } : drawn, name, relation: undefined };
-  return picture(name ?? 'A run', describe(run, shown), [cell], undefined, options);
+  const description = describe(run, { isSigned, names: options.names });
+  return picture(name ?? 'A run', description, [cell], undefined, options);
 }
 
 /** Two executions, and how the second one relates to the first. */
@@ -98,11 +105,12 @@ export function link(
     { diagram: draw(first, second), name: first.name, relation: undefined },
     { diagram: draw(second, first), name: second.name, relation },
   ];
-  const { sign, witness } = symbolOf(relation);
-  const names = `${first.name ?? 'first'} ${sign}${witness} ${second.name ?? 'second'}`;
-  const caption = `${names}: ${describeRelation(relation, differ)}`;
-  const description = `First: ${describe(first.run)} Second: ${describe(second.run)}`;
-  return picture(caption, description, cells, caption, options);
+  const { names = DEFAULT_NAMES } = options;
+  const { sign, witness } = symbolOf(namedRelation(relation, names));
+  const pair = `${first.name ?? 'first'} ${sign}${witness} ${second.name ?? 'second'}`;
+  const caption = `${pair}: ${describeRelation(relation, differ, names)}`;
+  const [one, two] = [first, second].map(({ run }) => describe(run, options));
+  return picture(caption, `First: ${one} Second: ${two}`, cells, caption, options);
 }
 
 /** Keeps only the messages of the processes silenced in `runs`, if the options ask for that. */
@@ -121,8 +129,9 @@ function withChosenMessages(
 function describeRelation(
   { kind, witness }: DrawnLink['relation'],
   differ: readonly number[],
+  names: Names,
 ): string {
-  const name = witness === undefined ? undefined : `p${witness}`;
+  const name = witness === undefined ? undefined : processName(names, witness);
   if (kind === 'different')
     return name === undefined
       ? 'no process is correct in both and has the same view'
@@ -130,7 +139,7 @@ function describeRelation(
   const same = `${name ?? 'a process'} has the same view`;
   return differ.length === 0
     ? same
-    : `${same}; ${processText(differ)} ${plural(differ.length, 'does', 'do')} not`;
+    : `${same}; ${processText(differ, names)} ${plural(differ.length, 'does', 'do')} not`;
 }
 
 /** An execution in a chain, with its relation to the previous one. */
@@ -176,7 +185,7 @@ export function stripOf(
   const [first, last] = [steps[0], steps.at(-1)];
   const ends = first?.name && last?.name ? ` from ${first.name} to ${last.name}` : '';
   const title = `${count(steps.length, 'execution')}${ends}`;
-  const description = `${title}. First: ${first === undefined ? '' : describe(first.run)}`;
+  const description = `${title}. First: ${first ? describe(first.run, options) : ''}`;
   return picture(title, description, cells, undefined, options);
 }
 
@@ -195,7 +204,7 @@ export function picture(
   description: string,
   cells: readonly PictureCell[],
   caption?: string,
-  { remarks = [], messages }: PictureOptions = {},
+  { remarks = [], messages, names }: PictureOptions = {},
 ): Picture {
   const isCommon = (note: string): boolean =>
     cells.every(({ diagram }) => diagram.notes.includes(note));
@@ -204,7 +213,8 @@ export function picture(
   );
   const style = messages === 'silenced' ? [SILENCED_NOTE] : [];
   const all = [...new Set([...remarks, ...style, ...notes])];
-  return { kind: 'diagrams', title, description, cells, caption, notes: all };
+  const named = names && { names, cells: cells.map((cell) => namedCell(cell, names)) };
+  return { kind: 'diagrams', title, description, cells, caption, notes: all, ...named };
 }
 
 /**

@@ -70,7 +70,7 @@ export function explainClaimFault(
 
 /** Why an execution cannot be the second end of a chain for a problem, or either end. */
 export function describeWrongEnd(model: Model, end: Execution, first: number): string {
-  const why = whyForced(model, end, first);
+  const why = whyForced(model, end, { first });
   const { validity } = model.problem!;
   return why === undefined
     ? `where validity forces no decision because ${whyNotForced(validity, end, first)}`

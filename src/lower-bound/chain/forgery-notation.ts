@@ -1,4 +1,5 @@
 import { withoutLookalikes } from '../../text/lookalike.js';
+import { type Names, processName } from '../../text/names.js';
 import type { Forgery } from '../failures/adversary.js';
 
 /*
@@ -10,19 +11,19 @@ export const FORGERY_SIGN = '*';
 /** Takes the place of a message that is not sent. */
 export const NO_MESSAGE = 'nothing';
 
-export function formatForgery(forgery: Forgery, n: number, first: number): string {
+export function formatForgery(forgery: Forgery, n: number, names: Names): string {
   const { process, round, peers, forged } = forgery;
-  const prefix = `p${process + first}${FORGERY_SIGN}`;
+  const prefix = `${processName(names, process)}${FORGERY_SIGN}`;
   if (peers.length === 0) return prefix;
   const groups = new Map<string, string[]>();
   for (const to of peers.toSorted((a, b) => a - b)) {
     const message = forged?.[to] ?? NO_MESSAGE;
     if (!groups.has(message)) groups.set(message, []);
-    groups.get(message)!.push(`p${to + first}`);
+    groups.get(message)!.push(processName(names, to));
   }
   if (groups.size === 1 && peers.length === n - 1)
     return `${prefix}${round}=${[...groups.keys()][0]}`;
-  return `${prefix}${round}:${[...groups].map(([message, names]) => `${names}=${message}`)}`;
+  return `${prefix}${round}:${[...groups].map(([message, to]) => `${to}=${message}`)}`;
 }
 
 /** The source of a pattern for a string in single or double quotes. */

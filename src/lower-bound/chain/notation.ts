@@ -1,5 +1,6 @@
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import { MAX_PROCESSES, type Path } from '../../kernel/model/model.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import { byzantineIn, type Forgery } from '../failures/adversary.js';
 import {
   FAILURE_SIGN,
@@ -34,9 +35,14 @@ export function formatExecution(execution: Execution, maxFailures?: number): str
 }
 
 /** Like `formatExecution`, but numbers processes from `first`. Message text is left as it is. */
-export function formatNumbered(
+export function formatNumbered(execution: Execution, first: number, maxFailures?: number): string {
+  return formatNamed(execution, first === 0 ? DEFAULT_NAMES : { first }, maxFailures);
+}
+
+/** The notation with the reader's process names. The inputs stay digits, one per process. */
+export function formatNamed(
   { inputs, crashes, omissions = [] }: Execution,
-  first: number,
+  names: Names,
   maxFailures?: number,
 ): string {
   const n = inputs.length;
@@ -44,24 +50,34 @@ export function formatNumbered(
     ...crashes
       .toSorted((a, b) => a.process - b.process)
       .slice(0, maxFailures)
-      .map((crash) => formatCrash(crash, n, first)),
+      .map((crash) => formatCrash(crash, n, names)),
     ...omissions
       .toSorted(compareOmissions)
       .slice(0, maxFailures)
-      .map((omission) => formatOmission(omission, n, first)),
+      .map((omission) => formatOmission(omission, n, names)),
   ];
   return [inputs.join(''), ...parts].join(' ');
 }
 
-export function formatCrash({ process, round, reaches }: Crash, n: number, first = 0): string {
-  return `p${process + first}@${round}${formatPeers(reaches, others(reaches, process, n), first)}`;
+export function formatCrash(
+  { process, round, reaches }: Crash,
+  n: number,
+  names: Names = DEFAULT_NAMES,
+): string {
+  const listed = formatPeers(reaches, others(reaches, process, n), names);
+  return `${processName(names, process)}@${round}${listed}`;
 }
 
-export function formatOmission(omission: Omission, n: number, first = 0): string {
-  if ('forged' in omission) return formatForgery(omission as Forgery, n, first);
+export function formatOmission(
+  omission: Omission,
+  n: number,
+  names: Names = DEFAULT_NAMES,
+): string {
+  if ('forged' in omission) return formatForgery(omission as Forgery, n, names);
   const { process, round, kind, peers } = omission;
   const reached = others(peers, process, n);
-  return `p${process + first}${OMISSION_SIGNS[kind]}${round}${formatPeers(reached, peers, first)}`;
+  const listed = formatPeers(reached, peers, names);
+  return `${processName(names, process)}${OMISSION_SIGNS[kind]}${round}${listed}`;
 }
 
 const FAILURE_MARKER = new RegExp(FAILURE_SIGN, 'y');
@@ -83,18 +99,19 @@ export function others(these: readonly number[], process: number, n: number): re
 /**
  * The shorter of the two notations for the processes that are reached (or heard). `-` wins ties.
  */
-function formatPeers(reached: readonly number[], lost: readonly number[], first: number): string {
-  const reach = reached.length === 0 ? '' : `:${peerList(reached, 0)}`;
-  const but = `-${peerList(lost, 0)}`;
-  // Lengths are compared in zero-based numbering, so that `first` never changes the form.
-  if (but.length <= reach.length) return first === 0 ? but : `-${peerList(lost, first)}`;
-  return first === 0 || reach === '' ? reach : `:${peerList(reached, first)}`;
+function formatPeers(reached: readonly number[], lost: readonly number[], names: Names): string {
+  const reach = reached.length === 0 ? '' : `:${peerList(reached, DEFAULT_NAMES)}`;
+  const but = `-${peerList(lost, DEFAULT_NAMES)}`;
+  // Lengths are compared in the default names, so that other names never change the form.
+  if (but.length <= reach.length)
+    return names === DEFAULT_NAMES ? but : `-${peerList(lost, names)}`;
+  return names === DEFAULT_NAMES || reach === '' ? reach : `:${peerList(reached, names)}`;
 }
 
-function peerList(peers: readonly number[], first: number): string {
+function peerList(peers: readonly number[], names: Names): string {
   return peers
     .toSorted((a, b) => a - b)
-    .map((q) => `p${q + first}`)
+    .map((q) => processName(names, q))
     .join(',');
 }
 
@@ -379,12 +396,21 @@ const [MAX_LENGTH, MIN_WORD_LENGTH] = [160, 4];
 
 /** Formats an execution for a message, truncating it if it is very long. */
 export function briefExecution(execution: Execution, first = 0): string {
-  const text = formatNumbered(execution, first, MAX_LENGTH / MIN_WORD_LENGTH);
-  return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
+  return truncatedNotation(execution, { first });
 }
 
 /** Formats an execution for a sentence. Only forged messages, which can be huge, are truncated. */
+export function quotedNamed(execution: Execution, names: Names): string {
+  const format = byzantineIn(execution).size > 0 ? truncatedNotation : formatNamed;
+  return format(execution, names);
+}
+
+/** Like `quotedNamed`, for processes that are numbered from `first`. */
 export function quotedExecution(execution: Execution, first = 0): string {
-  const format = byzantineIn(execution).size > 0 ? briefExecution : formatNumbered;
-  return format(execution, first);
+  return quotedNamed(execution, { first });
+}
+
+function truncatedNotation(execution: Execution, names: Names): string {
+  const text = formatNamed(execution, names, MAX_LENGTH / MIN_WORD_LENGTH);
+  return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
 }

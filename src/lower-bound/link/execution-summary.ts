@@ -1,32 +1,38 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
-import { formatExecution } from '../chain/notation.js';
+import { DEFAULT_NAMES, type Names, valueName } from '../../text/names.js';
+import { formatNamed } from '../chain/notation.js';
 import { faultyIn } from '../failures/omissions.js';
 
 /** Maximum number of processes, and of characters, at which the notation is readable. */
 const [MAX_PROCESSES, MAX_CHARACTERS] = [24, 96];
 
 /** A one-line summary of an execution: its notation if that is short, and prose otherwise. */
-export function executionSummary(execution: Execution): string {
-  return shortNotation(execution) ?? `${inputText(execution)}; ${failureText(execution)}`;
+export function executionSummary(execution: Execution, names: Names = DEFAULT_NAMES): string {
+  return (
+    shortNotation(execution, names) ?? `${inputText(execution, names)}; ${failureText(execution)}`
+  );
 }
 
 /** Returns the notation of an execution, or undefined if it would be too long to read. */
-export function shortNotation(execution: Execution): string | undefined {
+export function shortNotation(
+  execution: Execution,
+  names: Names = DEFAULT_NAMES,
+): string | undefined {
   if (execution.inputs.length > MAX_PROCESSES) return undefined;
-  const notation = formatExecution(execution);
+  const notation = formatNamed(execution, names);
   return notation.length <= MAX_CHARACTERS ? notation : undefined;
 }
 
 /** Lists the processes that have each input, except for the smallest input. */
-function inputText({ inputs }: Execution): string {
+function inputText({ inputs }: Execution, names: Names): string {
   const values = [...new Set(inputs)].sort((a, b) => b - a);
-  const smallest = values.pop();
+  const smallest = valueName(names, values.pop()!);
   if (values.length === 0) return `all inputs are ${smallest}`;
   const groups = values.map((value) => {
     const processes = inputs.flatMap((input, p) => (input === value ? [p] : []));
-    return `input ${value} for ${processNames(processes)}`;
+    return `input ${valueName(names, value)} for ${processNames(processes, names)}`;
   });
   return `${groups.join(', ')}, ${smallest} for the others`;
 }

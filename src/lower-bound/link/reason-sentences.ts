@@ -1,6 +1,7 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
 import type { MessageSlot } from '../failures/delivery.js';
 import { isFault } from '../failures/omissions.js';
 import type { Informed, LinkChange, LinkReason } from './link-reason.js';
@@ -9,17 +10,26 @@ import type { Informed, LinkChange, LinkReason } from './link-reason.js';
 const MAX_SENTENCES = 12;
 
 /** Describes each change in the second execution in one sentence. A long list is truncated. */
-export function changeSentences({ changes }: LinkReason): readonly string[] {
+export function changeSentences(
+  { changes }: LinkReason,
+  names: Names = DEFAULT_NAMES,
+): readonly string[] {
   if (changes.length === 0) return ['No process could notice the change.'];
-  return shortened(changes.map(changeText), 'changes');
+  return shortened(
+    changes.map((it) => changeText(it, names)),
+    'changes',
+  );
 }
 
 /** Says which processes notice a change, and either which others learn of it or why none do. */
-export function propagationSentences({ informed, news }: LinkReason): readonly string[] {
+export function propagationSentences(
+  { informed, news }: LinkReason,
+  names: Names = DEFAULT_NAMES,
+): readonly string[] {
   const groups = groupsOf(informed, (it) => `${it.since} ${it.silence}`);
   const isOnly = groups.length === 1 && news.length === 0;
-  const noticing = groups.flatMap((group) => noticeText(group, isOnly));
-  return shortened([...noticing, ...relaySentences(news)], 'sentences');
+  const noticing = groups.flatMap((group) => noticeText(group, isOnly, names));
+  return shortened([...noticing, ...relaySentences(news, names)], 'sentences');
 }
 
 function shortened(sentences: readonly string[], noun: string): readonly string[] {
@@ -29,15 +39,17 @@ function shortened(sentences: readonly string[], noun: string): readonly string[
     : [...sentences.slice(0, MAX_SENTENCES), `And ${more} more ${noun}.`];
 }
 
-function changeText(change: LinkChange): string {
-  const name = `p${change.process}`;
+function changeText(change: LinkChange, names: Names): string {
+  const name = processName(names, change.process);
   switch (change.kind) {
-    case 'input':
-      return `${name} has input ${change.after} instead of ${change.before}.`;
+    case 'input': {
+      const [before, after] = [change.before, change.after].map((it) => valueName(names, it));
+      return `${name} has input ${after} instead of ${before}.`;
+    }
     case 'messages':
-      return `${messageText(change)}.`;
+      return `${messageText(change, names)}.`;
     case 'crash':
-      return `${name} ${crashChangeText(change)}.`;
+      return `${name} ${crashChangeText(change, names)}.`;
     case 'fault':
       return `${name} ${faultText(change.isFaulty)}, but this changes no message.`;
   }
@@ -47,50 +59,58 @@ function faultText(isFaulty: boolean): string {
   return isFaulty ? 'fails' : 'no longer fails';
 }
 
-function messageText({
-  process,
-  cause,
-  isLost,
-  messages,
-}: Extract<LinkChange, { kind: 'messages' }>): string {
+function messageText(
+  { process, cause, isLost, messages }: Extract<LinkChange, { kind: 'messages' }>,
+  names: Names,
+): string {
   const { round } = messages[0]!;
-  const peers = processNames(messages.map((it) => (cause === 'receive' ? it.from : it.to)));
+  const name = processName(names, process);
+  const peers = processNames(
+    messages.map((it) => (cause === 'receive' ? it.from : it.to)),
+    names,
+  );
   if (isFault(cause)) {
     const act = `${cause} ${cause === 'send' ? 'to' : 'from'} ${peers} in round ${round}`;
-    return isLost ? `p${process} omits to ${act}` : `p${process} no longer omits to ${act}`;
+    return isLost ? `${name} omits to ${act}` : `${name} no longer omits to ${act}`;
   }
   const noun = plural(messages.length, 'message');
-  const subject = `p${process}’s round-${round} ${noun} to ${peers}`;
+  const subject = `${name}’s round-${round} ${noun} to ${peers}`;
   return messages.length === 1
     ? `${subject} ${isLost ? 'is lost' : 'gets through again'}`
     : `${subject} ${isLost ? 'are lost' : 'get through again'}`;
 }
 
-function crashChangeText({ before, after }: Extract<LinkChange, { kind: 'crash' }>): string {
+function crashChangeText(
+  { before, after }: Extract<LinkChange, { kind: 'crash' }>,
+  names: Names,
+): string {
   if (after === undefined) return 'no longer crashes';
   return before === undefined
-    ? crashText(after)
-    : `${crashText(after)}; previously it ${crashText(before)}`;
+    ? crashText(after, names)
+    : `${crashText(after, names)}; previously it ${crashText(before, names)}`;
 }
 
-function crashText({ round, reaches }: Crash): string {
+function crashText({ round, reaches }: Crash, names: Names): string {
   return reaches.length === 0
     ? `is silent from round ${round} onwards`
-    : `crashes in round ${round}, reaching ${processNames(reaches)}`;
+    : `crashes in round ${round}, reaching ${processNames(reaches, names)}`;
 }
 
 /** Says that these processes notice a change and, if they are not heard afterwards, why. */
-function noticeText(group: readonly Informed[], isOnly: boolean): readonly string[] {
+function noticeText(group: readonly Informed[], isOnly: boolean, names: Names): readonly string[] {
   const { since, silence } = group[0]!;
-  const names = processNames(group.map((it) => it.process));
+  const subject = processNames(
+    group.map((it) => it.process),
+    names,
+  );
   const be = (one: string, many: string): string => plural(group.length, one, many);
   const them = be('it', 'them');
   const verb = since === 0 ? be('knows', 'know') : be('notices', 'notice');
-  const who = `${isOnly ? 'Only ' : ''}${names} ${verb} it, but`;
+  const who = `${isOnly ? 'Only ' : ''}${subject} ${verb} it, but`;
   const unheard = `${who} no process hears ${them}${since === 0 ? '' : ' afterwards'}:`;
   switch (silence) {
     case undefined:
-      return since === 0 ? [] : [`${names} ${verb} it in round ${since}.`];
+      return since === 0 ? [] : [`${subject} ${verb} it in round ${since}.`];
     case 'end':
       return [`${who} no round is left to pass it on.`];
     case 'crash':
@@ -105,11 +125,13 @@ function noticeText(group: readonly Informed[], isOnly: boolean): readonly strin
 }
 
 /** Processes that learn of a change from the same sender in the same round share a sentence. */
-function relaySentences(news: readonly MessageSlot[]): readonly string[] {
+function relaySentences(news: readonly MessageSlot[], names: Names): readonly string[] {
   const inOrder = news.toSorted((a, b) => a.round - b.round);
   return groupsOf(inOrder, (it) => `${it.round} ${it.from}`).map((group) => {
     const { from, round } = group[0]!;
-    return `p${from} tells ${processNames(group.map(({ to }) => to))} about it in round ${round}.`;
+    const receivers = group.map(({ to }) => to);
+    const told = processNames(receivers, names);
+    return `${processName(names, from)} tells ${told} about it in round ${round}.`;
   });
 }
 

@@ -8,6 +8,7 @@
 import type { ProcessComparison, Side } from '../../kernel/chain/process-comparison.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import { sideName } from '../chain/explain-difference.js';
 import { crashRound } from '../failures/delivery.js';
 import { faultyIn } from '../failures/omissions.js';
@@ -50,11 +51,11 @@ export function whyWitness(
   model: Model,
   pair: Pair,
   standing: ProcessComparison,
-  first = 0,
+  names: Names = DEFAULT_NAMES,
 ): string | undefined {
   if (earlyDecision(model, pair, standing) === undefined) return undefined;
   const { round, here, there, other } = deadlineOf(model, pair, standing.process)!;
-  const name = `p${standing.process + first}`;
+  const name = processName(names, standing.process);
   const decides =
     `${name} must decide by round ${round} in ${here}. It has the same view in ${there} until ` +
     'then, so it decides the same value.';
@@ -89,7 +90,8 @@ export function whyNoWitness(
 export function whyWitnessIn(
   { model, first, second, standings }: Comparison,
   witness: number | undefined,
+  names: Names = DEFAULT_NAMES,
 ): string | undefined {
   const standing = witness === undefined ? undefined : standings[witness];
-  return standing && whyWitness(model, [first.execution, second.execution], standing);
+  return standing && whyWitness(model, [first.execution, second.execution], standing, names);
 }

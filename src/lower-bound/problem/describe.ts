@@ -3,6 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { AgreementProblem, Model } from '../../kernel/model/model.js';
 import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import { type AlgorithmModel, isByzantine } from '../failures/adversary.js';
 import type { Validity } from './problem.js';
 import { consensusValidity } from './question.js';
@@ -43,6 +44,11 @@ export function valueNamesOf(model: AlgorithmModel): readonly string[] | undefin
   return validity === 'commit' && uniform ? ['abort', 'commit'] : undefined;
 }
 
+/** The reader's names, with the problem's own value names unless the reader has chosen others. */
+export function namesFor(model: AlgorithmModel, names: Names = DEFAULT_NAMES): Names {
+  return { ...names, values: names.values ?? valueNamesOf(model) };
+}
+
 /** A value that is given as text has no name. */
 export function valueName(value: number | string, names: readonly string[] | undefined): string {
   return typeof value === 'string' ? value : (names?.[value] ?? String(value));
@@ -76,13 +82,13 @@ export function problemFields(problem: AgreementProblem | undefined): readonly s
 export function whyForced(
   model: Model,
   execution: Execution,
-  first = 0,
-  names = valueNamesOf(model),
+  names: Names = DEFAULT_NAMES,
 ): string | undefined {
   const value = forcedValue(model, execution);
   if (value === undefined) return undefined;
-  const [validity, name] = [model.problem?.validity ?? 'weak', valueName(value, names)];
-  if (validity === 'sender') return `p${first} is correct and has input ${name}`;
+  const validity = model.problem?.validity ?? 'weak';
+  const name = valueName(value, namesFor(model, names).values);
+  if (validity === 'sender') return `${processName(names, 0)} is correct and has input ${name}`;
   if (validity === 'commit' && value === 0) return `an input is ${name}`;
   const allowsFailures = validity === 'proposed' || validity === 'unanimous';
   return `all inputs are ${name}${allowsFailures ? '' : ' and nothing fails'}`;

@@ -132,7 +132,7 @@ function witnessText(model: Model): string {
 export function validityRemarks({ model, start, end, shard }: ProvenChain, first = 0): string[] {
   if (model.problem) {
     if (claimOf(model, start, end) !== 'bound') return [];
-    const [from, to] = [start, end].map((it) => whyForced(model, it, first));
+    const [from, to] = [start, end].map((it) => whyForced(model, it, { first }));
     const [one, other] = [start, end].map((it) =>
       valueName(forcedValue(model, it)!, valueNamesOf(model)),
     );

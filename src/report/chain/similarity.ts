@@ -55,7 +55,7 @@ function similarityLines(
 ): readonly string[] {
   const [witness] = witnesses;
   if (pair && hasMoreWitnesses(model) && standings.every((it) => it.faulty ?? it.difference)) {
-    if (witness !== undefined) return [whyWitness(model, pair, standings[witness]!, first)!];
+    if (witness !== undefined) return [whyWitness(model, pair, standings[witness]!, { first })!];
     const reasons = standings.map((it) => `${whyNoWitness(model, pair, it, first)}.`);
     return ['no process is a witness', ...reasons];
   }

@@ -1,4 +1,4 @@
-import type { DrawnStep } from '../../draw/model/picture.js';
+import type { DrawnStep, PictureOptions } from '../../draw/model/picture.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
 import { stepTitle } from './step-titles.js';
 
@@ -17,7 +17,7 @@ export function hasBlanks({ blankIndices, blankWitnesses }: Blanks): boolean {
 export function withBlanks(
   steps: readonly DrawnStep[],
   excerpt: Excerpt,
-  { blankIndices, blankWitnesses }: Blanks,
+  { blankIndices, blankWitnesses, names }: Blanks & PictureOptions,
 ): readonly DrawnStep[] {
   const isBlank = (i: number): boolean =>
     blankIndices?.has(excerpt.steps[i]?.index ?? -1n) ?? false;
@@ -26,6 +26,6 @@ export function withBlanks(
     const relation = blankWitnesses && hasWitness ? { kind: 'asked' as const } : step.relation;
     if (isBlank(i)) return { run: step.run, name: '?', blank: true, relation };
     const isAfterBlank = isBlank(i - 1) && !step.blank;
-    return { ...step, relation, ...(isAfterBlank && { name: stepTitle(excerpt, i, true) }) };
+    return { ...step, relation, ...(isAfterBlank && { name: stepTitle(excerpt, i, names, true) }) };
   });
 }

@@ -28,8 +28,8 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
     const reason = linkReason(compare(model, steps[i]!.execution, steps[i + 1]!.execution));
     const verdict = picture.cells[1]!.relation!;
     const sentences = [
-      ...changeSentences(reason),
-      ...(verdict.kind === 'asked' ? [] : [witnessSentence(verdict)]),
+      ...changeSentences(reason, options.names),
+      ...(verdict.kind === 'asked' ? [] : [witnessSentence(verdict, options.names)]),
     ];
     return {
       picture: { ...picture, caption: sentences.join(' ') },

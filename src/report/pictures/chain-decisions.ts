@@ -4,12 +4,12 @@ import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
 import { DecisionTracker, type ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
 import {
   deadlineText,
+  namesFor,
   problemName,
-  valueName,
-  valueNamesOf,
   whyForced,
 } from '../../lower-bound/problem/describe.js';
 import { count } from '../../text/count.js';
+import { type Names, valueName } from '../../text/names.js';
 import { impossibility } from '../chain/conclusion.js';
 
 /*
@@ -24,7 +24,7 @@ export interface DecisionOptions {
   readonly decisions?: boolean | undefined;
   readonly values?: boolean | undefined;
   readonly blank?: boolean | undefined;
-  readonly valueNames?: readonly string[] | undefined;
+  readonly names?: Names | undefined;
 }
 
 /** What a figure says about the decisions along an excerpt. */
@@ -38,15 +38,10 @@ export interface ChainDecisions {
 
 export function chainDecisions(
   { model, steps, forced }: Excerpt,
-  {
-    decisions: isWanted = true,
-    values = true,
-    blank,
-    valueNames = valueNamesOf(model),
-  }: DecisionOptions,
+  { decisions: isWanted = true, values = true, blank, names }: DecisionOptions,
 ): ChainDecisions {
   const tracker = isWanted && values && !blank ? new DecisionTracker(model) : undefined;
-  const named = (value: Value) => valueName(value, valueNames);
+  const named = (value: Value) => valueName(namesFor(model, names), value);
   const decisions = steps.map((step, i): ForcedDecision<string> | undefined => {
     const found = tracker?.next(step, i === 0 ? forced : undefined);
     if (found === undefined) return undefined;
@@ -55,7 +50,7 @@ export function chainDecisions(
       value: named(value),
       reason,
       required: required === undefined ? undefined : named(required),
-      ...(model.problem && { because: whyForced(model, step.execution, 0, valueNames) }),
+      ...(model.problem && { because: whyForced(model, step.execution, names) }),
     };
   });
   const to = decisions.findIndex((it) => it?.required !== undefined);

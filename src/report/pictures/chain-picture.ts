@@ -1,6 +1,7 @@
 import { describe } from '../../draw/model/describe.js';
 import type { Diagram } from '../../draw/model/diagram.js';
 import { defaultMessages, linkDiagrams } from '../../draw/model/link-diagrams.js';
+import { namedRelation } from '../../draw/model/named-cell.js';
 import type { ChainOutline } from '../../draw/model/outline.js';
 import {
   type DrawnLink,
@@ -33,6 +34,7 @@ import {
   hasMoreWitnesses,
   whyWitnessIn,
 } from '../../lower-bound/problem/deadline-witness.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { Work } from '../../work.js';
 import { impossibility } from '../chain/conclusion.js';
 import { type Blanks, hasBlanks, withBlanks } from './blanks.js';
@@ -75,13 +77,13 @@ export function* chainPicture(
 
 /** Each stage of the proof is a row, which first repeats the previous row's last execution. */
 function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Picture> {
-  const { blank } = options;
+  const { blank, names = DEFAULT_NAMES } = options;
   const decided = chainDecisions(excerpt, options);
   const { decisions } = decided;
   const steps: DrawnStep[] = [];
   for (const i of excerpt.steps.keys()) {
     const step = shownStep(excerpt, i, 'strip');
-    const name = blank ? step.name : stepTitle(excerpt, i);
+    const name = blank ? step.name : stepTitle(excerpt, i, names);
     // The mark of an early decision shows who the witness is.
     const marked = hasBlanks(options)
       ? step
@@ -91,7 +93,7 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   }
   const cells = yield* stripCells(steps, excerpt, options);
   if (blank && !hasBlanks(options)) return stripOf(steps, cells, options);
-  const caption = [sketchText(excerpt), invalidLinkText(excerpt, steps), decided.caption]
+  const caption = [sketchText(excerpt), invalidLinkText(excerpt, steps, names), decided.caption]
     .filter(Boolean)
     .join(' ');
   const chain = { caption: caption || undefined, isChain: true };
@@ -133,13 +135,18 @@ function sketchText({ steps }: Excerpt): string | undefined {
 }
 
 /** Says which link is the first invalid one, and why. */
-function invalidLinkText(excerpt: Excerpt, steps: readonly DrawnStep[]): string | undefined {
+function invalidLinkText(
+  excerpt: Excerpt,
+  steps: readonly DrawnStep[],
+  names: Names,
+): string | undefined {
   const i = steps.findIndex(({ relation }) => relation?.kind === 'different');
   if (i < 0) return undefined;
   if (excerpt.steps[i]!.gap)
     return 'The first step with ≁ is false, because no chain connects its executions.';
   const { witness } = linkTo(excerpt, i).relation;
-  const reason = witness === undefined ? 'it has no witness' : `p${witness} is not a witness`;
+  const reason =
+    witness === undefined ? 'it has no witness' : `${processName(names, witness)} is not a witness`;
   return `The first link with ≁ is invalid, because ${reason}.`;
 }
 
@@ -327,9 +334,10 @@ const MAX_DESCRIBED = 10;
  * drawn.
  */
 export function linkPicture(
-  { model, executions, names, relation }: PicturedLink,
+  { model, executions, names: titles, relation }: PicturedLink,
   options: PictureOptions = {},
 ): Picture {
+  const { names = DEFAULT_NAMES } = options;
   const comparison = compare(model, ...executions);
   const reason = linkReason(comparison);
   const isGap = relation.kind === 'connected';
@@ -347,32 +355,39 @@ export function linkPicture(
   const [first, second] = diagrams.map((it) =>
     applyOptions(silenced ? sentBy(it, silenced) : it, options),
   );
-  const { sign, witness } = symbolOf(relation);
-  const title = `${names[0]} ${sign}${witness} ${names[1]}`;
-  const sentences = [...changeSentences(reason), ...(isGap ? [] : propagationSentences(reason))];
-  const last = whyWitnessIn(comparison, relation.witness) ?? witnessSentence(relation);
+  const { sign, witness } = symbolOf(namedRelation(relation, names));
+  const title = `${titles[0]} ${sign}${witness} ${titles[1]}`;
+  const sentences = [
+    ...changeSentences(reason, names),
+    ...(isGap ? [] : propagationSentences(reason, names)),
+  ];
+  const last =
+    whyWitnessIn(comparison, relation.witness, names) ?? witnessSentence(relation, names);
   const caption = `${title}: ${[...sentences, last].join(' ')}`;
-  const [one, two] = executions.map((execution) => description(execution, model));
+  const [one, two] = executions.map((execution) => description(execution, model, names));
   const cells = [
-    { diagram: first!, name: names[0], relation: undefined },
-    { diagram: second!, name: names[1], relation },
+    { diagram: first!, name: titles[0], relation: undefined },
+    { diagram: second!, name: titles[1], relation },
   ];
   return picture(title, `First: ${one} Second: ${two}`, cells, caption, options);
 }
 
 /** What the witness of a link sees, as a sentence. */
-export function witnessSentence({ kind, witness }: PicturedLink['relation']): string {
+export function witnessSentence(
+  { kind, witness }: PicturedLink['relation'],
+  names: Names = DEFAULT_NAMES,
+): string {
   if (kind === 'connected') return 'A chain of similar executions connects the two.';
   if (witness === undefined) return 'No process is correct in both and has the same view.';
   return kind === 'similar'
-    ? `p${witness} has the same view in both.`
-    : `p${witness} can distinguish the executions.`;
+    ? `${processName(names, witness)} has the same view in both.`
+    : `${processName(names, witness)} can distinguish the executions.`;
 }
 
-function description(execution: Execution, { n, rounds }: Model): string {
+function description(execution: Execution, { n, rounds }: Model, names: Names): string {
   return n > MAX_DESCRIBED
-    ? `${executionSummary(execution)}.`
-    : describe(unfold(execution, rounds));
+    ? `${executionSummary(execution, names)}.`
+    : describe(unfold(execution, rounds), { names });
 }
 
 function applyOptions(diagram: Diagram, { labels = true, values, lost }: PictureOptions): Diagram {

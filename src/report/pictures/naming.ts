@@ -1,7 +1,7 @@
 import type { DrawnGraph } from '../../draw/graph/drawn-graph.js';
 import type { Ring } from '../../draw/layout/ring.js';
-import type { Diagram, Row } from '../../draw/model/diagram.js';
-import type { Picture, PictureCell } from '../../draw/model/picture.js';
+import { namedCell } from '../../draw/model/named-cell.js';
+import type { Picture } from '../../draw/model/picture.js';
 import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 import { type Names, processName } from '../../text/names.js';
 
@@ -18,6 +18,7 @@ export function renameProcesses(text: string, naming: Names): string {
 
 /** Applies custom names to a picture, including its title, caption and notes. */
 export function renamePicture(picture: Picture, naming: Names): Picture {
+  if (picture.names) return picture;
   const renamed = (text: string) => renameProcesses(text, naming);
   return {
     ...picture,
@@ -26,42 +27,10 @@ export function renamePicture(picture: Picture, naming: Names): Picture {
     caption: picture.caption === undefined ? undefined : renamed(picture.caption),
     notes: picture.notes.map(renamed),
     links: picture.links && (() => picture.links!().map((it) => renamePicture(it, naming))),
-    cells: picture.cells.map((cell) => renameCell(cell, naming)),
-  };
-}
-
-function renameCell(cell: PictureCell, naming: Names): PictureCell {
-  const { diagram, name, relation } = cell;
-  const witness = relation?.kind === 'asked' ? undefined : relation?.witness;
-  return {
-    ...cell,
-    ...(cell.solution && { solution: renameCell(cell.solution, naming) }),
-    diagram: renameDiagram(diagram, naming),
-    name: name === undefined ? undefined : renameProcesses(name, naming),
-    relation:
-      relation === undefined || relation.kind === 'asked' || witness === undefined
-        ? relation
-        : { ...relation, name: processName(naming, witness) },
-  };
-}
-
-function renameDiagram(diagram: Diagram, naming: Names): Diagram {
-  return {
-    ...diagram,
-    roundWord: naming.round,
-    rows: diagram.rows.map(
-      (row): Row => ({
-        ...row,
-        dots: naming.dots?.includes(row.process),
-        name: row.name ?? processName(naming, row.process),
-        value: row.value === undefined ? undefined : valueName(naming, row.value),
-      }),
-    ),
-    marks: diagram.marks.map((mark) =>
-      mark.kind === 'decide' && mark.text !== undefined
-        ? { ...mark, text: valueName(naming, mark.text) }
-        : mark,
-    ),
+    cells: picture.cells.map((cell) => ({
+      ...namedCell(cell, naming),
+      name: cell.name && renamed(cell.name),
+    })),
   };
 }
 

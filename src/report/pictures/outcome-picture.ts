@@ -8,7 +8,6 @@ import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { type Names, processName } from '../../text/names.js';
 import { shownTrace } from '../refute/shown-trace.js';
-import { renamePicture } from './naming.js';
 
 /** With more processes or longer text, there is no room to label arrows with their messages. */
 const [MAX_LABELLED, MAX_LABEL_LENGTH] = [5, 12];
@@ -25,15 +24,16 @@ const [MAX_LINE_LENGTH, MAX_LINES] = [160, 10];
 export function outcomePicture(
   outcome: Outcome,
   model: Model,
-  { trace: traced, run: sent, naming, ...style }: OutcomeDetails = {},
+  { trace: traced, run: sent, naming, names = naming, ...style }: OutcomeDetails = {},
 ): Picture {
-  const trace = traced && shownTrace(traced, naming?.first);
+  const trace = traced && shownTrace(traced, names?.first);
   const run = withDecisions(sent ?? unfold(outcome.execution, model.rounds), outcome);
   const isSigned = hasSignatures(model);
-  const drawn = single({ run: trace ? withMessageLabels(run, trace) : run, isSigned }, style);
-  // The states contain the user's text, so they are added after renaming.
-  const renamed = naming ? renamePicture(drawn, naming) : drawn;
-  return { ...renamed, notes: [...(trace ? statesOf(trace, naming) : []), ...renamed.notes] };
+  const drawn = single(
+    { run: trace ? withMessageLabels(run, trace) : run, isSigned },
+    { ...style, names },
+  );
+  return { ...drawn, notes: [...(trace ? statesOf(trace, names) : []), ...drawn.notes] };
 }
 
 export interface OutcomeDetails extends PictureOptions {
@@ -89,10 +89,10 @@ export function withContent(message: Message, trace: Trace): Message {
 }
 
 /** One line of states per round, or no lines if they do not fit. */
-function statesOf(trace: Trace, naming: Names = {}): readonly string[] {
+function statesOf(trace: Trace, names: Names = {}): readonly string[] {
   const lines = trace.map(({ round, steps }) => {
     const states = steps.flatMap(({ process, state }) =>
-      state === undefined ? [] : [`${processName(naming, process)} ${state}`],
+      state === undefined ? [] : [`${processName(names, process)} ${state}`],
     );
     return `after round ${round}: ${states.join(' · ')}`;
   });

@@ -74,7 +74,9 @@ export function render(original: Drawable, given: Rendering): string {
     'lanes' in drawn || ('cells' in drawn && drawn.showsTitle) ? drawn.title : undefined;
   const title =
     given.title ??
-    (defaultTitle && given.naming ? renameProcesses(defaultTitle, given.naming) : defaultTitle);
+    (defaultTitle && given.naming && !('names' in drawn)
+      ? renameProcesses(defaultTitle, given.naming)
+      : defaultTitle);
   const body = renderBody(drawn, { ...given, title });
   const { format } = given;
   if (!title) return body;

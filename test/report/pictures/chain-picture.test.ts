@@ -139,7 +139,7 @@ describe('the rows of a chain’s diagram', () => {
     },
   );
 
-  const pictures = [whole(3), whole(4, { valueNames: ['abort', 'commit'] })];
+  const pictures = [whole(3), whole(4, { names: { values: ['abort', 'commit'] } })];
   law([fc.constantFrom(...pictures), fc.integer({ min: 260, max: 1000 })], { numRuns: 30 })(
     'fit any width',
     (picture, width) => layOutPicture(picture, { width }).width <= width,

@@ -145,7 +145,7 @@ export class TextWriter extends ByteWriter {
     const from = this.length;
     this.char(' ');
     if (!this.#failure(process, '@', round, reaches, n))
-      this.text(formatCrash(crash, n, this.first));
+      this.text(formatCrash(crash, n, { first: this.first }));
     this.#crashes[process] = { part: crash, from, to: this.length };
   }
 
@@ -153,7 +153,7 @@ export class TextWriter extends ByteWriter {
     const { process, round, kind, peers } = omission;
     this.char(' ');
     if (!this.#failure(process, OMISSION_SIGNS[kind], round, peers, n))
-      this.text(formatOmission(omission, n, this.first));
+      this.text(formatOmission(omission, n, { first: this.first }));
   }
 
   /**
