@@ -2,7 +2,6 @@ import type { Picture } from '../../draw/model/picture.js';
 import { formatRun } from '../../events/format/write.js';
 import type { NamedRun } from '../../events/named-run.js';
 import type { Answer, Screen } from '../../report/answer.js';
-import { renameProcesses } from '../../report/pictures/naming.js';
 import { FIGURE_FORMATS, renderPicture } from '../../report/pictures/render.js';
 import { recoveryDot } from '../../report/rollback-recovery/dot.js';
 import {
@@ -18,6 +17,7 @@ import {
   recoveryFigure,
   recoveryPicture,
 } from '../../report/rollback-recovery/picture.js';
+import { shownNames } from '../../report/rollback-recovery/row-names.js';
 import { garbage, uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { patternOf } from '../../rollback-recovery/pattern.js';
 import { recover } from '../../rollback-recovery/recovery.js';
@@ -140,8 +140,10 @@ function findingsOf(subject: NamedRun, listed: string | undefined): Findings {
 
 /** The report, followed by a diagram if the run is small or `--steps` is set. */
 function textWithPicture(findings: Findings, options: LineOptions, screen: Screen): string {
-  const words = recoveryText(findings, screen.style);
-  if (!options.steps && !fitsText(findings.subject.run)) return words;
+  const { subject } = findings;
+  if (!options.steps && !fitsText(subject.run)) return recoveryText(findings, screen.style);
+  const names = shownNames(subject, namingOf(options));
+  const words = recoveryText({ ...findings, subject: { ...subject, names } }, screen.style);
   const width = options.width ?? screen.width;
   const how = { ...options, format: 'text', width, naming: namingOf(options) } as const;
   return `${words}\n${renderPicture(pictureOf(findings, options, recoveryPicture), how)}`;
@@ -152,19 +154,9 @@ function pictureOf(
   options: LineOptions,
   draw: typeof recoveryPicture,
 ): Picture {
-  const { steps = false, processNames, firstProcess } = options;
-  const { run, names, first = 0 } = subject;
-  assertDrawable(run, steps ? recovery.steps.length : 1);
-  const naming = namingOf(options) ?? {};
-  const isRenamed = (processNames ?? firstProcess) !== undefined;
-  // The options rename p0, p1 … when the picture is rendered.
-  const isNumbered = (name: string, p: number): boolean =>
-    naming.processes?.[p] !== undefined || (isRenamed && name === `p${p + first}`);
-  const drawn = names.map((name, p) => {
-    if (isNumbered(name, p)) return `p${p}`;
-    return name.length > MAX_NAME_LENGTH ? `p${isRenamed ? p : p + first}` : name;
-  });
-  const shown = drawn.map((it, p) => (renameProcesses(it, naming) === names[p] ? names[p]! : it));
-  const picture = draw({ run, names: drawn }, recovery, steps);
-  return { ...picture, notes: [...nameRemarks(subject, shown), ...picture.notes] };
+  const { steps = false } = options;
+  assertDrawable(subject.run, steps ? recovery.steps.length : 1);
+  const names = shownNames(subject, namingOf(options), MAX_NAME_LENGTH);
+  const picture = draw({ run: subject.run, names }, recovery, steps);
+  return { ...picture, notes: [...nameRemarks(subject, names), ...picture.notes] };
 }

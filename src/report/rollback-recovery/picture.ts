@@ -4,7 +4,6 @@ import { cascadeDiagram, type RollbackStage, rollback } from '../../draw/model/r
 import { type NamedRun, nameOf } from '../../events/named-run.js';
 import type { Run } from '../../events/run.js';
 import type { Recovery } from '../../rollback-recovery/recovery.js';
-import { renameProcesses } from '../pictures/naming.js';
 import { recoveryCaption, recoveryTitle } from './caption.js';
 import { withNames } from './row-names.js';
 import { rollbackText } from './text.js';
@@ -29,7 +28,7 @@ export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: bo
   const cells = steps
     ? rollback(withCheckpointNumbers(run), stages, title).cells
     : [{ diagram: cascadeDiagram(run, stages), name: undefined, relation: undefined }];
-  const events = renameProcesses(describe(run), { processes: names });
+  const events = describe(run, { names: { processes: names } });
   // Rows with default names stay unnamed, so that they can be renamed like the rest of the picture.
   const own = names.map((name, p) => (name === `p${p}` ? undefined : name));
   const named = cells.map((cell) => ({ ...cell, diagram: withNames(cell.diagram, own) }));
