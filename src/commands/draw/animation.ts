@@ -1,14 +1,12 @@
 import { type ChainAnimation, layOutAnimation } from '../../draw/layout/animation.js';
+import { withCaption } from '../../draw/model/picture.js';
 import { animatedSvg } from '../../draw/render/animated-svg.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
 import { chainAnimation } from '../../report/pictures/chain-animation.js';
-import { withoutRemarks } from '../../report/pictures/drawable.js';
-import { renamePicture } from '../../report/pictures/naming.js';
 import { PICTURE_FORMATS } from '../../report/pictures/render.js';
 import { pixels } from '../../report/pictures/width.js';
 import { usageError } from '../framework/command-error.js';
 import { tooLarge } from '../framework/drawable.js';
-import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import type { PictureSize } from '../options/picture.js';
 import type { DrawOptions } from './options.js';
@@ -46,11 +44,9 @@ export function animationOf(
 /** Renders an animation as SVG. It cannot wrap, so it is scaled down to fit `width`. */
 export function drawAnimation(animation: ChainAnimation, options: PictureSize): string {
   const { scale = 1, theme, legend, width, title, caption } = options;
-  const naming = namingOf(options);
-  const scenes = animation.scenes.map((scene) => {
-    const picture = caption === false ? withoutRemarks(scene.picture) : scene.picture;
-    return { ...scene, picture: naming ? renamePicture(picture, naming) : picture };
-  });
+  const scenes = animation.scenes.map((scene) =>
+    caption === undefined ? scene : { ...scene, picture: withCaption(scene.picture, caption) },
+  );
   const heading = title && { title, showsTitle: true };
   const figure = layOutAnimation({ ...animation, scenes, ...heading }, legend);
   const given = width?.kind === 'plain' ? width.value : Number.POSITIVE_INFINITY;

@@ -5,6 +5,7 @@ import {
   type Option,
 } from '@commander-js/extra-typings';
 import type { Answer } from '../../report/answer.js';
+import type { Drawable } from '../../report/pictures/drawable.js';
 import { quote } from '../../text/json.js';
 import { COMMANDS } from '../command-list.js';
 import { checkExtension, formatIn } from '../options/output.js';
@@ -62,7 +63,7 @@ export async function dispatch(
       await checkExtension(context, command);
       const all = answersIn(await answer(...given), command);
       answers = all.with(-1, { ...all.at(-1)!, result, paths: pathsOf(command) });
-      for (const note of ignoredOptionNotes(command, answers)) await context.note(note);
+      for (const note of await ignoredOptionNotes(command, answers)) await context.note(note);
     };
   await declareProgram(program, commandsToLoad(argv), hostCommands, (declareCommand, command) =>
     declareCommand(command, context, toAction),
@@ -103,11 +104,22 @@ function topLevelAnswers(answer: Answer): readonly CommandAnswer[] {
   return [{ command: '', answer, form: {} }];
 }
 
+/** Both the notes on ignored options and the writer need the figure, which is slow to build. */
+function withCachedPicture(answer: Answer): Answer {
+  const { picture } = answer;
+  let drawn: Drawable | undefined;
+  return picture ? { ...answer, picture: () => (drawn ??= picture()) } : answer;
+}
+
 /** Flattens a reply and its attachments (extra outputs, such as a figure), attachments first. */
 function answersIn(answer: Reply, command: CommandUnknownOpts): readonly CommandAnswer[] {
   const { attachment, form = command.opts() as OutputForm } = answer;
   const format = form.json ? 'json' : formatIn(command, form);
-  const main = { command: nameOf(command), answer, form: { ...form, format } };
+  const main = {
+    command: nameOf(command),
+    answer: withCachedPicture(answer),
+    form: { ...form, format },
+  };
   return attachment ? [...answersIn(attachment, command), main] : [main];
 }
 

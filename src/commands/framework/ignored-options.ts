@@ -16,17 +16,18 @@ const DIAGRAM_FORMATS = [...LAID_OUT, 'mermaid'];
 type Answered = Omit<OptionUse, 'options'>;
 
 /** Notes on the options that the user gave, but that had no effect on these answers. */
-export function ignoredOptionNotes(
+export async function ignoredOptionNotes(
   command: CommandUnknownOpts,
   answers: readonly Answered[],
-): readonly string[] {
+): Promise<readonly string[]> {
   const drawn = command.getOptionValue('animate') ? ['svg'] : answers.flatMap(diagramFormat);
   const flagsByReason = new Map<string, string[]>();
   for (const option of command.options.filter((it) => isGiven(command, it))) {
     const { group, formats = DIAGRAM_FORMATS, whyIgnored } = traitsOf(option);
     const reason = whyIgnored
       ? whyIgnored({ ...answers.at(-1)!, options: command.opts() })
-      : group === 'diagram' && whyNotDrawn(formats, drawn);
+      : group === 'diagram' &&
+        (whyNotDrawn(formats, drawn) ?? (await whyNotSupported(option, answers)));
     if (reason) flagsByReason.set(reason, [...(flagsByReason.get(reason) ?? []), option.long!]);
   }
   return Array.from(flagsByReason, ([reason, flags]) => {
@@ -35,7 +36,10 @@ export function ignoredOptionNotes(
 }
 
 function isGiven(command: CommandUnknownOpts, option: Option): boolean {
-  return command.getOptionValueSource(option.attributeName()) === 'cli';
+  const name = option.attributeName();
+  // An option shares its value with its negation, as --caption does with --no-caption.
+  const isNegated = command.getOptionValue(name) === false;
+  return command.getOptionValueSource(name) === 'cli' && option.negate === isNegated;
 }
 
 /** The format of an answer's diagram or page, if it is written as one. */
@@ -52,6 +56,19 @@ function whyNotDrawn(formats: readonly string[], drawn: readonly string[]): stri
   if (format === undefined) return 'without a diagram; add -o FILE.svg';
   if (drawn.some((it) => formats.includes(it))) return undefined;
   return format === 'html' ? 'on a page' : `on the format ${format}`;
+}
+
+/** Names the kind of figure that is drawn, if it does not support the option. */
+async function whyNotSupported(
+  { long }: Option,
+  answers: readonly Answered[],
+): Promise<string | undefined> {
+  const { KIND_OPTIONS, kindOf } = await import('../../report/pictures/drawable.js');
+  const flag = KIND_OPTIONS.find((it) => it === long);
+  const picture = answers.find((it) => diagramFormat(it).length > 0)?.answer.picture;
+  if (flag === undefined || picture === undefined) return undefined;
+  const { options, noun } = kindOf(picture());
+  return options.includes(flag) ? undefined : `on ${noun}`;
 }
 
 /** For an option that has no effect if the answer is a figure. */

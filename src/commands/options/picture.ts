@@ -24,7 +24,7 @@ import { withOptions } from './with-options.js';
 /** The title, size, theme and naming options that all drawing commands share. */
 export interface PictureSize extends NamingOptions {
   readonly title?: string | undefined;
-  readonly caption?: boolean | undefined;
+  readonly caption?: string | false | undefined;
   readonly standalone?: true | undefined;
   readonly width?: PictureWidth | undefined;
   readonly theme?: PictureTheme | undefined;
@@ -100,6 +100,7 @@ function diagramOptions(): readonly Option[] {
       group: 'diagram',
       formats: [...LAID_OUT, 'mermaid', 'html'],
     }),
+    option('--caption <text>', 'caption below the diagram', { group: 'diagram' }),
     option('--no-caption', 'omit the caption and notes below the diagram', { group: 'diagram' }),
     option('--no-legend', 'omit the legend', { group: 'diagram', formats: LAID_OUT }),
     option('--standalone', 'write a complete LaTeX document (tikz and beamer)', {

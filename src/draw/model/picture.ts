@@ -217,6 +217,17 @@ export function picture(
   return { kind: 'diagrams', title, description, cells, caption, notes: all, ...named };
 }
 
+/** Replaces a picture's caption, also on its slides. `false` removes the notes as well. */
+export function withCaption(original: Picture, caption: string | false): Picture {
+  const { links, notes } = original;
+  return {
+    ...original,
+    caption: caption || undefined,
+    notes: caption === false ? [] : notes,
+    links: links && (() => links().map((it) => withCaption(it, caption))),
+  };
+}
+
 /**
  * How an execution relates to the previous one.
  * - `similar`: the witness has the same view in both.

@@ -39,6 +39,11 @@ export function mermaidTitle(title: string): string {
   return `---\ntitle: ${quoted}\n---\n`;
 }
 
+/** A line that adds a caption to any flowchart. */
+export function flowchartCaption(caption: string): string {
+  return `  caption["${escapeMermaid(caption)}"]\n`;
+}
+
 function participant(id: string, name = id): string {
   return name === id
     ? `  participant ${id}`

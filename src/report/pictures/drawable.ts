@@ -1,16 +1,27 @@
 import type { DrawnGraph } from '../../draw/graph/drawn-graph.js';
-import type { Ring } from '../../draw/layout/ring.js';
+import { graphFigure } from '../../draw/graph/graph-figure.js';
+import type { Figure } from '../../draw/layout/figure.js';
+import type { Room } from '../../draw/layout/geometry.js';
+import { layOutPicture, type SheetOptions } from '../../draw/layout/lay-out-picture.js';
+import { overview } from '../../draw/layout/overview.js';
+import { type Ring, ringFigure, ringSlides } from '../../draw/layout/ring.js';
+import { outlineSlides, pictureSlides } from '../../draw/layout/slides.js';
 import type { ChainOutline } from '../../draw/model/outline.js';
 import type { Picture } from '../../draw/model/picture.js';
+import { withCaption } from '../../draw/model/picture.js';
 import type { PhaseDiagram } from '../../draw/phases/phase-diagram.js';
+import { phaseFigure, phaseSlides } from '../../draw/phases/phase-figure.js';
+import { phaseText } from '../../draw/phases/phase-text.js';
+import { mermaid, mermaidOutline, mermaidRing } from '../../draw/render/mermaid.js';
+import { text, textOutline, textRing } from '../../draw/render/text.js';
+import { slotFigure, slotFrames } from '../../draw/slots/slot-figure.js';
 import type { SlotTables } from '../../draw/slots/slot-tables.js';
+import { slotText } from '../../draw/slots/slot-text.js';
 import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
+import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
+import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
 
-/**
- * Everything that can be drawn. Each kind is recognised by a field: `cells` (space-time diagrams),
- * `parts` (a chain's lemmas), `windows` (the ring of a Byzantine proof), `tables` (replicated
- * logs), `levels` (a tree of valences), `component` (a similarity graph) or `lanes` (Paxos phases).
- */
+/** Everything that can be drawn. `FIGURE_KINDS` has a row for each member. */
 export type Drawable =
   | Picture
   | ChainOutline
@@ -20,27 +31,135 @@ export type Drawable =
   | DrawnGraph
   | PhaseDiagram;
 
-/** Removes the sentences below a figure, for a document that has its own caption. */
-export function withoutCaption(drawn: Drawable): Drawable {
-  if ('cells' in drawn) return withoutRemarks(drawn);
-  if ('lanes' in drawn) return { ...drawn, caption: undefined };
-  if ('levels' in drawn || 'component' in drawn) return { ...drawn, caption: '' };
-  if (!('windows' in drawn)) return drawn;
-  return { ...drawn, windows: drawn.windows.map((window) => ({ ...window, note: '' })) };
+/** The options that only some kinds support. Any figure takes a title, caption, size and theme. */
+export const KIND_OPTIONS = [
+  '--no-caption',
+  '--no-legend',
+  '--process-names',
+  '--first-process',
+  '--value-names',
+  '--highlight',
+  '--lost',
+  '--messages',
+  '--no-labels',
+  '--no-marks',
+  '--no-decisions',
+  '--no-values',
+  '--blank',
+] as const;
+
+/** How one kind of figure is recognised and rendered. */
+export interface FigureKind<T = Drawable> {
+  /** Completes the note "… has no effect on". */
+  readonly noun: string;
+  readonly options: readonly (typeof KIND_OPTIONS)[number][];
+  /** Whether the figure's own title is shown. Otherwise it only names the file or slide. */
+  showsTitle?(drawn: T): boolean;
+  /** Removes anything else that serves as a title. */
+  withoutTitle?(drawn: T): T;
+  withoutCaption?(drawn: T): T;
+  /** Places the user's caption. By default, it goes below the figure. */
+  withCaption?(drawn: T, caption: string): T;
+  text?(drawn: T, style: FigureStyle): string;
+  mermaid?(drawn: T): string;
+  figure(drawn: T, style: FigureStyle): Figure;
+  slides(drawn: T, room: Room, style: FigureStyle): readonly Figure[];
 }
 
-export function withoutRemarks(picture: Picture): Picture {
-  const { links } = picture;
-  return {
-    ...picture,
-    caption: undefined,
-    notes: [],
-    links: links && (() => links().map(withoutRemarks)),
-  };
+export interface FigureStyle {
+  /** The maximum width, in columns for text and otherwise in figure units. */
+  readonly width?: number | undefined;
+  readonly ascii: boolean;
+  readonly legend: boolean;
+  readonly legendWords?: SheetOptions['legend'];
 }
 
-/** Removes the name of a single diagram, which serves as the figure's title. */
-export function withoutTitle(drawn: Drawable): Drawable {
-  if (!('cells' in drawn) || drawn.cells.length > 1) return drawn;
-  return { ...drawn, cells: drawn.cells.map((cell) => ({ ...cell, name: undefined })) };
+const PROCESS_NAMES = ['--process-names', '--first-process'] as const;
+const NAMES = [...PROCESS_NAMES, '--value-names'] as const;
+
+/** A graph is laid out this much wider than a slide, and then scaled to fit. */
+const GRAPH_WIDTH_FACTOR = 1.5;
+/** A table this much wider than a slide still has 8-point text once it is scaled to fit. */
+const SLOTS_WIDTH_FACTOR = 1.1;
+
+/** The library's figures have no common tag, so each is identified by a field that only it has. */
+type KindField = 'cells' | 'parts' | 'windows' | 'levels' | 'component' | 'tables' | 'lanes';
+
+export const FIGURE_KINDS: {
+  readonly [Field in KindField]: FigureKind<Extract<Drawable, Record<Field, unknown>>>;
+} = {
+  cells: {
+    noun: 'a space-time diagram',
+    options: KIND_OPTIONS,
+    showsTitle: (it) => it.showsTitle === true,
+    withoutTitle: (it) =>
+      it.cells.length === 1 ? { ...it, cells: [{ ...it.cells[0]!, name: undefined }] } : it,
+    withoutCaption: (it) => withCaption(it, false),
+    withCaption,
+    text,
+    mermaid,
+    figure: (it, { width, legendWords }) => layOutPicture(it, { width, legend: legendWords }),
+    slides: (it, room, { legendWords }) => pictureSlides(it, room, legendWords),
+  },
+  parts: {
+    noun: 'an outline',
+    options: NAMES,
+    text: textOutline,
+    mermaid: mermaidOutline,
+    figure: overview,
+    slides: outlineSlides,
+  },
+  windows: {
+    noun: 'the ring of a Byzantine proof',
+    options: [...NAMES, '--no-caption'],
+    withoutCaption: (it) => ({
+      ...it,
+      windows: it.windows.map((window) => ({ ...window, note: '' })),
+    }),
+    text: (it, { ascii }) => textRing(it, { ascii }),
+    mermaid: mermaidRing,
+    figure: (it, { width }) => ringFigure(it, width),
+    slides: (it, { width }) => ringSlides(it, width),
+  },
+  levels: {
+    noun: 'a configuration tree',
+    options: [...NAMES, '--no-caption', '--no-legend'],
+    withoutCaption: (it) => ({ ...it, caption: '' }),
+    text: (it, { ascii }) => treeText(it, ascii),
+    mermaid: treeMermaid,
+    // The caption is also the tree's legend.
+    figure: (it, { width, legend }) => treeFigure(legend ? it : { ...it, caption: '' }, width),
+    slides: (it, { width }, { legend }) => treeSlides(legend ? it : { ...it, caption: '' }, width),
+  },
+  component: {
+    noun: 'a similarity graph',
+    options: [...NAMES, '--no-caption', '--no-legend'],
+    withoutCaption: (it) => ({ ...it, caption: '' }),
+    figure: graphFigure,
+    slides: (it, { width }, { legend }) => [
+      graphFigure(it, { width: GRAPH_WIDTH_FACTOR * width, legend }),
+    ],
+  },
+  tables: {
+    noun: 'slot tables',
+    options: PROCESS_NAMES,
+    text: slotText,
+    figure: (it, { width }) => slotFigure(it, width),
+    slides: (it, { width, height }) =>
+      slotFrames(it, SLOTS_WIDTH_FACTOR * width, SLOTS_WIDTH_FACTOR * height),
+  },
+  lanes: {
+    noun: 'a Paxos phase diagram',
+    options: [...PROCESS_NAMES, '--no-caption', '--no-legend'],
+    showsTitle: () => true,
+    withoutCaption: (it) => ({ ...it, caption: undefined }),
+    text: phaseText,
+    figure: phaseFigure,
+    slides: (it, _, { legend }) => phaseSlides(it, { legend }),
+  },
+};
+
+export function kindOf(drawn: Drawable): FigureKind {
+  const [, kind] = Object.entries(FIGURE_KINDS).find(([field]) => field in drawn)!;
+  return kind;
 }

@@ -1,32 +1,17 @@
-import type { DrawnGraph } from '../../draw/graph/drawn-graph.js';
-import { graphFigure } from '../../draw/graph/graph-figure.js';
+import { captioned, captionedSlides } from '../../draw/layout/caption.js';
 import type { Figure } from '../../draw/layout/figure.js';
 import type { Room } from '../../draw/layout/geometry.js';
-import { layOutPicture, type SheetOptions } from '../../draw/layout/lay-out-picture.js';
-import { overview } from '../../draw/layout/overview.js';
-import { type Ring, ringFigure, ringSlides } from '../../draw/layout/ring.js';
-import { outlineSlides, pictureSlides } from '../../draw/layout/slides.js';
+import type { SheetOptions } from '../../draw/layout/lay-out-picture.js';
 import { titled } from '../../draw/layout/title.js';
-import type { ChainOutline } from '../../draw/model/outline.js';
-import type { Picture } from '../../draw/model/picture.js';
-import { type PhaseDiagram, renameLanes } from '../../draw/phases/phase-diagram.js';
-import { phaseFigure, phaseSlides } from '../../draw/phases/phase-figure.js';
-import { phaseText } from '../../draw/phases/phase-text.js';
 import { beamer } from '../../draw/render/beamer.js';
-import { mermaid, mermaidOutline, mermaidRing, mermaidTitle } from '../../draw/render/mermaid.js';
+import { flowchartCaption, mermaidTitle } from '../../draw/render/mermaid.js';
 import { svg } from '../../draw/render/svg.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
-import { text, textOutline, textRing, textTitle } from '../../draw/render/text.js';
+import { textTitle } from '../../draw/render/text.js';
 import { tikz, UNIT } from '../../draw/render/tikz.js';
-import { slotFigure, slotFrames } from '../../draw/slots/slot-figure.js';
-import { renameServers, type SlotTables } from '../../draw/slots/slot-tables.js';
-import { slotText } from '../../draw/slots/slot-text.js';
-import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
-import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
-import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
 import type { Names } from '../../text/names.js';
-import { type Drawable, withoutCaption, withoutTitle } from './drawable.js';
-import { renameGraph, renamePicture, renameProcesses, renameRing, renameTree } from './naming.js';
+import { type Drawable, type FigureStyle, kindOf } from './drawable.js';
+import { renamePicture } from './naming.js';
 import { type PictureWidth, pixels, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
 
 /** The formats of every command that draws. */
@@ -54,133 +39,64 @@ export interface Rendering {
   readonly naming?: Names | undefined;
   /** Replaces the title, and shows it above the figure. An empty title shows none. */
   readonly title?: string | undefined;
-  /** `false` omits the caption and the notes. */
-  readonly caption?: boolean | undefined;
+  /** Replaces the caption. `false` omits the caption and the notes. */
+  readonly caption?: string | false | undefined;
   /** The maximum height of TikZ output in points. Defaults to one page. */
   readonly height?: number | undefined;
 }
 
 export type { Drawable };
 
-/**
- * Renders any figure in the requested format. `drawable.ts` lists the kinds of figure, and the
- * field by which each is recognised.
- */
+/** Renders a figure in any format for which its kind has a renderer (see `drawable.ts`). */
 export function render(original: Drawable, given: Rendering): string {
-  const captioned = given.caption === false ? withoutCaption(original) : original;
-  const drawn = given.title === undefined ? captioned : withoutTitle(captioned);
-  // Phase diagrams (`lanes`) show their own title, and space-time diagrams (`cells`) may do so.
-  const defaultTitle =
-    'lanes' in drawn || ('cells' in drawn && drawn.showsTitle) ? drawn.title : undefined;
-  const title =
-    given.title ??
-    (defaultTitle && given.naming && !('names' in drawn)
-      ? renameProcesses(defaultTitle, given.naming)
-      : defaultTitle);
-  const body = renderBody(drawn, { ...given, title });
-  const { format } = given;
-  if (!title) return body;
-  if (format === 'mermaid') return mermaidTitle(title) + body;
-  if (format !== 'text' && format !== 'ascii') return body;
-  return textTitle(title, { width: charactersOf(given), ascii: format === 'ascii' }) + body;
+  const kind = kindOf(original);
+  const { caption, naming } = given;
+  const named = naming && 'cells' in original ? renamePicture(original, naming) : original;
+  const drawn = given.title === undefined ? named : (kind.withoutTitle?.(named) ?? named);
+  const title = given.title ?? (kind.showsTitle?.(drawn) ? drawn.title : undefined);
+  if (caption && kind.withCaption)
+    return renderFramed(kind.withCaption(drawn, caption), { ...given, title, caption: undefined });
+  const bare = caption === undefined ? drawn : (kind.withoutCaption?.(drawn) ?? drawn);
+  return renderFramed(bare, { ...given, title });
 }
 
-/** Renders by kind. In text and Mermaid, the title is left for `render` to add. */
-function renderBody(it: Drawable, rendering: Rendering): string {
-  if ('windows' in it) return renderRing(it, rendering);
-  if ('levels' in it) return renderTree(it, rendering);
-  if ('component' in it) return renderGraph(it, rendering);
-  if ('tables' in it) return renderSlots(it, rendering);
-  if ('lanes' in it) return renderPhases(it, rendering);
-  return 'parts' in it ? renderOutline(it, rendering) : renderPicture(it, rendering);
-}
+export { render as renderPicture };
 
-export function renderPicture(original: Picture, rendering: Rendering): string {
-  const { format, naming } = rendering;
-  const picture = naming === undefined ? original : renamePicture(original, naming);
-  if (format === 'text' || format === 'ascii')
-    return text(picture, {
-      width: charactersOf(rendering),
-      ascii: format === 'ascii',
-      legend: rendering.legend !== false,
-    });
-  if (format === 'mermaid') return mermaid(picture);
-  return format === 'beamer'
-    ? slides(picture.title, (room) => pictureSlides(picture, room, rendering.legend), rendering)
-    : renderFigure(
-        (width) => layOutPicture(picture, { width, legend: rendering.legend }),
+/** Renders a figure between the title and the caption of `rendering`. */
+function renderFramed(drawn: Drawable, rendering: Rendering): string {
+  const kind = kindOf(drawn);
+  const { format, title, caption, legend } = rendering;
+  const style: FigureStyle = {
+    ascii: format === 'ascii',
+    legend: legend !== false,
+    legendWords: legend,
+  };
+  switch (format) {
+    case 'text':
+    case 'ascii': {
+      const options = { ...style, width: charactersOf(rendering) };
+      const below = caption ? `\n${textTitle(caption, options).trimEnd()}\n` : '';
+      return (title ? textTitle(title, options) : '') + kind.text!(drawn, options) + below;
+    }
+    case 'mermaid': {
+      const below = caption ? flowchartCaption(caption) : '';
+      return (title ? mermaidTitle(title) : '') + kind.mermaid!(drawn) + below;
+    }
+    case 'beamer': {
+      const layOut = (room: Room) => kind.slides(drawn, room, style);
+      return slides(
+        drawn.title,
+        caption ? (room) => captionedSlides(layOut, caption, room) : layOut,
         rendering,
       );
-}
-
-export function renderOutline(outline: ChainOutline, rendering: Rendering): string {
-  const { format } = rendering;
-  if (format === 'text' || format === 'ascii')
-    return textOutline(outline, { width: charactersOf(rendering), ascii: format === 'ascii' });
-  if (format === 'mermaid') return mermaidOutline(outline);
-  return format === 'beamer'
-    ? slides(outline.title, (room) => outlineSlides(outline, room), rendering)
-    : renderFigure((width) => overview(outline, { width }), rendering);
-}
-
-function renderRing(original: Ring, rendering: Rendering): string {
-  const { format, naming = {} } = rendering;
-  const ring = renameRing(original, naming);
-  if (format === 'text' || format === 'ascii') return textRing(ring, { ascii: format === 'ascii' });
-  if (format === 'mermaid') return mermaidRing(ring);
-  return format === 'beamer'
-    ? slides(ring.title, ({ width }) => ringSlides(ring, width), rendering)
-    : renderFigure((width) => ringFigure(ring, width), rendering);
-}
-
-function renderTree(original: ConfigurationTree, rendering: Rendering): string {
-  const { format, naming = {} } = rendering;
-  const tree = renameTree(original, naming);
-  if (format === 'text' || format === 'ascii') return treeText(tree, format === 'ascii');
-  if (format === 'mermaid') return treeMermaid(tree);
-  const drawn = rendering.legend === false ? { ...tree, caption: '' } : tree;
-  return format === 'beamer'
-    ? slides(tree.title, ({ width }) => treeSlides(drawn, width), rendering)
-    : renderFigure((width) => treeFigure(drawn, width), rendering);
-}
-
-/** A graph is laid out this much wider than a slide, and then scaled to fit. */
-const GRAPH_WIDTH_FACTOR = 1.5;
-
-/** A graph has no text form, so `rendering` must name one of the `FIGURE_FORMATS`. */
-function renderGraph(original: DrawnGraph, rendering: Rendering): string {
-  const graph = renameGraph(original, rendering.naming ?? {});
-  const layOut: LayOut = (width) =>
-    graphFigure(graph, { width, legend: rendering.legend !== false });
-  return rendering.format === 'beamer'
-    ? slides(graph.title, ({ width }) => [layOut(GRAPH_WIDTH_FACTOR * width)], rendering)
-    : renderFigure(layOut, rendering);
-}
-
-/** A table this much wider than a slide still has 8-point text once it is scaled to fit. */
-const SLOTS_WIDTH_FACTOR = 1.1;
-
-function renderSlots(original: SlotTables, rendering: Rendering): string {
-  const tables = renameServers(original, (it) => renameProcesses(it, rendering.naming ?? {}));
-  if (rendering.format === 'text') return slotText(tables, { width: charactersOf(rendering) });
-  return rendering.format === 'beamer'
-    ? slides(
-        tables.title,
-        ({ width, height }) =>
-          slotFrames(tables, SLOTS_WIDTH_FACTOR * width, SLOTS_WIDTH_FACTOR * height),
-        rendering,
-      )
-    : renderFigure((width) => slotFigure(tables, width), rendering);
-}
-
-function renderPhases(original: PhaseDiagram, rendering: Rendering): string {
-  const diagram = renameLanes(original, (it) => renameProcesses(it, rendering.naming ?? {}));
-  const legend = rendering.legend !== false;
-  if (rendering.format === 'text')
-    return phaseText(diagram, { width: charactersOf(rendering), legend });
-  return rendering.format === 'beamer'
-    ? slides(diagram.title, () => phaseSlides(diagram, { legend }), rendering)
-    : renderFigure((width) => phaseFigure(diagram, { width, legend }), rendering);
+    }
+    default:
+      return renderFigure((width) => {
+        const bare = kind.figure(drawn, { ...style, width });
+        const figure = caption ? captioned(bare, caption, width) : bare;
+        return title ? titled(figure, title, width) : figure;
+      }, rendering);
+  }
 }
 
 function charactersOf({ width }: Rendering): number | undefined {
@@ -190,9 +106,8 @@ function charactersOf({ width }: Rendering): number | undefined {
 type LayOut = (width?: number) => Figure;
 
 function renderFigure(layOut: LayOut, rendering: Rendering): string {
-  const { width, standalone, format, title } = rendering;
-  const layOutWithTitle: LayOut = title ? (limit) => titled(layOut(limit), title, limit) : layOut;
-  const { figure, scale } = fitFigure(layOutWithTitle, rendering);
+  const { width, standalone, format } = rendering;
+  const { figure, scale } = fitFigure(layOut, rendering);
   if (format !== 'tikz') return svg(figure, { scale, theme: rendering.theme });
   const within = width?.kind === 'tex' ? width.length : undefined;
   return tikz(figure, { scale, standalone, within, theme: rendering.theme });

@@ -9,7 +9,7 @@ import { tikz } from '../../../src/draw/render/tikz.js';
 import { latex } from '../../../src/exercises/latex.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../../src/exercises/worksheet.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
-import { renderOutline, renderPicture } from '../../../src/report/pictures/render.js';
+import { renderPicture } from '../../../src/report/pictures/render.js';
 import { parseWidth } from '../../../src/report/pictures/width.js';
 import { sharedFolder } from '../../folder.js';
 import { largest, tried } from '../../law.js';
@@ -52,7 +52,7 @@ test('every picture fits on a letter page of an article, also at half and at twi
     ...['80mm', '\\textwidth', '0.4\\textwidth'].map((text) =>
       renderPicture(PICTURES.strip, { format: 'tikz', width: parseWidth(text) }),
     ),
-    ...Object.values(OUTLINES).map((it) => renderOutline(it, { format: 'tikz' })),
+    ...Object.values(OUTLINES).map((it) => renderPicture(it, { format: 'tikz' })),
   ];
   const log = logOf(pdflatex, [
     '\\documentclass{article}\\usepackage{tikz}',
@@ -77,7 +77,7 @@ test.for(SHAPES)(
       '\\usepackage{tikz}',
       '\\begin{document}',
       ...pictures.map((picture) => renderPicture(picture, { format: 'beamer' })),
-      ...Object.values(OUTLINES).map((it) => renderOutline(it, { format: 'beamer' })),
+      ...Object.values(OUTLINES).map((it) => renderPicture(it, { format: 'beamer' })),
       '\\end{document}',
     ]);
     const room = { width, height: 273 };
