@@ -4,7 +4,6 @@ import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { withPlainCharacters } from '../lower-bound/chain/forgery-notation.js';
 import { parseTextbookName, textbookNameOf } from '../lower-bound/chain/textbook-name.js';
-import { valueNamesOf } from '../lower-bound/problem/describe.js';
 import type { Facts } from '../report/answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {
@@ -14,16 +13,18 @@ import {
   endsPicture,
   lemmasOf,
   MAX_STRIP_LINKS,
+  whyBroken,
 } from '../report/pictures/chain-picture.js';
 import { excerptFacts, ringFacts } from '../report/pictures/facts.js';
 import { type Drawable, PICTURE_FORMATS } from '../report/pictures/render.js';
+import { withoutStaleLabels } from '../report/pictures/step-titles.js';
 import { visible } from '../text/escape.js';
 import { exactNumber } from '../text/json.js';
 import { problemChain } from './chain/problem-chain.js';
 import { animationOf, assertAnimatable, assertShort, drawAnimation } from './draw/animation.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
 import { blankIndicesIn, looksLikeName, namedExcerpt, rangeIn } from './draw/named.js';
-import { type DrawOptions, type GivenOptions, selectionOf } from './draw/options.js';
+import { type DrawOptions, drawnNames, type GivenOptions, selectionOf } from './draw/options.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
@@ -148,27 +149,21 @@ export const declare: Declare = (command, context, toAction) => {
       toAction(OWN_FACTS, async (what, options) => {
         if (options.animate) assertAnimatable(options);
         const drawn = await draw(context, what, options);
-        const firstProcess = options.firstProcess ?? (drawn.first || undefined);
-        const valueNames = options.valueNames ?? drawn.valueNames;
-        const form = { ...options, firstProcess, valueNames };
         const { facts } = drawn;
         if ('animation' in drawn)
-          return { outcome: 'holds', document: drawAnimation(drawn.animation, form), form, facts };
+          return { outcome: 'holds', document: drawAnimation(drawn.animation, options), facts };
         if (options.animate) throw usageError('--animate requires a chain');
         if ((options.blankExecutions ?? options.blankWitnesses) !== undefined && !drawn.isStrip)
           throw usageError(
             '--blank-executions and --blank-witnesses require a row of executions',
             'select part of a chain with --strip, or give at least three executions',
           );
-        return { outcome: 'holds', picture: () => drawn.picture, form, facts };
+        return { outcome: 'holds', picture: () => drawn.picture, facts };
       }),
     );
 };
 
-/** A diagram numbers processes as its input does, and names values as its problem does. */
 type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimation }) & {
-  readonly first?: number | undefined;
-  readonly valueNames?: readonly string[] | undefined;
   readonly isStrip?: boolean;
   readonly facts: () => Facts;
 };
@@ -192,7 +187,6 @@ async function draw(
     const { byzantinePicture } = await import('./draw/byzantine.js');
     return {
       picture: byzantinePicture(what, others),
-      first: others.first,
       facts: () => ({ executions: what }),
     };
   }
@@ -298,10 +292,7 @@ async function drawFile(
   reading.first = options.first ?? 0;
   const { arrangement = 'strip', from = 0n, to } = selection ?? {};
   const excerpt = await fileExcerpt(file, from, to, arrangement === 'strip', options);
-  return drawExcerpt(context, excerpt, arrangement, {
-    ...options,
-    first: reading.first,
-  });
+  return drawGiven(context, excerpt, { ...options, first: reading.first }, arrangement);
 }
 
 /** A file whose name looks like an execution can be drawn as ./0110. */
@@ -309,14 +300,26 @@ function isExecution(text: string): boolean {
   return /^\d+(\s|$)/.test(text);
 }
 
-/** Draws one execution, compares two, or draws more as a row. */
-function drawGiven(
+/**
+ * Draws the user's executions, whose links may be invalid. By default, two are compared and more
+ * form a row.
+ */
+async function drawGiven(
   context: Context,
   excerpt: Excerpt,
   options: Omit<DrawOptions, 'failures'>,
+  arrangement: Arrangement = (['single', 'link'] as const)[excerpt.steps.length - 1] ?? 'strip',
 ): Promise<Drawn> {
-  const arrangement = (['single', 'link'] as const)[excerpt.steps.length - 1] ?? 'strip';
-  return drawExcerpt(context, excerpt, arrangement, options);
+  const drawn = await drawExcerpt(context, excerpt, arrangement, options);
+  const { output, format = 'text', blankExecutions, blankWitnesses } = options;
+  const isOnScreen = output === '-' && (format === 'text' || format === 'ascii');
+  const isEvident = isOnScreen && (blankExecutions ?? blankWitnesses) === undefined;
+  const broken = isEvident ? undefined : brokenLink(excerpt);
+  if (broken !== undefined) {
+    const reason = whyBroken(excerpt, broken, { first: options.first });
+    await context.note(`note: link ${broken} is invalid, because ${reason}\n`);
+  }
+  return drawn;
 }
 
 /**
@@ -325,25 +328,23 @@ function drawGiven(
  */
 async function drawExcerpt(
   context: Context,
-  excerpt: Excerpt,
+  given: Excerpt,
   arrangement: Arrangement,
   options: Omit<DrawOptions, 'failures'>,
 ): Promise<Drawn> {
-  const facts = (): Facts => excerptFacts(excerpt, options);
-  const common = { first: options.first ?? 0, valueNames: valueNamesOf(excerpt.model), facts };
-  const highlight = highlightedProcess(options, excerpt.model.n);
-  if (options.animate)
-    return { animation: animationOf(excerpt, { ...options, highlight }), ...common };
-  if (options.ends) {
-    const broken = brokenLink(excerpt);
-    if (broken !== undefined)
-      throw usageError(`--ends: link ${broken} is invalid`, 'draw it without --ends to see why');
-    return { picture: endsPicture(excerpt, { ...options, highlight }), ...common };
-  }
+  const facts = (): Facts => excerptFacts(given, options);
+  const names = drawnNames(given.model, options);
+  const excerpt = withoutStaleLabels(given, names, options.first);
+  const style = { ...options, names, highlight: highlightedProcess(options, given.model.n) };
+  const broken = options.ends && brokenLink(excerpt);
+  if (broken !== undefined)
+    throw usageError(`--ends: link ${broken} is invalid`, 'draw it without --ends to see why');
+  if (options.animate) return { animation: animationOf(excerpt, style), facts };
+  if (options.ends) return { picture: endsPicture(excerpt, style), facts };
   const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
   const listed = options.blankExecutions;
   const blankIndices = listed === undefined ? undefined : blankIndicesIn(excerpt, listed);
-  const work = chainPicture(excerpt, arrangement, { ...options, highlight, blankIndices });
+  const work = chainPicture(excerpt, arrangement, { ...style, blankIndices });
   const picture = await perform(context, task, work);
-  return { picture, isStrip: arrangement === 'strip', ...common };
+  return { picture, isStrip: arrangement === 'strip', facts };
 }

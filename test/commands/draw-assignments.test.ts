@@ -86,3 +86,32 @@ test.each([
 ])('draw %s is rejected with the reason', async (line, words) => {
   expect((await sameview(`draw ${line}`)).stderr).toContain(words);
 });
+
+const COMMENTED = fileOf(
+  'commented.chain',
+  'n=3 f=1\n000 # my p0\n~ 000 p0@1-p1\n~ 100 p0@1-p1 # p0 proposes 1\n~ 100',
+);
+
+test('a generated comment is dropped if it reveals a blank or has other names', async () => {
+  expect(await drawn(COMMENTED)).toContain('proposes');
+  for (const options of ['--blank-executions 1', '--first-process 1']) {
+    const text = await drawn(`${COMMENTED} ${options}`);
+    expect(text).toContain('my p0');
+    expect(text).not.toContain('proposes');
+  }
+});
+
+test('a row does not mix textbook names with numbers, and its title has no change', async () => {
+  const file = fileOf('mixed.chain', 'n=3 f=1\n000\n~ 000 p0@1-p1\n~ 000 p0@1');
+  expect(namesIn(await drawn(file))).toBeUndefined();
+  expect(await drawn(`${file} --format beamer`)).toContain('\\frametitle{3 executions}');
+});
+
+test.each(['--format svg', '--format svg --animate', '--blank-witnesses'])(
+  'with %s, a note names the invalid link',
+  async (options) => {
+    const file = fileOf('invalid.chain', 'n=3 f=1\n000\n~ 000 p0@1\n~ 100 p0@1');
+    expect((await sameview(`draw ${file} ${options}`)).stderr).toContain('link 1 is invalid');
+    expect((await sameview(`draw ${BY_HAND} ${options}`)).stderr).toBe('');
+  },
+);

@@ -2,7 +2,7 @@ import { type DrawnStep, type Picture, single, strip } from '../../draw/model/pi
 import type { Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { quotedNamed } from '../../lower-bound/chain/notation.js';
 import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import { visible } from '../../text/escape.js';
@@ -14,6 +14,7 @@ import { inferredModel } from '../options/inferred-model.js';
 import { algorithmModelOf } from '../options/model.js';
 import { highlightedProcess } from '../options/picture.js';
 import type { DrawOptions } from './options.js';
+import { drawnNames } from './options.js';
 
 /**
  * Draws one or two executions with Byzantine processes. Without an algorithm, it is unknown what a
@@ -44,15 +45,16 @@ export function byzantinePicture(
     if (fault) throw errorAt(fault, model);
   }
   assertChainDrawable(model, read.length);
+  const names = drawnNames(model, options);
   const steps = executions.map(
     (execution): DrawnStep => ({
       run: withForgedTexts(unfold(execution, model.rounds), execution),
-      name: quotedExecution(execution),
+      name: quotedNamed(execution, names),
       relation: undefined,
       blank: options.blank,
     }),
   );
-  const style = { ...options, highlight: highlightedProcess(options, processes) };
+  const style = { ...options, names, highlight: highlightedProcess(options, processes) };
   return steps.length === 1 ? single(steps[0]!, style) : strip(steps, { ...style, marks: false });
 }
 

@@ -4,7 +4,7 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { type ChainPlace, readExcerpt } from '../../lower-bound/chain/format/read-excerpt.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatNamed } from '../../lower-bound/chain/notation.js';
 import { formatTextbookName } from '../../lower-bound/chain/textbook-name.js';
 import { failureFields } from '../../lower-bound/failures/adversary.js';
 import { FAILURES, failuresOf } from '../../lower-bound/failures/failure-kinds.js';
@@ -13,7 +13,6 @@ import {
   OMISSION_KINDS,
   OMISSION_SIGNS,
 } from '../../lower-bound/failures/omissions.js';
-import { renameProcesses } from '../../report/pictures/naming.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
@@ -24,6 +23,7 @@ import type { AlgorithmModelOptions } from '../options/model.js';
 import { assertSameProblem, withRequiredProblem } from '../options/problem.js';
 import { modelRequirements } from '../options/requirements.js';
 import type { DrawOptions, GivenOptions } from './options.js';
+import { drawnNames } from './options.js';
 
 /*
  * Gets the executions that `draw` shows from a generated chain, a file or the command line. An
@@ -72,15 +72,10 @@ export async function fileExcerpt(
         hasLabels: true,
         steps: read.excerpt.steps.map((it) => ({
           ...it,
-          name: zeroBasedName(it.name, input.reading.first),
+          name: it.name?.trim() || undefined,
         })),
       };
   }
-}
-
-/** Renumbers the processes in a user's name for an execution, from `first`-based to 0-based. */
-function zeroBasedName(name: string | undefined, first = 0): string | undefined {
-  return renameProcesses(name?.trim() ?? '', { first: -first }) || undefined;
 }
 
 function outOfRangeError(asked: ChainPlace, last: bigint): CommandError {
@@ -112,16 +107,13 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
   assertChainDrawable(model, read.length);
   if (read.some((it) => it.model.n !== model.n))
     throw usageError('the executions have different numbers of processes');
-  const steps = read.map(
-    ({ text, execution }, i): NumberedStep => ({
-      index: BigInt(i),
-      execution,
-      witness: undefined,
-      name:
-        zeroBasedName(parsed[i]?.comment, options.first) ??
-        (options.first ? formatExecution(execution) : text),
-    }),
-  );
+  const names = drawnNames(model, options);
+  const isAsTyped = !options.first && !names.first && !names.processes;
+  const steps = read.map(({ text, execution }, i): NumberedStep => {
+    const comment = parsed[i]?.comment?.trim();
+    const name = comment || (isAsTyped ? text : formatNamed(execution, names));
+    return { index: BigInt(i), execution, witness: undefined, name, isNotation: !comment };
+  });
   return { model, steps };
 }
 

@@ -2,10 +2,14 @@ import type { Failures } from '../../kernel/model/model.js';
 import type { ChainPlace } from '../../lower-bound/chain/format/read-excerpt.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import { parseTextbookName } from '../../lower-bound/chain/textbook-name.js';
+import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
+import { namesFor } from '../../lower-bound/problem/describe.js';
 import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
 import type { PictureFormat } from '../../report/pictures/render.js';
+import type { Names } from '../../text/names.js';
 import { usageError } from '../framework/command-error.js';
 import type { ModelOptions } from '../options/model.js';
+import { namingOf } from '../options/naming.js';
 import type { PictureSize } from '../options/picture.js';
 import type { QuestionOptions } from '../options/problem.js';
 
@@ -70,4 +74,10 @@ function parseStrip(text: string): Selection {
 
 export function parsePlace(text: string): ChainPlace | undefined {
   return /^\d{1,1000}$/.test(text) ? BigInt(text) : parseTextbookName(text);
+}
+
+/** A diagram numbers processes as its input does, and names values as its problem does. */
+export function drawnNames(model: AlgorithmModel, options: Omit<DrawOptions, 'failures'>): Names {
+  const firstProcess = options.firstProcess ?? options.first;
+  return namesFor(model, namingOf({ ...options, firstProcess }));
 }

@@ -138,6 +138,12 @@ function adaptedSymbol(
 ): readonly Item[] {
   if (name === 'message' && diagrams.every(isCrowded))
     return [arrow(LEFT, RIGHT, 'plain', 'crowded')];
+  // Only a digit selects a fill, so named values are all hollow.
+  if (
+    name === 'input' &&
+    !diagrams.some(({ rows }) => rows.some((it) => /^\d$/.test(it.value ?? '')))
+  )
+    return [box(MIDDLE, 22, 11, 5.5, 'value')];
   if (name !== 'changed' || !diagrams.some(hasHalo)) return usual;
   return [...(diagrams.some(hasChangedLine) ? usual : []), halo(MIDDLE, 8, 8)];
 }

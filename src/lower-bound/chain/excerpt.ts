@@ -20,6 +20,8 @@ export interface Excerpt {
 export interface NumberedStep extends Step {
   readonly index: bigint;
   readonly name: string | undefined;
+  /** Whether `name` is the execution in notation. */
+  readonly isNotation?: boolean | undefined;
   /** Set if a gap of a sketch leads here: whether a chain connects its two executions. */
   readonly gap?: 'connected' | 'separate' | undefined;
 }

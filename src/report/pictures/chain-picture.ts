@@ -39,7 +39,7 @@ import type { Work } from '../../work.js';
 import { impossibility } from '../chain/conclusion.js';
 import { type Blanks, hasBlanks, withBlanks } from './blanks.js';
 import { type ChainDecisions, chainDecisions, type DecisionOptions } from './chain-decisions.js';
-import { MAX_NAME_LENGTH, shortName, stepTitle } from './step-titles.js';
+import { MAX_NAME_LENGTH, numberedTitle, ownName, rowNames, shortName } from './step-titles.js';
 
 /*
  * Space-time diagrams of a chain. An excerpt is a sequence of consecutive executions of a chain.
@@ -80,10 +80,16 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   const { blank, names = DEFAULT_NAMES } = options;
   const decided = chainDecisions(excerpt, options);
   const { decisions } = decided;
+  const titles = rowNames(excerpt);
+  // The figure's title mentions the two ends only by name, and not by what their links change.
+  const named = (all: readonly DrawnStep[]) =>
+    all.map((it, i) => (it.name === titles[i] ? it : { ...it, name: undefined }));
   const steps: DrawnStep[] = [];
-  for (const i of excerpt.steps.keys()) {
+  for (const [i, numbered] of excerpt.steps.entries()) {
     const step = shownStep(excerpt, i, 'strip');
-    const name = blank ? step.name : stepTitle(excerpt, i, names);
+    const name = blank
+      ? step.name
+      : (titles[i] ?? numberedTitle(excerpt.model, excerpt.steps[i - 1], numbered, names));
     // The mark of an early decision shows who the witness is.
     const marked = hasBlanks(options)
       ? step
@@ -101,14 +107,14 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
     const asked = withBlanks(steps, excerpt, options);
     const askedCells = yield* stripCells(asked, excerpt, options);
     const sized = askedCells.map((cell, i) => ({ ...cell, solution: cells[i] }));
-    const question = stripOf(asked, sized, options);
+    const question = stripOf(named(asked), sized, options);
     return { ...question, ...chain, caption: decided.caption, description: question.title };
   }
   const links = (): readonly Picture[] => {
     const conclusion = conclusionPicture(excerpt, decided, options);
     return [...linksOf(excerpt, decisions, options), ...(conclusion ? [conclusion] : [])];
   };
-  return { ...stripOf(steps, cells, options), ...chain, links };
+  return { ...stripOf(named(steps), cells, options), ...chain, links };
 }
 
 function* stripCells(
@@ -144,10 +150,19 @@ function invalidLinkText(
   if (i < 0) return undefined;
   if (excerpt.steps[i]!.gap)
     return 'The first step with ≁ is false, because no chain connects its executions.';
-  const { witness } = linkTo(excerpt, i).relation;
-  const reason =
-    witness === undefined ? 'it has no witness' : `${processName(names, witness)} is not a witness`;
+  const reason = whyBroken(excerpt, excerpt.steps[i]!.index, names);
   return `The first link with ≁ is invalid, because ${reason}.`;
+}
+
+/** Why the link to the execution with this index is invalid, as a clause. */
+export function whyBroken(excerpt: Excerpt, index: bigint, names: Names): string {
+  const { witness } = linkTo(
+    excerpt,
+    excerpt.steps.findIndex((it) => it.index === index),
+  ).relation;
+  return witness === undefined
+    ? 'it has no witness'
+    : `${processName(names, witness)} is not a witness`;
 }
 
 /**
@@ -293,10 +308,9 @@ function titleOf(step: NumberedStep): string {
   return shortName(step) ?? `execution ${step.index}`;
 }
 
-function longName({ name, index }: NumberedStep): readonly string[] {
-  return name === undefined || name.length <= MAX_NAME_LENGTH
-    ? []
-    : [`execution ${index}: ${name}`];
+function longName(step: NumberedStep): readonly string[] {
+  const { name = '', index } = step;
+  return name.length <= MAX_NAME_LENGTH || ownName(step) ? [] : [`execution ${index}: ${name}`];
 }
 
 /** How execution `i` relates to the previous one, and which processes can distinguish them. */

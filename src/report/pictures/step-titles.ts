@@ -5,38 +5,69 @@ import { compare } from '../../lower-bound/link/comparison.js';
 import { shortNotation } from '../../lower-bound/link/execution-summary.js';
 import { linkReason } from '../../lower-bound/link/link-reason.js';
 import { changeSentences } from '../../lower-bound/link/reason-sentences.js';
-import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import type { Names } from '../../text/names.js';
 
 /** A longer name, such as a path through the lemmas, is not used as a title. */
 export const MAX_NAME_LENGTH = 20;
 
+/** Notation may be longer, because it has no shorter form. */
+const MAX_NOTATION_LENGTH = 40;
+
 /** A title describes a change only if that takes a few lines, and is quick to compute. */
 const [MAX_CHANGE_LENGTH, MAX_DESCRIBED_PROCESSES] = [70, 10];
 
-/** The execution's own name if it fits above a diagram, or else its textbook name. */
-export function shortName({ name, index, execution }: NumberedStep): string | undefined {
-  const isUsable = name !== undefined && name.length <= MAX_NAME_LENGTH && name !== String(index);
-  return isUsable ? name : textbookNameOf(execution);
+/** The execution's own name, if it fits above a diagram. */
+export function ownName({ name, index, isNotation }: NumberedStep): string | undefined {
+  const limit = isNotation ? MAX_NOTATION_LENGTH : MAX_NAME_LENGTH;
+  return name !== undefined && name.length <= limit && name !== String(index) ? name : undefined;
+}
+
+export function shortName(step: NumberedStep): string | undefined {
+  return ownName(step) ?? textbookNameOf(step.execution);
+}
+
+/** The names in a row. Textbook names are added only if that leaves no execution unnamed. */
+export function rowNames({ steps }: Excerpt): readonly (string | undefined)[] {
+  const all = steps.map(shortName);
+  return all.includes(undefined) ? steps.map(ownName) : all;
 }
 
 /**
- * The title of execution `i` in a row: its name, or else its number and what its link changes.
- * @param isAfterBlank whether the previous execution is blank, so that the change is a secret
+ * The title of an unnamed execution in a row: its number, and what has changed since `before`.
+ * Without `before`, it shows the notation instead.
  */
-export function stepTitle(
-  { model, steps }: Excerpt,
-  i: number,
-  names: Names = DEFAULT_NAMES,
-  isAfterBlank = false,
+export function numberedTitle(
+  model: Model,
+  before: NumberedStep | undefined,
+  step: NumberedStep,
+  names: Names,
 ): string {
-  const [before, step] = [isAfterBlank ? undefined : steps[i - 1], steps[i]!];
-  const name = shortName(step);
-  if (name !== undefined) return name;
   const words =
     before && !step.gap
       ? changeText(model, before, step, names)
       : shortNotation(step.execution, names);
   return words === undefined ? String(step.index) : `${step.index}: ${words}`;
+}
+
+/** The endings of the comments in which `generate` says what a link changes. */
+const GENERATED_COMMENT = / (?:proposes \S+|is correct|in round \d+)$/;
+
+/** A file does not record who wrote a comment, so generated ones are recognised by their words. */
+export function isGeneratedComment(name = ''): boolean {
+  return GENERATED_COMMENT.test(name);
+}
+
+/**
+ * Drops a file's generated comments if the figure has other names than the file.
+ * @param first the number of the first process in the file
+ */
+export function withoutStaleLabels(excerpt: Excerpt, names: Names, first = 0): Excerpt {
+  const isRenamed = (names.first ?? 0) !== first || names.processes || names.values;
+  if (!excerpt.hasLabels || !isRenamed) return excerpt;
+  const steps = excerpt.steps.map((it) =>
+    /\bp\d/.test(it.name ?? '') && isGeneratedComment(it.name) ? { ...it, name: undefined } : it,
+  );
+  return { ...excerpt, steps };
 }
 
 function changeText(
