@@ -20,6 +20,7 @@ import { option } from './framework/option.js';
 import { assertApplicable } from './framework/option-rules.js';
 import { performWithinLimit } from './framework/perform.js';
 import { OWN_FACTS } from './framework/result.js';
+import { ALWAYS_WHOLE } from './framework/subjects.js';
 import { FORMATS, type GenerateOptions } from './generate/options.js';
 import { assertBuilt, withExecutions } from './options/chain.js';
 import {
@@ -33,6 +34,7 @@ import {
   roundsOption,
   valuesOption,
 } from './options/model.js';
+import { numberBetween } from './options/number.js';
 import { formatOf, formatOption, outputOption } from './options/output.js';
 import {
   assertSimplicesAnswer,
@@ -88,6 +90,8 @@ export const declare: Declare = (command, context, toAction) => {
     );
   withExecutions(withQuestion(baseCommand))
     .addOption(shardOption('write only shard i of k').conflicts(['from', 'count']))
+    .addOption(numberingOption('--first <number>', 'in --between and in the output'))
+    .addOption(numberingOption('--first-process <number>', 'in the output only'))
     .addOption(formatOption(FORMATS))
     .addOption(outputOption())
     .addHelpText('after', HELP)
@@ -102,6 +106,13 @@ export const declare: Declare = (command, context, toAction) => {
       }),
     );
 };
+
+function numberingOption<const Flags extends string>(flags: Flags, where: string) {
+  return option(flags, `number of the first process ${where} (0 or 1; JSON always uses 0)`, {
+    group: 'chain',
+    notFor: ALWAYS_WHOLE,
+  }).argParser(numberBetween(0, 1));
+}
 
 /**
  * Generates one of four documents: the proof that Byzantine agreement needs n > 3f (windows), the

@@ -3,12 +3,11 @@ import { at, type Chain, Walk } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
 import { type ChainFormat, chainWriter } from '../../lower-bound/chain/format/write.js';
-import { type ChainHeading, heading } from '../../lower-bound/chain/heading.js';
+import { inNames } from '../../lower-bound/chain/name.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { type Shard, type Stretch, stretchOf } from '../../lower-bound/chain/shard/shard.js';
 import { normalizeModel } from '../../lower-bound/chain/variant.js';
 import type { Facts, Pieces } from '../../report/answer.js';
-import { renameProcesses } from '../../report/pictures/naming.js';
 import { exactNumber } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
 import type { ExecutionOptions } from '../options/chain.js';
@@ -19,6 +18,8 @@ interface ChainOutput extends ExecutionOptions {
   readonly shard?: Shard | undefined;
   /** The number of the first process in the text format. */
   readonly first?: number | undefined;
+  /** Takes precedence over `first`. */
+  readonly firstProcess?: number | undefined;
   /** The file that the text is for, or `-` for standard output. */
   readonly output?: string | undefined;
 }
@@ -67,11 +68,12 @@ function* chainChunks(
   options: ChainOutput,
   progress: (links: number) => void,
 ): Generator<Uint8Array> {
-  const { format, first = 0, names = format !== 'ndjson' && chain.outline !== undefined } = options;
+  const first = options.firstProcess ?? options.first ?? 0;
+  const { format, names = format !== 'ndjson' && chain.outline !== undefined } = options;
   const chunkSize = (options.output ?? '-') === '-' ? PIPE_CHUNK_SIZE : FILE_CHUNK_SIZE;
   const isText = format === 'chain';
   const writer = isText ? new TextWriter(first) : chainWriter(format);
-  const walk = new Walk(isText && first !== 0 ? withTitlesFrom(chain, first) : chain, from);
+  const walk = new Walk(isText && first !== 0 ? inNames(chain, { first }) : chain, from);
   const write = (execution: Execution, witness: number | undefined): void => {
     if (names && writer instanceof TextWriter) writer.outlined(execution, witness, walk.heading);
     else writer.execution(execution, witness, names ? walk.name : undefined);
@@ -89,12 +91,4 @@ function* chainChunks(
   }
   writer.end();
   yield writer.take();
-}
-
-/** Numbers the processes in a chain's outline from `first`. The author's labels stay intact. */
-function withTitlesFrom(chain: Chain, first: number): Chain {
-  const renamed = ({ title, parent }: ChainHeading): ChainHeading =>
-    heading(renameProcesses(title, { first }), parent && renamed(parent));
-  const { outline } = chain;
-  return { ...chain, outline: outline && ((path, link) => renamed(outline(path, link))) };
 }

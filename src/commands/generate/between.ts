@@ -37,22 +37,26 @@ export async function betweenText(
   const model = withRequiredProblem(modelOf(options), options);
   if (strategy === 'short')
     throw usageError('--between cannot be used with --strategy short', 'use textbook or shortest');
-  const ends = endsIn(options.between!, model);
+  const { first = 0 } = options;
+  const ends = endsIn(options.between!, model, first);
   const connection = await connect(context, model, ends, strategy);
   if (connection.kind === 'connected') return chainText(connection.chain, { ...options, format });
-  const names = { ends: [briefExecution(ends[0]), briefExecution(ends[1])], first: 0 } as const;
+  const names = {
+    ends: [briefExecution(ends[0], first), briefExecution(ends[1], first)],
+    first,
+  } as const;
   throw new CommandError({ at: undefined, ...explainNoChain(connection, model, names) });
 }
 
 type Ends = readonly [from: Execution, to: Execution];
 
-function endsIn(texts: readonly string[], model: Model): Ends {
+function endsIn(texts: readonly string[], model: Model, first: number): Ends {
   if (texts.length !== 2)
     throw usageError(
       `--between takes two executions, but got ${texts.length}`,
       'quote an execution that contains spaces, as in --between "011 p0@1" 011',
     );
-  const [from, to] = texts.map((text) => parseEndpoint(text, '--between', 0, model)!);
+  const [from, to] = texts.map((text) => parseEndpoint(text, '--between', first, model)!);
   return [from!, to!];
 }
 

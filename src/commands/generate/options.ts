@@ -11,6 +11,7 @@ export interface GenerateOptions extends ModelOptions, ExecutionOptions, Questio
   readonly agreement?: number | undefined;
   readonly strategy: Strategy | 'shortest';
   readonly between?: readonly string[] | undefined;
+  readonly first?: number | undefined;
   readonly shard?: Shard | undefined;
   readonly format?: (typeof FORMATS)[number] | undefined;
   readonly output: string;

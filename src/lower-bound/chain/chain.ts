@@ -1,5 +1,6 @@
 import type { Crash, Execution, Omission, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { withFailures } from '../failures/omissions.js';
 import {
   type Change,
@@ -35,6 +36,11 @@ export interface Chain {
    * @internal
    */
   readonly label?: (execution: Execution, path: readonly WalkLevel[]) => string | undefined;
+  /**
+   * What the names of the executions call processes and values. Use `inNames` to set it.
+   * @internal
+   */
+  readonly names?: Names | undefined;
   /** How to write an execution in a model that forbids some notations. */
   readonly spelling?: ((execution: Execution) => Execution) | undefined;
 }
@@ -62,7 +68,11 @@ export interface Place {
  * Gives an execution its heading. `link` is the link at the end of the path, or undefined for the
  * first execution.
  */
-export type HeadingOf = (path: readonly WalkLevel[], link: Link | undefined) => ChainHeading;
+export type HeadingOf = (
+  path: readonly WalkLevel[],
+  link: Link | undefined,
+  names: Names,
+) => ChainHeading;
 
 /** A place that caches its derivation's parts and heading while a walk is inside it. */
 export class WalkLevel implements Place {
@@ -148,7 +158,8 @@ export class Walk {
   get heading(): ChainHeading {
     const label = this.#label;
     if (label !== undefined) return heading(label);
-    return this.#chain.outline?.(this.#frames, this.#link) ?? heading(this.name);
+    const { outline, names = DEFAULT_NAMES } = this.#chain;
+    return outline?.(this.#frames, this.#link, names) ?? heading(this.name);
   }
 
   /** Advances by one link. At the end of the chain, it stays there and returns undefined. */

@@ -1,5 +1,6 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { processName } from '../../text/names.js';
 import { allPropose } from '../failures/omissions.js';
 import type { Chain } from './chain.js';
 import {
@@ -12,7 +13,7 @@ import {
   reverse,
 } from './derivation.js';
 import { type ChainNaming, PATH_NAMES, textbookNames } from './name.js';
-import { messageTitle, silenceTitle } from './step-titles.js';
+import { messageTitle, silenceTitle, titled } from './step-titles.js';
 
 /**
  * The textbook chain from α^0 to α^n under crashes, for 0 ≤ rounds ≤ min(f, n−2). For each process
@@ -33,7 +34,7 @@ export function earlyUniformChain(model: Model, e: number): Chain {
   const recursion = new TextbookLemmas(model.n, e + 1, true);
   const chain = chainOfTurns(model, (i) => recursion.turn(i), PATH_NAMES);
   const title = `α^0 to α^n: uniform agreement needs e+2 rounds (e=${e})`;
-  return { ...chain, derivation: { ...(chain.derivation as Lemma), title } };
+  return { ...chain, derivation: { ...(chain.derivation as Lemma), ...titled(() => title) } };
 }
 
 /**
@@ -48,7 +49,7 @@ export function chainOfTurns(
 ): Chain {
   const { n, rounds } = model;
   const turns = Array.from({ length: n }, (_, i) => turnOf(i));
-  const derivation = lemmaOf('α^0 to α^n', turns);
+  const derivation = lemmaOf(() => 'α^0 to α^n', turns);
   const names = rounds === 1 ? textbookNames(n) : naming;
   return { model, start: allPropose(n, 0), derivation, ...names };
 }
@@ -99,9 +100,16 @@ export class TextbookLemmas {
       crashChange(p, undefined, { process: p, round, reaches: [q] }),
       crashChange(q, undefined, { process: q, round: round + 1, reaches: [] }),
     ];
-    const title = `hide p${p} behind p${q}`;
-    const link: Link = { kind: 'link', changes, witness: q, title: `p${q} decides and crashes` };
-    return { kind: 'lemma', title, length: 1n, effect: changes, parts: () => [link] };
+    const title = titled(
+      (names) => `hide ${processName(names, p)} behind ${processName(names, q)}`,
+    );
+    const link: Link = {
+      kind: 'link',
+      changes,
+      witness: q,
+      ...titled((names) => `${processName(names, q)} decides and crashes`),
+    };
+    return { kind: 'lemma', ...title, length: 1n, effect: changes, parts: () => [link] };
   }
 
   #hideLength(round: number, alive: number): bigint {
@@ -125,6 +133,7 @@ export class TextbookLemmas {
     return {
       kind: 'lemma',
       title: silenceTitle(p, round),
+      wording: (names) => silenceTitle(p, round, names),
       length: this.silenceLength(round, alive.length),
       effect: [crashChange(p, undefined, { process: p, round, reaches: [] })],
       until: (i) => this.#silenceUntil(p, round, alive, i),
@@ -171,6 +180,7 @@ export class TextbookLemmas {
     return {
       kind: 'lemma',
       title: messageTitle('lose', p, q, round),
+      wording: (names) => messageTitle('lose', p, q, round, names),
       length: 2n * hiding.length + 1n,
       effect: link.changes,
       parts: () => [hiding, link, reverse(hiding)],

@@ -1,26 +1,9 @@
-import type { Crash, Omission, Value } from '../../kernel/model/execution.js';
-import { lostBy } from '../failures/omissions.js';
-import { messageTitle, oppositeTitle } from './step-titles.js';
+import type { Crash } from '../../kernel/model/execution.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import { type Change, changeTitle } from './change.js';
+import { oppositeTitle, titled, type Wording } from './step-titles.js';
 
-/**
- * One change that a link makes: to a process's input, to its crash (undefined means no crash), or
- * to the omissions of all processes. `receiver` is set if the change only removes or restores the
- * message from `process` to that receiver.
- */
-export type Change =
-  | { readonly kind: 'input'; readonly process: number; readonly from: Value; readonly to: Value }
-  | {
-      readonly kind: 'omissions';
-      readonly from: readonly Omission[];
-      readonly to: readonly Omission[];
-    }
-  | {
-      readonly kind: 'crash';
-      readonly process: number;
-      readonly receiver: number | undefined;
-      readonly from: Crash | undefined;
-      readonly to: Crash | undefined;
-    };
+export type { Change };
 
 /**
  * One link of a chain, which applies all of `changes` (at least one) at once. `witness` has the
@@ -32,6 +15,11 @@ export interface Link {
   readonly witness: number;
   /** A title for links that their changes do not describe well. */
   readonly title?: string | undefined;
+  /**
+   * The title in other names, if it mentions processes or values.
+   * @internal
+   */
+  readonly wording?: Wording | undefined;
 }
 
 /** A derivation run backwards. */
@@ -48,6 +36,11 @@ export interface Reversal {
 export interface Lemma {
   readonly kind: 'lemma';
   readonly title: string;
+  /**
+   * The title in other names, if it mentions processes or values.
+   * @internal
+   */
+  readonly wording?: Wording | undefined;
   readonly length: bigint;
   readonly effect: readonly Change[];
   /** The net change before part `i`, if the lemma can compute it without visiting those parts. */
@@ -88,10 +81,10 @@ export function totalLength(parts: readonly Derivation[]): bigint {
 }
 
 /** The lemma that consists of these parts, of which there must be at least one. */
-export function lemmaOf(name: string, parts: readonly Derivation[]): Lemma {
+export function lemmaOf(wording: Wording, parts: readonly Derivation[]): Lemma {
   return {
     kind: 'lemma',
-    title: name,
+    ...titled(wording),
     length: totalLength(parts),
     effect: netChanges(parts.flatMap(effect)),
     parts: () => parts,
@@ -118,9 +111,14 @@ export function reverse(derivation: Derivation): Derivation {
   return derivation.kind === 'lemma' ? { kind: 'reversal', of: derivation } : derivation.of;
 }
 
-function reverseLink({ changes, witness, title }: Link): Link {
-  const link: Link = { kind: 'link', changes: inverted(changes), witness };
-  return title === undefined ? link : { ...link, title: oppositeTitle(title) };
+function reverseLink(forwards: Link): Link {
+  const link: Link = {
+    kind: 'link',
+    changes: inverted(forwards.changes),
+    witness: forwards.witness,
+  };
+  if (forwards.title === undefined) return link;
+  return { ...link, ...titled((names) => oppositeTitle(titleIn(forwards, names))) };
 }
 
 /** Returns a derivation's net changes, in order. */
@@ -131,78 +129,18 @@ export function effect(derivation: Derivation): readonly Change[] {
 
 /** Returns a derivation's title: the name of its lemma, or what its single link changes. */
 export function title(derivation: Derivation): string {
-  if (derivation.kind === 'lemma') return derivation.title;
-  if (derivation.kind === 'reversal') return oppositeTitle(derivation.of.title);
-  const { changes } = derivation;
+  return titleIn(derivation, DEFAULT_NAMES);
+}
+
+/** Like `title`, in the reader's names. */
+export function titleIn(derivation: Derivation, names: Names): string {
+  if (derivation.kind === 'reversal') return oppositeTitle(titleIn(derivation.of, names));
+  if (names !== DEFAULT_NAMES && derivation.wording) return derivation.wording(names);
   if (derivation.title !== undefined) return derivation.title;
-  return changes.length === 1 ? changeTitle(changes[0]!) : changes.map(changeTitle).join(', ');
-}
-
-export function changeTitle(change: Change): string {
-  if (change.kind === 'omissions') return omissionsTitle(change.from, change.to);
-  const { process } = change;
-  if (change.kind === 'input') return `p${process} proposes ${change.to}`;
-  const { receiver, from, to } = change;
-  if (receiver !== undefined) return receiverTitle(process, receiver, from, to);
-  if (to === undefined) return `p${process} is correct`;
-  if (from?.round !== to.round) return `p${process} crashes in round ${to.round}`;
-  const [lost, regained] = [except(from.reaches, to.reaches), except(to.reaches, from.reaches)];
-  return [
-    ...receivers('lose', process, lost, to.round),
-    ...receivers('restore', process, regained, to.round),
-  ].join(', ');
-}
-
-/** A message is lost in the round of the new crash, and restored in that of the old one. */
-function receiverTitle(
-  process: number,
-  receiver: number,
-  from: Crash | undefined,
-  to: Crash | undefined,
-): string {
-  return removesMessages(from, to)
-    ? messageTitle('lose', process, receiver, to!.round)
-    : messageTitle('restore', process, receiver, from!.round);
-}
-
-/**
- * Lists the messages that are lost or restored when the omissions `from` are replaced with `to`.
- */
-function omissionsTitle(from: readonly Omission[], to: readonly Omission[]): string {
-  const [before, after] = [lossesOf(from), lossesOf(to)];
-  const lost = [...after].filter((loss) => !before.has(loss)).map((loss) => `lose ${loss}`);
-  const regained = [...before].filter((loss) => !after.has(loss)).map((loss) => `restore ${loss}`);
-  const titles = [...lost, ...regained];
-  // If the same messages are lost, only the processes that are blamed for them have changed.
-  return titles.length === 0 ? 'others omit' : titles.join(', ');
-}
-
-function lossesOf(omissions: readonly Omission[]): ReadonlySet<string> {
-  return new Set(
-    omissions.flatMap((it) => lostBy(it).map(([p, q]) => `p${p}→p${q} in round ${it.round}`)),
-  );
-}
-
-function except(some: readonly number[], others: readonly number[]): readonly number[] {
-  return some.filter((p) => !others.includes(p));
-}
-
-function receivers(
-  word: string,
-  process: number,
-  list: readonly number[],
-  round: number,
-): readonly string[] {
-  const names = list.map((q) => `p${q}`).join(',');
-  return list.length === 0 ? [] : [`${word} p${process}→${names} in round ${round}`];
-}
-
-/** Whether replacing one crash with the other removes messages. */
-function removesMessages(from: Crash | undefined, to: Crash | undefined): boolean {
-  if (from === undefined || to === undefined) return from === undefined;
-  return (
-    to.round < from.round || (to.round === from.round && to.reaches.length < from.reaches.length)
-  );
+  const changes = effect(derivation);
+  return changes.length === 1
+    ? changeTitle(changes[0]!, names)
+    : changes.map((it) => changeTitle(it, names)).join(', ');
 }
 
 /** Returns a derivation's parts in order. A link has none. */

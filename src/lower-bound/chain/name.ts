@@ -1,5 +1,6 @@
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { type Chain, type HeadingOf, levelOf, type Place, type WalkLevel } from './chain.js';
-import { type Link, title } from './derivation.js';
+import { type Link, title, titleIn } from './derivation.js';
 import { type ChainHeading, fullName, heading } from './heading.js';
 import { silenceTitle } from './step-titles.js';
 import { textbookNameOf } from './textbook-name.js';
@@ -37,17 +38,17 @@ export function textbookNames(n: number): ChainNaming {
  * 1 … 3 · lose p2→p5 in round 2`. It begins with β^i once p_i's input is 1. The link that flips
  * the input leads to β_(n−1)^i if p_i is silent, and the last link of a turn to α^(i+1).
  */
-export const PATH_NAMES: ChainNaming = namedBy((path, link) => {
+export const PATH_NAMES: ChainNaming = namedBy((path, link, names) => {
   const i = path[0]!.index;
   if (endsFrom(path, 1)) return heading(`α^${i + 1}`);
   const phase = path[2];
   if (phase === undefined) {
     const isSilent = title(path[1]!.parts.at(0)!) === silenceTitle(i, 1);
-    return heading(isSilent ? `β_${path[0]!.parts.length - 1}^${i}` : title(link));
+    return heading(isSilent ? `β_${path[0]!.parts.length - 1}^${i}` : titleIn(link, names));
   }
   const letter = phase.derivation.kind === 'lemma' ? 'α' : 'β';
-  phase.heading ??= heading(title(phase.derivation), heading(`${letter}^${i}`));
-  return stepHeading(path, link);
+  phase.heading ??= heading(titleIn(phase.derivation, names), heading(`${letter}^${i}`));
+  return stepHeading(path, link, names);
 });
 
 /** For a chain with any ends: the textbook's name if there is one, and otherwise the path. */
@@ -60,8 +61,8 @@ export const EXECUTION_NAMES: ChainNaming = {
 export const PROOF_NAMES: ChainNaming = namedBy(stepHeading);
 
 /** Like `PROOF_NAMES`, but the last execution is called α^n. */
-export const LEMMA_NAMES: ChainNaming = namedBy((path, link) =>
-  endsFrom(path, 0) ? heading('α^n') : stepHeading(path, link),
+export const LEMMA_NAMES: ChainNaming = namedBy((path, link, names) =>
+  endsFrom(path, 0) ? heading('α^n') : stepHeading(path, link, names),
 );
 
 /**
@@ -69,38 +70,47 @@ export const LEMMA_NAMES: ChainNaming = namedBy((path, link) =>
  * loss, the path to the flip takes part 1 at every depth. So the first level at which a path takes
  * another part tells whether its link comes before the flip (α) or after it (β).
  */
-export const CHANGE_NAMES: ChainNaming = namedBy((path, link) => {
+export const CHANGE_NAMES: ChainNaming = namedBy((path, link, names) => {
   const i = path[0]!.index;
   if (endsFrom(path, 1)) return heading(`α^${i + 1}`);
   const side = path.find((level, depth) => depth > 0 && level.index !== 1);
-  return heading(title(link), heading(`${side?.index === 0 ? 'α' : 'β'}^${i}`));
+  return heading(titleIn(link, names), heading(`${side?.index === 0 ? 'α' : 'β'}^${i}`));
 });
 
 /** `headingOf` names every execution but the first. */
 function namedBy(
-  headingOf: (path: readonly WalkLevel[], link: Link) => ChainHeading,
+  headingOf: (path: readonly WalkLevel[], link: Link, names: Names) => ChainHeading,
   first = 'α^0',
 ): ChainNaming {
-  const outline: HeadingOf = (path, link) => (link ? headingOf(path, link) : heading(first));
-  const name = (places: readonly Place[]): string => {
+  const outline: HeadingOf = (path, link, names) =>
+    link ? headingOf(path, link, names) : heading(first);
+  return { name: nameFrom(outline, DEFAULT_NAMES), outline };
+}
+
+/** The same chain, with the reader's names for processes and values in its executions' names. */
+export function inNames(chain: Chain, names: Names): Chain {
+  return chain.outline ? { ...chain, names, name: nameFrom(chain.outline, names) } : chain;
+}
+
+function nameFrom(outline: HeadingOf, names: Names): Chain['name'] {
+  return (places: readonly Place[]): string => {
     const path = places.map(levelOf);
     const last = path.at(-1);
     const part = last && last.index >= 0 ? last.parts.at(last.index) : undefined;
-    return fullName(outline(path, part as Link | undefined));
+    return fullName(outline(path, part as Link | undefined, names));
   };
-  return { name, outline };
 }
 
 /** A link's heading below those of its lemmas, which are cached. The whole chain has none. */
-function stepHeading(path: readonly WalkLevel[], link: Link): ChainHeading {
+function stepHeading(path: readonly WalkLevel[], link: Link, names: Names): ChainHeading {
   let depth = path.length - 1;
   while (depth > 0 && path[depth]!.heading === undefined) depth--;
   let parent = path[depth]!.heading;
   for (depth++; depth < path.length; depth++) {
-    parent = heading(title(path[depth]!.derivation), parent);
+    parent = heading(titleIn(path[depth]!.derivation, names), parent);
     path[depth]!.heading = parent;
   }
-  return heading(title(link), parent);
+  return heading(titleIn(link, names), parent);
 }
 
 /** Whether the path takes the last part at every depth from `from` on. */

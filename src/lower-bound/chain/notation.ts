@@ -410,7 +410,8 @@ export function quotedExecution(execution: Execution, first = 0): string {
   return quotedNamed(execution, { first });
 }
 
-function truncatedNotation(execution: Execution, names: Names): string {
+/** Like `briefExecution`, in the reader's names. */
+export function truncatedNotation(execution: Execution, names: Names): string {
   const text = formatNamed(execution, names, MAX_LENGTH / MIN_WORD_LENGTH);
   return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
 }

@@ -1,7 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { INDEX, type IndexValues, indexValue, unknownVariable } from './index-expression.js';
-import { briefExecution, others } from './notation.js';
+import { others, truncatedNotation } from './notation.js';
 
 /*
  * The textbook's names for executions. α^i is the failure-free execution in which the first i
@@ -137,8 +138,8 @@ export function textbookNameOf({ inputs, crashes, omissions = [] }: Execution): 
 }
 
 /** What a title calls an execution. */
-export function nameOrNotation(execution: Execution): string {
-  return textbookNameOf(execution) ?? briefExecution(execution);
+export function nameOrNotation(execution: Execution, names: Names = DEFAULT_NAMES): string {
+  return textbookNameOf(execution) ?? truncatedNotation(execution, names);
 }
 
 function namesHint({ n, rounds }: NamedModel): string {

@@ -1,10 +1,10 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { changeTitle } from '../chain/change.js';
 import { linkTo } from '../chain/changes-between.js';
 import { TextbookLemmas } from '../chain/crash-chain.js';
 import {
   type Change,
-  changeTitle,
   crashChange,
   type Derivation,
   effect,
@@ -14,9 +14,10 @@ import {
   length,
   netChanges,
   reverse,
-  title,
+  titleIn,
   totalLength,
 } from '../chain/derivation.js';
+import { titled, type Wording } from '../chain/step-titles.js';
 import { faultyIn } from '../failures/omissions.js';
 import { criticalRound, normalForm, silent, upTo } from './critical-round.js';
 
@@ -41,7 +42,7 @@ interface Ends {
 
 /** Changes in one round, of which process `noticers[i]` notices the i-th. Inputs are round 0. */
 interface Sweep {
-  readonly title: string;
+  readonly title: Wording;
   readonly round: number;
   readonly noticers: readonly number[];
   /** The net effect of the changes from `from` up to, but excluding, `to`. */
@@ -82,7 +83,7 @@ export class CrashPaths {
       to: to.inputs[p]!,
     });
     return this.#shortest(differing, ends, (noticers) => ({
-      title: 'change the inputs',
+      title: () => 'change the inputs',
       round: 0,
       noticers,
       changes: (i, j) => noticers.slice(i, j).map(flip),
@@ -150,7 +151,7 @@ export class CrashPaths {
       return reachesAll ? this.#hiding(process, round + 1)[0] : { process, round, reaches };
     };
     return this.#shortest(differing, ends, (noticers) => ({
-      title: changeTitle(crashChange(process, from, to)),
+      title: (names) => changeTitle(crashChange(process, from, to), names),
       round,
       noticers,
       changes: (i, j) => {
@@ -198,7 +199,7 @@ export class CrashPaths {
     const links = (i: number): bigint => (i === 0 || i === last ? length(at(i)) : middle);
     return {
       kind: 'lemma',
-      title: sweep.title,
+      ...titled(sweep.title),
       length: length(opening) + BigInt(last - 1) * middle + length(closing),
       effect: netChanges([...effect(opening), ...sweep.changes(1, last), ...effect(closing)]),
       parts: () => ({ length: last + 1, at, links }),
@@ -215,7 +216,7 @@ export class CrashPaths {
       link,
       ...this.#replace({ ...ends, before: hiding }),
     ];
-    return parts.length === 1 ? link : lemmaOf(title(link), parts);
+    return parts.length === 1 ? link : lemmaOf((names) => titleIn(link, names), parts);
   }
 
   /** The crash that silences p from `round` on. None is needed after the last round. */

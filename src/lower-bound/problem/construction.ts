@@ -73,8 +73,8 @@ function turnOf(whole: Chain, i: number): Chain {
     parts: () => [turn],
   };
   const root = new WalkLevel(whole.derivation, i + 1);
-  const outline: HeadingOf = (path, link) =>
-    link ? whole.outline!([root, ...path.slice(1)], link) : heading(`α^${i}`);
+  const outline: HeadingOf = (path, link, names) =>
+    link ? whole.outline!([root, ...path.slice(1)], link, names) : heading(`α^${i}`);
   return {
     ...whole,
     start: { inputs: whole.start.inputs.map((_, p) => Number(p < i)), crashes: [] },

@@ -1,9 +1,11 @@
 import type { Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { processRanges } from '../../text/list.js';
+import type { Names } from '../../text/names.js';
 import type { Chain } from '../chain/chain.js';
 import { type Change, type Lemma, type Link, reverse } from '../chain/derivation.js';
 import { LEMMA_NAMES } from '../chain/name.js';
+import { titled } from '../chain/step-titles.js';
 import { allPropose } from '../failures/omissions.js';
 
 /**
@@ -17,7 +19,7 @@ export function twoHalvesChain(model: Model): Chain {
   const { n, rounds } = model;
   const all = Array.from({ length: n }, (_, p) => p);
   const halves = [all.filter((p) => 2 * p < n), all.filter((p) => 2 * p >= n)] as const;
-  const names = halves.map((half) => processRanges(half).join());
+  const halfName = (i: number, names: Names): string => processRanges(halves[i % 2]!, names).join();
   const last = 2 * rounds;
 
   /** Cut i drops the messages that half i mod 2 sends in its round. */
@@ -36,7 +38,9 @@ export function twoHalvesChain(model: Model): Chain {
     kind: 'link',
     changes: change(omissions(i), omissions(i + 1)),
     witness: halves[i % 2]![0]!,
-    title: `lose ${names[i % 2]}→${names[1 - (i % 2)]} in round ${roundOf(i)}`,
+    ...titled(
+      (names) => `lose ${halfName(i, names)}→${halfName(i + 1, names)} in round ${roundOf(i)}`,
+    ),
   });
   const partition: Lemma = {
     kind: 'lemma',
@@ -54,7 +58,7 @@ export function twoHalvesChain(model: Model): Chain {
       ...change(omissions(last, half), omissions(last, 1 - half)),
     ],
     witness: halves[1 - half]![0]!,
-    title: `change the inputs of ${names[half]}`,
+    ...titled((names) => `change the inputs of ${halfName(half, names)}`),
   });
 
   const flips = [flip(1), flip(0)];

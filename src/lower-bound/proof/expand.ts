@@ -3,6 +3,7 @@ import type { Crash } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { Case, ProofAccepted } from '../../kernel/proof/verdict.js';
+import { type Names, processName } from '../../text/names.js';
 import { type IterableChain, iterable } from '../chain/chain.js';
 import { crashesBetween } from '../chain/changes-between.js';
 import {
@@ -11,9 +12,10 @@ import {
   type Lemma,
   type Parts,
   reverse,
-  title,
+  titleIn,
 } from '../chain/derivation.js';
 import { PROOF_NAMES } from '../chain/name.js';
+import { titled, type Wording } from '../chain/step-titles.js';
 import { allPropose } from '../failures/omissions.js';
 import {
   type AppliedLemma,
@@ -53,7 +55,7 @@ class Expansion {
   theorem(): Lemma {
     const alive = Array.from({ length: this.#model.n }, (_, p) => p);
     const applied = { lemma: undefined, processes: [], round: 1, numbers: [], alive };
-    return this.#sequence('α^0 to the end', [], this.#stepsOf(applied));
+    return this.#sequence(() => 'α^0 to the end', [], this.#stepsOf(applied));
   }
 
   #stepsOf(applied: AppliedLemma): readonly BodyStep[] {
@@ -61,12 +63,12 @@ class Expansion {
   }
 
   /** A named sequence of steps. `from` lists the failures before them. */
-  #sequence(title: string, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
+  #sequence(title: Wording, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
     const until = (i: number) => changesOf(from, steps.slice(0, i));
     const parts = this.#partsOf(steps);
     return {
       kind: 'lemma',
-      title,
+      ...titled(title),
       length: linksOf(steps),
       get effect() {
         return until(steps.length);
@@ -96,20 +98,24 @@ class Expansion {
     const inside = steps();
     if (inside.length === 1) return this.#derivation(inside[0]!.action);
     const link = inside.map(({ action }) => action).find((action) => action.kind === 'link')?.link;
-    return this.#sequence(link === undefined ? `p${process}` : title(link), from, inside);
+    return this.#sequence(
+      (names) => (link === undefined ? processName(names, process) : titleIn(link, names)),
+      from,
+      inside,
+    );
   }
 
   #lemma(applied: AppliedLemma): Lemma {
     const { lemma, processes, round, numbers } = applied;
     const from = crashesOf(lemma!.from, applied, this.#model);
-    const subject = [
-      ...processes.map((p) => `p${p}`),
+    const subject = (names: Names): readonly string[] => [
+      ...processes.map((p) => processName(names, p)),
       ...(numbers.length === 0 ? [] : [`(${numbers.join(', ')})`]),
     ];
     const steps = once(() => this.#stepsOf(applied));
     return {
       kind: 'lemma',
-      title: `${[lemma!.name, ...subject].join(' ')} from round ${round}`,
+      ...titled((names) => `${[lemma!.name, ...subject(names)].join(' ')} from round ${round}`),
       length: this.#lengthOf(applied),
       effect: crashesBetween(from, crashesOf(lemma!.to, applied, this.#model)),
       until: (i) => changesOf(from, steps().slice(0, i)),

@@ -1,12 +1,13 @@
 import { LazyList } from '../../../collections/lazy.js';
-import { names, type Processes, type SilencedSet, union, without } from './silenced-set.js';
+import { groupName, messagesName, type Wording } from '../step-titles.js';
+import { type Processes, type SilencedSet, union, without } from './silenced-set.js';
 import type { Split } from './split.js';
 import { crashesOfRound, noCrashes, type RoundCrashes, type TurnCrashes } from './turn-crashes.js';
 
 /** A turn and its act, which either changes the previous round's crashes or flips inputs. */
 export interface PlannedAct {
   readonly turn: SilencedSet;
-  readonly title: string;
+  readonly title: Wording;
   readonly before: () => RoundCrashes;
   readonly after: () => RoundCrashes;
 }
@@ -15,7 +16,7 @@ export interface PlannedAct {
 export interface DraftedAct {
   readonly silent: Processes;
   readonly turn?: SilencedSet;
-  readonly title: string;
+  readonly title: Wording;
   readonly after: () => RoundCrashes;
 }
 
@@ -78,11 +79,11 @@ export class ActPlanner {
   loss(k: number, turn: SilencedSet, silentEarlier: Processes, i: number): DraftedAct {
     if (i === this.split.groups(k) - 1) {
       const nested = this.crashes.nestedTurn(k, turn);
-      return { silent: nested.silent, turn: nested, title: '', after: noCrashes };
+      return { silent: nested.silent, turn: nested, title: () => '', after: noCrashes };
     }
     const group = this.crashes.groupOrder(k, turn).lose(i);
-    const senders = names(without(turn.silent, turn.before));
-    const title = `lose ${senders}→${names(group)} in round ${k}`;
+    const senders = without(turn.silent, turn.before);
+    const title: Wording = (names) => `lose ${messagesName(senders, group, k, names)}`;
     return {
       silent: union(turn.silent, group),
       title,
@@ -98,7 +99,7 @@ export class ActPlanner {
     const after = () => this.crashes.regained(k, turn, silentEarlier, i + 1);
     if (i > 0) return this.#regainOf(k, turn, i, after);
     const nested = this.crashes.nestedTurn(k, turn);
-    return { silent: nested.silent, turn: nested, title: '', after };
+    return { silent: nested.silent, turn: nested, title: () => '', after };
   }
 
   lastRegain(k: number, turn: SilencedSet, after: () => RoundCrashes): DraftedAct {
@@ -107,8 +108,8 @@ export class ActPlanner {
 
   #regainOf(k: number, turn: SilencedSet, i: number, after: () => RoundCrashes): DraftedAct {
     const group = this.crashes.groupOrder(k, turn).regain(i);
-    const senders = names(without(turn.silent, turn.after));
-    const title = `restore ${senders}→${names(group)} in round ${k}`;
+    const senders = without(turn.silent, turn.after);
+    const title: Wording = (names) => `restore ${messagesName(senders, group, k, names)}`;
     return { silent: union(turn.silent, group), title, after };
   }
 
@@ -129,7 +130,11 @@ export class ActPlanner {
     const first = this.loss(k, next, silentEarlier, 0);
     if (this.split.canSwap(k, incoming.length))
       return [
-        { ...first, title: `${names(incoming)} in place of ${names(outgoing)} in round ${k}` },
+        {
+          ...first,
+          title: (names) =>
+            `${groupName(incoming, names)} in place of ${groupName(outgoing, names)} in round ${k}`,
+        },
       ];
     const staying = without(turn.silent, outgoing);
     return [

@@ -1,7 +1,9 @@
 import { once } from '../../../collections/lazy.js';
 import type { Crash } from '../../../kernel/model/execution.js';
+import { DEFAULT_NAMES } from '../../../text/names.js';
 import { crashesBetween } from '../changes-between.js';
 import type { Change, Lemma, Link, Parts } from '../derivation.js';
+import type { Wording } from '../step-titles.js';
 import { type Processes, without } from './silenced-set.js';
 
 /* Links and lemmas whose changes are only computed when a walk along the chain reaches them. */
@@ -14,7 +16,7 @@ export interface CrashesAndInputs {
 
 /** A link that is computed lazily. */
 export function link(
-  title: string | undefined,
+  title: Wording | undefined,
   changes: () => readonly Change[],
   witness: () => number,
 ): Link {
@@ -27,13 +29,14 @@ export function link(
     get witness() {
       return witness();
     },
-    title,
+    title: title?.(DEFAULT_NAMES),
+    wording: title,
   };
 }
 
 /** A lemma whose state before part i is `stateAt(i)`. `stateAt(count)` is its final state. */
 export function lemma(
-  title: string,
+  title: Wording,
   length: bigint,
   parts: () => Parts,
   stateAt: (i: number) => CrashesAndInputs,
@@ -49,7 +52,8 @@ export function lemma(
   const totalEffect = once(() => until(count));
   return {
     kind: 'lemma',
-    title,
+    title: title(DEFAULT_NAMES),
+    wording: title,
     length,
     get effect() {
       return totalEffect();

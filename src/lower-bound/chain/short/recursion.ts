@@ -1,11 +1,13 @@
 import { LazyList, once } from '../../../collections/lazy.js';
 import type { Crash } from '../../../kernel/model/execution.js';
 import { plural } from '../../../text/count.js';
+import { valueName } from '../../../text/names.js';
 import { crashesBetween } from '../changes-between.js';
 import { type Derivation, inSequence, type Lemma, type Parts } from '../derivation.js';
+import { groupName, type Wording } from '../step-titles.js';
 import { ActPlanner, type DraftedAct, type PlannedAct } from './acts.js';
 import { type CrashesAndInputs, flips, lemma, link, withoutFlips } from './lazy-lemma.js';
-import { names, type Processes, type SilencedSet, silencedSets, without } from './silenced-set.js';
+import { type Processes, type SilencedSet, silencedSets, without } from './silenced-set.js';
 import type { Split } from './split.js';
 import { noCrashes, TurnCrashes, type When } from './turn-crashes.js';
 
@@ -62,11 +64,13 @@ export class Recursion {
         const flip = this.#flip(turn, range(i * size, Math.min(size, n - i * size)));
         return i === blocks - 1 ? [approach, flip, this.#leave(1, turn)] : [approach, flip];
       });
-    return lemma('α^0 to α^n', length, parts, stateAt, 2 * blocks + 1);
+    return lemma(() => 'α^0 to α^n', length, parts, stateAt, 2 * blocks + 1);
   }
 
   #flip(turn: SilencedSet, flipping: Processes): Derivation {
-    const title = `${names(flipping)} ${plural(flipping.length, 'proposes', 'propose')} 1`;
+    const title: Wording = (names) =>
+      `${groupName(flipping, names)} ${plural(flipping.length, 'proposes', 'propose')} ` +
+      valueName(names, 1);
     const isFirstOrLast =
       this.split.rounds === 1 && (turn.before.length === 0 || turn.after.length === 0);
     return this.#act(
@@ -82,7 +86,7 @@ export class Recursion {
    * group j, and part 2j+1 is the act in which that group loses its messages.
    */
   #enter(k: number, turn: SilencedSet): Derivation {
-    const title = `silence ${names(turn.silent)} from round ${k}`;
+    const title: Wording = (names) => `silence ${groupName(turn.silent, names)} from round ${k}`;
     if (k === this.split.rounds)
       return link(
         title,
@@ -110,7 +114,7 @@ export class Recursion {
    * group j regains its messages, and part 2j leads away from that group's turn.
    */
   #leave(k: number, turn: SilencedSet): Derivation {
-    const title = `let ${names(turn.silent)} speak from round ${k}`;
+    const title: Wording = (names) => `let ${groupName(turn.silent, names)} speak from round ${k}`;
     if (k === this.split.rounds)
       return link(
         title,
@@ -143,7 +147,9 @@ export class Recursion {
       without(next.silent, turn.silent),
       without(turn.silent, next.silent),
     ];
-    const title = `silence ${names(incoming)} instead of ${names(outgoing)} from round ${k}`;
+    const title: Wording = (names) =>
+      `silence ${groupName(incoming, names)} instead of ${groupName(outgoing, names)} ` +
+      `from round ${k}`;
     if (k === this.split.rounds) return this.#nextLastRoundTurn(title, turn, next, silentEarlier);
     const acts = once(() =>
       this.#planner.completed(this.#planner.drafts(k, turn, next, silentEarlier)),
@@ -160,7 +166,7 @@ export class Recursion {
    * Otherwise it takes two, and no process crashes in that round in the execution between them.
    */
   #nextLastRoundTurn(
-    title: string,
+    title: Wording,
     turn: SilencedSet,
     next: SilencedSet,
     silentEarlier: Processes,

@@ -146,8 +146,3 @@ export function complement(n: number, some: Processes): Processes {
 function padded(some: Processes, from: Processes, size: number): Processes {
   return some.length >= size ? some : union(some, without(from, some).slice(0, size - some.length));
 }
-
-/** The processes as a title lists them: `p0,p2`. */
-export function names(processes: Processes): string {
-  return processes.map((p) => `p${p}`).join(',');
-}
