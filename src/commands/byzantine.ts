@@ -5,7 +5,7 @@ import { bytesOf } from '../input/bytes.js';
 import { CODES } from '../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import type { WindowProof } from '../kernel/byzantine/checker.js';
-import { lyingProof } from '../lower-bound/byzantine/construction.js';
+import { lyingProof, namedWindows } from '../lower-bound/byzantine/construction.js';
 import { byzantineModel, windowsConclusion } from '../lower-bound/byzantine/explain.js';
 import {
   type CheckedWindows,
@@ -18,6 +18,7 @@ import type { Answer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';
 import { MAX_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';
 import { count } from '../text/count.js';
+import { DEFAULT_NAMES, type Names } from '../text/names.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { InputFile } from './framework/input.js';
 import { assertApplicable } from './framework/option-rules.js';
@@ -40,6 +41,7 @@ interface ByzantineOptions extends QuestionOptions {
   readonly faulty?: number | undefined;
   readonly failures?: string | undefined;
   readonly strategy?: string | undefined;
+  readonly first?: number | undefined;
   readonly hints?: Hints;
 }
 
@@ -54,6 +56,7 @@ export async function windowsOf(
   assertApplicable(options, 'windows');
   if (file) assertApplicable(options, 'file');
   const validity = windowsValidity(options.question);
+  if (file) file.input.reading.first = options.first ?? 0;
   const read = await checkWindows(file?.input ?? [bytesOf(generateProof(options))], validity);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, file?.name);
   return { ...read, fault: modelMismatch(read.proof, options) ?? read.fault };
@@ -97,12 +100,16 @@ export async function check(
 export function ringOf(
   { proof, fault }: Pick<CheckedWindows, 'proof' | 'fault'>,
   source?: string,
+  names: Names = DEFAULT_NAMES,
 ): Ring {
-  const { doubles, names, windows } = proof;
-  const isWhole = names.length === doubles.length && doubles.length > 0 && windows.length > 0;
+  const { doubles, windows } = proof;
+  const isWhole = proof.names.length === doubles.length && doubles.length > 0 && windows.length > 0;
   if (fault && (!isWhole || fault.code.startsWith('double.')))
     throw new CommandError(fault, source);
-  const ring = windowsPicture(proof, fault === undefined);
+  const ring = windowsPicture(proof, fault === undefined, {
+    ...names,
+    first: names.first ?? proof.first,
+  });
   if (ring) return ring;
   const message = `cannot draw more than ${MAX_ON_RING} windows or distinct doubles`;
   throw new CommandError(diagnosticOf('picture.too-large', undefined, message), source);
@@ -132,7 +139,7 @@ function generateProof(options: ByzantineOptions): string {
   const { n, f } = modelOf({ processes, faulty, rounds: 0 });
   const validity = windowsValidity(question);
   const proof = lyingProof({ n, f, validity }, strategy === 'textbook' ? 'hexagon' : 'short');
-  if (proof) return formatWindows(proof);
+  if (proof) return formatWindows(namedWindows(proof, options.first));
   const [name, least] = validity ? ['broadcast', 3] : ['consensus', 2];
   const message = `${name} is solvable with ${byzantineModel({ n, f })}`;
   const fewer =

@@ -19,7 +19,7 @@ import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { type InputFile, openFor } from './framework/input.js';
-import { pathArgument } from './framework/option.js';
+import { pathArgument, withTraits } from './framework/option.js';
 import { assertApplicable } from './framework/option-rules.js';
 import { perform } from './framework/perform.js';
 import { DIAGNOSTICS, OWN_FACTS, selected } from './framework/result.js';
@@ -66,7 +66,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(roundsOption())
     .addOption(failuresOrByzantineOption())
     .addOption(valuesOption())
-    .addOption(firstOption());
+    .addOption(withTraits(firstOption(), { notFor: [] }));
   withExecutions(withQuestion(baseCommand))
     .addOption(formatOption(FORMATS))
     .addOption(outputOption())
@@ -138,7 +138,7 @@ async function expandProof(
   assertExpandable(model);
   const result = await checkProof(context, name, read, model);
   return result.kind === 'accepted'
-    ? { chain: expand(read.proof, result.verdict) }
+    ? { chain: expand(read.proof, result.verdict), first: options.first }
     : result.diagnostic;
 }
 

@@ -23,12 +23,14 @@ import { onFigure } from './framework/ignored-options.js';
 import { option } from './framework/option.js';
 import { performWithinLimit } from './framework/perform.js';
 import { reportFields } from './framework/result.js';
+import { type FigureNameOptions, figureNames } from './options/figure-names.js';
 import {
   type AlgorithmModelOptions,
   algorithmModelOf,
   modelArguments,
   withModel,
 } from './options/model.js';
+import { firstOption } from './options/naming.js';
 import { parseWholeNumber } from './options/number.js';
 import { formatOf, jsonOption } from './options/output.js';
 import { withPicture } from './options/picture.js';
@@ -44,7 +46,7 @@ With a diagram format, such as -o FILE.svg, the output is a figure of the graph 
 statistics. It shows α^0, α^n and a shortest chain, and is only available for small models.
 `;
 
-interface GraphOptions extends AlgorithmModelOptions {
+interface GraphOptions extends AlgorithmModelOptions, FigureNameOptions {
   readonly symmetry?: boolean | undefined;
   readonly eccentricity?: true | undefined;
   readonly why?: true | undefined;
@@ -125,6 +127,7 @@ export const declare: Declare = (command, context, toAction) => {
         { group: 'output', common: true },
       ).choices(EXPORTS),
     )
+    .addOption(firstOption())
     .addOption(jsonOption());
   withPicture(baseCommand, FORMATS)
     .addHelpText('after', HELP)
@@ -146,13 +149,15 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
     );
   if (isDrawn(options)) {
     const { graphDrawing } = await import('./graph/graph-drawing.js');
-    return graphDrawing(context, model);
+    return graphDrawing(context, model, figureNames(options));
   }
   if (options.export === undefined) return statistics(context, model, options);
   const option = options.json ? '--json' : options.eccentricity ? '--eccentricity' : undefined;
   if (option !== undefined) throw usageError(`${option} cannot be used with --export`);
   const { graphExport } = await import('./graph/graph-export.js');
-  const search = graphExport(model, options.export, options.symmetry ?? true, limitOf(options));
+  const search = graphExport(model, options.export, options.symmetry ?? true, limitOf(options), {
+    first: options.first,
+  });
   const pieces = await performWithinLimit(context, { doing: 'searching' }, search);
   if (pieces instanceof LimitReached) return { outcome: 'incomplete' };
   return { outcome: 'holds', document: { task: { doing: 'written', unit: 'lines' }, pieces } };

@@ -51,6 +51,7 @@ import {
   withLimits,
   withProblem,
 } from './options/algorithm.js';
+import { figureNames } from './options/figure-names.js';
 import {
   type AlgorithmModelOptions,
   algorithmFailuresOption,
@@ -58,6 +59,7 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
+import { firstOption } from './options/naming.js';
 import { parseWholeNumber } from './options/number.js';
 import { withOptionalPicture } from './options/picture.js';
 import { randomSeed, seedOption } from './options/random.js';
@@ -116,6 +118,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
     .addOption(algorithmFailuresOption())
+    .addOption(firstOption())
     .addOption(
       option('--exhaustive', 'search all executions, merging those that reach the same state', {
         group: 'search',
@@ -248,7 +251,7 @@ async function refute(context: Context, reference: string, options: RefuteOption
       context,
       reference,
       options.trace ? judgement : withoutTrace(judgement),
-      options,
+      options.reporter === 'json' ? { ...options, first: 0 } : options,
     )),
     form: reportForm(options),
   };
@@ -299,6 +302,7 @@ async function reply(
   const remarks = {
     source: sourceOf(reference, context.files.directory),
     asked: { ...asked, properties },
+    names: { first: options.first },
     warnings: await optionWarnings(context, reference, judgement, options),
     withOptions: (added: readonly string[]) => withExtraOptions(context, added),
     notes: [...limitNotes(judgement), ...traceNotes(judgement, options)],
@@ -321,7 +325,9 @@ async function reply(
   const notes = [`Reproduce: ${command} --trials ${trials.count} --seed ${trials.seed}`];
   const answer = judgementAnswer(judgement, { ...remarks, notes });
   if (options.plot === undefined) return answer;
-  const document = svg(trialsPlot(algorithm, trials), { theme: options.theme });
+  const document = svg(trialsPlot(algorithm, trials, figureNames(options)), {
+    theme: options.theme,
+  });
   return { ...answer, attachment: { outcome: 'fails', document, form: { output: options.plot } } };
 }
 

@@ -157,7 +157,7 @@ async function run(
   const warnings = replayed.violations[0] ? [] : nonUniformWarnings(context, replayed.model);
   const answer = replayAnswer(withoutFigureDetails(replayed, options), source, first, warnings);
   if (!hasFigure) return { ...answer, form: reportForm(options) };
-  const drawn = { ...replayed, violation: replayed.violations[0], first: firstInCauses(options) };
+  const drawn = { ...replayed, violation: replayed.violations[0] };
   const figure = await figureReply(answer.outcome, drawn, options);
   return reporter === 'human'
     ? { ...figure, data: answer.data! }
@@ -166,8 +166,12 @@ async function run(
 
 /** Removes what was computed for the figure alone. */
 function withoutFigureDetails(replayed: Replayed, { trace, why }: RunOptions): Replayed {
-  const { causes, ...rest } = replayed;
-  return { ...rest, ...(why && causes && { causes }), trace: trace && replayed.trace };
+  const { causes, causePhrases, ...rest } = replayed;
+  return {
+    ...rest,
+    ...(why && causes && causePhrases && { causes, causePhrases }),
+    trace: trace && replayed.trace,
+  };
 }
 
 interface RunOptions
@@ -250,19 +254,13 @@ async function replay(
 function detailsOf(
   options: RunOptions,
   { inputs }: Execution,
-): Pick<ReplaySetting, 'isTraced' | 'explain' | 'first'> {
+): Pick<ReplaySetting, 'isTraced' | 'explain'> {
   const { trace, why } = options;
   const figureShowsCause = isDrawn(options) && inputs.length <= MAX_TRACED_PROCESSES;
   return {
     isTraced: trace ?? figureShowsCause,
     explain: why ?? figureShowsCause,
-    first: firstInCauses(options),
   };
-}
-
-/** The number of the first process in explanations. Machine-readable reports always use 0. */
-function firstInCauses({ reporter, first }: RunOptions): number | undefined {
-  return reporter === 'human' ? first : 0;
 }
 
 async function readExecution(context: Context, argument: string, options: RunOptions) {

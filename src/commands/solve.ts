@@ -26,6 +26,7 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
+import { firstOption } from './options/naming.js';
 import { parseWholeNumber } from './options/number.js';
 import { jsonOption } from './options/output.js';
 import { withOptionalPicture } from './options/picture.js';
@@ -73,7 +74,8 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(processesOption().makeOptionMandatory())
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption('only ask whether this many rounds are enough'))
-    .addOption(algorithmFailuresOption());
+    .addOption(algorithmFailuresOption())
+    .addOption(firstOption());
   const aboutDefault = 'The default is proposed, or unanimous with Byzantine failures';
   withOptionalPicture(
     withQuestion(baseCommand, aboutDefault),

@@ -30,6 +30,7 @@ import {
   withLimits,
 } from './options/algorithm.js';
 import { parseArgument } from './options/execution.js';
+import { figureNames } from './options/figure-names.js';
 import {
   type AlgorithmModelOptions,
   algorithmFailuresOption,
@@ -39,6 +40,7 @@ import {
   valuesOption,
 } from './options/model.js';
 import { expandExecutionNames } from './options/named-execution.js';
+import { firstOption } from './options/naming.js';
 import { parseWholeNumber } from './options/number.js';
 import { withPicture } from './options/picture.js';
 import { reporterOption } from './reporters/report.js';
@@ -84,6 +86,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
     .addOption(algorithmFailuresOption(ALGORITHM_FAILURES.filter((it) => it !== 'byzantine')))
     .addOption(valuesOption())
+    .addOption(firstOption())
     .addOption(coinOption('0.5'))
     .addOption(
       option('--limit <count>', 'maximum number of configurations', { group: 'search' })
@@ -103,17 +106,18 @@ export const declare: Declare = (command, context, toAction) => {
         const reference = referenceOf(name, options);
         const valences = await valencesOf(context, reference, text, options);
         const setting = settingOf(settingFrom(options), valences);
-        const reproduceCommand = (execution: Execution) =>
-          runCommand(reference, { execution, setting }, context.shell, options);
+        const reproduceCommand = (execution: Execution, first?: number) =>
+          runCommand(reference, { execution, setting }, context.shell, { ...options, first });
         const answer = valenceAnswer(
           valences,
           sourceOf(reference, context.files.directory),
           reproduceCommand,
+          { first: options.first },
         );
         const drawn: Reply = {
           outcome: answer.outcome,
           data: answer.data!,
-          picture: () => valenceTree(valences),
+          picture: () => valenceTree(valences, figureNames(options)),
           form: { ...options, reporter: 'human', json: undefined },
         };
         if (hasFigure && reporter === 'human') return drawn;
@@ -124,6 +128,7 @@ export const declare: Declare = (command, context, toAction) => {
 
 interface ValenceOptions extends Omit<AlgorithmModelOptions, 'processes'>, LimitOptions {
   readonly processes?: number | undefined;
+  readonly first?: number | undefined;
   readonly coin?: number | undefined;
   readonly limit: number;
   readonly assumeStateless?: true | undefined;
@@ -142,7 +147,8 @@ async function valencesOf(
       'use --failures send-omission, or "sameview refute" to test the algorithm',
     );
   const [notation] = text === undefined ? [] : expandExecutionNames([text], options);
-  const given = notation === undefined ? undefined : parseArgument(notation, 'the execution');
+  const given =
+    notation === undefined ? undefined : parseArgument(notation, 'the execution', options.first);
   const execution = given?.execution;
   const n = options.processes ?? execution?.inputs.length;
   if (n === undefined)

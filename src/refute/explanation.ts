@@ -1,13 +1,14 @@
 import type { Execution, Value } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { omittingText } from '../lower-bound/chain/explain-difference.js';
-import { quotedExecution } from '../lower-bound/chain/notation.js';
+import { quotedExecution, quotedNamed } from '../lower-bound/chain/notation.js';
 import { byzantineIn } from '../lower-bound/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../lower-bound/failures/bounds.js';
 import { faultyIn } from '../lower-bound/failures/omissions.js';
 import { abbreviated, grouped, groupedCount } from '../text/count.js';
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../text/names.js';
 import { adversaryOf } from './adversary/adversaries.js';
 import { explainHexagon } from './adversary/byzantine/hexagon-explanation.js';
 import { namedValueText, valueText } from './algorithm/decided-value.js';
@@ -30,16 +31,24 @@ import type { Tipping } from './stages/tipping.js';
  * @param names the names of the values
  */
 export function explainViolation(
-  { execution, decisions, violation }: Counterexample,
+  found: Counterexample,
   first = 0,
   names?: readonly string[],
 ): string {
-  const name = (p: number) => `p${p + first}`;
+  return violationClause(found, { first, values: names });
+}
+
+/** Like `explainViolation`, with any names. */
+export function violationClause(
+  { execution, decisions, violation }: Counterexample,
+  names: Names,
+): string {
+  const name = (p: number) => processName(names, p);
   switch (violation.property) {
     case 'validity': {
       const { process, value } = violation;
-      const why = whyInvalid(violation, execution, first);
-      return `${name(process)} decides ${namedValueText(value, names)}, ${why}`;
+      const why = whyInvalid(violation, execution, names);
+      return `${name(process)} decides ${namedValueText(value, names.values)}, ${why}`;
     }
     case 'termination': {
       const process = name(violation.process);
@@ -61,7 +70,7 @@ export function explainViolation(
     default: {
       const deciding = violation.processes.map(
         (p) =>
-          `${name(p)} decides ${namedValueText(decisions[p]?.value, names)}` +
+          `${name(p)} decides ${namedValueText(decisions[p]?.value, names.values)}` +
           failingText(p, execution),
       );
       const all = violation.processes.length === 2 ? 'both' : 'all of them';
@@ -81,29 +90,33 @@ const NOT_ALLOWED: Readonly<Record<Exclude<Validity, 'sender' | 'commit'>, strin
 function whyInvalid(
   { validity, value, isOutOfRange }: Extract<Violation, { readonly property: 'validity' }>,
   execution: Execution,
-  first: number,
+  names: Names,
 ): string {
   const { inputs } = execution;
   if (isOutOfRange) return 'which is not a possible input';
-  if (validity === 'commit') return whyNotAllowed(value, execution, first);
+  if (validity === 'commit') return whyNotAllowed(value, execution, names);
   if (validity === 'sender')
-    return `although the sender p${first} is correct and has input ${inputs[0]}`;
+    return (
+      `although the sender ${processName(names, 0)} is correct ` +
+      `and has input ${valueName(names, inputs[0]!)}`
+    );
   const faulty = faultyIn(execution);
+  const correctInput = inputs.find((_, p) => !faulty.has(p));
   const hasByzantine = byzantineIn(execution).size > 0;
   if (validity === 'proposed' && (hasByzantine || inputs.some((it) => it === value)))
     return "which is not any correct process's input";
   if (validity === 'unanimous' && (hasByzantine || new Set(inputs).size > 1))
-    return `although every correct process has input ${inputs.find((_, p) => !faulty.has(p))}`;
+    return `although every correct process has input ${valueName(names, correctInput!)}`;
   return NOT_ALLOWED[validity];
 }
 
 /** Why the votes of atomic commit rule out a decision. A Byzantine process has no vote. */
-function whyNotAllowed(value: Value, execution: Execution, first: number): string {
+function whyNotAllowed(value: Value, execution: Execution, names: Names): string {
   if (value === 0) return 'although every process votes yes (1) and nothing fails';
   const byzantine = byzantineIn(execution);
   const voter = execution.inputs.findIndex((vote, p) => vote !== 1 && !byzantine.has(p));
   return value === 1
-    ? `although p${voter + first} votes no (${execution.inputs[voter]})`
+    ? `although ${processName(names, voter)} votes no (${execution.inputs[voter]})`
     : 'which is neither commit nor abort';
 }
 
@@ -118,19 +131,22 @@ function failingText(process: number, execution: Execution): string {
 }
 
 /** Explains how a counterexample was found, one sentence per line. */
-export function explainRefutation(refuted: Refuted): readonly string[] {
+export function explainRefutation(
+  refuted: Refuted,
+  names: Names = DEFAULT_NAMES,
+): readonly string[] {
   const { coin } = refuted;
   const fixed = `The common coin is fixed at ${coin}. This execution may succeed with other coins.`;
-  return [...(coin === undefined ? [] : [fixed]), ...explainSearch(refuted)];
+  return [...(coin === undefined ? [] : [fixed]), ...explainSearch(refuted, names)];
 }
 
-function explainSearch(refuted: Refuted): readonly string[] {
+function explainSearch(refuted: Refuted, names: Names): readonly string[] {
   const { model, problem, found, runs, counterexample } = refuted;
   if (found.method === 'random')
     return [`It is random execution number ${grouped(found.tried)} for seed ${found.seed}.`];
   if (found.method === 'exhaustive') return [explainCoverage(found.coverage)];
   // The remaining cases follow a proof. The hexagon is the one for n ≤ 3f with Byzantine failures.
-  if (found.hexagon) return explainHexagon(model, found.hexagon);
+  if (found.hexagon) return explainHexagon(model, found.hexagon, names);
   if (problem.agreement > 1)
     return [
       'It is one of the executions that prove the lower bound for ' +
@@ -139,7 +155,7 @@ function explainSearch(refuted: Refuted): readonly string[] {
   if (found.tipping === undefined) return explainChainEnd(model, counterexample);
   return [
     ...(adversaryOf(model).forging ? [CRASH_IS_BYZANTINE] : []),
-    ...explainTipping(model, found.tipping, runs, counterexample),
+    ...explainTipping(model, found.tipping, runs, counterexample, names),
   ];
 }
 
@@ -170,8 +186,11 @@ function explainTipping(
   tipping: Tipping,
   runs: number,
   { execution }: Counterexample,
+  names: Names,
 ): readonly string[] {
-  const { links, index, before, witness, name: called } = tipping;
+  const { links, index, before, after, witness } = tipping;
+  // The chain's name for an execution counts the processes from 0.
+  const called = names.first ? quotedNamed(after.execution, names) : tipping.name;
   const culprit = execution === before.execution ? 'first' : 'second';
   return [
     `By validity, the algorithm decides 0 in α^0 (all inputs are 0) and 1 in α^${n} (all are 1).`,
@@ -180,7 +199,7 @@ function explainTipping(
     `So the decision must change at some link. Running ${runs} executions located it at link ` +
       `${abbreviated(index)}, which leads to ` +
       `${called.length > 160 ? `${called.slice(0, 160)}…` : called}.`,
-    `p${witness} has the same view in both executions of that link, so it ` +
+    `${processName(names, witness)} has the same view in both executions of that link, so it ` +
       `${decided(before, witness)} in both.`,
     `But the decision changes across the link, so the ${culprit} execution is a counterexample.`,
   ];

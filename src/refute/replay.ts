@@ -2,6 +2,8 @@ import type { Execution } from '../kernel/model/execution.js';
 import { isWithin, MAX_ROUNDS, type Model } from '../kernel/model/model.js';
 import type { SentMessage } from '../lower-bound/failures/delivery.js';
 import type { AlgorithmExecutionFault } from '../lower-bound/failures/failure-kind.js';
+import { namesFor } from '../lower-bound/problem/describe.js';
+import { type Phrase, phraseText } from '../text/phrase.js';
 import { runToEnd, type Work } from '../work.js';
 import { adversaryOf } from './adversary/adversaries.js';
 import type { IllFormedMessage } from './adversary/byzantine/ill-formed.js';
@@ -60,6 +62,8 @@ export interface Replayed {
   readonly messages?: number;
   /** With `explain`: why the first violation happens, in sentences. */
   readonly causes?: readonly string[];
+  /** The same sentences, for reports with other names. */
+  readonly causePhrases?: readonly Phrase[];
   /** From `replayIsolated`: forged messages that do not look like those of correct processes. */
   readonly illFormed?: readonly IllFormedMessage[];
 }
@@ -186,9 +190,10 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
   const causes = setting.explain &&
     violation &&
     sent && [
-      ...causesOf(simulator, problem, { ...outcome, violation }, sent, setting.first),
-      ...nullMessageHint(simulator, { ...outcome, violation }, setting.first),
+      ...causesOf(simulator, problem, { ...outcome, violation }, sent),
+      ...nullMessageHint(simulator, { ...outcome, violation }),
     ];
+  const names = namesFor(model, { first: setting.first });
   const traced = (): readonly TracedRound[] =>
     violation && sent
       ? markedTrace(simulator, problem, { ...outcome, violation })
@@ -203,7 +208,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
     messages,
     ...(outcome.decisions.some((it) => it?.value === null) && { decidesNull: true }),
     ...(sent && { sent }),
-    ...(causes && { causes }),
+    ...(causes && { causes: causes.map((it) => phraseText(it, names)), causePhrases: causes }),
     ...(coin !== undefined && { coin }),
     ...(counted && { trials: counted.trials }),
     uncounted: uncountedAnswer(simulator, problem, [execution]),

@@ -13,7 +13,7 @@ import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { OutputForm, Reply } from '../framework/declaration.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
-import { namingOf } from '../options/naming.js';
+import { figureNames } from '../options/figure-names.js';
 import { formatOf } from '../options/output.js';
 import { highlightedProcess, type OptionalPicture } from '../options/picture.js';
 import type { Reporter } from '../reporters/report.js';
@@ -144,9 +144,15 @@ export async function figureReply(
   const { format, output, title, caption, legend, standalone, width, scale, theme } = options;
   const { lost, messages, labels, marks, trace: isDetailed } = options;
   const highlight = highlightedProcess(options, drawn.model.n);
-  // The figure is renamed while it is built, which leaves the algorithm's own texts alone.
-  const naming = namingOf({ ...options, firstProcess: options.firstProcess ?? options.first });
-  const style = { highlight, lost, messages, labels, marks, isDetailed, naming };
+  const style = {
+    highlight,
+    lost,
+    messages,
+    labels,
+    marks,
+    isDetailed,
+    names: figureNames(options),
+  };
   return {
     outcome,
     picture: () => executionFigure(drawn, style),

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatNamed } from '../../lower-bound/chain/notation.js';
 import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
 import { modelArguments } from '../options/model.js';
@@ -20,14 +20,16 @@ export function withBetweenHint(
   { model, first }: { readonly model: Model; readonly first: number | undefined },
   shell: UserShell | undefined,
 ): Diagnostic {
-  // `generate` always numbers the processes from 0.
-  if (rejected === undefined || first) return diagnostic;
+  if (rejected === undefined) return diagnostic;
   const { fault, before, execution } = rejected;
   if (!('standings' in fault) || fault.standings.some((it) => it.witness)) return diagnostic;
   if (!before || !execution || hasMoreWitnesses(model) || !isQuickToSearch(model))
     return diagnostic;
-  const ends = [before, execution].map((it) => shellWord(formatExecution(it), shell)).join(' ');
-  const command = `sameview generate ${modelArguments(model)} --between ${ends}`;
+  const ends = [before, execution]
+    .map((it) => shellWord(formatNamed(it, { first }), shell))
+    .join(' ');
+  const numbering = first ? ` --first ${first}` : '';
+  const command = `sameview generate ${modelArguments(model)}${numbering} --between ${ends}`;
   return {
     ...diagnostic,
     hint: `${diagnostic.hint}. To find links to paste here, run: ${command}`,

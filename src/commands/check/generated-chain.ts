@@ -65,7 +65,7 @@ export async function checkGeneratedChain(
     return provenAnswer(
       SOURCE,
       { ...provenResult(chain, outcome, options), question: options.question },
-      0,
+      options.first,
       options.why,
     );
   const { model } = chain;

@@ -7,6 +7,7 @@ import {
 import type { Answer } from '../../report/answer.js';
 import { graphPicture } from '../../report/pictures/graph-picture.js';
 import { grouped } from '../../text/count.js';
+import type { Names } from '../../text/names.js';
 import { LimitReached } from '../../work.js';
 import type { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
@@ -26,7 +27,7 @@ const [MAX_PROCESSES, MAX_ROUNDS] = [8, 20];
 const MAX_STATES = 4 * MAX_FACETS;
 
 /** The figure of a model's similarity graph. @throws CommandError if the graph is too large */
-export async function graphDrawing(context: Context, model: Model): Promise<Answer> {
+export async function graphDrawing(context: Context, model: Model, names?: Names): Promise<Answer> {
   if (model.n > MAX_PROCESSES || model.rounds > MAX_ROUNDS) throw graphTooLarge();
   const search = similarityGraph(model, undefined, MAX_STATES);
   const graph = await performWithinLimit(context, { doing: 'searching' }, search);
@@ -39,7 +40,7 @@ export async function graphDrawing(context: Context, model: Model): Promise<Answ
     facets: graph.facetCount,
     components: components.sets,
   };
-  return { outcome: 'holds', data, picture: () => graphPicture(graph) };
+  return { outcome: 'holds', data, picture: () => graphPicture(graph, names) };
 }
 
 function graphTooLarge(): CommandError {

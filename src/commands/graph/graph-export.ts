@@ -9,6 +9,7 @@ import {
   type SimilarityGraph,
   similarityGraph,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
+import type { Names } from '../../text/names.js';
 import type { Work } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';
 import { modelArguments } from '../options/model.js';
@@ -23,21 +24,22 @@ export function* graphExport(
   format: 'dot' | 'graphml' | 'csv' | 'dimacs' | 'algorithm',
   isRenamed: boolean,
   limit: number,
+  names: Names,
 ): Work<Iterable<string>> {
   const graph = yield* similarityGraph(model, undefined, limit);
-  if (format === 'dimacs') return dimacs(graph);
-  if (format === 'algorithm') return algorithmModule(graph, decisionsOf(graph));
-  const drawn = yield* outline(graph, { isRenamed, limit });
+  if (format === 'dimacs') return dimacs(graph, names);
+  if (format === 'algorithm') return algorithmModule(graph, decisionsOf(graph, names));
+  const drawn = yield* outline(graph, { isRenamed, limit, names });
   return format === 'dot' ? dot(drawn, model) : format === 'csv' ? csv(drawn) : graphml(drawn);
 }
 
 /** The decision value of each component. */
-function decisionsOf(graph: SimilarityGraph): Uint8Array {
+function decisionsOf(graph: SimilarityGraph, names: Names): Uint8Array {
   const rule = ruleOf(graph);
   if (rule.kind === 'rule') return rule.decisions;
   const { model } = graph.tree;
   const [from, to] = rule.ends.map(
-    ({ facet, value }) => `${notationOf(graph, facet)} (must decide ${value})`,
+    ({ facet, value }) => `${notationOf(graph, facet, names)} (must decide ${value})`,
   );
   throw new CommandError({
     code: 'graph.connected',

@@ -5,7 +5,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
 import { parseTextbookName } from '../../lower-bound/chain/textbook-name.js';
-import { option } from '../framework/option.js';
+import { option, withTraits } from '../framework/option.js';
 import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';
 import { parseArgument } from './execution.js';
 import { type ModelOptions, modelOf, type OrByzantine } from './model.js';
@@ -29,7 +29,7 @@ export function withRequirements<
   G extends OptionValues,
 >(command: Command<A, O, G>) {
   return command
-    .addOption(firstOption())
+    .addOption(withTraits(firstOption(), { notFor: ['shard', 'simplicesFile'] }))
     .addOption(
       option('--from <execution>', 'require the chain to start at this execution', {
         group: 'requirements',

@@ -3,12 +3,14 @@ import type { Answer } from '../../report/answer.js';
 import { type Drawable, FIGURE_FORMATS } from '../../report/pictures/render.js';
 import { duelRun, duelText } from '../../report/replication/duel.js';
 import type { MessagesChoice } from '../../report/replication/picture.js';
+import type { Names } from '../../text/names.js';
 import { usageError } from '../framework/command-error.js';
 import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
 import { NO_RESULT } from '../framework/result.js';
+import { type NamingOptions, namingOf } from '../options/naming.js';
 import { numberBetween } from '../options/number.js';
 import { withPicture } from '../options/picture.js';
 import { assertLeaders, fillOption, leadersOption, serversOption } from './cluster-options.js';
@@ -47,20 +49,26 @@ export const declareDuel: Declare = (replicate, context, toAction) => {
   withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
     .addHelpText('after', HELP)
     .action(
-      toAction(NO_RESULT, async ({ servers, leaders, fill, limit, messages }) => {
+      toAction(NO_RESULT, async (options) => {
+        const { servers, leaders, fill, limit } = options;
         assertLeaders(leaders, servers);
         const cluster = { servers, leaders, slots: undefined, fill, broken: undefined };
         const task = { doing: 'tried', unit: 'actions' };
         const lasso = await perform(context, task, duel(cluster, limit));
-        return lasso === undefined ? noLoopAnswer(limit) : duelAnswer(lasso, { messages });
+        return lasso === undefined ? noLoopAnswer(limit) : duelAnswer(lasso, options);
       }),
     );
 };
 
-function duelAnswer(lasso: Lasso, choice: MessagesChoice): Answer {
-  const picture = (): Drawable =>
-    messageFigure(duelRun(lasso), { title: 'Leaders that pre-empt each other' }, choice);
-  return { outcome: 'holds', text: () => duelText(lasso, picture()), data: lasso, picture };
+function duelAnswer(lasso: Lasso, options: MessagesChoice & NamingOptions): Answer {
+  const picture = (names?: Names): Drawable =>
+    messageFigure(duelRun(lasso), { title: 'Leaders that pre-empt each other', names }, options);
+  return {
+    outcome: 'holds',
+    text: () => duelText(lasso, picture()),
+    data: lasso,
+    picture: () => picture(namingOf(options)),
+  };
 }
 
 /** The answer if the search gives up. An infinite schedule may still exist. */

@@ -21,6 +21,7 @@ import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import { reportFields } from '../framework/result.js';
+import { type NamingOptions, namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
@@ -68,7 +69,7 @@ export const declareExplore: Declare = (replicate, context, toAction) => {
 function explorationAnswer(
   exploration: Exploration,
   format: string,
-  choice: MessagesChoice,
+  choice: MessagesChoice & NamingOptions,
 ): Answer {
   const violated = (): Violated => {
     if (isViolated(exploration)) return exploration;
@@ -81,7 +82,11 @@ function explorationAnswer(
     data: { ...exploration, places: exploration.localStates },
     findings: [explorationFinding(exploration)],
     picture: () =>
-      messageFigure(counterexampleRun(violated()), counterexampleAccount(violated()), choice),
+      messageFigure(
+        counterexampleRun(violated()),
+        counterexampleAccount(violated(), namingOf(choice)),
+        choice,
+      ),
     documents: {
       story: () => counterexampleStory(violated()),
       trace: () => counterexampleTrace(violated()),

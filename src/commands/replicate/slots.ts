@@ -1,14 +1,11 @@
-import { renameServers } from '../../draw/slots/slot-tables.js';
 import { slotText } from '../../draw/slots/slot-text.js';
 import type { Answer } from '../../report/answer.js';
-import { renameProcesses } from '../../report/pictures/naming.js';
 import { MAX_TABLES, type SlotHistory, slotTables } from '../../report/replication/slot-grid.js';
 import { slotColours } from '../../report/replication/story.js';
 import { groupedCount, plural } from '../../text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { OutputForm } from '../framework/declaration.js';
 import { option } from '../framework/option.js';
-import { namingOf } from '../options/naming.js';
 import { parseWholeNumber } from '../options/number.js';
 
 /*
@@ -41,9 +38,8 @@ export function slotsAnswer(
     textHasPicture: true,
     text: (screen) => {
       const width = options.width ?? screen.width;
-      const named = renameServers(tables, (it) => renameProcesses(it, namingOf(options) ?? {}));
       const paint = slotColours(screen.style);
-      return slotText(named, { paint, width: width?.kind === 'plain' ? width.value : undefined });
+      return slotText(tables, { paint, width: width?.kind === 'plain' ? width.value : undefined });
     },
   };
 }

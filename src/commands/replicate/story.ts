@@ -18,6 +18,7 @@ import { type HelpExample, withExamples } from '../framework/examples.js';
 import { type InputFile, openFor, sourceName } from '../framework/input.js';
 import { option, pathArgument } from '../framework/option.js';
 import { reportFields } from '../framework/result.js';
+import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
@@ -89,7 +90,11 @@ export const declareStory: Declare = (replicate, context, toAction) => {
         const played = await playStoryFile(await openFor(context, path, 'replicate'));
         const answer = storyAnswer(played, sourceName(path), options);
         if (!options.slots) return answer;
-        const history = (options.steps ? slotsByEvent : slotsByStage)(played.story, played.found);
+        const history = (options.steps ? slotsByEvent : slotsByStage)(
+          played.story,
+          played.found,
+          namingOf(options),
+        );
         return { ...answer, ...slotsAnswer(history, changingSteps(history), options) };
       }),
     );
@@ -116,11 +121,8 @@ interface PlayedStory {
   readonly found: StoryOutcome;
 }
 
-function storyAnswer(
-  { story, found }: PlayedStory,
-  source: string,
-  { steps = false, outcomes = false, messages }: StoryOptions,
-): Answer {
+function storyAnswer({ story, found }: PlayedStory, source: string, options: StoryOptions): Answer {
+  const { steps = false, outcomes = false, messages } = options;
   return {
     outcome: found.violation === undefined ? 'holds' : 'fails',
     text: ({ style }) => {
@@ -131,7 +133,7 @@ function storyAnswer(
     findings: [storyFinding(source, found)],
     picture: () => {
       const recording = recordStory(story, found).recording();
-      return messageFigure(recording, storyAccount(story, found), { messages });
+      return messageFigure(recording, storyAccount(story, found, namingOf(options)), { messages });
     },
   };
 }

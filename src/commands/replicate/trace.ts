@@ -6,9 +6,10 @@ import type { Answer } from '../../report/answer.js';
 import { FIGURE_FORMATS } from '../../report/pictures/render.js';
 import type { MessagesChoice } from '../../report/replication/picture.js';
 import { changingSteps } from '../../report/replication/slot-grid.js';
-import { traceEventText } from '../../report/replication/text.js';
+import { loggedName, traceEventText } from '../../report/replication/text.js';
 import { traceAnswer } from '../../report/replication/trace-answer.js';
 import { traceSlots } from '../../report/replication/trace-slots.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { Declare, OutputForm } from '../framework/declaration.js';
@@ -17,6 +18,7 @@ import { openFile } from '../framework/input.js';
 import { option, pathArgument } from '../framework/option.js';
 import { otherCommand } from '../framework/other-command.js';
 import { DIAGNOSTICS, type ResultOf, reportOf, selected } from '../framework/result.js';
+import { namingOf } from '../options/naming.js';
 import { withPicture } from '../options/picture.js';
 import { headerIn, headerOption } from '../options/trace.js';
 import { reporterOption } from '../reporters/report.js';
@@ -139,8 +141,9 @@ const MAX_SLIDES = 30;
 /** Draws the events up to the first violation. Throws CommandError. */
 function drawTrace(trace: RecordedTrace, title: string, options: TraceOptions): Answer {
   const outcome = trace.verdict.kind === 'accepted' ? 'holds' : 'fails';
+  const names = namingOf(options) ?? DEFAULT_NAMES;
   if (options.slots || trace.raft) {
-    const history = traceSlots(trace);
+    const history = traceSlots(trace, names);
     const shown =
       options.format === 'beamer'
         ? changingSteps(history).slice(-MAX_SLIDES)
@@ -149,8 +152,10 @@ function drawTrace(trace: RecordedTrace, title: string, options: TraceOptions): 
   }
   const hint = 'draw only the first lines of the log, or use --slots';
   const caption =
-    trace.wrong && `The diagram ends before this invalid event: ${traceEventText(trace.wrong)}.`;
-  const account = { title, caption, names: trace.run.names };
+    trace.wrong &&
+    `The diagram ends before this invalid event: ${traceEventText(trace.wrong, names)}.`;
+  const processes = trace.run.names.map((it) => loggedName(it, names));
+  const account = { title, caption, names: { ...names, processes } };
   const figure = messageFigure(trace.recording, account, options, hint);
   return { outcome, picture: () => figure };
 }

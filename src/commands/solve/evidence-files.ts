@@ -1,7 +1,8 @@
+import { namedWindows } from '../../lower-bound/byzantine/construction.js';
 import { formatWindows } from '../../lower-bound/byzantine/format.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { excerpt } from '../../lower-bound/chain/excerpt.js';
-import { valueNamesOf } from '../../lower-bound/problem/describe.js';
+import { namesFor } from '../../lower-bound/problem/describe.js';
 import type { Impossibility } from '../../refute/solve/evidence.js';
 import type { RoundBounds } from '../../refute/solve/solve.js';
 import type { Answer, Content } from '../../report/answer.js';
@@ -14,6 +15,7 @@ import { chainText } from '../chain/chain-text.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { Reply } from '../framework/declaration.js';
+import { type FigureNameOptions, figureNames } from '../options/figure-names.js';
 import { formatOf } from '../options/output.js';
 import { type ExecutionStyle, highlightedProcess, type PictureSize } from '../options/picture.js';
 import { proofAsJson } from '../proof/proof-json.js';
@@ -23,7 +25,7 @@ import { algorithmModule } from './algorithm-source.js';
  * Where `solve` writes the evidence for its answer: a chain or proof for the lower bound, and an
  * algorithm for the upper bound.
  */
-export interface EvidenceFiles extends PictureSize, ExecutionStyle {
+export interface EvidenceFiles extends PictureSize, ExecutionStyle, FigureNameOptions {
   readonly chain?: string | undefined;
   /** The file for the figure. */
   readonly output?: string | undefined;
@@ -52,7 +54,7 @@ export async function withEvidence(
   options: EvidenceFiles,
 ): Promise<Reply> {
   const { chain, output: figure, algorithm, json } = options;
-  const text = chain && impossible && (await textOf(context, impossible, chain));
+  const text = chain && impossible && (await textOf(context, impossible, chain, options.first));
   const files = [
     [chain, 'chain', text && { document: text }],
     [figure, 'chain', figure && impossible && figureOf(impossible, options)],
@@ -77,31 +79,36 @@ async function textOf(
   { note }: Context,
   impossible: Impossibility,
   output: string,
+  first: number | undefined,
 ): Promise<Content> {
   const format = formatOf(['chain', 'json', 'ndjson'], { output });
-  if (impossible.by === 'chain') return chainText(impossible.chain, { format });
+  if (impossible.by === 'chain') return chainText(impossible.chain, { format, first });
   if (impossible.by === 'proof' && format === 'json')
     return proofAsJson(impossible.text, impossible.model);
   const what = impossible.by === 'proof' ? 'a proof with lemmas' : 'the proof for n ≤ 3f';
   if (format !== 'chain')
     await note(`note: ${what} has no ${format.toUpperCase()} format, so it is written as text\n`);
-  return impossible.by === 'proof' ? impossible.text : formatWindows(impossible.proof);
+  return impossible.by === 'proof'
+    ? impossible.text
+    : formatWindows(namedWindows(impossible.proof, first));
 }
 
 function figureOf(
   impossible: Impossibility,
   { json: _, ...options }: EvidenceFiles,
 ): Pick<Reply, 'picture' | 'form'> {
-  const names = impossible.by === 'windows' ? undefined : valueNamesOf(impossible.chain.model);
-  const form = { ...options, valueNames: options.valueNames ?? names };
-  return { picture: () => pictureOf(impossible, options), form };
+  return { picture: () => pictureOf(impossible, options), form: options };
 }
 
 function pictureOf(impossible: Impossibility, options: EvidenceFiles): Drawable {
-  if (impossible.by === 'windows') return ringOf({ proof: impossible.proof, fault: undefined });
+  if (impossible.by === 'windows')
+    return ringOf({ proof: impossible.proof, fault: undefined }, undefined, figureNames(options));
   const { chain } = impossible;
+  const names = namesFor(chain.model, figureNames(options));
   const links = length(chain.derivation);
   if (links > MAX_STRIP_LINKS) return lemmasOf(chain.derivation);
   const highlight = highlightedProcess(options, chain.model.n);
-  return runToEnd(chainPicture(excerpt(chain, 0n, links), 'strip', { ...options, highlight }));
+  return runToEnd(
+    chainPicture(excerpt(chain, 0n, links), 'strip', { ...options, highlight, names }),
+  );
 }

@@ -60,16 +60,6 @@ export function detailsText(details: readonly StepDetail[]): string {
   return details.map(joined).join('');
 }
 
-export function renameLanes(diagram: PhaseDiagram, rename: (text: string) => string): PhaseDiagram {
-  const { title, caption, lanes } = diagram;
-  return {
-    ...diagram,
-    title: rename(title),
-    caption: caption && rename(caption),
-    lanes: lanes.map(rename),
-  };
-}
-
 /** The diagram in words, for screen readers: a sentence for each step, from left to right. */
 export function describePhases({ lanes, steps, messages, caption }: PhaseDiagram): string {
   const sent = steps.map((): string[] => []);

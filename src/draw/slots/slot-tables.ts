@@ -76,13 +76,3 @@ export function describeSlots({ tables, servers, columns, words }: SlotTables): 
     list(cells.map((it, i) => `${words.slot} ${columns[i]} (${cellText(it, words)})`));
   return tables.flatMap(({ caption, rows }) => [caption, ...rows.map(rowWords)]).join('. ');
 }
-
-/** Renames the servers in the tables. Commands keep their names. */
-export function renameServers(it: SlotTables, rename: (text: string) => string): SlotTables {
-  return {
-    ...it,
-    title: rename(it.title),
-    servers: it.servers.map(rename),
-    tables: it.tables.map((table) => ({ ...table, caption: rename(table.caption) })),
-  };
-}

@@ -9,6 +9,8 @@ import type { WindowProof } from '../../kernel/byzantine/checker.js';
 /** A proof together with its doubles' names, such as `p1=0`. */
 export interface NamedWindows extends WindowProof {
   readonly names: readonly string[];
+  /** The number of the first process in these names; default 0. */
+  readonly first?: number;
 }
 
 /**
@@ -56,6 +58,17 @@ export function lyingProof(
       .filter((it) => it !== index)
       .sort((one, other) => copies[one]!.process - copies[other]!.process),
   }));
-  const names = doubles.map(({ process, input }) => `p${process}=${input}`);
-  return { n, f, ...(validity && { validity }), doubles, windows: windows.map(among), names };
+  return namedWindows({
+    n,
+    f,
+    ...(validity && { validity }),
+    doubles,
+    windows: windows.map(among),
+  });
+}
+
+/** Names the doubles of a generated proof, which has at most one for each process and input. */
+export function namedWindows(proof: WindowProof, first = 0): NamedWindows {
+  const names = proof.doubles.map(({ process, input }) => `p${process + first}=${input}`);
+  return { ...proof, names, ...(first !== 0 && { first }) };
 }

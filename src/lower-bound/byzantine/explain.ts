@@ -2,6 +2,7 @@ import type { WindowFault, WindowProof } from '../../kernel/byzantine/checker.js
 import type { AgreementProblem } from '../../kernel/model/model.js';
 import { count, plural, range } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
+import { type Names, processName } from '../../text/names.js';
 import { deadlineClause, problemName } from '../problem/describe.js';
 import type { NamedWindows } from './construction.js';
 
@@ -11,11 +12,15 @@ import type { NamedWindows } from './construction.js';
  */
 
 /** Names the processes that have no double in a window, as in "p0 is Byzantine". */
-export function describeByzantine({ n, doubles }: WindowProof, members: readonly number[]): string {
+export function describeByzantine(
+  { n, doubles, first }: NamedWindows,
+  members: readonly number[],
+  names: Names = { first },
+): string {
   const correct = new Set(members.map((it) => doubles[it]!.process));
   const byzantine = Array.from({ length: n }, (_, p) => p).filter((p) => !correct.has(p));
   if (byzantine.length === 0) return 'no process is Byzantine';
-  return `${processNames(byzantine)} ${plural(byzantine.length, 'is Byzantine', 'are Byzantine')}`;
+  return `${processNames(byzantine, names)} ${plural(byzantine.length, 'is Byzantine', 'are Byzantine')}`;
 }
 
 /** As in "n=3 processes and up to 1 Byzantine failure". */
@@ -49,7 +54,8 @@ export function explainWindowFault(
   fault: WindowFault,
   proof: NamedWindows,
 ): readonly [string, string] {
-  const { n, f, doubles, windows, names } = proof;
+  const { n, f, doubles, windows, names, first = 0 } = proof;
+  const name = (p: number): string => processName({ first }, p);
   const { index } = fault;
   const isDouble = fault.code.startsWith('double.');
   const subject = isDouble ? names[index] : `window ${index + 1}`;
@@ -60,7 +66,7 @@ export function explainWindowFault(
     case 'double.range':
       return [
         `double ${subject} is out of range for this model`,
-        `${range('process', 0, n - 1)}; inputs are 0 and 1`,
+        `${range('process', first, first + n - 1)}; inputs are 0 and 1`,
       ];
     case 'double.unknown':
     case 'window.unknown':
@@ -68,11 +74,14 @@ export function explainWindowFault(
     case 'double.hears-twice':
       return process === doubles[index]!.process
         ? [`${subject} hears a double of its own process`, ONE_OF_EACH]
-        : [`${subject} hears p${process} twice`, ONE_OF_EACH];
+        : [`${subject} hears ${name(process!)} twice`, ONE_OF_EACH];
     case 'double.hears-none':
-      return [`${subject} does not hear any double of p${fault.process}`, ONE_OF_EACH];
+      return [`${subject} does not hear any double of ${name(fault.process)}`, ONE_OF_EACH];
     case 'window.process-twice':
-      return [`${subject} contains p${process} twice`, 'list at most one double of each process'];
+      return [
+        `${subject} contains ${name(process!)} twice`,
+        'list at most one double of each process',
+      ];
     case 'window.too-small':
       return [
         `${subject} leaves ${count(n - listed.length, 'process', 'processes')} Byzantine, ` +
@@ -84,7 +93,7 @@ export function explainWindowFault(
       const inside = listed.find((it) => doubles[it]!.process === sender)!;
       return [
         `${names[item]} hears ${names[fault.heard]}, but ${subject} contains ${names[inside]}`,
-        `p${sender} is correct in this window, so it cannot act as another double`,
+        `${name(sender)} is correct in this window, so it cannot act as another double`,
       ];
     }
     case 'window.not-shared':
@@ -96,13 +105,15 @@ export function explainWindowFault(
       return [
         `the ${fault.value === 0 ? 'first' : 'last'} window contains ${names[item]}`,
         proof.validity
-          ? `use a double of p0 with input ${fault.value} in this window, so that validity applies`
+          ? `use a double of ${name(0)} with input ${fault.value} in this window, ` +
+            'so that validity applies'
           : `use only doubles with input ${fault.value} in this window, so that validity applies`,
       ];
     case 'window.no-sender':
       return [
-        `the sender p0 is Byzantine in the ${fault.value === 0 ? 'first' : 'last'} window`,
-        `add a window with a double of p0 with input ${fault.value}, so that validity applies`,
+        `the sender ${name(0)} is Byzantine in the ${fault.value === 0 ? 'first' : 'last'} window`,
+        `add a window with a double of ${name(0)} with input ${fault.value}, ` +
+          'so that validity applies',
       ];
     case 'window.missing':
       return ['the proof has no windows', 'add a line of doubles, such as "p1=0 p2=0"'];

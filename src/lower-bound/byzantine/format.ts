@@ -11,11 +11,7 @@ import type { TextSource } from '../../input/input.js';
 import type { TextLine } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
 import { type Normalizer, type TextGrammar, TextReader } from '../../input/text-reader.js';
-import {
-  type WindowFault,
-  type WindowProof,
-  windowProofFault,
-} from '../../kernel/byzantine/checker.js';
+import { type WindowFault, windowProofFault } from '../../kernel/byzantine/checker.js';
 import { quote } from '../../text/json.js';
 import { lookalikeIn } from '../../text/lookalike.js';
 import { modelDiagnostic } from '../chain/explain-execution.js';
@@ -48,16 +44,17 @@ export function checkWindows(
 ): Promise<CheckedWindows | Invalid> {
   return read(
     chunks,
-    ({ reading }) => new TextReader(new WindowsGrammar(validity), MAX_BYTES, reading),
+    ({ reading }) => new TextReader(new WindowsGrammar(validity, reading), MAX_BYTES, reading),
   );
 }
 
 /** Serialises a proof in the `sameview/windows` format. */
 export function formatWindows(proof: NamedWindows): string {
-  const { n, f, validity, doubles, windows, names } = proof;
+  const { n, f, validity, doubles, windows, names, first } = proof;
+  const model = [`n=${n} f=${f}`, validity && `validity=${validity}`, first && `first=${first}`];
   const named = (all: readonly number[]): string => all.map((it) => names[it]).join(' ');
   return [
-    `${firstLine('windows')}\nn=${n} f=${f}${validity ? ` validity=${validity}` : ''}\n`,
+    `${firstLine('windows')}\n${model.filter(Boolean).join(' ')}\n`,
     ...doubles.map(({ hears }, i) => `${names[i]} hears ${named(hears)}`),
     '',
     ...windows.map((it) => `${named(it)}  # ${describeByzantine(proof, it)}`),
@@ -74,15 +71,23 @@ const HINT = 'write a double as "p1=0 hears p0=1 p2=0" and a window as "p1=0 p2=
 /** Doubles and windows may appear in any order, so names are resolved at the end. */
 class WindowsGrammar implements TextGrammar<CheckedWindows> {
   readonly format = 'windows';
-  #model: Pick<WindowProof, 'n' | 'f' | 'validity'> = { n: 0, f: 0 };
+  #model: Pick<NamedWindows, 'n' | 'f' | 'validity' | 'first'> = { n: 0, f: 0 };
   readonly #indexes = new Map<string, number>();
   readonly #doubles: TextLine[] = [];
   readonly #windows: TextLine[] = [];
 
-  constructor(readonly defaultValidity: 'sender' | undefined) {}
+  constructor(
+    readonly defaultValidity: 'sender' | undefined,
+    readonly reading: { first: number },
+  ) {}
 
   modelLine(): ModelGrammar {
-    return { needed: ['n', 'f'], optional: ['validity'], words: ['validity'], example: 'n=3 f=1' };
+    return {
+      needed: ['n', 'f'],
+      optional: ['validity', 'first'],
+      words: ['validity'],
+      example: 'n=3 f=1',
+    };
   }
 
   model(line: ModelLine): Diagnostic | undefined {
@@ -91,7 +96,14 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
       const hint = 'write validity=sender for a broadcast, or remove it for consensus';
       return diagnosticOf('format.schema', line.at('validity'), 'validity must be sender', hint);
     }
-    this.#model = { n: line.number('n')!, f: line.number('f')!, ...(validity && { validity }) };
+    const first = line.number('first') ?? this.reading.first;
+    if (first > 1) return diagnosticOf('format.schema', line.at('first'), 'first must be 0 or 1');
+    this.#model = {
+      n: line.number('n')!,
+      f: line.number('f')!,
+      ...(validity && { validity }),
+      ...(first !== 0 && { first }),
+    };
     return modelDiagnostic({ ...this.#model, rounds: 0 }, line.at);
   }
 
@@ -115,10 +127,15 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
   }
 
   end(end: Position): CheckedWindows {
+    const { first = 0 } = this.#model;
     const doubles = this.#doubles.map((line) => {
       const [name = '', , ...heard] = wordsOf(line);
       const [, process, input] = NAME.exec(name)!;
-      return { process: Number(process), input: Number(input), hears: heard.map(this.#indexOf) };
+      return {
+        process: Number(process) - first,
+        input: Number(input),
+        hears: heard.map(this.#indexOf),
+      };
     });
     const windows = this.#windows.map((line) => wordsOf(line).map(this.#indexOf));
     const proof = { ...this.#model, doubles, windows, names: [...this.#indexes.keys()] };

@@ -1,7 +1,8 @@
 import { UnionFind } from '../../collections/union-find.js';
 import type { Execution } from '../../kernel/model/execution.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { LimitReached, type Work } from '../../work.js';
-import { formatExecution } from '../chain/notation.js';
+import { formatNamed } from '../chain/notation.js';
 import { type ExecutionTree, historyOf, NONE, viewOfInput } from './execution-tree.js';
 import {
   componentsOf,
@@ -51,12 +52,13 @@ export interface OutlineOptions {
   readonly isOwnOnly?: boolean;
   /** Maximum number of edges. LimitReached is thrown beyond it. */
   readonly limit?: number;
+  readonly names?: Names;
 }
 
 /** Converts the graph to plain data for drawing or export. @throws LimitReached */
 export function* outline(
   graph: SimilarityGraph,
-  { isRenamed, isOwnOnly = false, limit }: OutlineOptions,
+  { isRenamed, isOwnOnly = false, limit, names }: OutlineOptions,
 ): Work<Outline> {
   const distances = distancesFrom(graph, graph.zero);
   const orbits = isRenamed ? facetOrbits(graph) : undefined;
@@ -84,7 +86,7 @@ export function* outline(
     if (!componentNumbers.has(root)) componentNumbers.set(root, componentNumbers.size);
     const distance = distances[facet] === NONE ? undefined : distances[facet];
     return {
-      execution: notationOf(graph, facet),
+      execution: notationOf(graph, facet, names),
       facets: sizes[i]!,
       correct: seenIn(graph, facet).length,
       component: componentNumbers.get(root)!,
@@ -95,8 +97,12 @@ export function* outline(
   return { nodes, edges, chain: way.map(({ facet }) => numberOf(facet)!) };
 }
 
-export function notationOf(graph: SimilarityGraph, facet: number): string {
-  return formatExecution(executionWith(graph, facet));
+export function notationOf(
+  graph: SimilarityGraph,
+  facet: number,
+  names: Names = DEFAULT_NAMES,
+): string {
+  return formatNamed(executionWith(graph, facet), names);
 }
 
 /** An execution with this facet. Every process without a view in the facet is faulty. */

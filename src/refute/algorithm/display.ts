@@ -1,3 +1,4 @@
+import type { Phrase } from '../../text/phrase.js';
 import type { Algorithm } from './algorithm.js';
 
 /*
@@ -8,8 +9,8 @@ import type { Algorithm } from './algorithm.js';
 
 /** Each function returns undefined for a value that it does not know, such as a forged message. */
 export interface Display<State = never> {
-  readonly state?: (state: State) => string | undefined;
-  readonly message?: (message: unknown) => string | undefined;
+  readonly state?: (state: State) => Phrase | undefined;
+  readonly message?: (message: unknown) => Phrase | undefined;
 }
 
 /** The functions that determine what states and messages mean. */
@@ -52,7 +53,7 @@ export function displayed(
   algorithm: Algorithm & { readonly [DISPLAY]?: Display<unknown> },
   kind: keyof Display,
   value: unknown,
-): string | undefined {
+): Phrase | undefined {
   const own = kind === 'state' ? algorithm.showState : algorithm.showMessage;
   try {
     return own ? undefined : algorithm[DISPLAY]?.[kind]?.(value);

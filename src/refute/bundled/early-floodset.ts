@@ -1,6 +1,7 @@
+import { joinPhrases } from '../../text/phrase.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { type Display, setDisplay } from '../algorithm/display.js';
-import { maskText, setText } from './texts.js';
+import { maskText } from './texts.js';
 
 /**
  * `seen` has bit v set for value v. `heard` and `before` are the senders heard in this round and
@@ -46,8 +47,10 @@ export const earlyFloodset: Algorithm<State, number> = {
 
 export const EARLY_DISPLAY: Display<State> = {
   state({ seen, round, heard = [] }) {
-    const senders = round === 0 ? '' : `, heard ${setText(heard.map((p) => `p${p}`))}`;
-    return `${maskText(seen)}${senders}`;
+    const senders = heard.map((process) => ({ process }));
+    return round === 0
+      ? maskText(seen)
+      : [`${maskText(seen)}, heard {`, joinPhrases(senders, ', '), '}'];
   },
   message: maskText,
 };

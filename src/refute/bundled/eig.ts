@@ -1,6 +1,6 @@
+import { joinPhrases, type Phrase } from '../../text/phrase.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { setDisplay } from '../algorithm/display.js';
-import { setText } from './texts.js';
 
 /**
  * A relayed value with its path: `/2/0=1` means "p2 told me that p0 has input 1". A path never
@@ -46,12 +46,13 @@ export const eig: Algorithm<State, readonly Heard[]> = {
 setDisplay(eig, { state: ({ all }) => heardText(all), message: heardText });
 
 /** For example, `{own: 0, p0 via p2: 1}` for `=0` and `/2/0=1`. */
-function heardText(all: unknown): string | undefined {
+function heardText(all: unknown): Phrase | undefined {
   const isHeard = (it: unknown) => typeof it === 'string' && /^(\/\d+)*=\d+$/.test(it);
   if (!Array.isArray(all) || !all.every(isHeard)) return undefined;
   const entries = all.map((heard: Heard) => {
     const [value, ...path] = heard.match(/\d+/g)!.reverse();
-    return `${path.map((p) => `p${p}`).join(' via ') || 'own'}: ${value}`;
+    const senders = path.map((it) => ({ process: Number(it) }));
+    return [path.length > 0 ? joinPhrases(senders, ' via ') : 'own', `: ${value}`];
   });
-  return setText(entries);
+  return ['{', joinPhrases(entries, ', '), '}'];
 }

@@ -7,8 +7,7 @@ import {
   withDelivered,
 } from '../../lower-bound/failures/delivery.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
-import { valueName, valueNamesOf } from '../../lower-bound/problem/describe.js';
-import { list } from '../../text/list.js';
+import { joinPhrases, type Phrase, phrase } from '../../text/phrase.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { valueText } from '../algorithm/decided-value.js';
 import { AlgorithmFaultError } from '../algorithm/fault.js';
@@ -31,15 +30,9 @@ interface Experiment {
   readonly outcome: Outcome;
 }
 
-/** The number of the first process in sentences, and the names of the values. */
-interface Wording {
-  readonly first: number;
-  readonly names: readonly string[] | undefined;
-}
-
 /**
  * Explains a counterexample in sentences. Every "because" is verified by rerunning the algorithm
- * without the failure that it names. Processes are numbered from `first`.
+ * without the failure that it names.
  *
  * Without Byzantine processes, it gives the first of these explanations that applies:
  * 1. a lost message changes the decision of a process that the violation names;
@@ -54,8 +47,7 @@ export function causesOf(
   problem: Problem,
   found: Counterexample,
   sent: readonly MessageSlot[],
-  first = 0,
-): readonly string[] {
+): readonly Phrase[] {
   const { execution, violation } = found;
   const processes = involvedProcesses(violation);
   const hasByzantine = byzantineIn(execution).size > 0;
@@ -65,24 +57,30 @@ export function causesOf(
   const fixes = experiments.filter(({ outcome }) => holdsIn(outcome, violated));
   const relevant = fixes.length > 0 ? fixes : experiments;
   const isSigned = adversaryOf(simulator.model).forging?.isSigned ?? false;
-  const wording = { first, names: valueNamesOf(simulator.model) };
-  if (hasByzantine) return byzantineCauses(found, relevant, fixes[0], { ...wording, isSigned });
-  const causes = processes.flatMap((p) => causeFor(p, found, sent, relevant, wording) ?? []);
+  if (hasByzantine) return byzantineCauses(found, relevant, fixes[0], { isSigned });
+  const causes = processes
+    .map((p) => causeFor(p, found, sent, relevant))
+    .filter((it) => it !== undefined);
   if (causes.length > 0) return causes;
   if (fixes[0])
     return [
-      `The property fails because ${lossText(execution, [fixes[0].slot], first)}. ` +
+      [
+        phrase`The property fails because ${lossText(execution, [fixes[0].slot])}. `,
         'It would hold if that message arrived.',
+      ],
     ];
-  const byCrash = causesByCrash(simulator, violated, found, sent, wording);
+  const byCrash = causesByCrash(simulator, violated, found, sent);
   if (byCrash.length > 0) return byCrash;
-  if (lost.length > 0) return [`In this execution, ${lossText(execution, lost, first)}.`];
-  const faulty = [...faultyIn(execution)].map((p) => `p${p + first}`);
+  if (lost.length > 0) return [phrase`In this execution, ${lossText(execution, lost)}.`];
+  const faulty = [...faultyIn(execution)].map((process) => ({ process }));
   return [
     faulty.length === 0
       ? 'No process fails, and every message arrives.'
-      : `Every message sent to a running process arrives. Faulty processes: ${list(faulty)}.`,
-    ...processes.flatMap((p) => unheardBy(p, found, sent, wording)),
+      : [
+          'Every message sent to a running process arrives. ',
+          phrase`Faulty processes: ${joinPhrases(faulty, ', ', ' and ')}.`,
+        ],
+    ...processes.flatMap((p) => unheardBy(p, found, sent)),
   ];
 }
 
@@ -186,30 +184,26 @@ function byzantineCauses(
   found: Counterexample,
   experiments: readonly Experiment[],
   fix: Experiment | undefined,
-  { first, names, isSigned }: Wording & { readonly isSigned: boolean },
-): readonly string[] {
+  { isSigned }: { readonly isSigned: boolean },
+): readonly Phrase[] {
   // With signatures, "forged" would suggest a false signature.
   const tamperVerb = isSigned ? 'deviated from the algorithm in' : 'forged';
-  const deviation = ({ slot: { from, to, round } }: Experiment): string => {
+  const deviation = ({ slot: { from, to, round } }: Experiment): Phrase => {
     const forgery = forgeriesIn(found.execution).find(
       (it) => it.process === from && it.round === round,
     );
     const verb = forgery?.forged?.[to] === undefined ? 'withheld' : tamperVerb;
-    return `p${from + first} ${verb} its round-${round} message to p${to + first}`;
+    return phrase`${{ process: from }} ${verb} its round-${round} message to ${{ process: to }}`;
   };
   const causes = involvedProcesses(found.violation).flatMap((p) => {
     const changing = experiments.find(({ outcome }) => decided(outcome, p) !== decided(found, p));
     if (changing === undefined) return [];
-    const [value, instead] = [found, changing.outcome].map((it) =>
-      valueName(decided(it, p), names),
-    );
-    return (
-      `p${p + first} decides ${value} because ${deviation(changing)}. ` +
-      `Otherwise p${p + first} would decide ${instead}.`
-    );
+    const [value, instead] = [decided(found, p), decided(changing.outcome, p)];
+    const cause = phrase`${{ process: p }} decides ${{ value }} because ${deviation(changing)}.`;
+    return [phrase`${cause} Otherwise ${{ process: p }} would decide ${{ value: instead }}.`];
   });
   if (causes.length > 0) return causes;
-  if (fix) return [`The property fails because ${deviation(fix)}. Otherwise it would hold.`];
+  if (fix) return [phrase`The property fails because ${deviation(fix)}. Otherwise it would hold.`];
   if (tamperedIn(found.execution).length > 0) return [];
   const ignored = found.violation.property === 'validity' ? 'input' : 'decision';
   return [`No message is forged or withheld, but a Byzantine process's ${ignored} does not count.`];
@@ -221,27 +215,26 @@ function causesByCrash(
   violated: Problem,
   found: Counterexample,
   sent: readonly MessageSlot[],
-  { first, names }: Wording,
-): readonly string[] {
+): readonly Phrase[] {
   const { execution, violation } = found;
   const fix = criticalCrash(simulator, violated, execution);
   if (fix === undefined) return [];
   const { outcome } = fix;
   const { process, round } = fix.crash;
-  const crashed = `p${process + first} crashed in round ${round} and sent nothing afterwards`;
+  const crashed = phrase`${{ process }} crashed in round ${round} and sent nothing afterwards`;
   const changed = involvedProcesses(violation).filter(
     (p) => decided(outcome, p) !== decided(found, p),
   );
   if (changed.length === 0)
-    return [`The property fails because ${crashed}. It would hold without that crash.`];
+    return [phrase`The property fails because ${crashed}. It would hold without that crash.`];
   return changed.map((p) => {
     const instead = decided(outcome, p);
     const [origin] = unheardOrigins(instead, p, execution, sent);
-    const name = valueName(instead, names);
+    const name = { value: instead };
     const cause = origin
-      ? `p${origin.process + first}'s ${name} never reached it: ${crashed}`
-      : `${crashed}. Without that crash it would decide ${name}`;
-    return `p${p + first} decides ${valueName(decided(found, p), names)} because ${cause}.`;
+      ? phrase`${{ process: origin.process }}'s ${name} never reached it: ${crashed}`
+      : phrase`${crashed}. Without that crash it would decide ${name}`;
+    return phrase`${{ process: p }} decides ${{ value: decided(found, p) }} because ${cause}.`;
   });
 }
 
@@ -265,28 +258,27 @@ function causeFor(
   found: Outcome,
   sent: readonly MessageSlot[],
   experiments: readonly Experiment[],
-  { first, names }: Wording,
-): string | undefined {
+): Phrase | undefined {
   const { execution } = found;
   const changing = experiments.filter(({ outcome }) => decided(outcome, p) !== decided(found, p));
   if (changing[0] === undefined) return undefined;
   const { slot, outcome } = changing[0];
   const instead = decided(outcome, p);
-  const prefix = `p${p + first} decides ${valueName(decided(found, p), names)} because`;
+  const prefix = phrase`${{ process: p }} decides ${{ value: decided(found, p) }} because`;
   const origins = unheardOrigins(instead, p, execution, sent);
   const carries = ({ reachedIn }: InputOrigin, it: MessageSlot) => reachedIn[it.from]! < it.round;
   const origin = origins.find((it) => carries(it, slot));
   if (origin === undefined)
-    return (
-      `${prefix} ${lossText(execution, [slot], first)}. ` +
-      `With that message it would decide ${valueName(instead, names)}.`
-    );
+    return [
+      phrase`${prefix} ${lossText(execution, [slot])}. `,
+      phrase`With that message it would decide ${{ value: instead }}.`,
+    ];
   const slots = changing
     .map((it) => it.slot)
     .filter((it) => it.to === slot.to && carries(origin, it));
-  const losses = lossText(execution, slots, first);
-  const input = `p${origin.process + first}'s ${valueName(instead, names)}`;
-  return `${prefix} ${input} never reached it: ${losses}.`;
+  const losses = lossText(execution, slots);
+  const input = phrase`${{ process: origin.process }}'s ${{ value: instead }}`;
+  return phrase`${prefix} ${input} never reached it: ${losses}.`;
 }
 
 /** Names the values that others decide but that no message path could have brought to `p`. */
@@ -294,14 +286,13 @@ function unheardBy(
   p: number,
   found: Counterexample,
   sent: readonly MessageSlot[],
-  { first, names }: Wording,
-): readonly string[] {
+): readonly Phrase[] {
   return involvedProcesses(found.violation).flatMap((q) => {
     const value = decided(found, q);
     const [origin] = q === p ? [] : unheardOrigins(value, p, found.execution, sent);
     if (origin === undefined) return [];
-    const input = `p${origin.process + first}'s ${valueName(value, names)}`;
-    return [`${input} cannot reach p${p + first} in time.`];
+    const input = phrase`${{ process: origin.process }}'s ${{ value }}`;
+    return [phrase`${input} cannot reach ${{ process: p }} in time.`];
   });
 }
 
@@ -338,20 +329,23 @@ function decided({ decisions }: Outcome, p: number): number | string {
   return Number.isFinite(value) ? value! : valueText(value);
 }
 
-function lossText(execution: Execution, slots: readonly MessageSlot[], first: number): string {
+function lossText(execution: Execution, slots: readonly MessageSlot[]): Phrase {
   const clauses = slots
     .toSorted((a, b) => a.round - b.round)
     .map((slot) => {
-      const [from, to, round] = [slot.from + first, slot.to + first, slot.round];
+      const [from, to, round] = [{ process: slot.from }, { process: slot.to }, slot.round];
       const kind = lossAt(execution, slot);
-      if (kind === 'crash') return `p${from} crashed in round ${round} before sending to p${to}`;
-      if (!isFault(kind)) return `p${from}'s round-${round} message to p${to} was lost`;
+      if (kind === 'crash')
+        return phrase`${from} crashed in round ${round} before sending to ${to}`;
+      if (!isFault(kind)) return phrase`${from}'s round-${round} message to ${to} was lost`;
       return kind === 'send'
-        ? `p${from} omitted to send to p${to} in round ${round}`
-        : `p${to} omitted to receive from p${from} in round ${round}`;
+        ? phrase`${from} omitted to send to ${to} in round ${round}`
+        : phrase`${to} omitted to receive from ${from} in round ${round}`;
     });
   const rest = clauses.length - MAX_NAMED;
-  return list(
+  return joinPhrases(
     rest > 1 ? [...clauses.slice(0, MAX_NAMED), `${rest} more messages were lost`] : clauses,
+    ', ',
+    ' and ',
   );
 }

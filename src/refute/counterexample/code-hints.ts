@@ -1,26 +1,27 @@
 import { MAX_ROUNDS } from '../../kernel/model/model.js';
 import { byzantineOf } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { type Phrase, phrase } from '../../text/phrase.js';
 import { AlgorithmFaultError } from '../algorithm/fault.js';
 import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';
 import { Simulator } from '../runtime/simulator/simulator.js';
 import { runWatched } from '../runtime/simulator/watched.js';
 
-/** Points out that `null` is a message, if one is delivered. Processes count from `first`. */
+/** Points out that `null` is a message, if one is delivered. */
 export function nullMessageHint(
   simulator: Simulator,
   { execution }: Counterexample,
-  first = 0,
-): readonly string[] {
+): readonly Phrase[] {
   const byzantine = byzantineOf(simulator.model, execution);
-  const hints: string[] = [];
+  const hints: Phrase[] = [];
   runWatched(simulator, execution, {
     stepped(process, round, inbox) {
       const received = inbox.find((it) => it.message === null && !byzantine.has(it.from));
       if (received && !byzantine.has(process))
-        hints[0] ??=
-          `p${process + first} receives the message null from p${received.from + first} in ` +
-          `round ${round}. To send nothing, return undefined from send.`;
+        hints[0] ??= [
+          phrase`${{ process }} receives the message null from ${{ process: received.from }} in `,
+          `round ${round}. To send nothing, return undefined from send.`,
+        ];
     },
   });
   return hints;

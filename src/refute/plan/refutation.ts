@@ -1,5 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { Phrase } from '../../text/phrase.js';
 import type { NotApplicable } from '../adversary/not-applicable.js';
 import type { NamedProblem } from '../adversary/problem.js';
 import type { Reachability } from '../algorithm/algorithm.js';
@@ -77,6 +78,8 @@ export interface Refuted extends CheckedAlgorithm {
   /** With `explain`: the messages that are sent in the shrunk counterexample, and why it fails. */
   readonly sent?: readonly SentMessage[];
   readonly causes?: readonly string[];
+  /** The same sentences, for reports with other names. */
+  readonly causePhrases?: readonly Phrase[];
   /** With `isTraced`: the plain run of the shrunk counterexample, round by round. */
   readonly trace?: readonly TracedRound[];
   /** The common coin with which the algorithm fails, if it uses one. */

@@ -1,5 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { hasSignatures } from '../../lower-bound/failures/adversary.js';
+import { phraseText } from '../../text/phrase.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { readData, writeData } from '../algorithm/data-text.js';
 import { safeSnippet } from '../algorithm/describe.js';
@@ -31,7 +32,8 @@ export function shownMessage(algorithm: Algorithm, model: Model, message: unknow
     } catch {
       // The notation below can show any message.
     }
-    const text = displayed(algorithm, 'message', message);
+    const shown = displayed(algorithm, 'message', message);
+    const text = shown === undefined ? undefined : phraseText(shown);
     // Reports cannot renumber the processes in this text, so it must not name any.
     return text === undefined || /\bp\d/.test(text) ? writeMessage(algorithm, message) : text;
   });

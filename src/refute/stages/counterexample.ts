@@ -1,4 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import { namesFor } from '../../lower-bound/problem/describe.js';
+import { phraseText } from '../../text/phrase.js';
 import type { Work } from '../../work.js';
 import { requireNoFault } from '../algorithm/fault.js';
 import type { Counterexample } from '../algorithm/property.js';
@@ -90,13 +92,14 @@ function requireUnmodifiedMessages(simulator: Simulator, execution: Execution): 
 function explainFound(
   { simulator, problem }: StageSubject,
   found: Counterexample,
-): Pick<ConfirmedCounterexample, 'sent' | 'causes' | 'suggestions'> {
+): Pick<ConfirmedCounterexample, 'sent' | 'causes' | 'causePhrases' | 'suggestions'> {
   const { sent = [] } = runRecordingSent(simulator, found.execution);
   const suggestions = suggestionsFor(simulator, problem, found, sent);
-  const causes = [
+  const causePhrases = [
     ...causesOf(simulator, problem, found, sent),
     ...nullMessageHint(simulator, found),
     ...extraRoundHint(simulator, problem, found),
   ];
-  return { sent, causes, ...(suggestions.length > 0 && { suggestions }) };
+  const causes = causePhrases.map((it) => phraseText(it, namesFor(simulator.model)));
+  return { sent, causes, causePhrases, ...(suggestions.length > 0 && { suggestions }) };
 }

@@ -12,6 +12,7 @@
  */
 
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { Phrase } from '../../text/phrase.js';
 import type { HexagonRun } from '../adversary/byzantine/hexagon.js';
 import type { NamedProblem } from '../adversary/problem.js';
 import type { Assumption } from '../algorithm/assumption.js';
@@ -243,6 +244,8 @@ export interface ConfirmedCounterexample {
   readonly assumptions?: readonly Assumption[];
   readonly sent?: readonly SentMessage[];
   readonly causes?: readonly string[];
+  /** The same sentences, for reports with other names. */
+  readonly causePhrases?: readonly Phrase[];
   readonly suggestions?: readonly OptionSuggestion[];
   readonly trace?: readonly TracedRound[];
 }

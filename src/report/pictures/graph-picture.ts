@@ -8,6 +8,7 @@ import {
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
 import { capitalize } from '../../text/capitalize.js';
 import { grouped, groupedCount } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
 import { modelPhrase } from '../chain/conclusion.js';
 
 /*
@@ -17,11 +18,12 @@ import { modelPhrase } from '../chain/conclusion.js';
  */
 
 /** The facets connected to α^0 or α^n, with a shortest chain between the two if there is one. */
-export function graphPicture(graph: SimilarityGraph): DrawnGraph {
+export function graphPicture(graph: SimilarityGraph, names: Names = DEFAULT_NAMES): DrawnGraph {
   const component = componentAround(graph, graph.zero);
   const path = shortestPath(graph, distancesFrom(graph, graph.zero), graph.one);
   const where = modelPhrase(graph.tree.model);
-  const common = { title: 'The similarity graph', component, decisions: ['0', '1'] } as const;
+  const decisions = [valueName(names, 0), valueName(names, 1)] as const;
+  const common = { title: 'The similarity graph', component, decisions };
   if (path === undefined) {
     const other = componentAround(graph, graph.one);
     const caption =
@@ -31,8 +33,8 @@ export function graphPicture(graph: SimilarityGraph): DrawnGraph {
   }
   const chain = path.map(({ facet, witness }) => ({
     node: component.nodeOf.get(facet)!,
-    execution: notationOf(graph, facet),
-    witness: witness === undefined ? undefined : `p${witness}`,
+    execution: notationOf(graph, facet, names),
+    witness: witness === undefined ? undefined : processName(names, witness),
   }));
   const links = groupedCount(chain.length - 1, 'link');
   const caption =

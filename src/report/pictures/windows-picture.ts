@@ -4,6 +4,7 @@ import type { NamedWindows } from '../../lower-bound/byzantine/construction.js';
 import { describeByzantine } from '../../lower-bound/byzantine/explain.js';
 import { plural } from '../../text/count.js';
 import { processNames, processRanges } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
 
 /*
  * The diagram of the proof that Byzantine agreement needs n > 3f. A double is a copy of a process
@@ -17,25 +18,32 @@ import { processNames, processRanges } from '../../text/list.js';
  * ring is too large to draw.
  * @param isAccepted whether the notes may say what is decided
  */
-export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring | undefined {
+export function windowsPicture(
+  proof: NamedWindows,
+  isAccepted: boolean,
+  names: Names = DEFAULT_NAMES,
+): Ring | undefined {
   const { n, f, doubles, windows } = proof;
   const alike = windows.length > MAX_ON_RING ? undefined : groupDoubles(proof);
   if (alike === undefined || alike.length > MAX_ON_RING) return undefined;
   const groups = orderAroundRing(proof, alike);
   const nodeOf = new Map(groups.flatMap((group, node) => group.map((it) => [it, node] as const)));
-  const problem = proof.validity ? 'Broadcast from p0' : 'Consensus';
+  const problem = proof.validity ? `Broadcast from ${processName(names, 0)}` : 'Consensus';
   const nodesOf = (all: readonly number[]) => [...new Set(all.map((it) => nodeOf.get(it)!))];
   return {
     title: `${problem} with n=${n} processes, up to f=${f} of them Byzantine`,
     nodes: groups.map((group, node) => ({
-      name: processRanges(group.map((it) => doubles[it]!.process)).join(','),
-      value: valueIn(proof, group[0]!),
+      name: processRanges(
+        group.map((it) => doubles[it]!.process),
+        names,
+      ).join(','),
+      value: valueIn(proof, group[0]!, names),
       isOne: doubles[group[0]!]!.input === 1,
       hears: nodesOf(doubles[group[0]!]!.hears).filter((it) => it !== node),
     })),
     windows: windows.map((members, i) => ({
-      title: `Window ${i + 1}: ${describeByzantine(proof, members)}`,
-      note: isAccepted ? reasonOf(proof, i) : '',
+      title: `Window ${i + 1}: ${describeByzantine(proof, members, names)}`,
+      note: isAccepted ? reasonOf(proof, i, names) : '',
       members: nodesOf(members),
     })),
   };
@@ -70,23 +78,35 @@ function orderAroundRing({ doubles }: WindowProof, groups: readonly Doubles[]): 
   return placed;
 }
 
-function reasonOf(proof: WindowProof, index: number): string {
+function reasonOf(proof: WindowProof, index: number, names: Names): string {
   const { windows } = proof;
+  const [zero, one] = [valueName(names, 0), valueName(names, 1)];
+  const sender = `sender ${processName(names, 0)}`;
   const [start, contradiction] = proof.validity
-    ? ['The sender p0 has input 0, so the correct processes', ' But the sender p0 has input 1.']
-    : ['All correct processes have input 0, so they', ' But they all have input 1.'];
-  if (index === 0) return `${start} decide 0.`;
+    ? [`The ${sender} has input ${zero}, so the correct processes`, `the ${sender} has`]
+    : [`All correct processes have input ${zero}, so they`, 'they all have'];
+  if (index === 0) return `${start} decide ${zero}.`;
   const shared = windows[index]!.filter((it) => windows[index - 1]!.includes(it));
-  const subject = `${processesIn(proof, shared)} ${plural(shared.length, 'has', 'have')}`;
-  const end = index === windows.length - 1 ? contradiction : '';
-  return `${subject} the same view as in window ${index}, so the correct processes decide 0.${end}`;
+  const subject = `${processesIn(proof, shared, names)} ${plural(shared.length, 'has', 'have')}`;
+  const end = index === windows.length - 1 ? ` But ${contradiction} input ${one}.` : '';
+  return (
+    `${subject} the same view as in window ${index}, ` +
+    `so the correct processes decide ${zero}.${end}`
+  );
 }
 
-function processesIn({ doubles }: WindowProof, group: Doubles): string {
-  return processNames(group.map((it) => doubles[it]!.process));
+function processesIn({ doubles }: WindowProof, group: Doubles, names: Names): string {
+  return processNames(
+    group.map((it) => doubles[it]!.process),
+    names,
+  );
 }
 
 /** A double's input, including its optional letter. */
-function valueIn({ names }: NamedWindows, double: number): string {
-  return names[double]!.split('=')[1]!;
+function valueIn(proof: NamedWindows, double: number, names: Names = DEFAULT_NAMES): string {
+  const letter = proof.names[double]!.split('=')[1]!.slice(1);
+  const { input } = proof.doubles[double]!;
+  return letter && names.values
+    ? `${valueName(names, input)} (${letter})`
+    : valueName(names, input) + letter;
 }

@@ -1,14 +1,16 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { quotedExecution, quotedNamed } from '../../lower-bound/chain/notation.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import { valueNamesOf } from '../../lower-bound/problem/describe.js';
+import { namesFor, valueNamesOf } from '../../lower-bound/problem/describe.js';
 import { nameOfProperty } from '../../refute/algorithm/property.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';
-import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
+import { brokenProperty, explainUncounted, violationClause } from '../../refute/explanation.js';
 import type { Judgement, Refuted } from '../../refute/plan/refutation.js';
 import { unreachedChecks } from '../../refute/plan/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
 import { count, groupedCount } from '../../text/count.js';
+import type { Names } from '../../text/names.js';
+import { phraseText } from '../../text/phrase.js';
 import type { Answer, Finding } from '../answer.js';
 import type { Style } from '../style.js';
 import { assumptionSentences, conditionText } from './assumptions.js';
@@ -52,6 +54,8 @@ export interface JudgementRemarks {
   /** The algorithm, as the user named it. */
   readonly source: string;
   readonly asked: RunSetting;
+  /** The names in the text. JSON always numbers the processes from 0. */
+  readonly names: Names;
   /** Sentences for right after the verdict. */
   readonly warnings: readonly string[];
   /** Returns the user's command line with these options added. */
@@ -86,9 +90,10 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
   const remark = (refuted: Refuted) => reproduceLine(again, refuted);
   const succeeds = isSuccess(judgement, given);
   const isRejectedAsConditional = judgement.kind === 'proven' && !succeeds;
-  const leadingNotes = [
+  const names = namesFor(judgement.model, given.names);
+  const leadingNotes = (first?: number) => [
     ...warnings,
-    ...uncountedNote(judgement),
+    ...uncountedNote(judgement, first),
     ...(isRejectedAsConditional ? [NOT_UNCONDITIONAL] : []),
   ];
   const jsonNotes = [
@@ -96,7 +101,7 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
     ...assumptionSentences(judgement.assumptions),
     ...(judgement.kind !== 'refuted' || why ? directSearchWords(judgement) : []),
     ...notes,
-    ...leadingNotes,
+    ...leadingNotes(),
     ...readingWords(judgement),
     ...forgeryNotes(judgement),
   ];
@@ -104,7 +109,8 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
   const isDecisionInDiagram =
     judgement.kind === 'refuted' && judgement.uncounted?.counts !== undefined;
   const extras = {
-    warnings: isDecisionInDiagram && !why ? warnings : leadingNotes,
+    warnings: isDecisionInDiagram && !why ? warnings : leadingNotes(names.first),
+    names,
     withOptions,
     remark,
     why,
@@ -117,7 +123,7 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
     outcome: succeeds ? 'holds' : outcome,
     text: ({ style }) => renderJudgement(judgement, style, extras) + notesText(notes),
     data: judgementData(judgement, asked, jsonNotes, again, reproduceMalformed),
-    findings: [judgementFinding(judgement, source, succeeds)],
+    findings: [judgementFinding(judgement, source, succeeds, names)],
   };
 }
 
@@ -143,16 +149,22 @@ export function isSuccess(
 }
 
 /** The verdict as a single paragraph, which is a diagnostic unless the judgement succeeds. */
-function judgementFinding(judgement: Judgement, source: string, succeeds: boolean): Finding {
+function judgementFinding(
+  judgement: Judgement,
+  source: string,
+  succeeds: boolean,
+  names: Names,
+): Finding {
   const { algorithm, model, problem } = judgement;
   if (judgement.kind === 'refuted') {
     const { counterexample } = judgement.shrunk;
     const message =
-      `${refutedText(judgement)}: in execution ${quotedExecution(counterexample.execution)}, ` +
-      explainViolation(counterexample, 0, valueNamesOf(model)) +
+      `${refutedText(judgement)}: ` +
+      `in execution ${quotedNamed(counterexample.execution, names)}, ` +
+      violationClause(counterexample, names) +
       byzantineSendsText([
         ...problemWords(judgement),
-        ...describeByzantineSends(counterexample.execution, judgement.sent),
+        ...describeByzantineSends(counterexample.execution, judgement.sent, names),
         ...assumptionSentences(judgement.assumptions),
       ]);
     return failure(source, 'algorithm.refuted', message);
@@ -170,7 +182,7 @@ function judgementFinding(judgement: Judgement, source: string, succeeds: boolea
       ...assumed,
       ...scopeOf(judgement),
       ...effects,
-      ...(judgement.malformed ? [malformedText(judgement.malformed)] : []),
+      ...(judgement.malformed ? [malformedText(judgement.malformed, names)] : []),
     ]
       .join(' ')
       .replace(/\n */g, ' ');
@@ -203,6 +215,7 @@ export function replayAnswer(
   warnings: readonly string[] = [],
 ): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
+  const names = namesFor(replayed.model, { first });
   const notesFrom = (from: number) => [
     ...uncountedNote(replayed, from),
     ...illFormedWords(replayed.illFormed ?? [], from),
@@ -212,10 +225,10 @@ export function replayAnswer(
   const where = `in execution ${notation}${coinText(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
   const byzantineSends = byzantineSendsText(
-    describeByzantineSends(outcome.execution, replayed.sent, first),
+    describeByzantineSends(outcome.execution, replayed.sent, names),
   );
   const broken = violations.map((violation) => {
-    const how = explainViolation({ ...outcome, violation }, first, valueNamesOf(replayed.model));
+    const how = violationClause({ ...outcome, violation }, names);
     const message =
       `${algorithm} violates ${brokenProperty(violation)} ` + `${where}: ${how}${byzantineSends}`;
     return failure(source, 'algorithm.refuted', message);
@@ -223,7 +236,7 @@ export function replayAnswer(
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
     text: ({ style }) =>
-      renderReplay(replayed, style, first, warnings) +
+      renderReplay(replayed, style, names, warnings) +
       notesText([...extraRoundsNote(replayed), ...notesFrom(first)]),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
@@ -265,10 +278,10 @@ function notesText(notes: readonly string[]): string {
 function renderReplay(
   replayed: Replayed,
   style: Style,
-  first: number,
+  names: Names,
   warnings: readonly string[],
 ): string {
-  const { algorithm, model, problem, outcome, violations, trace, trials, causes = [] } = replayed;
+  const { algorithm, model, problem, outcome, violations, trace, trials } = replayed;
   const verdict =
     violations.length === 0
       ? `${style.good('holds')}: ${algorithm} satisfies ${propertyNames(problem)}`
@@ -278,9 +291,9 @@ function renderReplay(
     ...violations.map(
       (violation) =>
         `${style.bad(brokenProperty(violation))}: ` +
-        `${explainViolation({ ...outcome, violation }, first, valueNamesOf(model))}.`,
+        `${violationClause({ ...outcome, violation }, names)}.`,
     ),
-    ...causes,
+    ...(replayed.causePhrases ?? []).map((it) => phraseText(it, names)),
   ];
   const shown = violations.length === 0 ? 'last trial' : 'first failure';
   const paragraphs = [
@@ -291,8 +304,8 @@ function renderReplay(
       `The execution has ${modelText(model)}${coinNote(replayed)}.`,
       sentLine(replayed),
     ].join('\n'),
-    renderDecisions(outcome, { ...replayed, first }, violations[0], style),
-    ...(trace === undefined ? [] : [renderTrace(trace, first)]),
+    renderDecisions(outcome, { ...replayed, names }, violations[0], style),
+    ...(trace === undefined ? [] : [renderTrace(trace, names)]),
     ...(reasons.length === 0 ? [] : [`${reasons.join('\n')}\n`]),
     ...(trials === undefined ? [] : [`${trialsText(trials)}. The ${shown} is shown.\n`]),
   ];

@@ -5,6 +5,7 @@ import type { SentMessage } from '../../lower-bound/failures/delivery.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list, processRanges } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 
 /** Limits on the sentences, the different messages and receiver ranges in one, and message text. */
 const LIMITS = { sentences: 12, messages: 4, ranges: 4, characters: 60 };
@@ -17,7 +18,7 @@ const LIMITS = { sentences: 12, messages: 4, ranges: 4, characters: 60 };
 export function describeByzantineSends(
   execution: Execution,
   sent: readonly SentMessage[] | undefined,
-  first = 0,
+  names: Names = DEFAULT_NAMES,
 ): readonly string[] {
   const forgeries = forgeriesIn(execution)
     .filter(({ forged, peers }) => forged && peers.length > 0)
@@ -28,7 +29,7 @@ export function describeByzantineSends(
     .map((forgery) => ({ forgery, texts: textsIn(forgery, sent, byzantine) }));
   const codes = [...new Set(listed.flatMap(({ forgery, texts }) => codesIn(forgery, texts)))];
   const sentences = [
-    ...listed.map(({ forgery, texts }) => sentence(forgery, texts, first)),
+    ...listed.map(({ forgery, texts }) => sentence(forgery, texts, names)),
     ...(codes.length > 0 ? [`In the execution, ${list(codes.slice(0, LIMITS.messages))}.`] : []),
   ];
   const rest = forgeries.slice(LIMITS.sentences).reduce((sum, it) => sum + it.peers.length, 0);
@@ -63,21 +64,21 @@ function codesIn({ peers, forged }: Forgery, texts: Texts): readonly string[] {
   });
 }
 
-function sentence({ process, round }: Forgery, texts: Texts, first: number): string {
+function sentence({ process, round }: Forgery, texts: Texts, names: Names): string {
   const receivers = [...texts.keys()].sort((a, b) => a - b);
   const groups = [...groupBy(receivers, (to) => texts.get(to))];
   const clauses = groups
     .slice(0, LIMITS.messages)
-    .map(([text, group]) => `tells ${names(group, first)} ${content(text)}`);
+    .map(([text, group]) => `tells ${receiversText(group, names)} ${content(text)}`);
   const rest = groups.slice(LIMITS.messages).flatMap(([, group]) => group).length;
   if (rest > 0)
     clauses.push(`tells ${count(rest, 'other process', 'other processes')} something else`);
   const all = clauses.length === 2 ? clauses.join(' but ') : list(clauses);
-  return `In round ${round}, p${process + first} ${all}.`;
+  return `In round ${round}, ${processName(names, process)} ${all}.`;
 }
 
-function names(processes: readonly number[], first: number): string {
-  const ranges = processRanges(processes.map((p) => p + first));
+function receiversText(processes: readonly number[], names: Names): string {
+  const ranges = processRanges(processes, names);
   return ranges.length > LIMITS.ranges ? `${processes.length} processes` : list(ranges);
 }
 

@@ -7,6 +7,7 @@ import type { Judgement, Proven } from '../../refute/plan/refutation.js';
 import type { DecisionRounds, ProvenOverview } from '../../refute/stages/overview.js';
 import { grouped, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import { renderDecisions } from './decisions.js';
@@ -22,9 +23,10 @@ import { percent } from './trials.js';
 export function sometimesLines(
   { sometimes = [] }: Judgement,
   reproduce?: (reached: ReachedCheck) => string,
+  names: Names = DEFAULT_NAMES,
 ): readonly string[] {
   return sometimes.flatMap((it) => [
-    `  sometimes ${propertyName(it.name)}: ${reachText(it)}`,
+    `  sometimes ${propertyName(it.name)}: ${reachText(it, names)}`,
     ...(reproduce && it.status === 'reached' ? [`    ${reproduce(it)}`] : []),
   ]);
 }
@@ -32,11 +34,11 @@ export function sometimesLines(
 /** A `sometimes` check, and an execution that reaches it. */
 export type ReachedCheck = Reachability & { readonly status: 'reached' };
 
-function reachText(it: Reachability): string {
+function reachText(it: Reachability, names: Names): string {
   if (it.status !== 'reached')
     return it.status === 'never' ? 'never reached' : 'not reached in the executions tried';
   const coin = it.coin === undefined ? '' : ` with coin ${it.coin}`;
-  return `reached in ${briefExecution(it.execution)}${coin}`;
+  return `reached in ${briefExecution(it.execution, names.first)}${coin}`;
 }
 
 /** Paragraphs on how early a proven algorithm decides, and an example execution. */
@@ -44,8 +46,9 @@ export function renderOverview(
   { example, sent, decisionRounds }: ProvenOverview,
   model: Model,
   style: Style,
+  names: Names,
 ): string {
-  const run = renderDecisions(example, { model, sent }, undefined, style);
+  const run = renderDecisions(example, { model, sent, names }, undefined, style);
   const rounds = decisionRounds ? renderRounds(decisionRounds) : '';
   return `${rounds}\nA failure-free execution:\n\n${run}`;
 }

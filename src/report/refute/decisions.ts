@@ -5,7 +5,7 @@ import { briefExecution } from '../../lower-bound/chain/notation.js';
 import { byzantineIn } from '../../lower-bound/failures/adversary.js';
 import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
 import { isFault } from '../../lower-bound/failures/omissions.js';
-import { valueName, valueNamesOf } from '../../lower-bound/problem/describe.js';
+import { namesFor } from '../../lower-bound/problem/describe.js';
 import { describeDecision, type Outcome } from '../../refute/algorithm/outcome.js';
 import {
   type Counterexample,
@@ -14,6 +14,7 @@ import {
   type Violation,
 } from '../../refute/algorithm/property.js';
 import { count } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
 import { outcomePicture } from '../pictures/outcome-picture.js';
 import { renderPicture } from '../pictures/render.js';
 import type { Style } from '../style.js';
@@ -34,8 +35,7 @@ const MAX_DRAWN = { n: 20, slots: 4000 };
 interface OutcomeContext {
   readonly model: Model;
   readonly sent?: readonly SentMessage[] | undefined;
-  /** The number shown for the first process. Default: 0. */
-  readonly first?: number;
+  readonly names?: Names | undefined;
 }
 
 /** Renders an execution as a diagram and a table of decisions, highlighting the violation. */
@@ -64,13 +64,13 @@ const TOO_LARGE = '  The diagram is too large for a terminal. Use "sameview run 
 
 function renderExecution(
   { execution }: Outcome,
-  { sent, first = 0 }: OutcomeContext,
+  { sent, names = DEFAULT_NAMES }: OutcomeContext,
   parts: readonly string[],
 ): string {
-  const byzantineSends = describeByzantineSends(execution, sent, first).map(
+  const byzantineSends = describeByzantineSends(execution, sent, names).map(
     (line) => `  ${line}\n`,
   );
-  const all = [`  ${briefExecution(execution, first)}\n`, ...parts, byzantineSends.join('')];
+  const all = [`  ${briefExecution(execution, names.first)}\n`, ...parts, byzantineSends.join('')];
   return all.filter((it) => it !== '').join('\n');
 }
 
@@ -81,16 +81,15 @@ function table(
   style: Style,
 ): string {
   const { inputs } = outcome.execution;
-  const { first = 0 } = context;
-  const names = valueNamesOf(context.model);
+  const names = namesFor(context.model, context.names);
   const marked = violation === undefined ? [] : involvedProcesses(violation);
   const shown = inputs.length <= MAX_ROWS ? [...inputs.keys()] : marked;
   const rows = shown.map((p): Cell[] => {
     const words = decisionText(outcome, p, names);
     const decision: Cell = marked.includes(p) ? { words, meaning: 'bad' } : words;
     return [
-      `p${p + first}`,
-      `input ${valueName(inputs[p]!, names)}`,
+      processName(names, p),
+      `input ${valueName(names, inputs[p]!)}`,
       failureText(outcome.execution, p, context),
       decision,
     ];
@@ -100,24 +99,20 @@ function table(
   return columns(rows, style) + more;
 }
 
-function decisionText(
-  outcome: Outcome,
-  process: number,
-  names: readonly string[] | undefined,
-): string {
+function decisionText(outcome: Outcome, process: number, names: Names): string {
   const decision = outcome.decisions[process];
-  if (decision !== undefined) return `decides ${describeDecision(decision, names)}`;
+  if (decision !== undefined) return `decides ${describeDecision(decision, names.values)}`;
   return correctProcesses(outcome).includes(process) ? 'decides nothing' : '';
 }
 
 /** The text diagram, if the model is small enough for a terminal. */
-function picture(outcome: Outcome, { model, sent, first }: OutcomeContext): string | undefined {
+function picture(outcome: Outcome, { model, sent, names }: OutcomeContext): string | undefined {
   const { n, rounds } = model;
   if (n > MAX_DRAWN.n || n * n * rounds > MAX_DRAWN.slots) return undefined;
   const run = sentRun(outcome.execution, rounds, sent);
   const drawn = outcomePicture(outcome, model, {
     run,
-    naming: { first, values: valueNamesOf(model) },
+    names: namesFor(model, names),
   });
   const text = renderPicture(drawn, {
     format: 'text',
@@ -139,7 +134,7 @@ function failureText(execution: Execution, process: number, context: OutcomeCont
 
 /** The messages to a process that were sent, but lost by the network. */
 function missingText({ omissions = [] }: Execution, to: number, context: OutcomeContext): string {
-  const { sent, first = 0 } = context;
+  const { sent, names = DEFAULT_NAMES } = context;
   const incoming = sent?.filter((it) => it.to === to);
   const lost = omissions.filter(
     ({ kind, peers, process, round }) =>
@@ -151,14 +146,14 @@ function missingText({ omissions = [] }: Execution, to: number, context: Outcome
   const misses = sent === undefined ? 'may miss' : 'misses';
   return lost.length > 1
     ? `${misses} ${lost.length} messages`
-    : `${misses} p${lost[0].process + first}'s round-${lost[0].round} message`;
+    : `${misses} ${processName(names, lost[0].process)}'s round-${lost[0].round} message`;
 }
 
 /** A crash lists the processes it could still reach, but the algorithm may send to fewer. */
 function crashText(
   execution: Execution,
   crash: Crash,
-  { sent, first = 0 }: OutcomeContext,
+  { sent, names = DEFAULT_NAMES }: OutcomeContext,
 ): string {
   const { process, round, reaches } = crash;
   const delivered = sent?.filter(
@@ -166,6 +161,6 @@ function crashText(
   );
   const reached = delivered ? reaches.filter((p) => delivered.some(({ to }) => to === p)) : reaches;
   if (reached.length === 0) return `crashes in round ${round}, reaches no process`;
-  const names = reached.map((p) => `p${p + first}`).join(' ');
-  return `crashes in round ${round}, ${delivered ? 'reaches' : 'can reach'} ${names}`;
+  const receivers = reached.map((p) => processName(names, p)).join(' ');
+  return `crashes in round ${round}, ${delivered ? 'reaches' : 'can reach'} ${receivers}`;
 }

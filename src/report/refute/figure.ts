@@ -1,26 +1,21 @@
 import type { Diagram } from '../../draw/model/diagram.js';
 import type { Picture } from '../../draw/model/picture.js';
-import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { quotedNamed } from '../../lower-bound/chain/notation.js';
 import { forgeriesIn, hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { valueNamesOf } from '../../lower-bound/problem/describe.js';
+import { namesFor } from '../../lower-bound/problem/describe.js';
 import { namedValueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { Violation } from '../../refute/algorithm/property.js';
-import { explainViolation } from '../../refute/explanation.js';
+import { violationClause } from '../../refute/explanation.js';
 import type { Judgement } from '../../refute/plan/refutation.js';
 import { list } from '../../text/list.js';
 import type { Names } from '../../text/names.js';
-import { renameProcesses } from '../pictures/naming.js';
+import { processName } from '../../text/names.js';
+import { type Phrase, phraseText } from '../../text/phrase.js';
 import { describeByzantineSends } from './byzantine-sends.js';
 import { coinText, problemWords, violatedName } from './judgement.js';
 import { type FigureStyle, type MarkedOutcome, markedPicture } from './marked-picture.js';
-
-/*
- * Processes count from 0 in data, but text may count them from 0 or 1. `first` is the number that
- * the figure shows for the first process. The exception is `DrawnOutcome.first`, which applies to
- * sentences that were written earlier.
- */
 
 /** What an algorithm did in one execution. */
 export interface DrawnOutcome extends MarkedOutcome {
@@ -29,9 +24,7 @@ export interface DrawnOutcome extends MarkedOutcome {
   /** The value of the common coin, in [0, 1), if the algorithm is randomised. */
   readonly coin?: number;
   /** Sentences that explain what led to the violation. */
-  readonly causes?: readonly string[];
-  /** The number by which `causes` refer to the first process. Default: 0. */
-  readonly first?: number | undefined;
+  readonly causePhrases?: readonly Phrase[];
   /** Why the algorithm was bound to fail in this model, if that is known. It names n and f. */
   readonly remark?: string | undefined;
 }
@@ -42,21 +35,20 @@ export interface DrawnOutcome extends MarkedOutcome {
  */
 export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}): Picture {
   const { algorithm, problem, outcome, violation } = drawn;
-  const naming = { ...options.naming, values: options.naming?.values ?? valueNamesOf(drawn.model) };
-  const { first = 0 } = naming;
-  const picture = markedPicture(drawn, { ...options, naming });
+  const names = namesFor(drawn.model, options.names);
+  const picture = markedPicture(drawn, { ...options, names });
   const cell = picture.cells[0]!;
   if (violation === undefined) {
-    const name = `${algorithm} in ${quotedExecution(outcome.execution, first)}${coinText(drawn)}`;
+    const name = `${algorithm} in ${quotedNamed(outcome.execution, names)}${coinText(drawn)}`;
     return { ...picture, title: name, cells: [{ ...cell, name }] };
   }
-  const how = withFigureNames(violationText(outcome, violation, naming), first, naming);
+  const how = violationText(outcome, violation, names);
   return {
     ...picture,
     title: `${algorithm} violates ${violatedName(violation, problem)}: ${how}`,
     showsTitle: true,
-    caption: captionText(drawn, cell.diagram, naming) || undefined,
-    notes: [...picture.notes, withFigureNames(settingText(drawn), 0, naming)],
+    caption: captionText(drawn, cell.diagram, names) || undefined,
+    notes: [...picture.notes, settingText(drawn, names)],
   };
 }
 
@@ -64,57 +56,38 @@ export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}):
  * The caption, which explains the violation. It lists the forged Byzantine messages only if the
  * diagram does not show them all, or if no cause is known.
  */
-function captionText(drawn: DrawnOutcome, { arrows }: Diagram, naming: Names): string {
-  const { outcome, sent, causes = [] } = drawn;
-  const { first = 0 } = naming;
+function captionText(drawn: DrawnOutcome, { arrows }: Diagram, names: Names): string {
+  const { outcome, sent, causePhrases: causes = [] } = drawn;
   const shown = arrows.filter((it) => it.tampered === 'withheld' || (it.tampered && it.label));
   const tampered = forgeriesIn(outcome.execution).flatMap(({ peers }) => peers);
   const isShown = shown.length === tampered.length && causes.length > 0;
-  const byzantineSends = isShown ? [] : describeByzantineSends(outcome.execution, sent, first);
+  const byzantineSends = isShown ? [] : describeByzantineSends(outcome.execution, sent, names);
   // With forged messages, the first cause is enough to show their effect.
   const effects = tampered.length > 0 ? causes.slice(0, 1) : causes;
-  return [
-    ...byzantineSends.map((sentence) => withFigureNames(sentence, first, naming)),
-    ...effects.map((cause) => withFigureNames(cause, drawn.first ?? 0, naming)),
-  ].join(' ');
-}
-
-/**
- * Gives the processes in a text their names in the figure. Renaming would also change a "p1" inside
- * a quoted message of the user's, so it is skipped if the text already has the right names.
- * @param firstInText the number that `text` uses for the first process
- */
-function withFigureNames(text: string, firstInText: number, naming: Names): string {
-  if (naming.processes === undefined && firstInText === (naming.first ?? 0)) return text;
-  return renameProcesses(renameProcesses(text, { first: -firstInText }), naming);
+  return [...byzantineSends, ...effects.map((it) => phraseText(it, names))].join(' ');
 }
 
 /**
  * Describes the violation for the title. For agreement it omits the usual "both are correct", which
  * could be misread as saying that the decisions are correct.
  */
-function violationText(
-  outcome: Outcome,
-  violation: Violation,
-  { first = 0, values }: Names,
-): string {
-  if (violation.property !== 'agreement')
-    return explainViolation({ ...outcome, violation }, first, values);
-  return list(
-    violation.processes.map(
-      (p) => `p${p + first} decides ${namedValueText(outcome.decisions[p]?.value, values)}`,
-    ),
-  );
+function violationText(outcome: Outcome, violation: Violation, names: Names): string {
+  if (violation.property !== 'agreement') return violationClause({ ...outcome, violation }, names);
+  const decision = (p: number) => namedValueText(outcome.decisions[p]?.value, names.values);
+  return list(violation.processes.map((p) => `${processName(names, p)} decides ${decision(p)}`));
 }
 
 /** What a reader must know about the model, apart from the rounds and processes that are drawn. */
-function settingText({ model, problem, remark, coin, sent = [] }: DrawnOutcome): string {
+function settingText(
+  { model, problem, remark, coin, sent = [] }: DrawnOutcome,
+  names: Names,
+): string {
   const isSigned = hasSignatures(model) && sent.some(({ text }) => text?.includes('⟨'));
   return [
     ...problemWords({ model, problem }),
     remark ?? `The model allows ${failuresOf(model).budget(model.f)}.`,
     ...(coin === undefined ? [] : [`The coin is ${coin}.`]),
-    ...(problem.validity === 'sender' ? ['p0 broadcasts its input.'] : []),
-    ...(isSigned ? ['⟨v⟩₀ is v signed by p0.'] : []),
+    ...(problem.validity === 'sender' ? [`${processName(names, 0)} broadcasts its input.`] : []),
+    ...(isSigned ? [`⟨v⟩₀ is v signed by ${processName(names, 0)}.`] : []),
   ].join(' ');
 }

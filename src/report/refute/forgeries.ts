@@ -1,11 +1,11 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Model } from '../../kernel/model/model.js';
-import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { quotedNamed } from '../../lower-bound/chain/notation.js';
 import { type Forge, forgeOf } from '../../lower-bound/failures/adversary.js';
 import type { IllFormedMessage } from '../../refute/adversary/byzantine/ill-formed.js';
-import { diagnose } from '../../refute/algorithm/diagnose.js';
+import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import type { OptionSuggestion } from '../../refute/counterexample/suggestions.js';
-import { brokenProperty, explainViolation } from '../../refute/explanation.js';
+import { brokenProperty, violationClause } from '../../refute/explanation.js';
 import type {
   EditCoverage,
   ForgedRound,
@@ -15,6 +15,7 @@ import type { MalformedAttack } from '../../refute/stages/follow-up-results.js';
 import { grouped, groupedCount, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { describeByzantineSends } from './byzantine-sends.js';
 
 /*
@@ -88,16 +89,18 @@ export function uncoveredWords(
 }
 
 /** The note on a proof whose algorithm fails with damaged messages. */
-export function malformedText(attack: MalformedAttack): string {
+export function malformedText(attack: MalformedAttack, names: Names = DEFAULT_NAMES): string {
   const heading =
     'Note: the algorithm does not cope with malformed messages, which the proof excludes.';
-  if ('fault' in attack) return `${heading}\n${diagnose(attack.fault).message}.`;
+  if ('fault' in attack)
+    return `${heading}\n${diagnoseNumbered(attack.fault, names.first ?? 0).message}.`;
   const { counterexample, sent } = attack;
   return [
     heading,
     `It violates ${brokenProperty(counterexample.violation)} in execution ` +
-      `${quotedExecution(counterexample.execution)}: ${explainViolation(counterexample)}.`,
-    ...describeByzantineSends(counterexample.execution, sent),
+      `${quotedNamed(counterexample.execution, names)}: ` +
+      `${violationClause(counterexample, names)}.`,
+    ...describeByzantineSends(counterexample.execution, sent, names),
   ].join('\n');
 }
 
@@ -109,8 +112,8 @@ export const SUGGESTIONS: Readonly<Record<OptionSuggestion, string>> = {
     'The counterexample forges a message with a "signer" field. If that is a signature, use ' +
     '--signatures, so that it cannot be forged.',
   sender:
-    "The processes follow p0's input, as in a broadcast. If that is the problem to solve, use " +
-    '--problem broadcast.',
+    "The processes follow the first process's input, as in a broadcast. " +
+    'If that is the problem to solve, use --problem broadcast.',
   'signature-field':
     'The counterexample forges a field that looks like a signature. To make it unforgeable, use ' +
     '--signatures, and write a signature as a record with a field "signer", as in ' +

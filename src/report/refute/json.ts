@@ -12,6 +12,7 @@ import { type RunSetting, settingOf } from '../../refute/algorithm/setting.js';
 import { explainRefutation, explainViolation } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Refuted } from '../../refute/plan/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
+import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
 import type { SearchExtent, SearchStop } from '../../refute/search/extent.js';
 import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
 import type { MalformedAttack, Trials } from '../../refute/stages/follow-up-results.js';
@@ -157,7 +158,7 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
     told: byzantineSendsData(outcome, replayed.sent),
     messages: replayed.messages,
     causes: replayed.causes,
-    trace,
+    trace: trace?.map(roundData),
     coin: replayed.coin,
     trials: replayed.trials && trialsData(replayed.trials),
   };
@@ -189,7 +190,7 @@ function refutedData(refuted: Refuted, reproduceCommand: (refuted: Refuted) => s
     },
     told: byzantineSendsData(shrunk.counterexample, refuted.sent),
     causes: refuted.causes,
-    trace: refuted.trace,
+    trace: refuted.trace?.map(roundData),
     unsettled: refuted.unsettled,
     again: reproduceCommand(refuted),
     coin,
@@ -311,4 +312,17 @@ function triedIn(looked: NotFound['looked']): object {
 /** Merged executions count as one. */
 function searched(extent: SearchExtent): number {
   return extent.kind === 'merged' ? extent.states : extent.executions;
+}
+
+/** JSON has the finished texts, and not their phrases. */
+function roundData({ round, steps }: TracedRound): TracedRound {
+  const messageData = ({ shownPhrase: _, ...message }: TracedMessage) => message;
+  return {
+    round,
+    steps: steps.map(({ statePhrase: _, ...step }) => ({
+      ...step,
+      sends: step.sends.map(messageData),
+      receives: step.receives.map(messageData),
+    })),
+  };
 }

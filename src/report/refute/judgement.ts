@@ -1,17 +1,19 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { problemSentence, valueNamesOf } from '../../lower-bound/problem/describe.js';
+import { namesFor, problemSentence } from '../../lower-bound/problem/describe.js';
 import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import type { Caveats } from '../../refute/adversary/rules.js';
 import { nameOfProperty, type Violation } from '../../refute/algorithm/property.js';
 import type { OptionSuggestion } from '../../refute/counterexample/suggestions.js';
-import { brokenProperty, explainViolation, propertyName } from '../../refute/explanation.js';
+import { brokenProperty, propertyName, violationClause } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
 import { unreachedChecks } from '../../refute/plan/refutation.js';
 import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
 import { abbreviated, count, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import type { Names } from '../../text/names.js';
+import { phraseText } from '../../text/phrase.js';
 import type { Style } from '../style.js';
 import { assumptionSentences, conditionText } from './assumptions.js';
 import { lastDecisionWords, type ReachedCheck, sometimesLines } from './coverage.js';
@@ -41,6 +43,7 @@ import { whyParagraphs } from './why.js';
 
 /** What a caller adds to the report. */
 interface Extras {
+  readonly names?: Names | undefined;
   /** Lines for right after the verdict, because the user may have asked the wrong question. */
   readonly warnings?: readonly string[];
   /** Returns the user's command line with these options added. */
@@ -61,7 +64,7 @@ interface Extras {
 export function renderJudgement(judgement: Judgement, style: Style, extras: Extras = {}): string {
   const paragraphs = [
     ...paragraphsOf(judgement, style, extras),
-    ...(extras.why ? whyParagraphs(judgement, style) : []),
+    ...(extras.why ? whyParagraphs(judgement, style, extras.names) : []),
   ];
   const smallest = judgement.kind === 'refuted' ? renderSmallest(judgement, style, extras) : '';
   return `${paragraphs.filter((it) => it !== '').join('\n\n')}\n${smallest}`;
@@ -79,10 +82,11 @@ function paragraphsOf(judgement: Judgement, style: Style, extras: Extras): reado
 }
 
 function refutedParagraphs(refuted: Refuted, style: Style, extras: Extras): readonly string[] {
-  const { causes = [], suggestions = [] } = refuted;
+  const names = namesFor(refuted.model, extras.names);
+  const { causePhrases = [], suggestions = [] } = refuted;
   const { counterexample } = refuted.shrunk;
   const property = brokenProperty(counterexample.violation);
-  const how = explainViolation(counterexample, 0, valueNamesOf(refuted.model));
+  const how = violationClause(counterexample, names);
   const broken = `${style.bad(property)}: ${how}.`;
   const heading = [
     `${style.bad('refuted')}: ${refutedText(refuted)}`,
@@ -96,16 +100,16 @@ function refutedParagraphs(refuted: Refuted, style: Style, extras: Extras): read
   ];
   const reasons = [
     broken,
-    ...causes,
+    ...causePhrases.map((it) => phraseText(it, names)),
     ...suggestions.filter((it) => !isAboutOptions(it)).map((it) => SUGGESTIONS[it]),
   ];
   return [
     heading.join('\n'),
-    renderCounterexample(counterexample, refuted, style).trimEnd(),
-    refuted.trace ? renderTrace(refuted.trace).trimEnd() : '',
+    renderCounterexample(counterexample, { ...refuted, names }, style).trimEnd(),
+    refuted.trace ? renderTrace(refuted.trace, names).trimEnd() : '',
     reasons.map((line) => `  ${line}`).join('\n'),
     extras.remark?.(refuted) ?? '',
-    refuted.trials ? chainTrialsWords(refuted.trials).join('\n') : '',
+    refuted.trials ? chainTrialsWords(refuted.trials, names).join('\n') : '',
   ];
 }
 
@@ -161,11 +165,14 @@ function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonl
     ...testedWords(proven),
     ...(why ? sideEffectWords(proven, waiver) : []),
     ...lastDecisionWords(proven),
-    ...sometimesLines(proven, extras.reproduceReached),
+    ...sometimesLines(proven, extras.reproduceReached, extras.names),
   ];
   const reproduceText =
     reproduceMalformed === undefined ? '' : `\nReproduce: ${reproduceMalformed}`;
-  return [heading.join('\n'), malformed ? malformedText(malformed) + reproduceText : ''];
+  return [
+    heading.join('\n'),
+    malformed ? malformedText(malformed, extras.names) + reproduceText : '',
+  ];
 }
 
 /** Names the problem if the user has stated any part of it, and says what decisions mean. */
@@ -237,7 +244,7 @@ function notFoundParagraphs(notFound: NotFound, style: Style, extras: Extras): r
     ...testedWords(notFound),
     ...searchScope(notFound),
     ...sideEffectWords(notFound, extras.waiver),
-    ...sometimesLines(notFound, extras.reproduceReached),
+    ...sometimesLines(notFound, extras.reproduceReached, extras.names),
   ];
   return [heading.join('\n'), stopWords(notFound).join('\n')];
 }

@@ -10,7 +10,7 @@ import type { TracedRound, TraceMarks } from '../../refute/runtime/simulator/tra
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import type { Names } from '../../text/names.js';
-import { renameProcesses } from '../pictures/naming.js';
+import { processName } from '../../text/names.js';
 import { type OutcomeDetails, outcomePicture, withContent } from '../pictures/outcome-picture.js';
 import { sentRun } from './sent-run.js';
 import { shownTrace } from './shown-trace.js';
@@ -48,21 +48,22 @@ const MAX_LABELLED = 7;
  */
 export function markedPicture(drawn: MarkedOutcome, options: FigureStyle = {}): Picture {
   const { model, outcome } = drawn;
-  const { isDetailed, naming = {}, marks = true } = options;
+  const { isDetailed, names = {}, marks = true } = options;
   const violation = marks ? drawn.violation : undefined;
-  const path = new CausalPath(violation && drawn.trace, naming);
+  const shown = drawn.trace && shownTrace(drawn.trace, names);
+  const path = new CausalPath(violation && shown);
   const run = path.labelled(sentRun(outcome.execution, model.rounds, drawn.sent));
-  const trace = isDetailed ? drawn.trace : undefined;
+  const trace = isDetailed ? shown : undefined;
   const picture = outcomePicture(outcome, model, { ...options, run, trace });
   if (violation === undefined) return picture;
   const cell = picture.cells[0]!;
-  const diagram = withViolationMarked(cell.diagram, run, path, violation, naming);
+  const diagram = withViolationMarked(cell.diagram, run, path, violation, names);
   return { ...picture, cells: [{ ...cell, diagram }] };
 }
 
 /** The same diagram for a page, which scrolls and so leaves nothing out. */
-export function runDiagram(drawn: MarkedOutcome): Diagram {
-  return markedPicture(drawn, { isComplete: true }).cells[0]!.diagram;
+export function runDiagram(drawn: MarkedOutcome, names?: Names): Diagram {
+  return markedPicture(drawn, { isComplete: true, names }).cells[0]!.diagram;
 }
 
 /** The parts of an execution that its trace marks. */
@@ -70,8 +71,8 @@ class CausalPath {
   readonly #trace: readonly TracedRound[];
   readonly #marks: readonly ReadonlyMap<number, TraceMarks | undefined>[];
 
-  constructor(trace: readonly TracedRound[] | undefined, { first }: Names) {
-    this.#trace = shownTrace(trace ?? [], first);
+  constructor(trace: readonly TracedRound[] = []) {
+    this.#trace = trace;
     this.#marks = this.#trace.map(
       ({ steps }) => new Map(steps.map((it) => [it.process, it.marks])),
     );
@@ -114,7 +115,7 @@ function withViolationMarked(
   run: Run,
   path: CausalPath,
   violation: Violation,
-  naming: Names,
+  names: Names,
 ): Diagram {
   const isForged = run.messages.some(({ tampered }) => tampered);
   const markedArrow = (arrow: Arrow): Arrow => {
@@ -124,9 +125,9 @@ function withViolationMarked(
   const rows = diagram.rows.map((row) => ({ ...row, changed: path.startsAt(row.process, run) }));
   const origins = rows.filter(({ changed }) => changed);
   const [only, ...others] = run.byzantine ?? [];
-  const culprit = others.length > 0 ? 'a Byzantine process' : renameProcesses(`p${only}`, naming);
+  const culprit = others.length > 0 ? 'a Byzantine process' : processName(names, only!);
   const legend: ViolationLegend = {
-    path: isForged ? `affected by ${culprit}` : pathWords(origins, naming),
+    path: isForged ? `affected by ${culprit}` : pathWords(origins, names),
     decisions: FRAMED[violation.property],
   };
   const arrows = diagram.arrows.map(markedArrow);
@@ -140,11 +141,11 @@ function withViolationMarked(
   return { ...diagram, rows, arrows, marks, violation: legend };
 }
 
-function pathWords(origins: Diagram['rows'], naming: Names): string {
+function pathWords(origins: Diagram['rows'], names: Names): string {
   if (origins[0] === undefined) return 'leads to the violation';
   const values = [...groupBy(origins, ({ value }) => value)].map(([value, rows]) => {
-    const names = rows.map(({ process }) => renameProcesses(`p${process}`, naming));
-    return names.length > 2 ? `the ${value}` : `${list(names)}'s ${value}`;
+    const owners = rows.map(({ process }) => processName(names, process));
+    return owners.length > 2 ? `the ${value}` : `${list(owners)}'s ${value}`;
   });
   return `${plural(values.length, 'path', 'paths')} of ${list(values)}`;
 }

@@ -1,22 +1,32 @@
 import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
+import { shownText } from '../../refute/runtime/simulator/trace.js';
+import type { Names } from '../../text/names.js';
+import type { Phrase } from '../../text/phrase.js';
 
 /**
  * Prepares a trace for display. A message or state that has a more readable text (`shown` or
- * `shownState`) gets that text, with its processes numbered from `first`. Any other text is the
+ * `shownState`) gets that text, with these names for its processes. Any other text is the
  * user's, and is kept as it is.
  */
-export function shownTrace(rounds: readonly TracedRound[], first = 0): readonly TracedRound[] {
-  const renumbered = (text: string | undefined) =>
-    text?.replace(/\bp(\d+)/g, (_, p) => `p${Number(p) + first}`);
+export function shownTrace(
+  rounds: readonly TracedRound[],
+  given?: Names | number,
+): readonly TracedRound[] {
+  const names = typeof given === 'number' ? { first: given } : given;
+  const named = (text: Phrase | undefined) =>
+    text === undefined ? undefined : shownText(text, names);
   const messages = (all: readonly TracedMessage[]) =>
-    all.map(({ message, shown, peers }) => ({ message: renumbered(shown) ?? message, peers }));
+    all.map((it) => ({
+      message: named(it.shownPhrase) ?? it.shown ?? it.message,
+      peers: it.peers,
+    }));
   return rounds.map(({ round, steps }) => ({
     round,
-    steps: steps.map(({ sends, receives, state, shownState, ...rest }) => ({
+    steps: steps.map(({ sends, receives, state, shownState, statePhrase, ...rest }) => ({
       ...rest,
       sends: messages(sends),
       receives: messages(receives),
-      state: renumbered(shownState) ?? state,
+      state: named(statePhrase) ?? shownState ?? state,
     })),
   }));
 }

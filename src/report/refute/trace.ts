@@ -4,6 +4,7 @@ import type {
   TracedStep,
 } from '../../refute/runtime/simulator/trace.js';
 import { count } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import { columns } from '../table.js';
 import { shownTrace } from './shown-trace.js';
 
@@ -24,11 +25,11 @@ const MARK = '←';
 const LINE = /\S.{0,79}(?= |$)|\S{80}/gu;
 
 /** Renders one table per round with the messages and state of each process. */
-export function renderTrace(rounds: readonly TracedRound[], first = 0): string {
+export function renderTrace(rounds: readonly TracedRound[], names: Names = DEFAULT_NAMES): string {
   const n = rounds[0]?.steps.length ?? 0;
   const isMarked = rounds.some(({ steps }) => steps.some((it) => it.marks));
   return [
-    ...shownTrace(rounds, first).map((it) => roundText(numberedFrom(first, withMarks(it)), n)),
+    ...shownTrace(rounds, names).map((it) => roundText(withMarks(it), n, names)),
     ...(isMarked ? [`${MARK} marks what led to the violation.\n`] : []),
   ].join('\n');
 }
@@ -80,69 +81,60 @@ export function splitByMarks(
     .sort((a, b) => a.peers[0]! - b.peers[0]!);
 }
 
-/** Shifts the numbers of the processes and their peers for display. */
-function numberedFrom(first: number, { round, steps }: TracedRound): TracedRound {
-  const shift = (messages: readonly TracedMessage[]) =>
-    messages.map((it) => ({ ...it, peers: it.peers.map((p) => p + first) }));
-  return {
-    round,
-    steps: steps.map((it) => ({
-      ...it,
-      process: it.process + first,
-      sends: shift(it.sends),
-      receives: shift(it.receives),
-    })),
-  };
-}
-
-function roundText({ round, steps }: TracedRound, n: number): string {
+function roundText({ round, steps }: TracedRound, n: number, names: Names): string {
   const shown = steps.slice(0, MAX_ROWS);
-  const table = asTable(shown, n);
+  const table = asTable(shown, n, names);
   const fits = table.split('\n').every((line) => line.length <= WIDTH);
   const rest = steps.length - MAX_ROWS;
   return (
-    `${round === 0 ? 'Initial states' : `Round ${round}`}\n${fits ? table : asList(shown, n)}` +
+    `${round === 0 ? 'Initial states' : `Round ${round}`}\n${fits ? table : asList(shown, n, names)}` +
     (rest > 0 ? `  and ${count(rest, 'more process', 'more processes')}\n` : '')
   );
 }
 
 /** Omits empty columns. */
-function asTable(steps: readonly TracedStep[], n: number): string {
-  const shown = PARTS.filter(([, textsOf]) => steps.some((step) => textsOf(step, n).length > 0));
+function asTable(steps: readonly TracedStep[], n: number, names: Names): string {
+  const shown = PARTS.filter(([, textsOf]) =>
+    steps.some((step) => textsOf(step, n, names).length > 0),
+  );
   const rows = steps.map((step) => [
-    `p${step.process}`,
-    ...shown.map(([, textsOf]) => textsOf(step, n).join('; ')),
+    processName(names, step.process),
+    ...shown.map(([, textsOf]) => textsOf(step, n, names).join('; ')),
   ]);
   return columns([['', ...shown.map(([heading]) => heading)], ...rows]);
 }
 
 /** Puts each message and state on separate lines. */
-function asList(steps: readonly TracedStep[], n: number): string {
+function asList(steps: readonly TracedStep[], n: number, names: Names): string {
   const wrapped = (text: string) =>
     (text.match(LINE) ?? []).map((line, i) => (i === 0 ? line : `  ${line}`));
   const rowsOf = (step: TracedStep) =>
     PARTS.flatMap(([heading, textsOf]) =>
-      textsOf(step, n)
+      textsOf(step, n, names)
         .flatMap(wrapped)
         .map((line, i) => [i === 0 ? heading : '', line]),
-    ).map((row, i) => [i === 0 ? `p${step.process}` : '', ...row]);
+    ).map((row, i) => [i === 0 ? processName(names, step.process) : '', ...row]);
   return columns(steps.flatMap(rowsOf));
 }
 
 const PARTS: readonly (readonly [
   head: string,
-  textsOf: (step: TracedStep, n: number) => readonly string[],
+  textsOf: (step: TracedStep, n: number, names: Names) => readonly string[],
 ])[] = [
-  ['sends', ({ sends }, n) => messageTexts(sends, n)],
-  ['receives', ({ receives }, n) => messageTexts(receives, n)],
+  ['sends', ({ sends }, n, names) => messageTexts(sends, n, names)],
+  ['receives', ({ receives }, n, names) => messageTexts(receives, n, names)],
   ['decides', ({ decides }) => (decides === undefined ? [] : [decides])],
   ['state', ({ state = 'crashes' }) => [state]],
 ];
 
 /** For example, "p0: [ 0 ]", "p2 p3: [ 1 ]", or "all: [ 1 ]" for all other processes. */
-export function messageTexts(messages: readonly TracedMessage[], n: number): readonly string[] {
+export function messageTexts(
+  messages: readonly TracedMessage[],
+  n: number,
+  names: Names = DEFAULT_NAMES,
+): readonly string[] {
   return messages.map(({ message, peers }) => {
     const isAll = peers.length === n - 1 && n > 2;
-    return `${isAll ? 'all' : peers.map((p) => `p${p}`).join(' ')}: ${message}`;
+    return `${isAll ? 'all' : peers.map((p) => processName(names, p)).join(' ')}: ${message}`;
   });
 }

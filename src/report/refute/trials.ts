@@ -3,6 +3,7 @@ import { line, text } from '../../draw/layout/items.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { ChainTrials, Trials } from '../../refute/stages/follow-up-results.js';
 import { grouped, groupedCount } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 
 /*
  * The report of `--trials`. A trial runs a randomised algorithm in a fixed execution with a random
@@ -19,12 +20,12 @@ export function trialsText({ count, seed, failures }: Trials): string {
 }
 
 /** Compares the chain's worst execution with the bound, one sentence per line. */
-export function chainTrialsWords(trials: ChainTrials): readonly string[] {
+export function chainTrialsWords(trials: ChainTrials, names: Names): readonly string[] {
   const { along, worst } = trials;
   const bound = `1/(L+1) = 1/${along.length} (${percent(1 / along.length)})`;
   return [
     `The worst of the chain's ${grouped(along.length)} executions is ` +
-      `${briefExecution(worst.execution)}.`,
+      `${briefExecution(worst.execution, names.first)}.`,
     `In that execution, ${trialsText(trials)}.`,
     `Every algorithm fails in one of these executions with probability at least ${bound}.`,
   ];
@@ -37,7 +38,11 @@ export function percent(share: number): string {
 const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [720, 380, 72, 660, 56, 280];
 
 /** Plots the failure rate in each execution of the chain, with the bound as a line. */
-export function trialsPlot(algorithm: string, trials: ChainTrials): Figure {
+export function trialsPlot(
+  algorithm: string,
+  trials: ChainTrials,
+  names: Names = DEFAULT_NAMES,
+): Figure {
   const { along, count, failures, worst } = trials;
   const bound = 1 / along.length;
   const maxRate = Math.max(bound, failures / count);
@@ -53,7 +58,7 @@ export function trialsPlot(algorithm: string, trials: ChainTrials): Figure {
   const label = (i: number, y: number, it: string) =>
     text({ x: x(i), y }, 'middle', it, 13, 'label');
   const title = `How often ${algorithm} fails along the chain`;
-  const words = chainTrialsWords(trials);
+  const words = chainTrialsWords(trials, names);
   const stems = along.flatMap((failed, i): Item[] => {
     const at = { x: x(i), y: y(failed / count) };
     const emphasis = i === worst.index ? 'lit' : 'muted';

@@ -14,16 +14,21 @@ import { explainRefutation } from '../../refute/explanation.js';
 import type { Judgement, Proven, Refuted } from '../../refute/plan/refutation.js';
 import type { Tipping } from '../../refute/stages/tipping.js';
 import { abbreviated, count, grouped, groupedCount } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import { attemptLines } from './attempts.js';
 import { renderLastDecisions, renderOverview } from './coverage.js';
 
 /** Paragraphs on the search, without final line breaks. */
-export function whyParagraphs(judgement: Judgement, style: Style): readonly string[] {
+export function whyParagraphs(
+  judgement: Judgement,
+  style: Style,
+  names: Names = DEFAULT_NAMES,
+): readonly string[] {
   return [
-    ...(judgement.kind === 'refuted' ? counterexampleParagraphs(judgement) : []),
-    ...(judgement.kind === 'proven' ? proofParagraphs(judgement, style) : []),
+    ...(judgement.kind === 'refuted' ? counterexampleParagraphs(judgement, names) : []),
+    ...(judgement.kind === 'proven' ? proofParagraphs(judgement, style, names) : []),
     attemptLines(judgement).join('\n'),
     ...directSearchWords(judgement),
   ];
@@ -38,12 +43,12 @@ export function directSearchWords({ notByProof }: Judgement): readonly string[] 
   ];
 }
 
-function proofParagraphs(proven: Proven, style: Style): readonly string[] {
+function proofParagraphs(proven: Proven, style: Style, names: Names): readonly string[] {
   const { model, lastDecisions, overview } = proven;
   return [
     `${coverageText(proven)}${plainRunsText(proven)}\n${messagesLine(proven)}`,
     ...(lastDecisions ? [renderLastDecisions(lastDecisions, proven)] : []),
-    ...(overview ? [renderOverview(overview, model, style)] : []),
+    ...(overview ? [renderOverview(overview, model, style, names)] : []),
   ].map((it) => it.replace(/^\n|\n$/g, ''));
 }
 
@@ -78,25 +83,29 @@ function plainRunsText({ plainRuns }: Proven): string {
 }
 
 /** Paragraphs on how a counterexample was found and shrunk. */
-function counterexampleParagraphs(refuted: Refuted): readonly string[] {
+function counterexampleParagraphs(refuted: Refuted, names: Names): readonly string[] {
   const { found, counterexample } = refuted;
   const tipping = found.method === 'proof' ? found.tipping : undefined;
-  const first = `The first counterexample was ${briefExecution(counterexample.execution)}.\n`;
+  const first = briefExecution(counterexample.execution, names.first);
   return [
-    ['How it was found:', ...explainRefutation(refuted)].join('\n'),
-    ...(tipping === undefined ? [] : [renderLink(tipping, counterexample).trimEnd()]),
-    (isShrunk(refuted) ? first : '') + shrinkingText(refuted),
+    ['How it was found:', ...explainRefutation(refuted, names)].join('\n'),
+    ...(tipping === undefined ? [] : [renderLink(tipping, counterexample, names).trimEnd()]),
+    (isShrunk(refuted) ? `The first counterexample was ${first}.\n` : '') + shrinkingText(refuted),
   ];
 }
 
 /** Both executions of the link where the decision changes, with what correct processes decide. */
-function renderLink({ before, after }: Tipping, { execution }: Counterexample): string {
+function renderLink(
+  { before, after }: Tipping,
+  { execution }: Counterexample,
+  names: Names,
+): string {
   const row = (side: string, outcome: Outcome): readonly string[] => {
     const decisions = correctProcesses(outcome)
       .slice(0, 8)
-      .map((p) => `p${p}:${valueText(outcome.decisions[p]?.value, '-')}`);
+      .map((p) => `${processName(names, p)}:${valueText(outcome.decisions[p]?.value, '-')}`);
     const mark = outcome.execution === execution ? '← violation' : '';
-    return [side, briefExecution(outcome.execution), decisions.join(' '), mark];
+    return [side, briefExecution(outcome.execution, names.first), decisions.join(' '), mark];
   };
   return columns([row('before', before), row('after', after)]);
 }

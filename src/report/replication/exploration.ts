@@ -6,6 +6,7 @@ import type { Exploration } from '../../replication/search/explore.js';
 import type { ScheduleTotals } from '../../replication/search/schedule.js';
 import type { Liveness } from '../../replication/search/stable-leader.js';
 import { count, grouped, groupedCount } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import type { Style } from '../style.js';
 import type { Account } from './phases/phase-picture.js';
 import { deliveredOnly, type MessagesChoice, replayToRun, smallPicture } from './picture.js';
@@ -49,9 +50,12 @@ export function counterexampleRun({ instance, outcome }: Violated): Recording {
 }
 
 /** The title and caption of the counterexample's figure. */
-export function counterexampleAccount({ instance, outcome: { violation } }: Violated): Account {
-  const title = `Multi-Paxos violates ${violationText(violation)}`;
-  return { title, caption: brokenRule(instance), violation };
+export function counterexampleAccount(
+  { instance, outcome: { violation } }: Violated,
+  names: Names = DEFAULT_NAMES,
+): Account {
+  const title = `Multi-Paxos violates ${violationText(violation, names)}`;
+  return { title, caption: brokenRule(instance), names, violation };
 }
 
 /** Describes the instance and the rule that its servers break. */

@@ -1,3 +1,4 @@
+import { type Names } from '../../text/names.js';
 import { type Picture, single } from '../../draw/model/picture.js';
 import type { PhaseDiagram } from '../../draw/phases/phase-diagram.js';
 import { fates } from '../../events/fates.js';
@@ -6,7 +7,6 @@ import type { Cluster } from '../../replication/protocol/cluster.js';
 import { type Recording, recordActions } from '../../replication/protocol/run-recorder.js';
 import type { Server } from '../../replication/protocol/server.js';
 import type { Action } from '../../replication/protocol/step.js';
-import { renamePicture } from '../pictures/naming.js';
 import { render } from '../pictures/render.js';
 import { type Account, phasePicture } from './phases/phase-picture.js';
 import { transitionText } from './text.js';
@@ -23,8 +23,7 @@ export function messagePicture(
   { messages }: MessagesChoice,
 ): PhaseDiagram | Picture {
   if (messages !== 'all') return phasePicture(recording, account);
-  const picture = runPicture(recording.run, account.title, account.caption);
-  return account.names ? renamePicture(picture, { processes: account.names }) : picture;
+  return runPicture(recording.run, account.title, account.caption, account.names);
 }
 
 /** Maximum number of arrows in a text diagram that accompanies a report. */
@@ -46,8 +45,8 @@ export function smallPicture(
  * A diagram of the servers' messages, in the order in which they are sent, received and lost. A
  * decision is drawn where a server learns a chosen value.
  */
-export function runPicture(run: Run, name: string, caption?: string): Picture {
-  const picture = single({ run, name }, { remarks: [GLOSSARY] });
+export function runPicture(run: Run, name: string, caption?: string, names?: Names): Picture {
+  const picture = single({ run, name }, { remarks: [GLOSSARY], names });
   const cells = picture.cells.map((cell) => ({
     ...cell,
     diagram: { ...cell.diagram, marksContinuation: true },

@@ -1,3 +1,4 @@
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { type RaftEvent, showValue, type TraceValue } from '../../replication/trace/event.js';
 import type {
   RaftHistory,
@@ -7,7 +8,9 @@ import type {
 import type { RaftState } from '../../replication/trace/raft/state.js';
 import { showVoters, voterSets } from '../../replication/trace/raft/voters.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
+import type { Names } from '../../text/names.js';
 import type { Learned, SlotHistory, SlotState, SlotStep } from './slot-grid.js';
+import { loggedName } from './text.js';
 
 /*
  * Shows Raft logs in the same tables as Paxos logs (`slot-grid.ts`), so a slot is a log index and a
@@ -30,6 +33,7 @@ export function raftSlots(
   history: RaftHistory,
   verdict: RecordedTrace['verdict'],
   title: string,
+  names: Names = DEFAULT_NAMES,
 ): SlotHistory {
   // The history keeps only recent moments. `before` has the servers' states before those.
   const { moments, before, violation: wrong } = history;
@@ -49,19 +53,25 @@ export function raftSlots(
   const words = before.size > 0 ? `Before line ${moments[0]!.line}` : 'Before';
   const steps: SlotStep[] = [{ words, learned: start, ...grid.statuses() }];
   for (const { event, line, after } of moments) {
-    const eventLine = `Line ${line}: ${event.server} ${eventText(event, state)}`;
+    const eventLine = `Line ${line}: ${loggedName(event.server, names)} ${eventText(event, state, names)}`;
     steps.push({
       words: eventLine,
       learned: grid.update(event.server, after),
       ...grid.statuses(),
     });
   }
+  const logged = [...state.servers.keys()];
+  const shown = logged.map((it) => loggedName(it, names));
   if (verdict.kind === 'rejected') {
     const { at, message } = verdict.diagnostic;
-    steps.push({ words: `Line ${at?.line}: ${message}`, ...(wrong && marks(state, wrong)) });
+    const remark = shown.every((it, i) => it === logged[i]) ? '' : ", with the log's names";
+    steps.push({
+      words: `Line ${at?.line}${remark}: ${message}`,
+      ...(wrong && marks(state, wrong)),
+    });
   }
   const legend = state.hasPersists ? { ...WORDS, accepted: 'appended' } : WORDS;
-  return { title, names: [...state.servers.keys()], words: legend, steps };
+  return { title, names: shown, words: legend, steps };
 }
 
 /** Tracks the displayed cells, so that each step records only those that change. */
@@ -146,12 +156,12 @@ function marks(state: RaftState, { event, after }: RaftMoment): Partial<SlotStep
   return { broken, learned: [{ server, slot: event.index, state: cell }] };
 }
 
-function eventText(event: RaftEvent, { hasPersists }: RaftState): string {
+function eventText(event: RaftEvent, { hasPersists }: RaftState, names: Names): string {
   const value = 'value' in event ? `, ${showValue(event.value)}` : '';
   const verb = hasPersists ? 'appends' : 'stores';
   switch (event.event) {
     case 'vote':
-      return `votes for ${event.candidate} in term ${event.term}`;
+      return `votes for ${loggedName(event.candidate, names)} in term ${event.term}`;
     case 'lead':
       return `leads term ${event.term}`;
     case 'append':
@@ -175,6 +185,6 @@ function eventText(event: RaftEvent, { hasPersists }: RaftState): string {
     case 'restore':
       return `loads a snapshot through entry ${event.index} into its state machine`;
     case 'reconfigure':
-      return `changes its voters to ${showVoters(voterSets(event.voters))}`;
+      return `changes its voters to ${showVoters(voterSets(event.voters).map((set) => [...set].map((it) => loggedName(it, names))))}`;
   }
 }

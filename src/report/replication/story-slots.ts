@@ -5,6 +5,7 @@ import type { SafetyViolation } from '../../replication/protocol/violation.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import {
   type Learned,
   PAXOS_WORDS,
@@ -20,9 +21,13 @@ import { describeSlots, ranges, storyEventText, violationText } from './text.js'
  */
 
 /** The slots of a story after each of its events. */
-export function slotsByEvent(story: Story, { events, violation }: StoryOutcome): SlotHistory {
+export function slotsByEvent(
+  story: Story,
+  { events, violation }: StoryOutcome,
+  names: Names = DEFAULT_NAMES,
+): SlotHistory {
   const steps = events.map((event): SlotStep => {
-    const words = storyEventText(event);
+    const words = storyEventText(event, names);
     if (event.kind === 'loss') return { words };
     const { servers, events: done } = event.transition;
     return {
@@ -32,7 +37,7 @@ export function slotsByEvent(story: Story, { events, violation }: StoryOutcome):
       asked: done.find((it) => it.kind === 'campaign')?.slots,
     };
   });
-  return storyHistory(story, steps, violation);
+  return storyHistory(story, steps, violation, names);
 }
 
 /** A story's initial state followed by these steps. The last step shows the violation, if any. */
@@ -40,16 +45,17 @@ export function storyHistory(
   { title, start }: Pick<Story, 'title' | 'start'>,
   later: readonly SlotStep[] = [],
   violation?: SafetyViolation,
+  names: Names = DEFAULT_NAMES,
 ): SlotHistory {
   const learned = start.flatMap(knownTo);
   const steps = [{ words: 'Before', learned, standings: start.map(statusText) }, ...later];
   if (violation) {
     const last = steps.pop()!;
-    const words = `${last.words}. This violates ${violationText(violation)}`;
+    const words = `${last.words}. This violates ${violationText(violation, names)}`;
     steps.push({ ...last, words, broken: cellsOf(violation) });
   }
-  const names = start.map(({ id }) => `p${id}`);
-  return { title: storyName({ title }), names, words: PAXOS_WORDS, steps };
+  const servers = start.map(({ id }) => processName(names, id));
+  return { title: storyName({ title }), names: servers, words: PAXOS_WORDS, steps };
 }
 
 export function storyName({ title }: Pick<Story, 'title'>): string {
@@ -102,7 +108,11 @@ function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
  * commands, and execution. A leader works on all its slots at once. Slots are independent, so their
  * events can be sorted into these stages, but never across another ballot, a crash or a recovery.
  */
-export function slotsByStage(story: Story, found: StoryOutcome): SlotHistory {
+export function slotsByStage(
+  story: Story,
+  found: StoryOutcome,
+  names: Names = DEFAULT_NAMES,
+): SlotHistory {
   const standings = story.start.map(statusText);
   const stages = segmentsOf(found)
     .flatMap((segment) => STAGES.map((stage) => segment.filter((it) => it.stage === stage)))
@@ -112,13 +122,13 @@ export function slotsByStage(story: Story, found: StoryOutcome): SlotHistory {
       if (segmentKeyOf(event) !== undefined) standings[after.id] = statusText(after);
     const events = stage.map(({ event }) => event);
     return {
-      words: caption(stage[0]!.stage, events),
+      words: caption(stage[0]!.stage, events, names),
       learned: stage.flatMap(({ event, after }) => learnedIn(event, after)),
       standings: [...standings],
       asked: events.find((it) => 'slots' in it)?.slots,
     };
   });
-  return storyHistory(story, steps, found.violation);
+  return storyHistory(story, steps, found.violation, names);
 }
 
 /**
@@ -166,9 +176,9 @@ function stageOf(event: PaxosEvent): Stage | undefined {
   return 'slots' in event ? 'phase 1' : 'failure';
 }
 
-function caption(stage: Stage, events: readonly PaxosEvent[]): string {
+function caption(stage: Stage, events: readonly PaxosEvent[], names: Names): string {
   const first = events[0]!;
-  const servers = sorted(events.map((it) => it.server)).map((id) => `p${id}`);
+  const servers = sorted(events.map((it) => it.server)).map((id) => processName(names, id));
   const withSubject = (one: string, more: string) =>
     `${list(servers)} ${plural(servers.length, one, more)}`;
   if (first.kind === 'crash') return withSubject('crashes', 'crash');

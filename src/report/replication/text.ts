@@ -10,6 +10,7 @@ import { showValue, type TraceEvent, type TraceValue } from '../../replication/t
 import { shortName, traceEventOf } from '../../replication/trace/trace-of.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 
 /** Formats sorted slots as ranges, as in `1–10, 13 and 15`. */
 export function ranges(slots: readonly number[]): string {
@@ -48,10 +49,10 @@ export function reasonText(why: ProposalReason): string {
 }
 
 /** Describes a story event in one line. */
-export function storyEventText(event: StoryEvent): string {
-  if (event.kind === 'action') return transitionText(event.action, event.transition);
+export function storyEventText(event: StoryEvent, names: Names = DEFAULT_NAMES): string {
+  if (event.kind === 'action') return transitionText(event.action, event.transition, names);
   const { from, to } = event.message;
-  return `"${messageName(event.message)}" from p${from} to p${to} is lost`;
+  return `"${messageName(event.message)}" from ${processName(names, from)} to ${processName(names, to)} is lost`;
 }
 
 /** A promise's report is left out, because the narrative gives it when the promise is made. */
@@ -61,10 +62,14 @@ function messageName(message: PaxosMessage): string {
 }
 
 /** Describes an action and its effects in one line. */
-export function transitionText(action: Action, { events, sent }: Transition): string {
+export function transitionText(
+  action: Action,
+  { events, sent }: Transition,
+  names: Names = DEFAULT_NAMES,
+): string {
   const effects = events.filter((it) => !isImplied(it, events)).map(effectText);
   const reports = sent.flatMap((it) => (it.kind === 'promise' ? [votesText(it.votes)] : []));
-  const cause = `p${serverOf(action)} ${actionText(action)}`;
+  const cause = `${processName(names, serverOf(action))} ${actionText(action, names)}`;
   const effect = [...effects, ...reports];
   if (action.kind === 'crash' || action.kind === 'recover') return cause;
   if (effect.length === 0) return `${cause}${action.kind === 'deliver' ? ': no effect' : ''}`;
@@ -79,10 +84,10 @@ function isImplied(it: PaxosEvent, all: readonly PaxosEvent[]): boolean {
   );
 }
 
-function actionText(action: Action): string {
+function actionText(action: Action, names: Names): string {
   switch (action.kind) {
     case 'deliver':
-      return `receives "${messageName(action.message)}" from p${action.message.from}`;
+      return `receives "${messageName(action.message)}" from ${processName(names, action.message.from)}`;
     case 'campaign':
       return 'campaigns';
     case 'request':
@@ -109,20 +114,20 @@ function effectText(it: PaxosEvent): string {
   return it.kind === 'propose' ? `${words}, ${reasonText(it.why)}` : words;
 }
 
-export function violationText(violation: SafetyViolation): string {
+export function violationText(violation: SafetyViolation, names: Names = DEFAULT_NAMES): string {
   switch (violation.kind) {
     case 'agreement': {
       const [[p, q], [a, b]] = [violation.servers, violation.values.map(shortValue)];
-      return `agreement: for slot ${violation.slot}, p${p} learns ${a} but p${q} learns ${b}`;
+      return `agreement: for slot ${violation.slot}, ${processName(names, p)} learns ${a} but ${processName(names, q)} learns ${b}`;
     }
     case 'validity':
       return (
-        `validity: p${violation.server} learns ${shortValue(violation.value)} for slot ` +
+        `validity: ${processName(names, violation.server)} learns ${shortValue(violation.value)} for slot ` +
         `${violation.slot}, which no client requested`
       );
     case 'order':
       return (
-        `execution order: p${violation.server} executes slot ${violation.executed} ` +
+        `execution order: ${processName(names, violation.server)} executes slot ${violation.executed} ` +
         `before learning the value for slot ${violation.missing}`
       );
   }
@@ -146,8 +151,10 @@ export function describeInstance({ cluster, ballots, crashes, commands }: Instan
 }
 
 /** Describes a trace event in a few words. */
-export function traceEventText(event: TraceEvent): string {
-  return ('server' in event ? `${event.server} ` : '') + eventText(event, showValue);
+export function traceEventText(event: TraceEvent, names: Names = DEFAULT_NAMES): string {
+  return (
+    ('server' in event ? `${loggedName(event.server, names)} ` : '') + eventText(event, showValue)
+  );
 }
 
 /** Describes a trace event without naming its server. */
@@ -179,4 +186,9 @@ function eventText(event: TraceEvent, name: (value: TraceValue) => string): stri
     case 'truncate':
       return `the trace is truncated through slot ${event.slot}`;
   }
+}
+
+/** A log's server keeps its name, unless that is one of the default names p0, p1 … */
+export function loggedName(server: string, names: Names): string {
+  return /^p(0|[1-9]\d{0,3})$/.test(server) ? processName(names, Number(server.slice(1))) : server;
 }

@@ -1,6 +1,7 @@
 import type { TraceEvent } from '../../replication/trace/event.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import { shortName } from '../../replication/trace/trace-of.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { raftSlots } from './raft-slots.js';
 import {
   type Learned,
@@ -9,29 +10,38 @@ import {
   type SlotState,
   type SlotStep,
 } from './slot-grid.js';
-import { traceEventText } from './text.js';
+import { loggedName, traceEventText } from './text.js';
 
 /** How the servers' logs change in a Raft log or Paxos trace. */
-export function traceSlots(trace: RecordedTrace): SlotHistory {
+export function traceSlots(trace: RecordedTrace, names: Names = DEFAULT_NAMES): SlotHistory {
   return trace.raft
-    ? raftSlots(trace.raft, trace.verdict, 'Raft log')
-    : loggedSlots(trace, 'Paxos trace');
+    ? raftSlots(trace.raft, trace.verdict, 'Raft log', names)
+    : loggedSlots(trace, 'Paxos trace', names);
 }
 
 /** The slots after each event of a Paxos trace, including the event that violates a rule. */
-function loggedSlots({ run, steps, wrong }: RecordedTrace, title: string): SlotHistory {
-  const { names } = run;
-  const logs = new LoggedServers(names.length);
+function loggedSlots(
+  { run, steps, wrong }: RecordedTrace,
+  title: string,
+  names: Names,
+): SlotHistory {
+  const { names: servers } = run;
+  const logs = new LoggedServers(servers.length);
   const events = [...steps.map(({ event }) => event), ...(wrong ? [wrong] : [])];
   const later = events.map((event): SlotStep => {
-    const words = traceEventText(event);
-    const server = 'server' in event ? names.indexOf(event.server) : -1;
+    const words = traceEventText(event, names);
+    const server = 'server' in event ? servers.indexOf(event.server) : -1;
     if (server < 0) return { words };
     const broken =
       event === wrong ? [{ server, slot: 'slot' in event ? event.slot : undefined }] : undefined;
     return { words, broken, ...logs.applyEvent(server, event) };
   });
-  return { title, names, words: PAXOS_WORDS, steps: [{ words: 'Before', learned: [] }, ...later] };
+  return {
+    title,
+    names: servers.map((it) => loggedName(it, names)),
+    words: PAXOS_WORDS,
+    steps: [{ words: 'Before', learned: [] }, ...later],
+  };
 }
 
 class LoggedServers {

@@ -3,6 +3,7 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { assumptionsOf } from '../../refute/runtime/side-effects.js';
 import type { RoundConfiguration } from '../../refute/valence/graph.js';
 import type { Valences } from '../../refute/valence/valence.js';
+import type { Names } from '../../text/names.js';
 import type { Answer, Finding } from '../answer.js';
 import { assumptionSentences } from '../refute/assumptions.js';
 import { VALENCE } from '../refute/formats.js';
@@ -20,10 +21,11 @@ import { summaryOf, violationShown } from './words.js';
 export function valenceAnswer(
   valences: Valences,
   source: string,
-  reproduceCommand: (execution: Execution) => string,
+  reproduceCommand: (execution: Execution, first?: number) => string,
+  names: Names,
 ): Answer {
   const { algorithm, model, coin, states, bivalentInputs, proof } = valences;
-  const { verdict, words } = summaryOf(valences);
+  const { verdict, words } = summaryOf(valences, names);
   const shown = violationShown(valences);
   // Valences cover all executions, so they rest on the same assumptions as a proof.
   const notes = [
@@ -36,7 +38,8 @@ export function valenceAnswer(
     : { source, verdict, conclusion: `${message}.` };
   return {
     outcome: shown ? 'fails' : 'holds',
-    text: ({ style }) => renderValences(valences, style, reproduceCommand, notes),
+    text: ({ style }) =>
+      renderValences(valences, style, (it) => reproduceCommand(it, names.first), notes, names),
     findings: [finding],
     data: {
       ...VALENCE,

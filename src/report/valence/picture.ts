@@ -1,18 +1,19 @@
 import type { ConfigurationTree, TreeNode } from '../../draw/tree/configuration-tree.js';
 import type { RoundConfiguration } from '../../refute/valence/graph.js';
 import type { Valences } from '../../refute/valence/valence.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import { coinNote, modelText } from '../refute/judgement.js';
 import { roundName, stepWords, valenceText, witnessText } from './words.js';
 
 /** The pruned tree of configurations, ready to be drawn. */
-export function valenceTree(valences: Valences): ConfigurationTree {
+export function valenceTree(valences: Valences, names: Names = DEFAULT_NAMES): ConfigurationTree {
   const { algorithm, model, tree, proof, initial } = valences;
   const shown = tree[0]!.configurations.length;
   const sentences = [
     `Valences of ${algorithm} in ${modelText(model)}${coinNote(valences)}.`,
     proof && model.failures !== 'one-per-round' && 'The proof allows one crash per round.',
     shown < initial.length && `Only ${shown} of ${initial.length} inputs are shown.`,
-    witnessText(valences) ?? (tree.length > 1 && 'One successor of each valence is shown.'),
+    witnessText(valences, names) ?? (tree.length > 1 && 'One successor of each valence is shown.'),
   ];
   return {
     title: `Valences of ${algorithm}`,
@@ -21,12 +22,12 @@ export function valenceTree(valences: Valences): ConfigurationTree {
       name: roundName(round),
       followed,
       nodes: configurations.map((it) => ({
-        lines: stepWords(it),
-        valence: valenceText(it, valences),
+        lines: stepWords(it, names),
+        valence: valenceText(it, valences, names),
         tone: toneOf(it),
       })),
     })),
-    relation: proof?.similar && `~p${proof.similar.witness}`,
+    relation: proof?.similar && `~${processName(names, proof.similar.witness)}`,
   };
 }
 

@@ -1,12 +1,13 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatNamed } from '../../lower-bound/chain/notation.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { correctProcesses } from '../../refute/algorithm/property.js';
-import { brokenProperty, explainViolation } from '../../refute/explanation.js';
+import { brokenProperty, violationClause } from '../../refute/explanation.js';
 import { isBivalent, type RoundConfiguration } from '../../refute/valence/graph.js';
 import type { BivalenceProof } from '../../refute/valence/proof.js';
 import type { Valences } from '../../refute/valence/valence.js';
 import { grouped } from '../../text/count.js';
+import { type Names, processName } from '../../text/names.js';
 import { coinNote, modelText } from '../refute/judgement.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
@@ -38,25 +39,26 @@ export function renderValences(
   style: Style,
   reproduceCommand: (execution: Execution) => string,
   notes: readonly string[],
+  names: Names,
 ): string {
   const { model, along, proof } = valences;
-  const { verdict, words } = summaryOf(valences);
+  const { verdict, words } = summaryOf(valences, names);
   const executions = [proof?.similar?.execution, violationShown(valences)?.execution];
   const paragraphs = [
     `${(verdict === 'refuted' ? style.bad : style.strong)(verdict)}: ${words}\n` +
       `The model has ${modelText(model)}${coinNote(valences)}.\n`,
-    `Initial configurations:\n${initialTable(valences, style)}`,
+    `Initial configurations:\n${initialTable(valences, style, names)}`,
     along
-      ? `The valence after each round:\n${pathTable(along, valences, style)}`
-      : adversaryText(valences, style),
-    proof ? proofText(proof, valences, style) : '',
+      ? `The valence after each round:\n${pathTable(along, valences, style, names)}`
+      : adversaryText(valences, style, names),
+    proof ? proofText(proof, valences, style, names) : '',
     executions.map((it) => (it ? `Reproduce: ${reproduceCommand(it)}\n` : '')).join(''),
     notes.map((it) => `${it}\n`).join(''),
   ];
   return paragraphs.filter((it) => it !== '').join('\n');
 }
 
-function initialTable(valences: Valences, style: Style): string {
+function initialTable(valences: Valences, style: Style, names: Names): string {
   const groups = new Map<string, RoundConfiguration[]>();
   for (const it of valences.initial) {
     const key = String(it.valence);
@@ -66,28 +68,37 @@ function initialTable(valences: Valences, style: Style): string {
   const rows = [...groups.values()].map((all) => {
     const inputs = all.slice(0, maxListed).map((it) => it.execution.inputs.join(''));
     const more = all.length > maxListed ? [`and ${grouped(all.length - maxListed)} more`] : [];
-    return [valenceCell(all[0]!, valences), [...inputs, ...more].join(' ')];
+    return [valenceCell(all[0]!, valences, names), [...inputs, ...more].join(' ')];
   });
   return columns(rows, style);
 }
 
-function valenceCell(it: RoundConfiguration, valences: Valences): Cell {
-  const words = valenceText(it, valences);
+function valenceCell(it: RoundConfiguration, valences: Valences, names: Names): Cell {
+  const words = valenceText(it, valences, names);
   return isBivalent(it) ? { words, meaning: 'warning' } : words;
 }
 
-function pathTable(path: readonly RoundConfiguration[], valences: Valences, style: Style): string {
+function pathTable(
+  path: readonly RoundConfiguration[],
+  valences: Valences,
+  style: Style,
+  names: Names,
+): string {
   return columns(
-    path.map((it) => [roundName(it.round), valenceCell(it, valences), stepWords(it).join('; ')]),
+    path.map((it) => [
+      roundName(it.round),
+      valenceCell(it, valences, names),
+      stepWords(it, names).join('; '),
+    ]),
     style,
   );
 }
 
 /** Empty if the proof shows a bivalent execution of full length itself. */
-function adversaryText(valences: Valences, style: Style): string {
+function adversaryText(valences: Valences, style: Style, names: Names): string {
   const { adversary, model, proof } = valences;
   if (adversary.length === 0 || proof?.similar) return '';
-  const table = pathTable(adversary, valences, style);
+  const table = pathTable(adversary, valences, style, names);
   const end =
     adversary.length > model.rounds
       ? 'The last configuration is final and bivalent, so two correct processes disagree.'
@@ -95,19 +106,25 @@ function adversaryText(valences: Valences, style: Style): string {
   return `The adversary's longest bivalent execution:\n${table}${end}\n`;
 }
 
-function proofText(proof: BivalenceProof, valences: Valences, style: Style): string {
+function proofText(proof: BivalenceProof, valences: Valences, style: Style, names: Names): string {
   const { similar, counterexample } = proof;
   const outcomes = similar ? [similar, counterexample] : [counterexample];
   const broken = style.bad(brokenProperty(counterexample.violation));
   return (
     'The bivalence proof (Aguilera and Toueg), with at most one crash per round:\n' +
-    `${proofSteps(proof, valences, style).join('\n')}\n${columns(outcomes.map(outcomeRow))}` +
-    `${witnessText(valences) ?? `${broken}: ${explainViolation(counterexample)}.`}\n`
+    `${proofSteps(proof, valences, style, names).join('\n')}\n` +
+    columns(outcomes.map((it) => outcomeRow(it, names))) +
+    `${witnessText(valences, names) ?? `${broken}: ${violationClause(counterexample, names)}.`}\n`
   );
 }
 
 /** The steps of the proof, as far as they hold. */
-function proofSteps({ path }: BivalenceProof, valences: Valences, style: Style): readonly string[] {
+function proofSteps(
+  { path }: BivalenceProof,
+  valences: Valences,
+  style: Style,
+  names: Names,
+): readonly string[] {
   const { rounds } = valences.model;
   const [start, ...later] = path;
   if (start === undefined)
@@ -123,14 +140,14 @@ function proofSteps({ path }: BivalenceProof, valences: Valences, style: Style):
     later.length === 0
       ? 'Step 2. Round 1 is the last, so the configuration is still bivalent before the last round.'
       : `Step 2. The adversary keeps it bivalent until the last round begins:\n` +
-        pathTable(later, valences, style).trimEnd();
+        pathTable(later, valences, style, names).trimEnd();
   return [first, second, 'Step 3. A configuration that is bivalent so late leads to a violation:'];
 }
 
-function outcomeRow(outcome: Outcome): readonly string[] {
+function outcomeRow(outcome: Outcome, names: Names): readonly string[] {
   const decisions = correctProcesses(outcome).map((p) => {
     const value = outcome.decisions[p]?.value;
-    return `p${p} ${value === undefined ? 'is undecided' : `decides ${value}`}`;
+    return `${processName(names, p)} ${value === undefined ? 'is undecided' : `decides ${value}`}`;
   });
-  return [formatExecution(outcome.execution), decisions.join(', ')];
+  return [formatNamed(outcome.execution, names), decisions.join(', ')];
 }

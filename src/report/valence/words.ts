@@ -1,10 +1,11 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { compareOmissions, formatExecution } from '../../lower-bound/chain/notation.js';
+import { compareOmissions, formatNamed } from '../../lower-bound/chain/notation.js';
 import { nameOfProperty } from '../../refute/algorithm/property.js';
 import { isBivalent, type RoundConfiguration } from '../../refute/valence/graph.js';
 import type { Valences } from '../../refute/valence/valence.js';
 import { count } from '../../text/count.js';
 import { list, processNames } from '../../text/list.js';
+import { type Names, processName, valueName } from '../../text/names.js';
 
 /*
  * Phrases for the report and figure of `valence`. A configuration's valence is the set of values
@@ -13,9 +14,14 @@ import { list, processNames } from '../../text/list.js';
  */
 
 /** For example, "0-valent". With more than two possible values, "bivalent" lists its values. */
-export function valenceText({ valence }: RoundConfiguration, { model }: Valences): string {
-  if (valence.length < 2) return valence.length === 0 ? 'no decision' : `${valence[0]}-valent`;
-  return (model.values ?? 2) > 2 ? `bivalent (${valence.join(', ')})` : 'bivalent';
+export function valenceText(
+  { valence }: RoundConfiguration,
+  { model }: Valences,
+  names: Names,
+): string {
+  const values = valence.map((it) => valueName(names, it));
+  if (valence.length < 2) return valence.length === 0 ? 'no decision' : `${values[0]}-valent`;
+  return (model.values ?? 2) > 2 ? `bivalent (${values.join(', ')})` : 'bivalent';
 }
 
 export function roundName(round: number): string {
@@ -23,7 +29,10 @@ export function roundName(round: number): string {
 }
 
 /** What leads to a configuration: its inputs, or the failures in its last round. */
-export function stepWords({ execution, round }: RoundConfiguration): readonly string[] {
+export function stepWords(
+  { execution, round }: RoundConfiguration,
+  names: Names,
+): readonly string[] {
   const { inputs, crashes, omissions = [] } = execution;
   if (round === 0) return [inputs.join('')];
   const running = [...inputs.keys()].filter((p) => crashes.every((it) => it.process !== p));
@@ -32,21 +41,22 @@ export function stepWords({ execution, round }: RoundConfiguration): readonly st
     .toSorted((a, b) => a.process - b.process)
     .map(({ process, reaches }) => {
       const reached = running.filter((p) => reaches.includes(p));
-      if (reached.length === 0) return `p${process} crashes before sending`;
-      if (reached.length === running.length) return `p${process} crashes after sending`;
-      return `p${process} crashes, reaching only ${processNames(reached)}`;
+      if (reached.length === 0) return `${processName(names, process)} crashes before sending`;
+      if (reached.length === running.length)
+        return `${processName(names, process)} crashes after sending`;
+      return `${processName(names, process)} crashes, reaching only ${processNames(reached, names)}`;
     });
   const omitting = omissions
     .filter((it) => it.round === round && (it.kind !== 'network' || it.peers.length > 0))
     .toSorted(compareOmissions)
     .map(({ process, kind, peers }) => {
-      const names = processNames(peers);
-      if (peers.length === 0) return `p${process} becomes faulty`;
+      const others = processNames(peers, names);
+      if (peers.length === 0) return `${processName(names, process)} becomes faulty`;
       if (kind !== 'network')
-        return `p${process} fails to ${kind === 'send' ? 'send to' : 'receive from'} ${names}`;
+        return `${processName(names, process)} fails to ${kind === 'send' ? 'send to' : 'receive from'} ${others}`;
       return peers.length === 1
-        ? `p${process}'s message to ${names} is lost`
-        : `p${process}'s messages to ${names} are lost`;
+        ? `${processName(names, process)}'s message to ${others} is lost`
+        : `${processName(names, process)}'s messages to ${others} are lost`;
     });
   return crashing.length + omitting.length === 0 ? ['no failure'] : [...crashing, ...omitting];
 }
@@ -69,21 +79,24 @@ export function violationShown({
 }
 
 /** The first word of the report, and the rest of its first line. */
-export function summaryOf(valences: Valences): {
+export function summaryOf(
+  valences: Valences,
+  names: Names,
+): {
   readonly verdict: 'refuted' | 'bivalent' | 'univalent';
   readonly words: string;
 } {
   const { algorithm, model, along, adversary } = valences;
   const shown = violationShown(valences);
   if (shown) {
-    const words = `${algorithm} violates ${shown.property} in ${formatExecution(shown.execution)}`;
+    const words = `${algorithm} violates ${shown.property} in ${formatNamed(shown.execution, names)}`;
     return { verdict: 'refuted', words };
   }
   const path = along?.filter(isBivalent) ?? adversary;
   const rounds =
     path.length === 1 ? 'only initially' : `through round ${path.length - 1} of ${model.rounds}`;
   if (along) {
-    const subject = `${algorithm} in ${formatExecution(along.at(-1)!.execution)}`;
+    const subject = `${algorithm} in ${formatNamed(along.at(-1)!.execution, names)}`;
     return path.length === 0
       ? { verdict: 'univalent', words: `${subject} is never bivalent` }
       : { verdict: 'bivalent', words: `${subject} is bivalent ${rounds}` };
@@ -99,16 +112,18 @@ export function summaryOf(valences: Valences): {
 }
 
 /** Step 3 of the proof: why the witness's view forces a disagreement. */
-export function witnessText({ proof }: Valences): string | undefined {
+export function witnessText({ proof }: Valences, names: Names): string | undefined {
   if (!proof?.similar) return undefined;
   const { similar, counterexample } = proof;
   const { witness, decisions } = similar;
-  const value = decisions[witness]!.value;
+  const value = valueName(names, decisions[witness]!.value);
   const changed = counterexample.decisions.flatMap((it, p) =>
-    it && it.value !== decisions[p]?.value ? [`p${p} decides ${it.value}`] : [],
+    it && it.value !== decisions[p]?.value
+      ? [`${processName(names, p)} decides ${valueName(names, it.value)}`]
+      : [],
   );
   return (
-    `p${witness} cannot distinguish the last two executions, so it decides ${value} in both. ` +
-    `In the second, ${list(changed)}.`
+    `${processName(names, witness)} cannot distinguish the last two executions, ` +
+    `so it decides ${value} in both. In the second, ${list(changed)}.`
   );
 }

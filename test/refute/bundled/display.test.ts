@@ -16,7 +16,7 @@ function replayed(algorithm: Algorithm, execution = x('01'), setting: ReplaySett
 
 /** What p0 sends in round 1, and its state afterwards, as reports show them. */
 function shownFor(algorithm: Algorithm, first = 0) {
-  const { sends, state } = shownTrace(replayed(algorithm).trace, first)[1]!.steps[0]!;
+  const { sends, state } = shownTrace(replayed(algorithm).trace, { first })[1]!.steps[0]!;
   return [sends[0]?.message, state];
 }
 

@@ -1,4 +1,5 @@
 import type { Value } from '../../../kernel/model/execution.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../../text/names.js';
 import { modelText } from '../../chain/variant.js';
 import { requiredValue, withoutFailure } from '../../problem/problem.js';
 import { notationOf } from '../outline.js';
@@ -11,7 +12,7 @@ import { type SimilarityGraph, seenIn, unanimous } from '../similarity-graph.js'
  * means "view v decides 1"; otherwise there is one variable per view and value. Comments give each
  * variable's process and a sample execution.
  */
-export function* dimacs(graph: SimilarityGraph): Generator<string> {
+export function* dimacs(graph: SimilarityGraph, names: Names = DEFAULT_NAMES): Generator<string> {
   const { values = 2 } = graph.tree.model;
   const clauses = [
     ...terminationClauses(graph),
@@ -22,7 +23,7 @@ export function* dimacs(graph: SimilarityGraph): Generator<string> {
   yield 'c ' +
     `Variable: does a process with this view decide ${values === 2 ? '1' : 'this value'}? ` +
     'Each view is given by its process and an example execution.\n';
-  yield* variables(graph);
+  yield* variables(graph, names);
   yield `p cnf ${values === 2 ? graph.viewCount : graph.viewCount * values} ` +
     `${clauses.filter((it) => typeof it !== 'string').length}\n`;
   for (const clause of clauses)
@@ -32,12 +33,12 @@ export function* dimacs(graph: SimilarityGraph): Generator<string> {
 /** A disjunction of literals, or a comment on the clauses that follow. */
 type Clause = readonly number[] | string;
 
-function* variables(graph: SimilarityGraph): Generator<string> {
+function* variables(graph: SimilarityGraph, names: Names): Generator<string> {
   const { n, values = 2 } = graph.tree.model;
   for (let v = 0; v < graph.viewCount; v++) {
     const facet = graph.facets[graph.first[v]!]!;
     const process = graph.views.subarray(facet * n, (facet + 1) * n).indexOf(v);
-    const whose = `p${process} in ${notationOf(graph, facet)}`;
+    const whose = `${processName(names, process)} in ${notationOf(graph, facet, names)}`;
     if (values === 2) yield `c ${decides(graph, v, 1)} is ${whose}\n`;
     else
       for (let value = 0; value < values; value++)

@@ -1,4 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
+import type { Names } from '../../../text/names.js';
+import { type Phrase, phraseText } from '../../../text/phrase.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { isUndecided } from '../../algorithm/decided-value.js';
 import { describeFully, safeSnippet } from '../../algorithm/describe.js';
@@ -12,6 +14,8 @@ export interface TracedMessage {
   readonly message: string;
   /** A more readable text, such as {0, 1} for a bundled algorithm's bit mask 3. */
   readonly shown?: string;
+  /** The same text, if it may name processes. */
+  readonly shownPhrase?: Phrase;
   readonly peers: readonly number[];
 }
 
@@ -35,6 +39,8 @@ export interface TracedStep {
   readonly state: string | undefined;
   /** A more readable text for the state of a bundled algorithm. */
   readonly shownState?: string;
+  /** The same text, if it may name processes. */
+  readonly statePhrase?: Phrase;
   /** The result of `decide`, or undefined if it was not called. */
   readonly decides: string | undefined;
   /** Present in a counterexample, if some part of this step led to the wrong decision. */
@@ -59,9 +65,7 @@ export function trace(
   const messageText = (it: unknown): Texts => {
     const texts = textsOf(algorithm, 'message', it, describe);
     const signed = signedMessage(algorithm, simulator.model, it);
-    return signed === undefined
-      ? texts
-      : { ...texts, shown: safeSnippet(() => signed, MAX_TEXT_LENGTH) };
+    return signed === undefined ? texts : { ...texts, shown: signed };
   };
   const notes = Array.from({ length: rounds + 1 }, () => Array.from({ length: n }, emptyNotes));
   runWatched(simulator, execution, {
@@ -85,9 +89,14 @@ export function trace(
 /** Maximum number of characters in a state or message that an algorithm displays itself. */
 const MAX_TEXT_LENGTH = 4000;
 
+/** The readable text of a state or message, on one line of limited length. */
+export function shownText(shown: Phrase, names?: Names): string {
+  return safeSnippet(() => phraseText(shown, names), MAX_TEXT_LENGTH);
+}
+
 interface Texts {
   readonly text: string;
-  readonly shown: string | undefined;
+  readonly shown: Phrase | undefined;
 }
 
 function textsOf(
@@ -108,7 +117,7 @@ function textsOf(
   const shown = displayed(algorithm, kind, value);
   return {
     text: show ? safeSnippet(own, MAX_TEXT_LENGTH) : describe(value),
-    shown: shown && safeSnippet(() => shown, MAX_TEXT_LENGTH),
+    shown,
   };
 }
 
@@ -133,7 +142,8 @@ function stepOf({ sends, receives, state, decides }: Notes, process: number): Tr
     sends: groupMessages(sends),
     receives: groupMessages(receives),
     state: state?.text,
-    ...(state?.shown && { shownState: state.shown }),
+    ...(state?.shown && { shownState: shownText(state.shown) }),
+    ...(typeof state?.shown === 'object' && { statePhrase: state.shown }),
     decides,
   };
   return state === undefined && step.sends.length === 0 ? [] : [step];
@@ -146,7 +156,12 @@ function groupMessages(messages: ByPeer): readonly TracedMessage[] {
     if (texts === undefined) continue;
     const { text: message, shown } = texts;
     const peers = [...(groups.get(message)?.peers ?? []), peer];
-    groups.set(message, { message, ...(shown && { shown }), peers });
+    groups.set(message, {
+      message,
+      ...(shown && { shown: shownText(shown) }),
+      ...(typeof shown === 'object' && { shownPhrase: shown }),
+      peers,
+    });
   }
   return [...groups.values()];
 }

@@ -7,6 +7,7 @@ import type {
 } from '../../../draw/phases/phase-diagram.js';
 import type { Recording } from '../../../replication/protocol/run-recorder.js';
 import type { SafetyViolation } from '../../../replication/protocol/violation.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../../text/names.js';
 import { type Adoption, adoptionsIn, reportsOf } from './adoptions.js';
 import { type MergedPhases, type MergedStep, mergePhases } from './merge-phases.js';
 import { stepDetails } from './step-details.js';
@@ -16,13 +17,13 @@ export interface Account {
   readonly title: string;
   readonly caption?: string | undefined;
   /** The servers' names; default p0, p1 and so on. */
-  readonly names?: readonly string[] | undefined;
+  readonly names?: Names | undefined;
   readonly violation?: SafetyViolation | undefined;
 }
 
 /** A diagram with one box per server and phase, and one arrow per phase and receiver. */
 export function phasePicture(recording: Recording, account: Account): PhaseDiagram {
-  const { title, caption, names, violation } = account;
+  const { title, caption, names = DEFAULT_NAMES, violation } = account;
   const merged = mergePhases(recording);
   const adoptions = adoptionsIn(merged);
   const adopted = groupBy(
@@ -54,7 +55,7 @@ export function phasePicture(recording: Recording, account: Account): PhaseDiagr
   return {
     title,
     caption,
-    lanes: recording.run.events.map((_, server) => names?.[server] ?? `p${server}`),
+    lanes: recording.run.events.map((_, server) => processName(names, server)),
     ballots,
     steps,
     messages: messagesOf(recording, merged, adoptions),
