@@ -52,7 +52,7 @@ test('lesson writes the same page as explore without arguments', async () => {
 });
 
 test.each([
-  ['help chekc', `unknown command 'chekc'\n  hint: did you mean "sameview check"?`],
+  ['help chekc', `unknown command 'chekc'\n  hint: did you mean "sameview check --help"?`],
   ['constructor name', "unknown command 'constructor'"],
   ['chek x', 'did you mean "sameview check x"?'],
   ['check', 'sameview: usage: nothing to check: pass a file, or -n and -f\n  hint: '],

@@ -9,7 +9,7 @@ import type { Drawable } from '../../report/pictures/drawable.js';
 import { quote } from '../../text/json.js';
 import { COMMANDS } from '../command-list.js';
 import { checkExtension, formatIn } from '../options/output.js';
-import { usageError } from './command-error.js';
+import { CommandError, usageError } from './command-error.js';
 import type { Context } from './context.js';
 import type { CommandAnswer, Declare, OutputForm, Reply, ToAction } from './declaration.js';
 import { quotedFor } from './examples.js';
@@ -18,6 +18,7 @@ import { type CommandHost, needsShell } from './host.js';
 import { ignoredOptionNotes } from './ignored-options.js';
 import { option, pathsOf, traitsOf } from './option.js';
 import { checkOptions } from './option-rules.js';
+import type { UsageContext } from './suggestion.js';
 import { versionText } from './version.js';
 
 /**
@@ -76,8 +77,11 @@ export async function dispatch(
       failed = command;
       throw error;
     });
+  const usage: UsageContext = { ...context, dryRun: (it) => dryRun(it, context, hostCommands) };
   try {
-    await program.parseAsync([...(await withoutHelpCommand(argv, program))], { from: 'user' });
+    await program.parseAsync([...(await withoutHelpCommand(argv, program, usage))], {
+      from: 'user',
+    });
     return answers;
   } catch (error) {
     // Commander also throws after --help and --version (exit code 0), and after showing the help
@@ -88,7 +92,42 @@ export async function dispatch(
       return topLevelAnswers({ outcome: 'invalid', error: () => help });
     const { explainFailure } = await import('./usage.js');
     const called = program.commands.find((it) => it.name() === argv[0]);
-    throw await explainFailure(error, failed ?? called ?? program, context);
+    throw await explainFailure(error, failed ?? called ?? program, usage);
+  }
+}
+
+/** Returns a command line's arguments without running it, or undefined if it is invalid. */
+async function dryRun(
+  argv: readonly string[],
+  context: Context,
+  hostCommands: CommandHost['commands'],
+): Promise<readonly string[] | undefined> {
+  if (argv.join(' ') === 'help notation') return [];
+  const ignore = async (): Promise<void> => undefined;
+  const program = new Command()
+    .exitOverride()
+    .configureOutput({ writeOut: ignore, writeErr: ignore });
+  let operands: readonly string[] | undefined;
+  const check = async (...given: readonly unknown[]): Promise<void> => {
+    const command = given.at(-1) as CommandUnknownOpts;
+    await checkOptions(command, context.files);
+    await checkExtension({ ...context, note: ignore }, command);
+    // An option that lacks its value takes the next option instead.
+    const lacksValue = Object.values(command.opts()).some(
+      (it) => typeof it === 'string' && /^--?[a-z]/.test(it),
+    );
+    operands = lacksValue ? undefined : command.args;
+  };
+  try {
+    await declareProgram(program, commandsToLoad(argv), hostCommands, (declareCommand, command) =>
+      declareCommand(command, context, () => check),
+    );
+    await program.parseAsync(argv, { from: 'user' });
+    return operands;
+  } catch (error) {
+    if (error instanceof CommanderError) return error.exitCode === 0 ? [] : undefined;
+    if (error instanceof CommandError) return undefined;
+    throw error;
   }
 }
 
@@ -164,13 +203,15 @@ function commandsToLoad(argv: readonly string[]): readonly string[] {
 async function withoutHelpCommand(
   argv: readonly string[],
   program: CommandUnknownOpts,
+  context: UsageContext,
 ): Promise<readonly string[]> {
   const [first, ...path] = argv;
   if (first !== 'help' || path.length === 0) return argv;
   let parent = program;
   for (const name of path) {
     const command = parent.commands.find((it) => it.name() === name);
-    if (command === undefined) throw (await import('./usage.js')).unknownCommand(parent, name);
+    if (command === undefined)
+      throw await (await import('./usage.js')).unknownCommand(parent, name, ['--help'], context);
     parent = command;
   }
   return [...path, '--help'];

@@ -59,34 +59,43 @@ export function suggestCommand(
   name: string,
   rest: readonly string[],
 ): readonly string[] | undefined {
-  if (CATALOGUE.some(({ entries }) => entries.some((it) => it.name === name)))
-    return ['refute', name, ...rest];
+  if (isBundled(name)) return ['refute', name, ...rest];
   const [command] = synonymsOf(COMMANDS, name);
   return command ? [...command.split(' '), ...rest] : synonymsOf(SUBJECTS, name)[0]?.split(' ');
 }
 
-/** The command line with an unknown option replaced by a synonym, or else a similar spelling. */
+export function isBundled(name: string): boolean {
+  return CATALOGUE.some(({ entries }) => entries.some((it) => it.name === name));
+}
+
+/** Command lines with an unknown option replaced by a synonym or a similar spelling, best first. */
 export function suggestOption(
   command: CommandUnknownOpts,
   argv: readonly string[],
   typed: string,
-): readonly string[] | undefined {
+): readonly (readonly string[])[] {
   const at = argv.indexOf(typed);
-  if (at < 0) return undefined;
+  if (at < 0) return [];
   const [flag = '', attached] = typed.split(/=(.*)/s);
   const value = attached ?? argv[at + 1] ?? '';
   const rest = attached === undefined ? [] : [attached];
   const byName = equivalentArguments(command, flag, value);
-  if (byName) return argv.toSpliced(at, 1, ...byName, ...rest);
   const names = command.options.flatMap(({ long, hidden }) =>
     long && !hidden ? long.slice(2) : [],
   );
   const closestSpelling =
     flag.startsWith('--') && flag !== '--format' && closest(flag.slice(2), names);
-  if (closestSpelling) return argv.toSpliced(at, 1, `--${closestSpelling}`, ...rest);
+  // A longer option may take the value, as --blank-executions does for `--blanks 3,5`.
+  const spellings = closestSpelling
+    ? [closestSpelling, ...names.filter((it) => it.startsWith(`${closestSpelling}-`))]
+    : [];
+  const replacements = [...(byName ? [byName] : []), ...spellings.map((it) => [`--${it}`])];
   // The value may say what was meant, as in `--format json` or `--task broadcast`.
   const byValue = equivalentArguments(command, `--${value}`);
-  return byValue && argv.toSpliced(at, attached === undefined ? 2 : 1, ...byValue);
+  return [
+    ...replacements.map((words) => argv.toSpliced(at, 1, ...words, ...rest)),
+    ...(byValue ? [argv.toSpliced(at, attached === undefined ? 2 : 1, ...byValue)] : []),
+  ];
 }
 
 /** The command line with the option that writes a format which `--format` does not offer. */

@@ -1,10 +1,11 @@
 import { CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import { closest } from '../../text/closest.js';
 import { CommandError, usageError } from './command-error.js';
-import { commandLine, withExtraOptions } from './command-line.js';
+import { commandLine } from './command-line.js';
 import type { Context } from './context.js';
 import { examplesOf, quotedFor } from './examples.js';
 import { openFor } from './input.js';
+import { didYouMean, type UsageContext } from './suggestion.js';
 import { suggestArgument, suggestCommand, suggestFormat, suggestOption } from './synonyms.js';
 
 /**
@@ -14,14 +15,15 @@ import { suggestArgument, suggestCommand, suggestFormat, suggestOption } from '.
 export async function explainFailure(
   error: unknown,
   command: CommandUnknownOpts,
-  context: Context,
+  context: UsageContext,
 ): Promise<unknown> {
   if (!(error instanceof CommandError || error instanceof CommanderError)) return error;
   const code = error instanceof CommandError ? error.diagnostic.code : error.code;
   const other = MAY_BE_OTHER_FILE.includes(code)
     ? await otherFileError(command, context)
     : undefined;
-  const guess = other ?? withStarterHint(error, context) ?? splitExecution(command, context);
+  const guess =
+    other ?? withStarterHint(error, context) ?? (await splitExecution(command, context));
   return (
     guess ?? (error instanceof CommandError ? error : usageDiagnostic(command, error, context))
   );
@@ -74,55 +76,59 @@ async function otherFileError(
  * The error for a name that is not a subcommand of `parent`.
  * @param rest the words after the name, which the hint keeps
  */
-export function unknownCommand(
+export async function unknownCommand(
   parent: CommandUnknownOpts,
   name: string,
-  { argv: rest, shell }: Pick<Context, 'argv' | 'shell'> = { argv: [] },
-): CommandError {
+  rest: readonly string[],
+  context: UsageContext,
+): Promise<CommandError> {
   const names = parent.commands.map((it) => it.name());
   const closestSpelling = closest(name, names);
   const suggested =
     (parent.parent ? undefined : suggestCommand(name, rest)) ??
     (closestSpelling && [...pathOf(parent).split(' ').slice(1), closestSpelling, ...rest]);
-  const hint = suggested
-    ? `did you mean "${commandLine({ argv: suggested, shell })}"?`
-    : `run "${pathOf(parent)} --help" for a list of commands`;
+  const hint =
+    (await didYouMean([suggested || undefined], context)) ??
+    `run "${pathOf(parent)} --help" for a list of commands`;
   return usageError(`unknown command '${name}'`, hint);
 }
 
 /** Turns commander's error into a diagnostic that names the most likely mistake. */
-function usageDiagnostic(
+async function usageDiagnostic(
   command: CommandUnknownOpts,
   { code, message }: CommanderError,
-  context: Context,
-): CommandError {
-  const { argv, shell } = context;
+  context: UsageContext,
+): Promise<CommandError> {
+  const { argv } = context;
   if (code === 'commander.unknownCommand') {
     const [name = ''] = command.args;
-    return unknownCommand(command, name, { argv: argv.slice(argv.indexOf(name) + 1), shell });
+    return unknownCommand(command, name, argv.slice(argv.indexOf(name) + 1), context);
   }
   const seeHelp = `run "${pathOf(command)} --help" for usage`;
   const reason = message.replace(/^error: /, '');
   if (code === 'commander.missingArgument')
     return usageError(reason, exampleHint(command, context) ?? seeHelp);
-  const didYouMean = (suggested: readonly string[] | undefined): string =>
-    suggested ? `did you mean "${commandLine({ argv: suggested, shell })}"?` : seeHelp;
   if (code === 'commander.invalidArgument')
-    return usageError(reason, didYouMean(suggestFormat(command, argv)));
+    return usageError(
+      reason,
+      (await didYouMean([suggestFormat(command, argv)], context)) ?? seeHelp,
+    );
   if (!MAY_BE_MISTYPED.includes(code)) return usageError(reason, seeHelp);
   // Commander checks for missing options first, but a mistyped word is the usual cause.
   const { operands, unknown } = command.parseOptions([...command.args]);
-  if (unknown[0] !== undefined)
-    return usageError(
-      `unknown option '${unknown[0]}'`,
-      didYouMean(suggestOption(command, argv, unknown[0])),
-    );
+  const [typed] = unknown;
+  if (typed !== undefined) {
+    const value = /=(.*)/s.exec(typed)?.[1] ?? argv[argv.indexOf(typed) + 1];
+    const hint = await didYouMean(suggestOption(command, argv, typed), context, value);
+    return usageError(`unknown option '${typed}'`, hint ?? seeHelp);
+  }
   const expected = command.registeredArguments;
   const surplus = expected.at(-1)?.variadic ? undefined : operands[expected.length];
-  if (surplus === undefined) return usageError(reason, sizeHint(command, context) ?? seeHelp);
-  const suggested = suggestArgument(command, argv, surplus);
+  if (surplus === undefined)
+    return usageError(reason, (await sizeHint(command, context)) ?? seeHelp);
+  const hint = await didYouMean([suggestArgument(command, argv, surplus)], context);
   const isMissing = code === 'commander.missingMandatoryOptionValue';
-  return usageError(isMissing ? `unexpected argument '${surplus}'` : reason, didYouMean(suggested));
+  return usageError(isMissing ? `unexpected argument '${surplus}'` : reason, hint ?? seeHelp);
 }
 
 const MAY_BE_MISTYPED = [
@@ -132,7 +138,10 @@ const MAY_BE_MISTYPED = [
 ];
 
 /** The user's command line with the missing `-n` and `-f`, or an example if it lacks more. */
-function sizeHint(command: CommandUnknownOpts, context: Context): string | undefined {
+async function sizeHint(
+  command: CommandUnknownOpts,
+  context: UsageContext,
+): Promise<string | undefined> {
   // The example is for a command that takes an argument but got none. --exec counts as one.
   const { processes, faulty, exec } = command.opts();
   if (
@@ -144,7 +153,11 @@ function sizeHint(command: CommandUnknownOpts, context: Context): string | undef
   // The value to suggest for -n, or 0 if -n need not be added.
   const n = needsProcesses && processes === undefined ? Math.max(4, Number(faulty ?? 0) + 2) : 0;
   const added = [...(n > 0 ? ['-n', String(n)] : []), ...(faulty === undefined ? ['-f', '1'] : [])];
-  return `try: ${withExtraOptions(context, added)}`;
+  const { argv, shell, dryRun } = context;
+  const words = argv.toSpliced(argv.includes('--') ? argv.indexOf('--') : argv.length, 0, ...added);
+  return (await dryRun(words))
+    ? `try: ${commandLine({ argv: words, shell })}`
+    : exampleHint(command, context);
 }
 
 /** Offers a complete command line, preferably one that starts with the command itself. */
@@ -167,10 +180,10 @@ const FAILURE = /^p\d+[@!?/]\d+([:-][p\d,]*)?$/i;
  * Detects an execution that the shell split at its spaces. The hint repeats the command line with
  * the missing quotes. Returns undefined if no execution was split.
  */
-function splitExecution(
+async function splitExecution(
   command: CommandUnknownOpts,
-  { argv, shell }: Context,
-): CommandError | undefined {
+  { argv, shell, dryRun }: UsageContext,
+): Promise<CommandError | undefined> {
   const expectsExecution = (previous: string): boolean => {
     const option = command.options.find(({ long, short }) => [long, short].includes(previous));
     if (option?.required) return option.flags.endsWith('<execution>');
@@ -185,5 +198,8 @@ function splitExecution(
   }
   if (words.length === argv.length) return undefined;
   const line = commandLine({ argv: words, shell });
-  return usageError('an execution with failures needs quotes', `try: ${line}`);
+  return usageError(
+    'an execution with failures needs quotes',
+    (await dryRun(words)) && `try: ${line}`,
+  );
 }
