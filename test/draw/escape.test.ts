@@ -2,7 +2,7 @@ import { parseXml, XmlElement, XmlText } from '@rgrove/parse-xml';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { layOutPicture } from '../../src/draw/layout/lay-out-picture.js';
-import { labelParts } from '../../src/draw/model/label.js';
+import { labelParts, plainLabel } from '../../src/draw/model/label-parts.js';
 import { single } from '../../src/draw/model/picture.js';
 import { ASCII } from '../../src/draw/render/glyphs.js';
 import { mermaid } from '../../src/draw/render/mermaid.js';
@@ -15,9 +15,16 @@ import { law } from '../law.js';
 
 import { HOSTILE, run } from './examples.js';
 
+const TEX_PIECES = String.raw`$ C 1 ' _ ^ { } , % < \ _{i,1} ^{p_1} \alpha \hat \sim \input`;
+
+const nearlyTex = fc
+  .tuple(fc.array(fc.constantFrom(' ', ...TEX_PIECES.split(' '))), fc.constantFrom('', '$'))
+  .map(([pieces, delimiter]) => delimiter + pieces.join('') + delimiter);
+
 /** Names that try to break out of a format. */
 const anyName = fc.oneof(
   unicodeText(),
+  nearlyTex,
   fc
     .array(
       fc.constantFrom(
@@ -42,6 +49,7 @@ const HARMLESS = new Set(
   (
     'textbackslash textasciicircum textasciitilde textless textgreater textbar texttt mathdollar ' +
     'dots cdots to sim not approx cdot times ll gg circ pm le ge ne ' +
+    'in bot langle rangle hat tilde bar ' +
     'alpha beta gamma delta epsilon zeta eta theta iota ' +
     'kappa lambda mu nu xi pi rho varsigma sigma tau upsilon phi chi psi omega ' +
     'Gamma Delta Theta Lambda Xi Pi Sigma Upsilon Phi Psi Omega'
@@ -63,7 +71,7 @@ law([anyName])(
     const root = parseXml(svg(layOutPicture(named(name)))).root!;
     const all = elements(root);
     const title = all.find((element) => element.name === 'title')!;
-    expect(title.text).toBe(visible(name));
+    expect(title.text).toBe(plainLabel(name));
     expect(title.children.every((child) => child instanceof XmlText)).toBe(true);
     const known = /^(svg|title|desc|style|defs|g|use|rect|path|circle|text|tspan)$/;
     expect(all.filter((element) => !known.test(element.name))).toEqual([]);
@@ -82,6 +90,9 @@ law([anyName])('in TeX, a name has balanced braces and runs no command', (name) 
   expect(output).toMatch(/^[ -~¡¿À-țẞ‘’“”]*$/u);
   const commands = output.match(/\\[a-zA-Z]+/g) ?? [];
   expect(commands.filter((command) => !HARMLESS.has(command.slice(1)))).toEqual([]);
+  const unescaped = output.replace(/\\./g, '');
+  expect(unescaped).not.toMatch(/[%#&]|\^\^/);
+  expect(unescaped.replace(/\$[^$]+\$/g, '')).not.toMatch(/[$_^]/);
   let depth = 0;
   for (const token of output.match(/\\.|[{}]/gsu) ?? []) {
     depth += token === '{' ? 1 : token === '}' ? -1 : 0;
@@ -147,4 +158,30 @@ test('a word that merely contains p2 or Greek letters is not typeset as mathemat
 
 test('in ASCII, Greek letters become their names', () => {
   expect(ASCII.text('α_1^0 Ω → 漢')).toBe('alpha_1^0 Omega -> <U+6F22>');
+});
+
+test.each([
+  ['C_{i,1}', '$C_{i,1}$', 'C_{i,1}'],
+  ['$\\alpha_1$', '$\\alpha_{1}$', 'alpha_1'],
+  ['\\alpha_2', '$\\alpha_{2}$', 'alpha_2'],
+  ["C'_1^2", "$C_{1}'^{2}$", "C'_1^2"],
+  ["α_1''", "$\\alpha_{1}''$", "alpha_1''"],
+  ['\\hat{C}_{i, 1}', '$\\hat{C}_{i,1}$', 'hat(C)_{i, 1}'],
+  ['$\\bar\\beta \\sim_{p_1} v$', '$\\bar{\\beta}$ $\\sim_{p{}_1}$ $v$', 'bar(beta) ~_{p_1} v'],
+  ['$x_{\\pi i}$', '$x_{\\pi i}$', 'x_{pi i}'],
+])('the label %s is mathematics', (label, inTex, inAscii) => {
+  expect([tex(label), ASCII.text(label)]).toEqual([inTex, inAscii]);
+});
+
+test.each([
+  '$5 or $6',
+  'C:\\alpha',
+  "'plan B'",
+  "I'm",
+  '\\alphabet',
+  '$\\alpha\\input{x}$',
+  '\\hat',
+])('the label %s stays text', (label) => {
+  expect(labelParts(label).filter(({ kind }) => kind !== 'plain')).toEqual([]);
+  expect(plainLabel(label)).toBe(label);
 });

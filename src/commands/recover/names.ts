@@ -94,5 +94,8 @@ function findProcess({ names, first = 0 }: NamedRun, name: string): number | und
 }
 
 function splitNames(listed: string, isName: (text: string) => boolean): readonly string[] {
-  return itemsOf(listed, isName).filter((word) => word !== '');
+  // The comma in a name such as m_{1,2} does not separate names.
+  const hasScripts = /[_^]\{[^{},]*,[^{}]*\}/.test(listed);
+  const items = hasScripts ? listed.split(/[\s,](?![^{}]*\})/) : itemsOf(listed, isName);
+  return items.filter((word) => word !== '');
 }

@@ -1,4 +1,5 @@
 import { lines, measure, packed } from '../model/label.js';
+import { splitLabel } from '../model/label-parts.js';
 import type { Block, Item, TextRole } from './figure.js';
 import { group, text } from './items.js';
 
@@ -85,7 +86,7 @@ const BREAKS = [/(?<=\.) /, /(?<=[.:]) /, / (?!\d)/];
 
 /** Like `textBlock`, but with the best breaks that fit in as few lines. */
 export function proseBlock(content: string, width: number, size: number, role: TextRole): Block {
-  const fitting = BREAKS.map((at) => packed(content.split(at), width, size)).filter((all) =>
+  const fitting = BREAKS.map((at) => packed(splitLabel(content, at), width, size)).filter((all) =>
     all.every((it) => measure(it, size) <= width),
   );
   const best = fitting.find((all) => all.length <= fitting.at(-1)!.length);

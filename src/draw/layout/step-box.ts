@@ -1,5 +1,6 @@
 import type { Diagram, Mark } from '../model/diagram.js';
 import { measure } from '../model/label.js';
+import { splitLabel } from '../model/label-parts.js';
 import type { CentredBox, Item } from './figure.js';
 import { box, text } from './items.js';
 import type { Metrics } from './metrics.js';
@@ -61,7 +62,7 @@ export function boxLines(
   content: string,
   maxLines = Math.max(2, Math.ceil(content.length / MAX_LINE_LENGTH)),
 ): readonly string[] {
-  const words = content.split(/ (?!\d)/);
+  const words = splitLabel(content, / (?!\d)/);
   for (let maxLength = Math.floor(content.length / maxLines); ; maxLength++) {
     const lines: string[] = [];
     for (const word of words) {

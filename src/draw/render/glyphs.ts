@@ -1,5 +1,6 @@
-import { visible } from '../../text/escape.js';
 import { codePoint } from '../model/label.js';
+import { plainLabel } from '../model/label-parts.js';
+import { ACCENTS, SIGNS } from '../model/math-characters.js';
 
 /** The characters used in text diagrams. Each is one cell wide. */
 export interface Glyphs {
@@ -45,7 +46,7 @@ export const UNICODE: Glyphs = {
   heavy: '━',
   cut: '║',
   back: '←',
-  text: visible,
+  text: plainLabel,
   line: (line) => line,
 };
 
@@ -89,6 +90,11 @@ const SPELLED: Readonly<Record<string, string>> = {
   '≈': '~~',
   '∼': '~',
   '≁': '!~',
+  '≤': '<=',
+  '≥': '>=',
+  '≠': '!=',
+  '′': "'",
+  '−': '-',
   '–': '-',
   '—': '--',
   '⟨': '<',
@@ -98,10 +104,18 @@ const SPELLED: Readonly<Record<string, string>> = {
 
 /** Replaces Greek letters with their names, and other non-ASCII characters with code points. */
 function asciiText(text: string): string {
-  return visible(text).replace(
-    /[^ -~]/gu,
-    (character) => SPELLED[character] ?? greekName(character) ?? `<${codePoint(character)}>`,
-  );
+  const accentAsWord = (whole: string, letter: string, mark: string): string =>
+    ACCENTS[mark] ? `${ACCENTS[mark].slice(1)}(${letter})` : whole;
+  return plainLabel(text)
+    .replace(/(\p{L})(\p{M})/gu, accentAsWord)
+    .replace(
+      /[^ -~]/gu,
+      (character) =>
+        SPELLED[character] ??
+        SIGNS[character] ??
+        greekName(character) ??
+        `<${codePoint(character)}>`,
+    );
 }
 
 function greekName(character: string): string | undefined {

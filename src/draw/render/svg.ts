@@ -11,7 +11,8 @@ import type {
 import { box } from '../layout/items.js';
 import { lookName, lookOf } from '../layout/looks.js';
 import { arrowHead, decimal, moved } from '../layout/plane.js';
-import { labelParts, scriptWidth } from '../model/label.js';
+import { scriptWidth } from '../model/label.js';
+import { labelParts, plainLabel } from '../model/label-parts.js';
 import { type PictureTheme, pageLook, style } from './svg-style.js';
 
 export interface SvgOptions {
@@ -50,8 +51,8 @@ export function layeredSvg(
   return [
     '<svg xmlns="http://www.w3.org/2000/svg" xml:space="preserve" role="img" ' +
       `aria-labelledby="t${id} d${id}" ${size} viewBox="0 0 ${width} ${height}">`,
-    `<title id="t${id}">${escapeXml(figure.title)}</title>`,
-    `<desc id="d${id}">${escapeXml(figure.description)}</desc>`,
+    `<title id="t${id}">${escapeXml(plainLabel(figure.title))}</title>`,
+    `<desc id="d${id}">${escapeXml(plainLabel(figure.description))}</desc>`,
     `<style>${sheet.join('\n')}</style>`,
     '<defs>',
     ...writer.definitions(),
@@ -220,7 +221,7 @@ function textElement(
 ): string {
   const at = `x="${decimal(x)}" y="${decimal(y + size * 0.34)}"`;
   const end = anchor === 'start' ? '' : ` text-anchor="${anchor}"`;
-  const content = role === 'bold' ? escapeXml(text) : spans(text, size);
+  const content = role === 'bold' ? escapeXml(plainLabel(text)) : spans(text, size);
   return `<text ${look} ${at} font-size="${decimal(size)}"${end}>${content}</text>`;
 }
 
@@ -260,7 +261,7 @@ function spans(label: string, size: number): string {
     // The superscript moves back above the subscript. Later text must clear the wider of the two.
     const [subWidth, superWidth] = [0.7 * scriptWidth(below), 0.7 * scriptWidth(above)];
     const symbol =
-      span(base, italic, 0) +
+      span(base, /[\d)]/.test(base) ? '' : italic, 0) +
       (below && span(below, small, above ? 0.3 : 0.22)) +
       (above && span(above, small, -0.44, subWidth - KERN));
     pendingAdvance = above ? Math.max(0, subWidth - superWidth - KERN) : 0;

@@ -1,4 +1,6 @@
-import { codePoint, type LabelPart, labelParts } from '../model/label.js';
+import { codePoint } from '../model/label.js';
+import { type LabelPart, labelParts } from '../model/label-parts.js';
+import { ACCENTS, MATH } from '../model/math-characters.js';
 
 /** Converts a label to TeX. Symbols are set in math mode, and everything else is escaped text. */
 export function tex(label: string): string {
@@ -9,8 +11,18 @@ function texPart(part: LabelPart): string {
   if (part.kind === 'plain') return escapeTex(part.text);
   const { base, below, above } = part;
   const index = /^p\d+$/u.test(below) ? `p_{${below.slice(1)}}` : below;
-  const scripts = `${below && `_{${index}}`}${above && `^{${above}}`}`;
-  return `$${MATH[base] ?? base}${scripts.replaceAll('−', '-')}$`;
+  const [letter = '', mark = ''] = base;
+  const accented = ACCENTS[mark] ? `${ACCENTS[mark]}{${math(letter)}}` : math(letter);
+  // TeX accepts primes together with a superscript only if they come directly before it.
+  const primes = base.replace(/[^′]/g, '').replaceAll('′', "'");
+  return `$${accented}${below && `_{${math(index)}}`}${primes}${above && `^{${math(above)}}`}$`;
+}
+
+/** A space ends a command that a letter would otherwise continue. */
+function math(text: string): string {
+  return text.replace(/[^ -~]/g, (it, at: number) => {
+    return MATH[it] + (it !== '−' && at + 1 < text.length ? ' ' : '');
+  });
 }
 
 const SPECIAL: Readonly<Record<string, string>> = {
@@ -31,14 +43,7 @@ const SPECIAL: Readonly<Record<string, string>> = {
   '>': '\\textgreater{}',
   '|': '\\textbar{}',
   '-': '{-}',
-  '→': '$\\to$',
-  '∼': '$\\sim$',
-  '≁': '$\\not\\sim$',
-  '≈': '$\\approx$',
-  '·': '$\\cdot$',
-  '×': '$\\times$',
   '…': '\\dots{}',
-  '⋯': '$\\cdots$',
   '–': '--',
   '—': '---',
   '„': ',,',
@@ -52,13 +57,6 @@ const SPECIAL: Readonly<Record<string, string>> = {
   Þ: 'Th',
   þ: 'th',
   '°': '$^\\circ$',
-  '±': '$\\pm$',
-  '≤': '$\\le$',
-  '≥': '$\\ge$',
-  '≠': '$\\ne$',
-  '⟨': '$\\langle$',
-  '⟩': '$\\rangle$',
-  ...Object.fromEntries([...'₀₁₂₃₄₅₆₇₈₉'].map((it, digit) => [it, `$_${digit}$`])),
 };
 
 /** Other characters are kept, replaced by the closest portable one, or written as code points. */
@@ -85,25 +83,4 @@ function substitute(character: string): string {
   return (
     marks.map((mark) => (letter + mark).normalize('NFC')).find((it) => SUPPORTED.test(it)) ?? letter
   );
-}
-
-const LOWER = (
-  'alpha beta gamma delta epsilon zeta eta theta iota kappa lambda mu nu xi o pi rho varsigma ' +
-  'sigma tau upsilon phi chi psi omega'
-).split(' ');
-const UPPER =
-  'A B Gamma Delta E Z H Theta I K Lambda M N Xi O Pi P S Sigma T Upsilon Phi X Psi Omega'.split(
-    ' ',
-  );
-
-/** Greek letters in math mode. Those that look like Latin letters have no command. */
-const MATH: Readonly<Record<string, string>> = Object.fromEntries([
-  ['∼', '\\sim'],
-  ['≁', '\\not\\sim'],
-  ...[...LOWER.entries()].map(([i, name]) => [String.fromCodePoint(0x3b1 + i), command(name)]),
-  ...[...UPPER.entries()].map(([i, name]) => [String.fromCodePoint(0x391 + i), command(name)]),
-]);
-
-function command(name: string): string {
-  return name.length === 1 ? name : `\\${name}`;
 }

@@ -14,8 +14,11 @@ export type EventToken =
   | { readonly kind: 'receive'; readonly name: string }
   | Exclude<Event, { readonly message: number }>;
 
+/** A name can have commas only within a script, as in `m_{1,2}`. */
+const WORD = String.raw`(?:[^\s!?:[\]()#=@*,]|,(?<=[_^]\{[^\s{}]{1,12})(?=[^\s{}!?]{1,12}\}))+`;
+
 /** A message name. The name of a control message is prefixed with `*`. */
-export const NAME = /^[^\s!?:[\]()#=@*,]+$/u;
+export const NAME = new RegExp(`^${WORD}$`, 'u');
 
 const RECEIVER = [
   String.raw`p(?<to>\d{1,15})(?![\p{L}\p{N}_-])`,
@@ -23,7 +26,7 @@ const RECEIVER = [
 ].join('|');
 const SENT = String.raw`!(?:(?<lost>-)?(?:${RECEIVER}))?(?:@(?<sent>\d{1,15}))?`;
 const EVENTS = [
-  new RegExp(`(?<name>\\*?[^\\s!?:[\\]()#=@*,]+)(?:(?<receive>\\?)|${SENT})`, 'u'),
+  new RegExp(`(?<name>\\*?${WORD})(?:(?<receive>\\?)|${SENT})`, 'u'),
   /\[(?<label>[^\]]*)\]/u,
   /=(?<init>[^\s()]+)/u,
   /\((?<decide>[^\s()]+)\)/u,

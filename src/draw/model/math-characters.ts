@@ -1,0 +1,74 @@
+/* The closed list of TeX commands that labels may contain. Each stands for one character. */
+
+const LOWER =
+  'alpha beta gamma delta epsilon zeta eta theta iota kappa lambda mu nu xi o pi rho varsigma ' +
+  'sigma tau upsilon phi chi psi omega';
+const UPPER =
+  'A B Gamma Delta E Z H Theta I K Lambda M N Xi O Pi P S Sigma T Upsilon Phi X Psi Omega';
+
+/** Relations and other signs, in math mode. */
+export const SIGNS: Readonly<Record<string, string>> = {
+  '≁': '\\not\\sim',
+  '∼': '\\sim',
+  '≈': '\\approx',
+  '≤': '\\le',
+  '≥': '\\ge',
+  '≠': '\\ne',
+  '∈': '\\in',
+  '→': '\\to',
+  '⊥': '\\bot',
+  '·': '\\cdot',
+  '×': '\\times',
+  '±': '\\pm',
+  '…': '\\dots',
+  '⋯': '\\cdots',
+  '⟨': '\\langle',
+  '⟩': '\\rangle',
+};
+
+/** Combining accents. */
+export const ACCENTS: Readonly<Record<string, string>> = {
+  '\u0302': '\\hat',
+  '\u0303': '\\tilde',
+  '\u0304': '\\bar',
+};
+
+/** The characters that have a subscript form, which a script within a script needs. */
+export const LOWERED: Readonly<Record<string, string>> = Object.fromEntries(
+  [...'0123456789ijkn'].map((it, i) => [it, '₀₁₂₃₄₅₆₇₈₉ᵢⱼₖₙ'[i]!]),
+);
+
+/** How math mode spells a character. */
+export const MATH: Readonly<Record<string, string>> = {
+  ...SIGNS,
+  ...alphabet(0x3b1, LOWER),
+  ...alphabet(0x391, UPPER),
+  ...Object.fromEntries(Object.entries(LOWERED).map(([it, lowered]) => [lowered, `{}_${it}`])),
+  '−': '-',
+};
+
+/** Greek letters that look like Latin letters have no command. */
+function alphabet(first: number, names: string): Readonly<Record<string, string>> {
+  const spelled = names.split(' ').map((name) => (name.length === 1 ? name : `\\${name}`));
+  return Object.fromEntries(spelled.map((it, i) => [String.fromCodePoint(first + i), it]));
+}
+
+const CHARACTERS: ReadonlyMap<string, string> = new Map([
+  ...Object.entries({ ...MATH, ...ACCENTS }).map(([it, command]) => [command, it] as const),
+  ['\\varepsilon', 'ε'],
+  ['\\varphi', 'φ'],
+  ['\\leq', '≤'],
+  ['\\geq', '≥'],
+  ['\\neq', '≠'],
+  ['\\nsim', '≁'],
+  ['\\ldots', '…'],
+  ['\\rightarrow', '→'],
+]);
+
+/** Replaces the listed commands with their characters, and leaves all others as they are. */
+export function withoutCommands(source: string): string {
+  return source
+    .replace(/\^\\prime\b|\^\{\\prime\}/g, "'")
+    .replace(/(?:\\not)?\\[A-Za-z]+/g, (command) => CHARACTERS.get(command) ?? command)
+    .replace(/(\p{M})(?:\{(\p{L})\}| ?(\p{L}))/gu, '$2$3$1');
+}
