@@ -329,3 +329,41 @@ test('a log’s events are counted as it has them, and its messages get their li
   expect(stdout).toContain('undoing 3 of 3 logged events');
   expect(stdout).toContain('c rolls back to its initial state (before it received m2 on line 3)');
 });
+
+describe('figures for a lecture', () => {
+  const RUN =
+    'p0: [C_{0,0}] a! b? [C_{0,1}] c! d? [C_{0,2}] m_{1,2}! x\n' +
+    'p1: [C_{1,0}] a? [C_{1,1}] b! c? [p0.saved] d! m_{1,2}?\n';
+
+  test.each(['', ' --question', ' --steps'])(
+    'five messages fit one row in TikZ%s',
+    async (flag) => {
+      const { stdout } = await recover(`- --format tikz${flag}`, RUN.replace('p0.saved', 'C'));
+      expect(stdout).toContain('$m_{1,2}$');
+      expect(stdout).not.toContain('continued');
+    },
+  );
+
+  test.each(['text', 'svg', 'tikz', 'beamer'])(
+    'the question in %s has no answer',
+    async (format) => {
+      const { exit, stdout } = await recover(`- --question --format ${format}`);
+      expect([exit, stdout]).toEqual([0, expect.stringContaining('Where is the recovery line?')]);
+      expect(stdout).not.toMatch(/domino|orphan|undone|rolls? ?back/i);
+    },
+  );
+
+  test.each(['--json', '--format dot', '--steps'])('--question rejects %s', async (flag) => {
+    expect((await recover(`- --question ${flag}`)).exit).toBe(2);
+  });
+
+  test('processes are renamed, but labels are not', async () => {
+    const { stdout } = await recover('- --steps --process-names A,B', RUN);
+    expect(stdout).toContain('B rolls back to checkpoint 3 (p0.saved)');
+    expect(stdout).not.toMatch(/A\.saved|p1/);
+  });
+
+  test('--logged accepts a name with a comma', async () => {
+    expect((await recover("- --logged 'a,m_{1,2}'", RUN)).exit).toBe(0);
+  });
+});

@@ -2,7 +2,7 @@ import type { Picture } from '../../draw/model/picture.js';
 import { formatRun } from '../../events/format/write.js';
 import type { NamedRun } from '../../events/named-run.js';
 import type { Answer, Screen } from '../../report/answer.js';
-import { FIGURE_FORMATS, renderPicture } from '../../report/pictures/render.js';
+import { FIGURE_FORMATS, PICTURE_FORMATS, renderPicture } from '../../report/pictures/render.js';
 import { recoveryDot } from '../../report/rollback-recovery/dot.js';
 import {
   type Findings,
@@ -14,6 +14,7 @@ import {
   fitsText,
   MAX_NAME_LENGTH,
   nameRemarks,
+  questionFigure,
   recoveryFigure,
   recoveryPicture,
 } from '../../report/rollback-recovery/picture.js';
@@ -21,6 +22,7 @@ import { shownNames } from '../../report/rollback-recovery/row-names.js';
 import { garbage, uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { patternOf } from '../../rollback-recovery/pattern.js';
 import { recover } from '../../rollback-recovery/recovery.js';
+import { usageError } from '../framework/command-error.js';
 import type { Declare, OutputForm } from '../framework/declaration.js';
 import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
@@ -80,6 +82,11 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
     )
     .addOption(
       option('--steps', 'draw one diagram per rollback step', { group: 'output', common: true }),
+    )
+    .addOption(
+      option('--question', 'draw the run and its crashes, without the recovery line', {
+        group: 'output',
+      }).conflicts(['steps', 'reporter', 'json']),
     );
   withPicture(baseCommand, FORMATS)
     .addOption(reporterOption().conflicts('format'))
@@ -90,6 +97,7 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
         const drawn = namingOf(options)?.processes;
         const run = options.crash === undefined ? read : crashedRun(read, options.crash, drawn);
         const findings = findingsOf(run, options.logged);
+        if (options.question) return questionAnswer(findings, options);
         return lineAnswer(findings, sourceName(file), options);
       }),
     );
@@ -119,6 +127,13 @@ function lineAnswer(findings: Findings, source: string, options: LineOptions): A
       run: () => formatRun(subject.run, subject.names),
     },
   };
+}
+
+function questionAnswer(findings: Findings, options: LineOptions): Answer {
+  const format = formatOf(FORMATS, options);
+  if (!PICTURE_FORMATS.some((it) => it === format))
+    throw usageError(`--question draws a diagram, so it cannot be used with the format ${format}`);
+  return { outcome: 'holds', picture: () => pictureOf(findings, options, questionFigure) };
 }
 
 /**

@@ -154,14 +154,19 @@ function withFittedRounds(diagram: Diagram, usual: Metrics, width: number): Metr
  */
 function withFittedColumns(diagram: Diagram, metrics: Metrics, width: number): Metrics {
   if (diagram.violation) return withFittedRounds(diagram, metrics, width);
-  if (diagram.rollbacks === undefined) return metrics;
+  if (!diagram.rollbacks && (!diagram.marksContinuation || diagram.isTimed)) return metrics;
   const excess = new Geometry(diagram, metrics).width - width;
   const event = metrics.event - excess / diagram.columns.length;
-  const labels = [...diagram.arrows.map((it) => it.label), ...diagram.marks.map((it) => it.text)];
-  const minWidth = Math.max(
-    1.3 * metrics.pill,
-    ...labels.map((it = '') => measure(it, metrics.small)),
-  );
+  const { arrows, marks } = diagram;
+  const widthOf = (label = ''): number => measure(label, metrics.small);
+  // A label may reach into the next column, unless that has a mark on the same line.
+  const markWidths = marks.map(({ at, text }, i) => {
+    const next = marks[i + 1];
+    const isAdjacent = next?.at.row === at.row && next.at.column === at.column + 1;
+    return Math.max(widthOf(text) / 1.5, isAdjacent ? (widthOf(text) + widthOf(next.text)) / 2 : 0);
+  });
+  const arrowWidths = arrows.map(({ label }) => widthOf(label) / 1.5);
+  const minWidth = Math.max(1.3 * metrics.pill, ...markWidths, ...arrowWidths);
   return excess > 0 && event >= minWidth ? { ...metrics, event } : metrics;
 }
 

@@ -11,9 +11,23 @@ export function recoveryLine(geometry: Geometry): readonly Item[] {
   const { rowHeight, start, end, diagram, metrics } = geometry;
   const { cut = [] } = diagram;
   const half = Math.min(0.3 * rowHeight, 2 * metrics.small);
-  const points = cut.flatMap((spot, row) => {
-    const x = spot === 'before' ? start : spot === 'after' ? end : geometry.endOf(spot.column);
-    return [-half, half].map((down) => ({ x, y: geometry.y(row) + down }));
+  const xs = cut.map((spot) =>
+    spot === 'before' ? start : spot === 'after' ? end : geometry.endOf(spot.column),
+  );
+  const onOneSide = (cut.length === 0 ? [] : diagram.arrows).flatMap((it) => {
+    const [from, to] = [geometry.point(it.from), geometry.tip(it)];
+    return (from.x - xs[it.from.row]!) * (to.x - xs[it.to.row]!) > 0 ? { from, to } : [];
+  });
+  const points = xs.flatMap((x, row) => {
+    const y = geometry.y(row);
+    const offsets = onOneSide
+      .filter(({ from, to }) => from.x < x && x < to.x)
+      .map(({ from, to }) => along(from, to, (x - from.x) / (to.x - from.x)).y - y);
+    // The line turns halfway to the nearest message that it must not cross.
+    return [-1, 1].map((side) => {
+      const gaps = offsets.map((it) => (side * it) / 2).filter((it) => it > 0);
+      return { x, y: y + side * Math.min(half, ...gaps) };
+    });
   });
   return points.slice(1).map((point, i) => line(points[i]!, point, 'cut'));
 }

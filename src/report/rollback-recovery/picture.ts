@@ -1,6 +1,8 @@
 import { describe } from '../../draw/model/describe.js';
+import { diagram } from '../../draw/model/diagram.js';
 import { type Picture, picture } from '../../draw/model/picture.js';
 import { cascadeDiagram, type RollbackStage, rollback } from '../../draw/model/rollback.js';
+import { untangledCascade } from '../../draw/model/untangled-rollback.js';
 import { type NamedRun, nameOf } from '../../events/named-run.js';
 import type { Run } from '../../events/run.js';
 import type { Recovery } from '../../rollback-recovery/recovery.js';
@@ -21,13 +23,29 @@ export function fitsText({ events }: Run): boolean {
  * Draws the recovery line, the orphans and the numbered rollbacks. With `steps`, draws one diagram
  * of the whole run and one for each rollback.
  */
-export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
-  const { names } = subject;
+export function recoveryPicture(
+  subject: NamedRun,
+  recovery: Recovery,
+  steps: boolean,
+  cascade = cascadeDiagram,
+): Picture {
   const [run, stages] = [withMessageLabels(subject.run), recoveryStages(subject, recovery)];
   const title = recoveryTitle(subject, recovery);
   const cells = steps
     ? rollback(withCheckpointNumbers(run), stages, title).cells
-    : [{ diagram: cascadeDiagram(run, stages), name: undefined, relation: undefined }];
+    : [{ diagram: cascade(run, stages), name: undefined, relation: undefined }];
+  return namedPicture(subject, title, cells);
+}
+
+/** Draws the run with its crashes, and nothing that depends on the recovery line. */
+export function questionFigure(subject: NamedRun): Picture {
+  const run = withCheckpointNumbers(withMessageLabels(subject.run));
+  const drawn = { ...diagram(run), rollbacks: [], marksContinuation: true };
+  const cells = [{ diagram: drawn, name: undefined, relation: undefined }];
+  return { ...namedPicture(subject, 'Where is the recovery line?', cells), showsTitle: true };
+}
+
+function namedPicture({ run, names }: NamedRun, title: string, cells: Picture['cells']): Picture {
   const events = describe(run, { names: { processes: names } });
   // Rows with default names stay unnamed, so that they can be renamed like the rest of the picture.
   const own = names.map((name, p) => (name === `p${p}` ? undefined : name));
@@ -38,7 +56,7 @@ export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: bo
 /** Like `recoveryPicture`, with a title and a caption for readers who have no report. */
 export function recoveryFigure(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
   const caption = steps ? undefined : recoveryCaption(subject, recovery);
-  const drawn = recoveryPicture(subject, recovery, steps);
+  const drawn = recoveryPicture(subject, recovery, steps, untangledCascade);
   const cells = drawn.cells.map((cell) => ({
     ...cell,
     diagram: { ...cell.diagram, marksContinuation: true },
