@@ -3,6 +3,7 @@ import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { withPlainCharacters } from '../lower-bound/chain/forgery-notation.js';
+import { inNames } from '../lower-bound/chain/name.js';
 import { parseTextbookName, textbookNameOf } from '../lower-bound/chain/textbook-name.js';
 import type { Facts } from '../report/answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
@@ -35,6 +36,7 @@ import { option, pathArgument } from './framework/option.js';
 import { perform } from './framework/perform.js';
 import { OWN_FACTS } from './framework/result.js';
 import { chainFor, strategyOption } from './options/chain.js';
+import { figureNames } from './options/figure-names.js';
 import {
   asChainOptions,
   cleanCrashError,
@@ -235,7 +237,7 @@ async function drawByzantineProof(
 ): Promise<Drawn> {
   const { ringOf, windowsOf } = await import('./byzantine.js');
   const checked = await windowsOf(options, file);
-  const [picture, { fault }] = [ringOf(checked, file?.name), checked];
+  const [picture, { fault }] = [ringOf(checked, file?.name, figureNames(options)), checked];
   if (fault) await context.note((style) => `${renderDiagnostic(fault, file?.name, style)}\n`);
   return { picture, facts: () => ringFacts(picture, fault === undefined) };
 }
@@ -259,16 +261,22 @@ async function drawGenerated(
   const chain = model.problem
     ? await problemChain(context, model, strategy)
     : chainFor(strategy, model);
+  const names = drawnNames(model, options);
   const last = length(chain.derivation);
   const [from, to] = selection ? rangeIn(chain, selection) : [0n, last];
   if (options.animate) assertShort(to - from);
   if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS)
     return {
-      picture: lemmasOf(chain.derivation),
+      picture: lemmasOf(chain.derivation, names),
       facts: () => ({ model, links: exactNumber(last) }),
     };
   const { arrangement = 'strip' } = selection ?? {};
-  return drawExcerpt(context, generatedExcerpt(chain, from, to), arrangement, options);
+  return drawExcerpt(
+    context,
+    generatedExcerpt(inNames(chain, names), from, to),
+    arrangement,
+    options,
+  );
 }
 
 /** Draws a chain in a file. */

@@ -8,8 +8,8 @@ import type { Arrangement, ChainPictureOptions } from '../../report/pictures/cha
 import type { PictureFormat } from '../../report/pictures/render.js';
 import type { Names } from '../../text/names.js';
 import { usageError } from '../framework/command-error.js';
+import { figureNames } from '../options/figure-names.js';
 import type { ModelOptions } from '../options/model.js';
-import { namingOf } from '../options/naming.js';
 import type { PictureSize } from '../options/picture.js';
 import type { QuestionOptions } from '../options/problem.js';
 
@@ -78,6 +78,5 @@ export function parsePlace(text: string): ChainPlace | undefined {
 
 /** A diagram numbers processes as its input does, and names values as its problem does. */
 export function drawnNames(model: AlgorithmModel, options: Omit<DrawOptions, 'failures'>): Names {
-  const firstProcess = options.firstProcess ?? options.first;
-  return namesFor(model, namingOf({ ...options, firstProcess }));
+  return namesFor(model, figureNames(options));
 }

@@ -1,5 +1,6 @@
 import { slotText } from '../../draw/slots/slot-text.js';
 import type { Answer } from '../../report/answer.js';
+import { framedText } from '../../report/pictures/render.js';
 import { MAX_TABLES, type SlotHistory, slotTables } from '../../report/replication/slot-grid.js';
 import { slotColours } from '../../report/replication/story.js';
 import { groupedCount, plural } from '../../text/count.js';
@@ -39,7 +40,8 @@ export function slotsAnswer(
     text: (screen) => {
       const width = options.width ?? screen.width;
       const paint = slotColours(screen.style);
-      return slotText(tables, { paint, width: width?.kind === 'plain' ? width.value : undefined });
+      const style = { paint, width: width?.kind === 'plain' ? width.value : undefined };
+      return framedText(slotText(tables, style), options, style);
     },
   };
 }

@@ -2,6 +2,7 @@ import { namedWindows } from '../../lower-bound/byzantine/construction.js';
 import { formatWindows } from '../../lower-bound/byzantine/format.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { excerpt } from '../../lower-bound/chain/excerpt.js';
+import { inNames } from '../../lower-bound/chain/name.js';
 import { namesFor } from '../../lower-bound/problem/describe.js';
 import type { Impossibility } from '../../refute/solve/evidence.js';
 import type { RoundBounds } from '../../refute/solve/solve.js';
@@ -106,9 +107,13 @@ function pictureOf(impossible: Impossibility, options: EvidenceFiles): Drawable 
   const { chain } = impossible;
   const names = namesFor(chain.model, figureNames(options));
   const links = length(chain.derivation);
-  if (links > MAX_STRIP_LINKS) return lemmasOf(chain.derivation);
+  if (links > MAX_STRIP_LINKS) return lemmasOf(chain.derivation, names);
   const highlight = highlightedProcess(options, chain.model.n);
   return runToEnd(
-    chainPicture(excerpt(chain, 0n, links), 'strip', { ...options, highlight, names }),
+    chainPicture(excerpt(inNames(chain, names), 0n, links), 'strip', {
+      ...options,
+      highlight,
+      names,
+    }),
   );
 }

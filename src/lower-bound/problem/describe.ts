@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { AgreementProblem, Model } from '../../kernel/model/model.js';
 import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
 import { type AlgorithmModel, isByzantine } from '../failures/adversary.js';
 import type { Validity } from './problem.js';
 import { consensusValidity } from './question.js';
@@ -49,11 +49,6 @@ export function namesFor(model: AlgorithmModel, names: Names = DEFAULT_NAMES): N
   return { ...names, values: names.values ?? valueNamesOf(model) };
 }
 
-/** A value that is given as text has no name. */
-export function valueName(value: number | string, names: readonly string[] | undefined): string {
-  return typeof value === 'string' ? value : (names?.[value] ?? String(value));
-}
-
 /** A deadline as a clause that continues a sentence. Empty if there is none. */
 export function deadlineClause(problem: Pick<AgreementProblem, 'deadline'> | undefined): string {
   return problem?.deadline ? `, if it must decide ${deadlineText(problem.deadline)}` : '';
@@ -87,7 +82,7 @@ export function whyForced(
   const value = forcedValue(model, execution);
   if (value === undefined) return undefined;
   const validity = model.problem?.validity ?? 'weak';
-  const name = valueName(value, namesFor(model, names).values);
+  const name = valueName(namesFor(model, names), value);
   if (validity === 'sender') return `${processName(names, 0)} is correct and has input ${name}`;
   if (validity === 'commit' && value === 0) return `an input is ${name}`;
   const allowsFailures = validity === 'proposed' || validity === 'unanimous';

@@ -15,15 +15,15 @@ import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js'
 import {
   deadlineClause,
   deadlineText,
+  namesFor,
   problemName,
-  valueName,
-  valueNamesOf,
   whyForced,
 } from '../../lower-bound/problem/describe.js';
 import { type ProblemQuestion, statedProblem } from '../../lower-bound/problem/question.js';
 import { capitalize } from '../../text/capitalize.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
+import { valueName } from '../../text/names.js';
 
 /**
  * An accepted chain, or a proof that expands to one. `shard` is set for part of a chain. Only a
@@ -134,7 +134,7 @@ export function validityRemarks({ model, start, end, shard }: ProvenChain, first
     if (claimOf(model, start, end) !== 'bound') return [];
     const [from, to] = [start, end].map((it) => whyForced(model, it, { first }));
     const [one, other] = [start, end].map((it) =>
-      valueName(forcedValue(model, it)!, valueNamesOf(model)),
+      valueName(namesFor(model), forcedValue(model, it)!),
     );
     return [`Validity forces ${one} at the start (${from}), but ${other} at the end (${to}).`];
   }

@@ -417,10 +417,10 @@ function applyOptions(diagram: Diagram, { labels = true, values, lost }: Picture
 }
 
 /** A derivation as the outline of its lemmas. */
-export function lemmasOf(derivation: Derivation): ChainOutline {
+export function lemmasOf(derivation: Derivation, names: Names = DEFAULT_NAMES): ChainOutline {
   return {
-    title: title(derivation),
+    title: title(derivation, names),
     length: length(derivation),
-    parts: () => children(derivation).map(lemmasOf),
+    parts: () => children(derivation).map((part) => lemmasOf(part, names)),
   };
 }

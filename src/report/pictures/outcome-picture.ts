@@ -24,7 +24,7 @@ const [MAX_LINE_LENGTH, MAX_LINES] = [160, 10];
 export function outcomePicture(
   outcome: Outcome,
   model: Model,
-  { trace: traced, run: sent, naming, names = naming, ...style }: OutcomeDetails = {},
+  { trace: traced, run: sent, names, ...style }: OutcomeDetails = {},
 ): Picture {
   const trace = traced && shownTrace(traced, names?.first);
   const run = withDecisions(sent ?? unfold(outcome.execution, model.rounds), outcome);
@@ -37,7 +37,6 @@ export function outcomePicture(
 }
 
 export interface OutcomeDetails extends PictureOptions {
-  readonly naming?: Names | undefined;
   readonly trace?: Trace | undefined;
   /** The messages that were sent. By default, every process sends to all others. */
   readonly run?: Run | undefined;

@@ -7,7 +7,7 @@ import { beamer } from '../../draw/render/beamer.js';
 import { flowchartCaption, mermaidTitle } from '../../draw/render/mermaid.js';
 import { svg } from '../../draw/render/svg.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
-import { textTitle } from '../../draw/render/text.js';
+import { type TextOptions, textTitle } from '../../draw/render/text.js';
 import { tikz, UNIT } from '../../draw/render/tikz.js';
 import type { Names } from '../../text/names.js';
 import { type Drawable, type FigureStyle, kindOf } from './drawable.js';
@@ -75,8 +75,7 @@ function renderFramed(drawn: Drawable, rendering: Rendering): string {
     case 'text':
     case 'ascii': {
       const options = { ...style, width: charactersOf(rendering) };
-      const below = caption ? `\n${textTitle(caption, options).trimEnd()}\n` : '';
-      return (title ? textTitle(title, options) : '') + kind.text!(drawn, options) + below;
+      return framedText(kind.text!(drawn, options), rendering, options);
     }
     case 'mermaid': {
       const below = caption ? flowchartCaption(caption) : '';
@@ -97,6 +96,16 @@ function renderFramed(drawn: Drawable, rendering: Rendering): string {
         return title ? titled(figure, title, width) : figure;
       }, rendering);
   }
+}
+
+/** A figure in text, between the user's title and caption. */
+export function framedText(
+  body: string,
+  { title, caption }: Pick<Rendering, 'title' | 'caption'>,
+  options: TextOptions,
+): string {
+  const below = caption ? `\n${textTitle(caption, options).trimEnd()}\n` : '';
+  return (title ? textTitle(title, options) : '') + body + below;
 }
 
 function charactersOf({ width }: Rendering): number | undefined {

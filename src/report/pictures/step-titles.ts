@@ -42,6 +42,7 @@ export function numberedTitle(
   step: NumberedStep,
   names: Names,
 ): string {
+  if (step.index === 0n) return '0: start';
   const words =
     before && !step.gap
       ? changeText(model, before, step, names)
