@@ -6,6 +6,7 @@ import { hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
+import { list } from '../../text/list.js';
 import { type Names, processName } from '../../text/names.js';
 import { shownTrace } from '../refute/shown-trace.js';
 
@@ -33,7 +34,8 @@ export function outcomePicture(
     { run: trace ? withMessageLabels(run, trace) : run, isSigned },
     { ...style, names },
   );
-  return { ...drawn, notes: [...(trace ? statesOf(trace, names) : []), ...drawn.notes] };
+  const notes = trace ? [...statesOf(trace, names), ...unlabelledNotes(run, trace, names)] : [];
+  return { ...drawn, notes: [...notes, ...drawn.notes] };
 }
 
 export interface OutcomeDetails extends PictureOptions {
@@ -87,6 +89,23 @@ export function withContent(message: Message, trace: Trace): Message {
   return label === undefined || label.length > MAX_LABEL_LENGTH ? message : { ...message, label };
 }
 
+/** Lists the contents that do not fit on their arrows, or else says that they are left out. */
+function unlabelledNotes(run: Run, trace: Trace, names: Names = {}): readonly string[] {
+  if (run.events.length > MAX_LABELLED)
+    return [`with more than ${MAX_LABELLED} processes, there is no room to label every message`];
+  const lines = trace.flatMap(({ round, steps }) =>
+    steps.flatMap(({ process, sends }) =>
+      sends.flatMap(({ peers, message = '' }) => {
+        if (message.length <= MAX_LABEL_LENGTH) return [];
+        const receivers = list(peers.map((it) => processName(names, it)));
+        const sender = processName(names, process);
+        return `${sender}’s round-${round} message to ${receivers}: ${message}`;
+      }),
+    ),
+  );
+  return fits(lines) ? lines : ['the messages without a label are too long to show'];
+}
+
 /** One line of states per round, or no lines if they do not fit. */
 function statesOf(trace: Trace, names: Names = {}): readonly string[] {
   const lines = trace.map(({ round, steps }) => {
@@ -95,6 +114,9 @@ function statesOf(trace: Trace, names: Names = {}): readonly string[] {
     );
     return `after round ${round}: ${states.join(' · ')}`;
   });
-  const fits = lines.length <= MAX_LINES && lines.every((line) => line.length <= MAX_LINE_LENGTH);
-  return fits ? lines : [];
+  return fits(lines) ? lines : [];
+}
+
+function fits(lines: readonly string[]): boolean {
+  return lines.length <= MAX_LINES && lines.every((line) => line.length <= MAX_LINE_LENGTH);
 }

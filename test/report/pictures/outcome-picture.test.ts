@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { sameview } from '../../cli/sameview.js';
+
+test.each([
+  ['run eig 011 -f 1 --trace', 'round-2 message to'],
+  ['run eig 01111 -f 3 --trace', 'too long to show'],
+  ['run floodset 011111 -f 1 --trace', 'no room to label'],
+  ['refute floodset -n 8 -f 1 -r 1', 'do not fit on their arrows'],
+])('the figure of "%s" accounts for the labels that it leaves out', async (line, note) => {
+  expect((await sameview(`${line} --format svg`)).stdout).toContain(note);
+});
