@@ -2,7 +2,8 @@ import { groupBy } from '../../collections/groups.js';
 import { isFault, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
 import type { Arrow, Diagram, Row } from '../model/diagram.js';
 import { measure } from '../model/label.js';
-import type { CentredBox, Item, Point, Role } from './figure.js';
+import { isCrossed, type Segment } from './crossing.js';
+import type { CentredBox, Item, Role } from './figure.js';
 import type { Geometry } from './geometry.js';
 import { box, text } from './items.js';
 import { numberPlaces } from './rollback-marks.js';
@@ -124,12 +125,6 @@ function labelItems(
       ];
 }
 
-/** The line of an arrow. */
-interface Segment {
-  readonly from: Point;
-  readonly to: Point;
-}
-
 /** A label attached to an arrow. */
 export interface Label {
   readonly arrow: Segment;
@@ -239,21 +234,6 @@ function* candidatesFor({ arrow, width, height, near, frame }: Label): Generator
 function fractionsFrom(end: 'from' | 'to', width: number): readonly number[] {
   const fractions = Array.from({ length: Math.ceil(2 / width) }, (_, i) => (i * width) / 2);
   return end === 'from' ? fractions : fractions.map((fraction) => 1 - fraction);
-}
-
-/**
- * A segment misses a box if the box is entirely above, below, left or right of it, or entirely on
- * one side of the line through it.
- */
-function isCrossed({ at, width, height }: CentredBox, { from, to }: Segment): boolean {
-  const [left, right] = [at.x - width / 2, at.x + width / 2];
-  const [top, bottom] = [at.y - height / 2, at.y + height / 2];
-  if (Math.max(from.x, to.x) < left || Math.min(from.x, to.x) > right) return false;
-  if (Math.max(from.y, to.y) < top || Math.min(from.y, to.y) > bottom) return false;
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  // Both sides of the comparison are multiplied by the segment's length, which avoids a division.
-  const distance = Math.abs((at.x - from.x) * dy - (at.y - from.y) * dx);
-  return distance <= (Math.abs(dy) * width + Math.abs(dx) * height) / 2;
 }
 
 function overlap(a: CentredBox, b: CentredBox): boolean {

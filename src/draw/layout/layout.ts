@@ -10,6 +10,7 @@ import {
 import { measure } from '../model/label.js';
 import { stack } from './arrange.js';
 import { arrowLabels } from './arrow-labels.js';
+import { isClear } from './crossing.js';
 import { bendsOf } from './detour.js';
 import type { Block, Item, Role } from './figure.js';
 import { Geometry } from './geometry.js';
@@ -245,7 +246,7 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
     layer('news', changedArrows, message, arrowKey),
     ...recoveryLine(geometry),
     ...rollbackArrows(geometry),
-    layer('marks', marks, mark),
+    layer('marks', marks, mark, (it) => JSON.stringify(it) + nameOffset(geometry, it)),
     group(arrowLabels(geometry)),
     ...barsByColumn.map((ends) => layer('bars', ends, barItems, barKey)),
     layer('starts', rows, rowLabels, (it) => JSON.stringify({ ...it, crash: 0 })),
@@ -433,6 +434,17 @@ function mark(geometry: Geometry, it: Mark): readonly Item[] {
     const frame = box(place.at, place.width, place.height, 3, 'decide', emphasis);
     return [frame, text(place.at, 'middle', words, small, 'value')];
   }
-  const name = text(moved(at, 0, -pill - small / 2), 'middle', words, small, 'label');
+  const name = text(moved(at, 0, nameOffset(geometry, it)), 'middle', words, small, 'label');
   return [box(at, pill, 1.6 * pill, 1, 'checkpoint', emphasis), ...(words ? [name] : [])];
+}
+
+/** A checkpoint's name is above it, unless a message is in the way and the space below is free. */
+function nameOffset(geometry: Geometry, { kind, at, text: name }: Mark): number {
+  const { pill, small } = geometry.metrics;
+  const below = pill + small / 2;
+  if (kind !== 'checkpoint' || !name || geometry.diagram.rollbacks?.length) return -below;
+  const size = { width: measure(name, small), height: small };
+  const isFree = (down: number): boolean =>
+    isClear(geometry, { at: moved(geometry.point(at), 0, down), ...size });
+  return [-below, below].find(isFree) ?? -below;
 }

@@ -1,5 +1,6 @@
 import type { LinePlace, RollbackArrow } from '../model/diagram.js';
 import { measure } from '../model/label.js';
+import { isClear } from './crossing.js';
 import type { CentredBox, Item, Point } from './figure.js';
 import type { Geometry } from './geometry.js';
 import { box, line, text } from './items.js';
@@ -40,17 +41,23 @@ export function rollbackArrows(geometry: Geometry): readonly Item[] {
       line(tail, first, 'process'),
       line(first, second, 'process'),
       arrow(second, head, 'plain', 'process'),
-      ...stepNumber(along(first, second, 0.5), `${it.step}`, geometry.metrics.small),
+      ...stepNumber(numberPlace(geometry, it).at, `${it.step}`, geometry.metrics.small),
     ];
   });
 }
 
 /** The places of the numbers, which labels must not cover. */
 export function numberPlaces(geometry: Geometry): readonly CentredBox[] {
-  return (geometry.diagram.rollbacks ?? []).map((it) => {
-    const [, first, second] = arcOf(geometry, it);
-    return badge(along(first, second, 0.5), `${it.step}`, geometry.metrics.small);
-  });
+  return (geometry.diagram.rollbacks ?? []).map((it) => numberPlace(geometry, it));
+}
+
+/** A number is as close to the middle of its arrow as the messages allow. */
+function numberPlace(geometry: Geometry, rollback: RollbackArrow): CentredBox {
+  const [, first, second] = arcOf(geometry, rollback);
+  const places = [0.5, 0.35, 0.65, 0.2, 0.8].map((fraction) =>
+    badge(along(first, second, fraction), `${rollback.step}`, geometry.metrics.small),
+  );
+  return places.find((it) => isClear(geometry, it)) ?? places[0]!;
 }
 
 /** An arrow arcs above the first row, and below the others, so that it avoids most messages. */

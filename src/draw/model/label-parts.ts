@@ -20,6 +20,8 @@ export type LabelPart =
 
 /** Splits a label into symbols, such as `α_1^0`, `\hat{C}` and `p2`, and the text between them. */
 export function labelParts(label: string): readonly LabelPart[] {
+  // Layout measures every label many times, and most have no TeX.
+  if (!/[$\\]/.test(label)) return partsOf(visible(label), SYMBOL_IN_TEXT);
   return visible(label)
     .split(TEX)
     .flatMap((piece, i) => {
@@ -105,7 +107,8 @@ function formulaOf(source: string): string | undefined {
 function partsOf(text: string, symbols: RegExp): readonly LabelPart[] {
   const parts: LabelPart[] = [];
   let end = 0;
-  for (const match of text.matchAll(symbols)) {
+  // `matchAll` would copy the long pattern for each label.
+  for (let match = symbols.exec(text); match; match = symbols.exec(text)) {
     if (match[2] === undefined) continue;
     parts.push(...plain(text.slice(end, match.index)), ...symbolsOf(match));
     end = match.index + match[0].length;

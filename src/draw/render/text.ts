@@ -99,7 +99,7 @@ function cellBlock(
 
 function relationText(relation: NonNullable<PictureCell['relation']>, glyphs: Glyphs): string {
   const { sign, witness } = symbolOf(relation);
-  return `${glyphs.text(sign)}${witness} `;
+  return `${glyphs.text(sign)}${glyphs.text(witness)} `;
 }
 
 /** Arranges blocks in a row, aligned at the bottom. */

@@ -1,0 +1,30 @@
+import type { CentredBox, Point } from './figure.js';
+import type { Geometry } from './geometry.js';
+
+/** The line of an arrow. */
+export interface Segment {
+  readonly from: Point;
+  readonly to: Point;
+}
+
+/** Whether no message passes through a box. */
+export function isClear(geometry: Geometry, place: CentredBox): boolean {
+  return !geometry.diagram.arrows.some((it) =>
+    isCrossed(place, { from: geometry.point(it.from), to: geometry.tip(it) }),
+  );
+}
+
+/**
+ * A segment misses a box if the box is entirely above, below, left or right of it, or entirely on
+ * one side of the line through it.
+ */
+export function isCrossed({ at, width, height }: CentredBox, { from, to }: Segment): boolean {
+  const [left, right] = [at.x - width / 2, at.x + width / 2];
+  const [top, bottom] = [at.y - height / 2, at.y + height / 2];
+  if (Math.max(from.x, to.x) < left || Math.min(from.x, to.x) > right) return false;
+  if (Math.max(from.y, to.y) < top || Math.min(from.y, to.y) > bottom) return false;
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  // Both sides of the comparison are multiplied by the segment's length, which avoids a division.
+  const distance = Math.abs((at.x - from.x) * dy - (at.y - from.y) * dx);
+  return distance <= (Math.abs(dy) * width + Math.abs(dx) * height) / 2;
+}
