@@ -23,7 +23,7 @@ import { unfold } from '../../events/unfold.js';
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { children, type Derivation, length, title } from '../../lower-bound/chain/derivation.js';
+import { children, type Derivation, length, titleIn } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { executionSummary } from '../../lower-bound/link/execution-summary.js';
@@ -419,7 +419,7 @@ function applyOptions(diagram: Diagram, { labels = true, values, lost }: Picture
 /** A derivation as the outline of its lemmas. */
 export function lemmasOf(derivation: Derivation, names: Names = DEFAULT_NAMES): ChainOutline {
   return {
-    title: title(derivation, names),
+    title: titleIn(derivation, names),
     length: length(derivation),
     parts: () => children(derivation).map((part) => lemmasOf(part, names)),
   };
