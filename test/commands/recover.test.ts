@@ -363,6 +363,13 @@ describe('figures for a lecture', () => {
     expect(stdout).not.toMatch(/A\.saved|p1/);
   });
 
+  test.each(['text', 'svg', 'tikz'])('names are applied exactly once in %s', async (format) => {
+    const line = `- --first-process 1 --value-names retreat,attack --format ${format}`;
+    const { stdout } = await recover(line, 'p0: =0 a! x\np1: =1 a?');
+    expect(stdout).toContain('attack');
+    expect(stdout).not.toMatch(/\bp(_\{)?[03]\b/);
+  });
+
   test('--logged accepts a name with a comma', async () => {
     expect((await recover("- --logged 'a,m_{1,2}'", RUN)).exit).toBe(0);
   });

@@ -1,3 +1,4 @@
+import { namedCell } from '../../draw/model/named-cell.js';
 import type { Picture } from '../../draw/model/picture.js';
 import { formatRun } from '../../events/format/write.js';
 import type { NamedRun } from '../../events/named-run.js';
@@ -160,7 +161,7 @@ function textWithPicture(findings: Findings, options: LineOptions, screen: Scree
   const names = shownNames(subject, namingOf(options));
   const words = recoveryText({ ...findings, subject: { ...subject, names } }, screen.style);
   const width = options.width ?? screen.width;
-  const how = { ...options, format: 'text', width, naming: namingOf(options) } as const;
+  const how = { ...options, format: 'text', width } as const;
   return `${words}\n${renderPicture(pictureOf(findings, options, recoveryPicture), how)}`;
 }
 
@@ -173,5 +174,8 @@ function pictureOf(
   assertDrawable(subject.run, steps ? recovery.steps.length : 1);
   const names = shownNames(subject, namingOf(options), MAX_NAME_LENGTH);
   const picture = draw({ run: subject.run, names }, recovery, steps);
-  return { ...picture, notes: [...nameRemarks(subject, names), ...picture.notes] };
+  const cells = picture.cells.map((it) =>
+    namedCell(it, { ...namingOf(options), processes: names }),
+  );
+  return { ...picture, cells, notes: [...nameRemarks(subject, names), ...picture.notes] };
 }
