@@ -239,7 +239,11 @@ function skipParts(frame: WalkLevel, links: bigint): bigint {
 }
 
 /** The net change from the start of a derivation up to its next part. */
-function changesSoFar({ derivation, parts, next }: WalkLevel): readonly Change[] {
+export function changesSoFar({
+  derivation,
+  parts,
+  next,
+}: Pick<WalkLevel, 'derivation' | 'parts' | 'next'>): readonly Change[] {
   if (next === 0) return [];
   const isReversal = derivation.kind === 'reversal';
   // `until(i)` is a lemma's optional shortcut for the net change of its first i parts.

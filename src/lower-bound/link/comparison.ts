@@ -70,7 +70,7 @@ function prepared(model: Model, execution: Execution): ComparedExecution {
 }
 
 /** Whether the message to `to` is sent despite the sender's crash, if any. */
-function wasSent(crash: Crash | undefined, to: number, round: number): boolean {
+export function wasSent(crash: Crash | undefined, to: number, round: number): boolean {
   if (crash === undefined || round < crash.round) return true;
   return round === crash.round && crash.reaches.includes(to);
 }

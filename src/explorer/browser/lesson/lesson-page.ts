@@ -1,5 +1,5 @@
+import { ProofLevel } from '../../../lower-bound/levels/level.js';
 import { LessonProgress } from '../../lesson/game.js';
-import { ProofLevel } from '../../lesson/level.js';
 import type { Scene } from '../../lesson/scene.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
 import { ENDING, SCENES, sceneNamed } from '../../lesson/scenes.js';

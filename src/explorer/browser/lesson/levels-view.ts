@@ -1,6 +1,9 @@
 import type { Execution } from '../../../kernel/model/execution.js';
+import type { ProofLevel } from '../../../lower-bound/levels/level.js';
+import { levelTitle } from '../../../lower-bound/levels/level-words.js';
 import { count, groupedCount } from '../../../text/count.js';
-import type { ProofLevel } from '../../lesson/level.js';
+import { DEFAULT_NAMES } from '../../../text/names.js';
+import { levelPair, levelSentence } from '../../lesson/level.js';
 import { alphaName } from '../../lesson/step-sentences.js';
 import { textButton } from '../controls.js';
 import { each, fill, h, set } from '../dom.js';
@@ -41,7 +44,7 @@ export class LevelsView implements SceneView {
 
   /** Opens the suggested part for the reader, or starts again after the base case. */
   showMe(): void {
-    this.#go(this.#level.isBaseCase ? this.whole : this.#level.deeper);
+    this.#go(this.#level.isLink ? this.whole : this.#level.deeper);
   }
 
   undo(): void {
@@ -51,22 +54,22 @@ export class LevelsView implements SceneView {
   #go(level: ProofLevel): void {
     this.#level = level;
     this.stage.saveProgress(level.path.slice(1).map(({ index }) => String(index)));
-    this.stage.say(level.words(), level.isBaseCase);
+    this.stage.say(levelSentence(level), level.isLink);
     set(this.#up, 'aria-disabled', String(level === this.whole));
-    this.#down.textContent = level.isBaseCase ? 'Replay' : 'Go deeper';
+    this.#down.textContent = level.isLink ? 'Replay' : 'Go deeper';
     this.#list(level.isLink ? level.parent! : level);
-    this.#pair.show(level.pair());
+    this.#pair.show(levelPair(level));
   }
 
   /** Lists the levels around a sub-proof, and its parts. The focus stays in these lists. */
   #list(proof: ProofLevel): void {
     const hasFocus = [this.#opened, this.#parts].some((it) => it.contains(document.activeElement));
     const crumbs = proof.path.map((it) =>
-      textButton(emphasised(it.title), () => this.#go(it), {
+      textButton(emphasised(levelTitle(it, DEFAULT_NAMES)), () => this.#go(it), {
         'aria-current': it === proof && 'true',
       }),
     );
-    const { parts } = proof;
+    const parts = Array.from({ length: proof.size }, (_, i) => proof.part(i));
     const buttons = parts.map((it) => this.#button(it));
     const marked = buttons[(this.#level.isLink ? this.#level : proof.deeper).index]!;
     set(marked, this.#level.isLink ? 'aria-current' : 'data-deeper', 'true');
@@ -77,10 +80,10 @@ export class LevelsView implements SceneView {
   }
 
   #button(part: ProofLevel): HTMLElement {
-    const { isLink, title, links } = part;
+    const { isLink, links } = part;
     const content = [
       h('strong', {}, isLink ? '~' : '≈'),
-      h('span', {}, emphasised(title)),
+      h('span', {}, emphasised(levelTitle(part, DEFAULT_NAMES))),
       h('small', {}, groupedCount(links, 'link')),
     ];
     return textButton(content, () => this.#go(part));

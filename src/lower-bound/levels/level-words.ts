@@ -1,0 +1,157 @@
+import { forcedValue } from '../../kernel/chain/problem.js';
+import type { Execution, Model } from '../../kernel/index.js';
+import { count, plural } from '../../text/count.js';
+import { list } from '../../text/list.js';
+import { type Names, processName, valueName } from '../../text/names.js';
+import { titleIn } from '../chain/derivation.js';
+import { messagesName, oppositeTitle, silenceTitle } from '../chain/step-titles.js';
+import { textbookNameOf } from '../chain/textbook-name.js';
+import { faultyIn } from '../failures/omissions.js';
+import type { LevelClaim } from './claim.js';
+import type { ProofLevel } from './level.js';
+
+/*
+ * What figures, the lesson and the explorer say about a level. Each sentence is derived from the
+ * level's executions and parts, so the textbook's reasons are only given where they apply.
+ */
+
+/** `α^1 ≈ α^2` if no process fails at either end, and otherwise what the level changes. */
+export function levelTitle(level: ProofLevel, names: Names): string {
+  const ends = level.faulty.length === 0 ? [level.first, level.last].map(textbookNameOf) : [];
+  return ends[0] && ends[1] ? ends.join(level.isLink ? ' ~ ' : ' ≈ ') : levelAction(level, names);
+}
+
+/** What a level changes, such as `silence p1 from round 2`. */
+export function levelAction(level: ProofLevel, names: Names): string {
+  const { claim } = level;
+  const own = titleIn(level.derivation, names);
+  switch (claim.kind) {
+    case 'inputs':
+      return 'change the inputs';
+    case 'input':
+      return `change ${processName(names, claim.process)}’s input`;
+    case 'silence':
+    case 'restore': {
+      const title = silenceTitle(claim.process, claim.round, names);
+      return (!level.isLink && own) || (claim.kind === 'silence' ? title : oppositeTitle(title));
+    }
+    case 'drop':
+    case 'resend': {
+      const verb = claim.kind === 'drop' ? 'drop' : 'restore';
+      return `${verb} ${messagesName([claim.process], [claim.to], claim.round, names)}`;
+    }
+    case 'other':
+      return own || (level.isLink ? 'change nothing' : `links ${level.from + 1n} to ${level.to}`);
+  }
+}
+
+/** How a ≈ is proved from its parts. Undefined if it does not follow the textbook. */
+export function levelPlan(level: ProofLevel, names: Names): string | undefined {
+  const { claim } = level;
+  if (!followsTextbook(level)) return undefined;
+  if (!('process' in claim)) return 'Change the inputs one at a time.';
+  const p = processName(names, claim.process);
+  switch (claim.kind) {
+    case 'input':
+      return (
+        `${p} would tell everyone its new input in round 1. So silence ${p} with a crash, ` +
+        'change its input, and restore it.'
+      );
+    case 'silence':
+    case 'restore':
+      return silencePlan(claim, level.chain.model, p);
+    case 'drop':
+    case 'resend': {
+      const q = processName(names, claim.to);
+      return (
+        `${q} would tell the others in round ${claim.round + 1} that this message changed. So ` +
+        `first silence ${q}, which takes one more crash.`
+      );
+    }
+  }
+}
+
+function silencePlan(
+  { kind, round }: Extract<LevelClaim, { kind: 'silence' | 'restore' }>,
+  { rounds }: Model,
+  p: string,
+): string {
+  if (kind === 'restore')
+    return (
+      `Restoring ${p} is silencing it in reverse, because a link works in both directions. ` +
+      'Afterwards, its crash can be used again.'
+    );
+  return round === rounds
+    ? `Round ${round} is the last, so a receiver cannot tell anyone. Each message takes one ` +
+        'link, and the recursion ends.'
+    : `First silence ${p} from round ${round + 1}, with the same crash. Then drop its ` +
+        `round-${round} messages one at a time.`;
+}
+
+/** Whether a ≈ has the parts that the textbook gives to its claim. */
+export function followsTextbook(level: ProofLevel): boolean {
+  const { claim, size, chain } = level;
+  if (level.isLink || size > chain.model.n + 1) return false;
+  const parts = Array.from({ length: size }, (_, i) => level.part(i).claim);
+  if (!('process' in claim))
+    return claim.kind === 'inputs' && parts.every((it) => it.kind === 'input');
+  const is = (
+    part: LevelClaim | undefined,
+    kind: string,
+    process: number,
+    round: number,
+  ): boolean =>
+    part?.kind === kind && 'round' in part && part.process === process && part.round === round;
+  const hides = (process: number, round: number): boolean =>
+    size === 3 &&
+    is(parts[0], 'silence', process, round) &&
+    is(parts[2], 'restore', process, round);
+  if (claim.kind === 'input') return hides(claim.process, 1);
+  if ('to' in claim) return hides(claim.to, claim.round + 1);
+  const { kind, process, round } = claim;
+  const isLast = round === chain.model.rounds;
+  return (
+    (!isLast || level.links === BigInt(size)) &&
+    (kind === 'silence' ? parts : parts.toReversed()).every((it, i) =>
+      i === 0 && !isLast
+        ? is(it, kind, process, round + 1)
+        : is(it, kind === 'silence' ? 'drop' : 'resend', process, round),
+    )
+  );
+}
+
+/** Why the proof stops at f rounds, if the path to this link takes one crash for each round. */
+export function crashPerRound(link: ProofLevel, names: Names): string | undefined {
+  const { f, rounds } = link.chain.model;
+  const silencings = link.path.flatMap(({ claim, spent }) =>
+    spent.length === 1 && 'round' in claim && !('to' in claim) ? [claim] : [],
+  );
+  const isOnePerRound = silencings.every(({ round }, i) => round === i + 1);
+  if (rounds === 0 || silencings.length !== rounds || !isOnePerRound) return undefined;
+  const all = silencings.map((it) => `${processName(names, it.process)} for round ${it.round}`);
+  const examples = rounds > 4 ? `${all[0]}, ${all[1]}, and so on` : list(all);
+  return (
+    `Each round takes one crash (here ${examples}), because whoever knows of a change before ` +
+    `that round must be silenced. With ${f + 1} rounds, this would take ${f + 1} crashes in one ` +
+    `execution, but only ${f} ${plural(f, 'is', 'are')} allowed.`
+  );
+}
+
+/** The decisions that validity forces at the two ends, if they contradict each other. */
+export function contradictionAt(
+  { chain: { model }, first, last }: ProofLevel,
+  names: Names,
+): readonly [first: string, last: string] | undefined {
+  const [a, b] = [forcedValue(model, first), forcedValue(model, last)];
+  if (a === undefined || b === undefined || a === b) return undefined;
+  return [valueName(names, a), valueName(names, b)];
+}
+
+/** `2 crashes`, or the like for omissions and lost messages. */
+export function failureCount(execution: Execution): string {
+  const { crashes, omissions = [] } = execution;
+  if (omissions.length === 0)
+    return crashes.length === 0 ? 'no failures' : count(crashes.length, 'crash', 'crashes');
+  const faulty = faultyIn(execution).size;
+  return faulty > 0 ? `${faulty} faulty` : `${omissions.flatMap((it) => it.peers).length} lost`;
+}

@@ -1,0 +1,161 @@
+import { BoundedCache } from '../../collections/bounded-cache.js';
+import { once } from '../../collections/lazy.js';
+import type { Execution } from '../../kernel/index.js';
+import { type Chain, changesSoFar } from '../chain/chain.js';
+import { withChange } from '../chain/changes-between.js';
+import {
+  type Change,
+  type Derivation,
+  effect,
+  length,
+  linksOf,
+  type Parts,
+  partsOf,
+} from '../chain/derivation.js';
+import { faultyIn, withFailures } from '../failures/omissions.js';
+import { claimBetween, type LevelClaim } from './claim.js';
+
+/**
+ * One level of a proof that is read from the top down: the whole chain, a ≈ within it, or a single
+ * link. It is a `Derivation` together with its place in the chain, and so with real executions at
+ * its ends. Parts are built on demand, because a hundred processes put thousands of them on the way
+ * to one link.
+ */
+export class ProofLevel {
+  readonly derivation: Derivation;
+  readonly links: bigint;
+  /** The first execution as the derivation's changes expect it, without the chain's `spelling`. */
+  readonly #start: Execution;
+  readonly #built = new BoundedCache<number, ProofLevel>(16);
+
+  /**
+   * @param from the number of the first execution
+   * @param index the level's position among the parts of `parent`, from 0
+   */
+  constructor(
+    readonly chain: Pick<Chain, 'model' | 'start' | 'derivation' | 'spelling'>,
+    readonly from = 0n,
+    readonly parent?: ProofLevel,
+    readonly index = 0,
+  ) {
+    this.derivation = parent ? parent.#division().parts.at(index)! : chain.derivation;
+    this.links = length(this.derivation);
+    this.#start = parent
+      ? changed(parent.#start, changesSoFar({ ...parent.#division(), next: index }))
+      : chain.start;
+  }
+
+  readonly #end = once(() => changed(this.#start, effect(this.derivation)));
+  readonly #claim = once(() => claimBetween(this.chain.model, this.#start, this.#end()));
+  readonly #division = once(() => divide(this.derivation, this.from));
+
+  get first(): Execution {
+    return this.chain.spelling?.(this.#start) ?? this.#start;
+  }
+
+  get last(): Execution {
+    return this.chain.spelling?.(this.#end()) ?? this.#end();
+  }
+
+  get claim(): LevelClaim {
+    return this.#claim();
+  }
+
+  /** The number of the last execution, and so of the last link. */
+  get to(): bigint {
+    return this.from + this.links;
+  }
+
+  get isLink(): boolean {
+    return this.links <= 1n;
+  }
+
+  /** The witness that the chain names, if this level is a link. */
+  get witness(): number | undefined {
+    const { derivation } = this.#division();
+    return derivation.kind === 'link' ? derivation.witness : undefined;
+  }
+
+  /** The number of parts. A link has none. */
+  get size(): number {
+    return this.isLink ? 0 : this.#division().parts.length;
+  }
+
+  part(index: number): ProofLevel {
+    const from = this.#division().starts[index]!;
+    return (
+      this.#built.get(index) ??
+      this.#built.set(index, new ProofLevel(this.chain, from, this, index))
+    );
+  }
+
+  /** The levels from the whole chain down to this one. */
+  get path(): readonly ProofLevel[] {
+    return [...(this.parent?.path ?? []), this];
+  }
+
+  /** The processes that are faulty at either end. */
+  get faulty(): readonly number[] {
+    return [...new Set([...faultyIn(this.#start), ...faultyIn(this.#end())])];
+  }
+
+  /** The processes that are faulty at an end of this level, but not of the level above. */
+  get spent(): readonly number[] {
+    const above = new Set(this.parent?.faulty);
+    return this.faulty.filter((p) => !above.has(p));
+  }
+
+  /** The part that shows the recursion best, because it leads to one more crash if any does. */
+  get deeper(): ProofLevel {
+    const { parts, starts } = this.#division();
+    const gaps = [...starts.keys()].filter((i) => linksOf(parts, i) > 1n);
+    const [first, second] = gaps.slice(0, 2).map((i) => this.part(i));
+    // Validity alone decides much of the first turn, whose inputs are still equal. And silencing
+    // begins with the later rounds, for which it needs no new crash.
+    const skipsFirst = this.claim.kind === 'inputs' || first?.claim.kind === this.claim.kind;
+    return (skipsFirst ? second : undefined) ?? first ?? this.part(0);
+  }
+
+  /** The link at the end of the path that always opens the `deeper` part. */
+  get deepest(): ProofLevel {
+    return this.isLink ? this : this.deeper.deepest;
+  }
+
+  /** The level of the link that leads to an execution, or else of the nearest link. */
+  link(number: bigint): ProofLevel {
+    if (this.isLink) return this;
+    const index = this.#division().starts.findLastIndex((from, i) => i === 0 || from < number);
+    return this.part(index).link(number);
+  }
+
+  /** Follows the indices of parts downwards, and stops at the first one that does not exist. */
+  descend([index = -1, ...rest]: readonly number[]): ProofLevel {
+    const exists = Number.isInteger(index) && index >= 0 && index < this.size;
+    return exists ? this.part(index).descend(rest) : this;
+  }
+}
+
+interface Division {
+  readonly derivation: Derivation;
+  readonly parts: Parts;
+  /** The number of each part's first execution. */
+  readonly starts: readonly bigint[];
+}
+
+/** A lemma with only one part would repeat its claim, so it shows the parts of that part. */
+function divide(derivation: Derivation, from: bigint): Division {
+  const parts = partsOf(derivation);
+  if (parts.length === 1) return divide(parts.at(0)!, from);
+  const starts: bigint[] = [];
+  for (let i = 0, at = from; i < parts.length; at += linksOf(parts, i++)) starts.push(at);
+  return { derivation, parts, starts };
+}
+
+function changed(execution: Execution, changes: readonly Change[]): Execution {
+  const { inputs, crashes, omissions = [] } = changes.reduce(withChange, execution);
+  return withFailures(
+    inputs,
+    crashes.toSorted((a, b) => a.process - b.process),
+    omissions,
+  );
+}
