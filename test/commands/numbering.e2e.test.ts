@@ -11,6 +11,12 @@ let files = 0;
 /** The input files that command lines can name, numbered from 0. */
 const INPUTS: Readonly<Record<string, string>> = {
   WRONG: 'n=3 f=1 rounds=1\n000\n~p1 100 p0@1-p2\n',
+  ASSIGNMENT: JSON.stringify({
+    format: 'sameview/assignment',
+    version: 1,
+    title: 'Homework',
+    parts: [{ name: 'proof', points: 1, model: { n: 3, f: 1, rounds: 1 } }],
+  }),
   SKETCH: 'n=3 f=1 rounds=1\n000\n≈ 100 p0@1\n',
   WINDOWS: 'sameview/windows 1\nn=2 f=1\np0=0 hears p1=0\np1=0 hears\np0=0 p1=0\n',
 };
@@ -21,18 +27,28 @@ const BYZANTINE = '-n 3 -f 1 --failures byzantine';
 const COMMANDS: Readonly<Record<string, readonly string[] | string>> = {
   generate: ['-n 3 -f 1', BYZANTINE],
   check: ['WRONG', 'WINDOWS'],
-  solve: ['-n 3 -f 1 --chain OUT', '-n 3 -f 1 --format text -o OUT', `${BYZANTINE} --chain OUT`, `${BYZANTINE} --problem broadcast --format text -o OUT`],
+  solve: [
+    '-n 3 -f 1 --chain OUT',
+    '-n 3 -f 1 --format text -o OUT',
+    '-n 4 -f 2 --format text -o OUT',
+    `${BYZANTINE} --chain OUT`,
+    `${BYZANTINE} --problem broadcast --format text -o OUT`,
+  ],
   expand: ['SKETCH'],
   graph: ['-n 3 -f 1 --format svg', '-n 3 -f 1 --export dot', '-n 3 -f 1 --export dimacs'],
   draw: ["'000 p0@1-p2' -f 1", BYZANTINE],
   view: ["'000 p0@1-p2' -f 1"],
   similar: ["'000 p0@1-p2' '100 p0@1-p2'"],
-  refute: ['eig -n 3 -f 1 -r 1 --trace -o OUT --format text', `eig-majority ${BYZANTINE} --why`, 'early-floodset -n 3 -f 1 --why'],
+  refute: [
+    'eig -n 3 -f 1 -r 1 --trace -o OUT --format text',
+    `eig-majority ${BYZANTINE} --why`,
+    'early-floodset -n 3 -f 1 --why',
+  ],
   run: ["early-floodset '011 p0@1:p1' -f 1 -r 1 --trace --why"],
   valence: ['floodset -n 3 -f 1 -r 1', "floodset '011 p0@1:p1' -f 1 --format text"],
   new: ['chain -n 3 -f 1 -o -'],
   worksheet: ['-n 3 -f 1 --seed 1'],
-  grade: ['WRONG -n 3 -f 1'],
+  grade: ['ASSIGNMENT WRONG'],
   explore: 'Its page builds the text in the browser.',
   lesson: 'It reads no execution, and follows the lecture, which counts from p0.',
   merge: 'It reads JSON results, and repeats their verdicts.',

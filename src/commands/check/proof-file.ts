@@ -18,5 +18,5 @@ export const check: CheckFile = async ({ name: file, input }, options, context) 
   if (result.kind !== 'accepted') return faultAnswer(result);
   await saveResult(context, options, model, result.verdict);
   const { shard, question, why } = options;
-  return provenAnswer(file, { ...result.verdict, shard, question }, options.first, why);
+  return provenAnswer(file, { ...result.verdict, shard, question }, 0, why);
 };

@@ -29,7 +29,7 @@ export function withRequirements<
   G extends OptionValues,
 >(command: Command<A, O, G>) {
   return command
-    .addOption(withTraits(firstOption(), { notFor: ['shard', 'simplicesFile'] }))
+    .addOption(withTraits(firstOption(), { notFor: ['shard', 'proofFile', 'simplicesFile'] }))
     .addOption(
       option('--from <execution>', 'require the chain to start at this execution', {
         group: 'requirements',
