@@ -32,7 +32,7 @@ import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { exists } from './framework/files.js';
 import { type InputFile, openFor } from './framework/input.js';
-import { option, pathArgument } from './framework/option.js';
+import { option, pathArgument, withTraits } from './framework/option.js';
 import { perform } from './framework/perform.js';
 import { OWN_FACTS } from './framework/result.js';
 import { chainFor, strategyOption } from './options/chain.js';
@@ -90,7 +90,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(failuresOrByzantineOption('clean-crash'))
     .addOption(Object.assign(valuesOption(), { attributeName: () => 'valueCount' }) as Option)
     .addOption(strategyOption())
-    .addOption(firstOption())
+    .addOption(withTraits(firstOption(), { notFor: [] }))
     .addOption(
       option('--at <index>', 'draw only this execution (counted from 0)', {
         group: 'chain',

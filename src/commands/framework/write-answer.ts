@@ -5,7 +5,6 @@ import type { Drawable, PictureFormat } from '../../report/pictures/render.js';
 import { PLAIN } from '../../report/style.js';
 import { jsonDocument } from '../../text/json.js';
 import type { AsyncWork } from '../../work.js';
-import { namingOf } from '../options/naming.js';
 import type { Reporter } from '../reporters/report.js';
 import { usageError } from './command-error.js';
 import type { CommandAnswer, OutputForm } from './declaration.js';
@@ -109,9 +108,8 @@ async function renderDrawable(
   const { render } = await import('../../report/pictures/render.js');
   const format = form.format as PictureFormat;
   const width = form.width ?? (format === 'text' || format === 'ascii' ? screen.width : undefined);
-  const renderOptions = { ...form, format, width, naming: namingOf(form) };
   try {
-    const text = render(picture, renderOptions);
+    const text = render(picture, { ...form, format, width });
     return format === 'text' ? colourText(text, screen.style) : text;
   } catch (error) {
     throw error instanceof SlidesTooLarge ? tooLarge(error.message, error.hint) : error;
