@@ -25,6 +25,7 @@ import {
   roundsOption,
   valuesOption,
 } from './options/model.js';
+import { firstOption } from './options/naming.js';
 import { outputOption } from './options/output.js';
 import {
   type QuestionOptions,
@@ -110,7 +111,8 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(faultyOption('maximum number of faulty processes in a chain (default: 1)'))
     .addOption(roundsOption())
     .addOption(chainFailuresOption())
-    .addOption(valuesOption());
+    .addOption(valuesOption())
+    .addOption(firstOption());
   withQuestion(baseCommand)
     .addOption(outputOption())
     .addHelpText('after', HELP)
@@ -128,6 +130,7 @@ export const declare: Declare = (command, context, toAction) => {
 };
 
 interface StarterOptions extends Partial<ModelOptions>, QuestionOptions {
+  readonly first?: number | undefined;
   readonly output: string;
   readonly force?: true;
   readonly trust?: true;
@@ -158,8 +161,8 @@ async function starter(
   const name = basename(path);
   const model = modelIn(options);
   if (model && kind !== 'chain')
-    throw usageError('the model and the problem apply only to "sameview new chain"');
-  const text = model ? chainStarter(model) : await example(path, files);
+    throw usageError('the model, the problem and --first apply only to "sameview new chain"');
+  const text = model ? chainStarter(model, options.first) : await example(path, files);
   if (output === '-') return { outcome: 'holds', document: text };
   if (extname(output) !== extname(name))
     throw usageError(
@@ -179,11 +182,11 @@ async function starter(
   };
 }
 
-/** The model of a chain, if the options give any part of it. */
+/** The model of a chain, if the options give any part of it or number it from p1. */
 function modelIn(options: StarterOptions): Model | undefined {
   const { processes, faulty, rounds, failures, values } = options;
   const part = processes ?? faulty ?? rounds ?? failures ?? values ?? requiredProblem(options);
-  if (part === undefined) return undefined;
+  if (part === undefined && !options.first) return undefined;
   const model = modelOf({ ...options, processes: processes ?? 3, faulty: faulty ?? 1 });
   return withRequiredProblem(model, options);
 }

@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { stepsFrom } from '../../lower-bound/chain/chain.js';
-import { chainWriter } from '../../lower-bound/chain/format/write.js';
+import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
 import { allPropose } from '../../lower-bound/failures/omissions.js';
 import { constructedChain } from '../../lower-bound/problem/construction.js';
 
@@ -9,10 +9,10 @@ const EXPLANATION = `# One execution per line: an input for each process, and th
 `;
 
 /** The beginning of a chain file: the model, and the first link of its proof if there is one. */
-export function chainStarter(model: Model): string {
+export function chainStarter(model: Model, first = 0): string {
   const chain = constructedChain(model);
   const [start, next] = chain ? stepsFrom(chain) : [];
-  const writer = chainWriter('chain');
+  const writer = new TextWriter(first);
   writer.begin(model);
   const header = new TextDecoder().decode(writer.take());
   writer.execution(start?.execution ?? allPropose(model.n, 0), undefined, undefined);
