@@ -19,7 +19,7 @@ import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { exists, type Files } from './framework/files.js';
-import { option, pathArgument } from './framework/option.js';
+import { option, pathArgument, withTraits } from './framework/option.js';
 import { withoutCourseFiles } from './grade/course-files.js';
 import { writeFilled } from './grade/filled-gradebook.js';
 import { gradeAll, rulesFiles } from './grade/grade-all.js';
@@ -63,7 +63,8 @@ const EXAMPLES: readonly HelpExample[] = [
 ];
 
 export const declare: Declare = (command, context, toAction) => {
-  for (const it of [...sheetOptions(), firstProcessOption() as Option]) command.addOption(it);
+  const firstProcess = withTraits(firstProcessOption(), { group: 'page' }) as Option;
+  for (const it of [...sheetOptions(), firstProcess]) command.addOption(it);
   withExamples(command, EXAMPLES)
     .description(
       'Grades student submissions. Answers that cannot be read are listed for manual review.',
@@ -165,7 +166,6 @@ interface GradeOptions extends SheetChoice {
   readonly why?: true | undefined;
   readonly overrides?: string | undefined;
   readonly gradebook?: string | undefined;
-  readonly first?: number | undefined;
   readonly strict?: true | undefined;
   readonly reporter: Reporter;
   readonly output?: string | undefined;
@@ -253,6 +253,7 @@ async function gradeSubmissions(
   const book = await gradeAll(context, { ...assignment, hints }, submissions, {
     ...options,
     sheet,
+    names: { first: options.firstProcess ?? first },
   });
   if (book.students.every((it) => it.isAbsent || it.grades.length === 0))
     throw usageError(`there is nothing to grade in ${path}`);

@@ -3,6 +3,7 @@ import { groupBy } from '../collections/groups.js';
 import { fileNames } from '../exercises/class/student.js';
 import type { SheetStyle } from '../exercises/sheet-text.js';
 import {
+  coversSubject,
   EXERCISE_NAMES,
   EXERCISES,
   type ExerciseName,
@@ -21,6 +22,7 @@ import { pathsIn } from './grade/student-files.js';
 import { strategyOption } from './options/chain.js';
 import { faultyOption, modelOf, processesOption, roundsOption } from './options/model.js';
 import {
+  firstOption,
   firstProcessOption,
   type NamingOptions,
   namingOf,
@@ -117,6 +119,10 @@ function notesOn(
       options.salt === undefined &&
       'The worksheet shows its seed, with which students can print the solution. For graded ' +
         'work, add --salt or --hide-seed.',
+    options.firstProcess === 1 &&
+      options.first === undefined &&
+      coversSubject(names, 'chain') &&
+      'Chain files still count from p0. Use --first 1 to count from p1 everywhere.',
     shared.length > 0 &&
       `Some worksheets share an exercise because there are too few distinct ones for ` +
         `${list(shared)}. Increase -n or --difficulty to get more.`,
@@ -155,9 +161,9 @@ const OPTIONS = (): readonly Option[] =>
     })
       .choices(['a4', 'letter'])
       .default('a4'),
-    processNamesOption(),
-    firstProcessOption(),
-    valueNamesOption(),
+    ...[firstOption(), firstProcessOption(), processNamesOption(), valueNamesOption()].map((it) =>
+      withTraits(it as Option, { group: 'page' }),
+    ),
     formatOption(FORMATS),
     outputOption(),
   ] as readonly Option[];
@@ -178,7 +184,8 @@ interface WorksheetOptions extends NamingOptions, SheetChoice {
 
 function styleOf(options: WorksheetOptions): SheetStyle {
   const { solution: isSolved = false, paper, hideSeed: hidesSeed, course, date } = options;
-  return { isSolved, paper, hidesSeed, course, date, naming: namingOf(options) };
+  const naming = namingOf({ ...options, firstProcess: options.firstProcess ?? options.first });
+  return { isSolved, paper, hidesSeed, course, date, naming };
 }
 
 /** Larger executions are illegible on paper. */

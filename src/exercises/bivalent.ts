@@ -2,7 +2,9 @@ import { groupBy } from '../collections/groups.js';
 import type { Value } from '../kernel/model/execution.js';
 import { Random } from '../random.js';
 import { allInputs } from '../refute/adversary/executions/canonical.js';
+import { type Names, processName, valueName } from '../text/names.js';
 import { type MakeExercise, type Question, sizeFor } from './exercise.js';
+import { worded } from './prose.js';
 import { saltedSeed } from './salted-seed.js';
 import type { SheetTexts } from './texts/en.js';
 
@@ -77,27 +79,29 @@ export const bivalent: MakeExercise = (source) => {
       answers: [valence],
       both: 'bivalent',
       hint: words.hint(f),
-      reason: silent
-        ? words.isBivalent(inputs, value, silent.map(processName))
-        : words.isUnivalent(inputs, value, f),
+      reason: (names) =>
+        silent
+          ? words.isBivalent(
+              inputs,
+              [value, 1 - value].map((it) => valueName(names, it)),
+              silent.map((p) => processName(names, p)),
+            )
+          : words.isUnivalent(inputs, value, f),
     }),
   );
-  const order = Array.from({ length: n }, (_, i) => processName((bias.process + i) % n));
-  const rule = words.rules[name](bias.value, order);
+  const order = (names: Names) =>
+    Array.from({ length: n }, (_, i) => processName(names, (bias.process + i) % n));
   // A bias that the rule ignores must not make two variants count as different.
   const decisions = all.map(({ valence }) => valence[0]).join('');
   return {
     given: `${name} ${f} ${decisions} ${asked.map((it) => it.inputs)}`,
     title: words.title,
-    task: words.task(n, f, rule),
+    task: (names) => words.task(n, f, words.rules[name](bias.value, order(names), names)),
     questions,
-    answer: [words.method(f), ...questions.map((it) => it.reason)].join(' '),
+    answer: (names) =>
+      [words.method(f), ...questions.map((it) => worded(it.reason!, names))].join(' '),
   };
 };
-
-function processName(p: number): string {
-  return `p${p}`;
-}
 
 function preferring(known: KnownInputs, value: Value): Value {
   return known.includes(value) ? value : 1 - value;

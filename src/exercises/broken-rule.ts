@@ -31,7 +31,7 @@ export const brokenRule: MakeExercise = ({ random, difficulty, texts }) => {
     given: `${broken} of ${rules.join()}`,
     title,
     task,
-    picture: () => single({ run: RUNS.get(broken)!() }, { remarks: [legend] }),
+    picture: (_, names) => single({ run: RUNS.get(broken)!() }, { remarks: [legend], names }),
     table: [['', head], ...rules.map((rule, i) => [choices[i]!, mistakes[rule]])],
     questions,
   };

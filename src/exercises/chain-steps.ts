@@ -6,9 +6,10 @@ import type { Model } from '../kernel/model/model.js';
 import type { ChainDemands } from '../lower-bound/chain/demands.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import { excerpt } from '../lower-bound/chain/excerpt.js';
-import { formatExecution } from '../lower-bound/chain/notation.js';
+import { formatExecution, formatNumbered } from '../lower-bound/chain/notation.js';
 import { modelText } from '../lower-bound/chain/variant.js';
 import { shownSteps } from '../report/pictures/chain-picture.js';
+import { type Names, processName } from '../text/names.js';
 import type { ExerciseSource, ExerciseSteps } from './exercise.js';
 import { processChoices, type Question } from './exercise.js';
 
@@ -47,8 +48,8 @@ export function executionsOf(steps: ExerciseSteps): string {
 }
 
 /** Draws steps for a question. Marking their differences would point to the witnesses. */
-export function unmarkedSteps(steps: readonly DrawnStep[]): Picture {
-  return strip(steps, { marks: false });
+export function unmarkedSteps(steps: readonly DrawnStep[], names: Names | undefined): Picture {
+  return strip(steps, { marks: false, names });
 }
 
 /** On the worksheet, each witness is a question mark, and the steps listed in `blank` are empty. */
@@ -58,29 +59,38 @@ export function questionSteps(model: Model, steps: ExerciseSteps, blank: readonl
     blank: blank.includes(i),
     relation: step.relation && { kind: 'asked' },
   });
-  return (isSolved: boolean) =>
-    isSolved ? strip(drawnSteps(model, steps)) : unmarkedSteps(drawnSteps(model, steps).map(asked));
+  return (isSolved: boolean, names?: Names) =>
+    isSolved
+      ? strip(drawnSteps(model, steps), { names })
+      : unmarkedSteps(drawnSteps(model, steps).map(asked), names);
+}
+
+/** An execution as students type it in a chain file. */
+export function typedExecution({ firstInChains }: ExerciseSource, execution: Execution): string {
+  return formatNumbered(execution, firstInChains);
 }
 
 /** Formats a chain as text. The streaming writer would allocate 64 KiB per chain. */
-export function chainFile(model: Model, steps: ExerciseSteps): string {
+export function chainFile(source: ExerciseSource, steps: ExerciseSteps): string {
+  const { model, firstInChains: first } = source;
+  const numbering = first === 0 ? '' : ` first=${first}`;
   const lines = steps.map(({ execution, witness }, i) => {
-    const link = i === 0 ? '' : `~${witness === undefined ? '' : `p${witness}`} `;
-    return `${link}${formatExecution(execution)}\n`;
+    const link = i === 0 ? '' : `~${witness === undefined ? '' : processName({ first }, witness)} `;
+    return `${link}${typedExecution(source, execution)}\n`;
   });
-  return `sameview/chain 1\n${modelText(model)}\n\n${lines.join('')}`;
+  return `sameview/chain 1\n${modelText(model)}${numbering}\n\n${lines.join('')}`;
 }
 
 /** A form that lists all executions of these steps and leaves the witnesses blank. */
-export function formWithoutWitnesses(model: Model, steps: ExerciseSteps): string {
-  const links = steps.slice(1).map((it) => `~p? ${formatExecution(it.execution)}\n`);
-  return chainFile(model, steps.slice(0, 1)) + links.join('');
+export function formWithoutWitnesses(source: ExerciseSource, steps: ExerciseSteps): string {
+  const links = steps.slice(1).map((it) => `~p? ${typedExecution(source, it.execution)}\n`);
+  return chainFile(source, steps.slice(0, 1)) + links.join('');
 }
 
 /** A form with the first and last of these steps, and `blanks` lines to fill in between them. */
-export function formWithEnds(model: Model, steps: ExerciseSteps, blanks: number): string {
-  const last = formatExecution(steps.at(-1)!.execution);
-  return `${chainFile(model, steps.slice(0, 1))}${'~p? ?\n'.repeat(blanks)}~p? ${last}\n`;
+export function formWithEnds(source: ExerciseSource, steps: ExerciseSteps, blanks: number): string {
+  const last = typedExecution(source, steps.at(-1)!.execution);
+  return `${chainFile(source, steps.slice(0, 1))}${'~p? ?\n'.repeat(blanks)}~p? ${last}\n`;
 }
 
 /** The requirements of every task: the same endpoints, and a witness for each link. */

@@ -4,6 +4,8 @@ import type { Chain } from '../lower-bound/chain/chain.js';
 import type { ChainDemands } from '../lower-bound/chain/demands.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
 import type { Random } from '../random.js';
+import { DEFAULT_NAMES, type Names, processName } from '../text/names.js';
+import { type Wording, worded } from './prose.js';
 import { checkDigits } from './salted-seed.js';
 import type { SheetTexts } from './texts/en.js';
 
@@ -22,6 +24,8 @@ export interface ExerciseSource {
   readonly random: Random;
   readonly difficulty: Difficulty;
   readonly texts: SheetTexts;
+  /** The number of the first process in chain files. */
+  readonly firstInChains: number;
   readonly disguise: Disguise;
   /** Edition 1 does not require a minimum number of links. Defaults to the latest edition. */
   readonly edition?: number;
@@ -57,14 +61,14 @@ export interface Exercise {
   /** A language-independent key for the exercise's data. Form codes and variants depend on it. */
   readonly given: string;
   readonly title: string;
-  readonly task: string;
+  readonly task: Wording;
   /** The task for a quiz, where students can only answer the questions. Defaults to `task`. */
-  readonly quizTask?: string | undefined;
+  readonly quizTask?: Wording | undefined;
   /**
    * Only the solution may highlight anything. Lazy, because grading generates every student's
    * worksheet without drawing any diagrams.
    */
-  readonly picture?: (isSolved: boolean) => Picture;
+  readonly picture?: (isSolved: boolean, names?: Names) => Picture;
   /** Rows of cells; the first row is the header. */
   readonly table?: readonly (readonly string[])[] | undefined;
   readonly questions: readonly Question[];
@@ -72,7 +76,7 @@ export interface Exercise {
   /** The minimum number of blank lines to write on. Defaults to 1. */
   readonly room?: number | undefined;
   /** The solution in words; default: the questions with their answers. */
-  readonly answer?: string;
+  readonly answer?: Wording;
 }
 
 /** Picks the size for this difficulty. */
@@ -87,10 +91,10 @@ export function allowsPartialCredit({ chain, questions }: Exercise): boolean {
 
 /**
  * A short-answer question. Choices are names such as `p1` and `m3`, or keys in a language's
- * `words`.
+ * `words`. They count processes from 0, whatever the worksheet prints.
  */
 export interface Question {
-  readonly text: string;
+  readonly text: Wording;
   readonly choices: readonly string[];
   readonly answers: readonly string[];
   /** True if all of `answers` must be named, in any order; otherwise one is enough. */
@@ -100,12 +104,12 @@ export interface Question {
   /** Feedback for a wrong answer that does not give away the correct one. */
   readonly hint?: string;
   /** Feedback that explains the correct answer. */
-  readonly reason?: string;
+  readonly reason?: Wording;
 }
 
 /** A question that asks for all choices with some property. There may be none. */
 export function listQuestion(
-  text: string,
+  text: Wording,
   choices: readonly string[],
   answers: readonly string[],
 ): Question {
@@ -142,15 +146,34 @@ export function shiftChoice(choice: string, offset: number): string {
 }
 
 /** The correct answer or answers, in human-readable form. */
-export function answerText({ answers, needsAll }: Question, texts: SheetTexts, first = 0): string {
-  return answers.map((it) => choiceWord(it, texts, first)).join(needsAll ? ', ' : ` ${texts.or} `);
+export function answerText(
+  { answers, needsAll }: Question,
+  texts: SheetTexts,
+  word: (choice: string) => string,
+): string {
+  return answers.map(word).join(needsAll ? ', ' : ` ${texts.or} `);
+}
+
+/** The name of the process that a choice denotes, or undefined for any other choice. */
+export function chosenProcess(choice: string, names: Names): string | undefined {
+  return /^p\d+$/.test(choice) ? processName(names, Number(choice.slice(1))) : undefined;
+}
+
+/** Short answers are numbered like the text, or like chain files if the text has custom names. */
+export function firstInAnswers({ processes, first = 0 }: Names, firstInChains: number): number {
+  return processes ? firstInChains : first;
 }
 
 /** The questions with their answers, as sentences. Answers other than processes are code. */
-export function answersOf(questions: readonly Question[], texts: SheetTexts): string {
-  const typed = (it: string) => (/^p\d+$/.test(it) ? it : `\`${choiceWord(it, texts)}\``);
+export function answersOf(
+  questions: readonly Question[],
+  texts: SheetTexts,
+  names: Names = DEFAULT_NAMES,
+  first = 0,
+): string {
+  const typed = (it: string) => chosenProcess(it, names) ?? `\`${choiceWord(it, texts, first)}\``;
   return questions
-    .map((it) => `${it.text} ${answerText({ ...it, answers: it.answers.map(typed) }, texts)}.`)
+    .map((it) => `${worded(it.text, names)} ${answerText(it, texts, typed)}.`)
     .join(' ');
 }
 

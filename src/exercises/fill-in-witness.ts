@@ -15,7 +15,7 @@ export const fillInWitness: MakeExercise = (source) => {
   const { model, difficulty, texts } = source;
   const links = sizeFor(difficulty, [2, 3, 5]);
   const steps = renameSteps(randomSegment(source, links));
-  const solution = chainFile(model, steps);
+  const solution = chainFile(source, steps);
   const { title, task, link } = texts.witness;
   const questions = steps
     .slice(1)
@@ -29,7 +29,7 @@ export const fillInWitness: MakeExercise = (source) => {
     // No lines to write on are needed, because the figure has a blank for each answer.
     room: 0,
     chain: {
-      form: formWithoutWitnesses(model, steps),
+      form: formWithoutWitnesses(source, steps),
       solution,
       isDivisible: true,
       // The submitted chain must consist of exactly these executions.

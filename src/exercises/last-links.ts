@@ -32,8 +32,8 @@ export const lastLinks: MakeExercise = (source) => {
     picture: questionSteps(model, steps, blanks),
     questions: [],
     chain: {
-      form: formWithEnds(model, steps, blanks.length),
-      solution: chainFile(model, steps),
+      form: formWithEnds(source, steps, blanks.length),
+      solution: chainFile(source, steps),
       isDivisible: true,
       demands: { ...sameEnds(model, steps), links: minLinks },
     },

@@ -1,7 +1,7 @@
 import type { Picture } from '../draw/model/picture.js';
 import { escapeMarkdown } from '../text/escape.js';
-import type { Names } from '../text/names.js';
-import { formatProse, type Prose } from './prose.js';
+import { DEFAULT_NAMES } from '../text/names.js';
+import { escapeNames, formatProse, type Prose } from './prose.js';
 import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
@@ -13,8 +13,8 @@ export function markdown(
   style: SheetStyle,
   show: (picture: Picture, exercise: number) => string,
 ): string {
-  const naming = style.naming && escapeNames(style.naming);
-  const parts = partsOf(sheet, { ...style, naming }).map((part, i) => partText(part, i + 1, show));
+  const naming = escapeNames(style.naming ?? DEFAULT_NAMES, escapeMarkdown);
+  const parts = partsOf(sheet, style, naming).map((part, i) => partText(part, i + 1, show));
   const { title, facts, fields, preface, foot } = frameOf(sheet, { ...style, naming });
   const paragraphs = [
     `# ${escapeMarkdown(title)}`,
@@ -25,11 +25,6 @@ export function markdown(
     ...(foot === '' ? [] : [`_${foot}_`]),
   ];
   return `${paragraphs.join('\n\n')}\n`;
-}
-
-/** Escapes custom names for use in Markdown text. Diagrams use the unescaped names. */
-function escapeNames({ processes, values, first }: Names): Names {
-  return { processes: processes?.map(escapeMarkdown), values: values?.map(escapeMarkdown), first };
 }
 
 /** Formats one exercise. It ends with `room` blank lines to write on. */

@@ -1,8 +1,8 @@
 import { type Chain, Walk } from '../lower-bound/chain/chain.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
-import { formatExecution } from '../lower-bound/chain/notation.js';
 import type { Random } from '../random.js';
+import { type Names, processName } from '../text/names.js';
 import {
   chainFile,
   executionsOf,
@@ -10,34 +10,37 @@ import {
   questionSteps,
   renameSteps,
   sameEnds,
+  typedExecution,
   witnesses,
 } from './chain-steps.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 
 /** Shows two executions that are not similar, and asks for one that is similar to both. */
-export const missingExecution: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
+export const missingExecution: MakeExercise = (source) => {
+  const { chain, random, difficulty, texts, disguise } = source;
   const { model } = chain;
   const steps = renameSteps(disguise(findTriple(chain, random)));
   const [first, middle, last] = steps;
   const { title, task, help, answer } = texts.missing;
-  const more = sizeFor(difficulty, [
-    [help(`p${middle!.witness}`, `p${last!.witness}`)],
-    [],
-    [texts.undrawn],
-  ]);
+  const more = (names: Names) =>
+    sizeFor(difficulty, [
+      [help(processName(names, middle!.witness!), processName(names, last!.witness!))],
+      [],
+      [texts.undrawn],
+    ]);
   return {
     given: executionsOf([first!, last!]),
     title,
-    task: [task, ...more].join(' '),
+    task: (names) => [task, ...more(names)].join(' '),
     picture: questionSteps(model, steps, sizeFor(difficulty, [[1], [1], [0, 1, 2]])),
     questions: [],
     chain: {
-      form: formWithEnds(model, steps, 1),
-      solution: chainFile(model, steps),
+      form: formWithEnds(source, steps, 1),
+      solution: chainFile(source, steps),
       isDivisible: true,
       demands: { ...sameEnds(model, steps), mostLinks: 2 },
     },
-    answer: answer(formatExecution(middle!.execution)),
+    answer: answer(typedExecution(source, middle!.execution)),
   };
 };
 

@@ -1,17 +1,18 @@
 import { bytesOf } from '../input/bytes.js';
-import { renameProcesses } from '../report/pictures/naming.js';
 import { escapeXml } from '../text/escape.js';
-import { answersOf, choiceWord, type Question } from './exercise.js';
+import { DEFAULT_NAMES } from '../text/names.js';
+import { choiceWord, chosenProcess, firstInAnswers, type Question } from './exercise.js';
 import { inline, paragraph, preformatted, tableText } from './html.js';
-import { prose } from './prose.js';
+import { prose, type Wording } from './prose.js';
 import { checkDigits } from './salted-seed.js';
 import { unpagedSvg } from './sheet-figure.js';
 import {
+  namesInDiagrams,
   namesInFiles,
-  pictureLabels,
   preface,
   type SheetStyle,
   sheetTitle,
+  solutionOf,
   tableOf,
 } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
@@ -44,9 +45,10 @@ function category(names: readonly string[]): string {
 function questionText(sheet: Worksheet, index: number, style: SheetStyle): string {
   const exercise = sheet.exercises[index]!;
   const { title, task, quizTask = task, table, questions, chain } = exercise;
-  const asked = exercise.picture?.(false);
-  const answer = exercise.answer ?? answersOf(questions, sheet.texts);
-  const named = (text: string) => prose(text, style.naming);
+  const { naming = DEFAULT_NAMES } = style;
+  const asked = exercise.picture?.(false, namesInDiagrams(sheet, style));
+  const answer = solutionOf(exercise, sheet);
+  const named = (text: Wording) => prose(text, naming);
   const essay = questions.length === 0 ? chain : undefined;
   const id = checkDigits([sheet.variant, ...sheet.exercises.map((it) => it.given)].join(), 9);
   const file = `exercise-${index + 1}-${id}.svg`;
@@ -54,18 +56,19 @@ function questionText(sheet: Worksheet, index: number, style: SheetStyle): strin
     ...[...preface(sheet, [sheet.names[index]!], style), named(quizTask)].map(paragraph),
     ...(asked ? [`<p><img src="@@PLUGINFILE@@/${file}" alt="${escapeXml(title)}"></p>`] : []),
     ...(table ? [tableText(tableOf(exercise))] : []),
-    ...(chain ? namesInFiles(sheet, style).map(named).map(paragraph) : []),
+    ...(chain ? [paragraph(named((it) => namesInFiles(sheet, it).join(' ')))] : []),
     ...(essay ? [preformatted(essay.form)] : []),
   ];
   const word = (choice: string) =>
-    renameProcesses(choiceWord(choice, sheet.texts), style.naming ?? {});
+    chosenProcess(choice, naming) ??
+    choiceWord(choice, sheet.texts, firstInAnswers(naming, sheet.firstInChains));
   const body = [
-    ...statement.map(escapeBraces),
+    ...statement.filter(Boolean).map(escapeBraces),
     ...questions.map(
       (it) => `<div>${escapeBraces(inline(named(it.text)))} ${field(it, word)}</div>`,
     ),
   ];
-  const svg = asked && unpagedSvg(asked, pictureLabels(sheet, style));
+  const svg = asked && unpagedSvg(asked, sheet.texts.signs);
   const picture = svg
     ? `<file name="${file}" path="/" encoding="base64">${base64(svg)}</file>`
     : '';

@@ -1,7 +1,7 @@
 import { unfold } from '../events/unfold.js';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
-import { formatExecution } from '../lower-bound/chain/notation.js';
+import { type Names, processName, valueName } from '../text/names.js';
 import {
   chainFile,
   executionsOf,
@@ -9,6 +9,7 @@ import {
   randomSegment,
   renameSteps,
   sameEnds,
+  typedExecution,
   witnessQuestion,
 } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
@@ -19,9 +20,9 @@ export const nextExecution: MakeExercise = (source) => {
   const { model, difficulty, texts } = source;
   const steps = renameSteps(randomSegment(source, 1));
   const [first, second] = [steps[0]!.execution, steps[1]!.execution];
-  const solution = chainFile(model, steps);
+  const solution = chainFile(source, steps);
   const words = texts.next;
-  const change = words.change(changeWords(model, first, second, words));
+  const change = (names: Names) => words.change(changeWords(model, first, second, words, names));
   const instruction = sizeFor(difficulty, [
     words.write,
     words.draw,
@@ -31,12 +32,12 @@ export const nextExecution: MakeExercise = (source) => {
   return {
     given: executionsOf(steps),
     title: words.title,
-    task: `${change} ${instruction}`,
-    quizTask: `γ_1 = \`${formatExecution(first)}\`. ${change}`,
+    task: (names) => `${change(names)} ${instruction}`,
+    quizTask: (names) => `γ_1 = \`${typedExecution(source, first)}\`. ${change(names)}`,
     picture: questionSteps(model, steps, sizeFor(difficulty, [[], [1], [0, 1]])),
     questions,
     chain: {
-      form: `${chainFile(model, steps.slice(0, 1))}~p? ?\n`,
+      form: `${chainFile(source, steps.slice(0, 1))}~p? ?\n`,
       solution,
       // The last execution need not equal `second`, but must have the same inputs and messages.
       demands: { ...sameEnds(model, steps), to: undefined, lastMessages: second, mostLinks: 1 },
@@ -52,16 +53,24 @@ function changeWords(
   first: Execution,
   second: Execution,
   words: SheetTexts['next'],
+  names: Names,
 ): readonly string[] {
   const received = (execution: Execution) =>
-    unfold(execution, model.rounds)
-      .messages.filter((it) => !it.lost)
-      .map(({ from, to, round }) => words.message(`p${from}`, `p${to}`, round!));
-  const [before, after] = [received(first), received(second)];
+    unfold(execution, model.rounds).messages.filter((it) => !it.lost);
+  const onlyIn = (one: Execution, other: Execution) => {
+    const others = new Set(received(other).map(({ from, to, round }) => `${from} ${to} ${round}`));
+    return received(one)
+      .filter(({ from, to, round }) => !others.has(`${from} ${to} ${round}`))
+      .map((it) =>
+        words.message(processName(names, it.from), processName(names, it.to), it.round!),
+      );
+  };
   const inputs = second.inputs.flatMap((input, p) =>
-    input === first.inputs[p] ? [] : [words.proposes(`p${p}`, input)],
+    input === first.inputs[p]
+      ? []
+      : [words.proposes(processName(names, p), valueName(names, input))],
   );
-  const lost = before.filter((it) => !after.includes(it)).map(words.lost);
-  const regained = after.filter((it) => !before.includes(it)).map(words.regained);
+  const lost = onlyIn(first, second).map(words.lost);
+  const regained = onlyIn(second, first).map(words.regained);
   return [...inputs, ...lost, ...regained];
 }

@@ -2,6 +2,7 @@ import { strip } from '../draw/model/picture.js';
 import type { Run } from '../events/run.js';
 import { unfold } from '../events/unfold.js';
 import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
+import { type Names, processName } from '../text/names.js';
 import {
   comparisons,
   drawnSteps,
@@ -28,7 +29,7 @@ export const noWitnessExercise: MakeExercise = ({ chain, random, difficulty, tex
     .slice(0, sizeFor(difficulty, [1, model.n - 1, model.n]))
     .sort((a, b) => a.process - b.process)
     .map(({ process }) => ({
-      text: texts.tooBig.question(`p${process}`),
+      text: (names: Names) => texts.tooBig.question(processName(names, process)),
       choices: ['crash', 'input', ...processChoices(model.n).toSpliced(process, 1)],
       answers: reasons(process, all, runs, model.rounds),
     }));
@@ -36,13 +37,13 @@ export const noWitnessExercise: MakeExercise = ({ chain, random, difficulty, tex
     given: executionsOf(steps),
     title: texts.tooBig.title,
     task: texts.tooBig.task,
-    picture: (isSolved) => {
+    picture: (isSolved, names) => {
       const drawn = drawnSteps(model, steps);
       const unlinked = drawn.map((step) => ({ ...step, relation: undefined }));
-      return isSolved ? strip(drawn) : unmarkedSteps(unlinked);
+      return isSolved ? strip(drawn, { names }) : unmarkedSteps(unlinked, names);
     },
     questions,
-    answer: all.map((it) => texts.noWitness(it.process, all)).join(' '),
+    answer: (names) => all.map((it) => texts.noWitness(it.process, all, names)).join(' '),
   };
 };
 

@@ -1,14 +1,14 @@
+import type { LegendWords } from '../draw/layout/legend.js';
 import type { Picture } from '../draw/model/picture.js';
 import { sumOf } from './points.js';
 import type { Prose } from './prose.js';
 import {
   type FlexibleFigure,
   flexibleFigure,
-  type PictureLabels,
   type ScaledFigure,
   TEXT_WIDTH,
 } from './sheet-figure.js';
-import { frameOf, partsOf, pictureLabels, type SheetPart, type SheetStyle } from './sheet-text.js';
+import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
 /*
@@ -40,9 +40,8 @@ const MAX_LINES = 14;
 export function pagesOf(sheet: Worksheet, style: SheetStyle): readonly PrintedSection[][] {
   const height = (TEXT_HEIGHT[style.paper] * 96) / 25.4 - HEIGHT.foot;
   const header = HEIGHT.title + sumOf(frameOf(sheet, style).preface.map(proseHeight));
-  const labels = pictureLabels(sheet, style);
   const sections = partsOf(sheet, style).flatMap((part, i) =>
-    sectionsOf(part, labels, i === 0 ? height - header : height, height),
+    sectionsOf(part, sheet.texts.signs, i === 0 ? height - header : height, height),
   );
   const pages = [{ sections: [] as Section[], free: height - header }];
   for (const section of sections) {
@@ -71,7 +70,7 @@ interface Section {
 /** Splits an exercise into as few sections as keep its diagrams legible. */
 function sectionsOf(
   whole: SheetPart,
-  labels: PictureLabels,
+  legend: LegendWords,
   firstHeight: number,
   height: number,
 ): readonly Section[] {
@@ -81,7 +80,7 @@ function sectionsOf(
       const part = sectionPiece(whole, i, count);
       const text = textHeight(part);
       const space = Math.floor((i === 0 ? firstHeight : height) - text);
-      const figure = part.picture && flexibleFigure(part.picture, labels, space);
+      const figure = part.picture && flexibleFigure(part.picture, legend, space);
       const figureHeight = figure ? Math.min(figure.preferredHeight, space) : 0;
       return { part, textHeight: text, figure, figureHeight };
     });

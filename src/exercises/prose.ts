@@ -1,5 +1,4 @@
-import { renameProcesses } from '../report/pictures/naming.js';
-import type { Names } from '../text/names.js';
+import { DEFAULT_NAMES, type Names } from '../text/names.js';
 
 /** A paragraph in which file syntax is kept apart from the words around it. */
 export type Prose = readonly ProseSpan[];
@@ -10,29 +9,31 @@ interface ProseSpan {
   readonly isCode: boolean;
 }
 
+/** A worksheet text. One that mentions processes or values is built from their names. */
+export type Wording = string | ((names: Names) => string);
+
+export function worded(wording: Wording, names: Names): string {
+  return typeof wording === 'string' ? wording : wording(names);
+}
+
+/** Stands for a backtick in a custom name. Names cannot contain control characters. */
+const ESCAPED_BACKTICK = '\0';
+
 /**
- * Splits a worksheet text at its backticks, which enclose code as they do in Markdown. Processes
- * are renamed afterwards and only outside code, so a custom name can neither start a code span nor
- * end up in file syntax.
+ * Builds a worksheet text and splits it at its backticks, which enclose code as they do in
+ * Markdown. A backtick in a custom name does not start a code span.
  */
-export function prose(text: string, naming: Names = {}): Prose {
-  const inAnswers = { first: firstInAnswers(naming) };
-  const span = (it: string, i: number): ProseSpan =>
-    i % 2 === 0
-      ? { text: renameProcesses(it, naming), isCode: false }
-      : { text: CHECKPOINT.test(it) ? renameProcesses(it, inAnswers) : it, isCode: true };
-  return text
+export function prose(wording: Wording, names: Names = DEFAULT_NAMES): Prose {
+  const escaped = escapeNames(names, (name) => name.replaceAll('`', ESCAPED_BACKTICK));
+  return worded(wording, escaped)
     .split('`')
-    .map(span)
+    .map((it, i) => ({ text: it.replaceAll(ESCAPED_BACKTICK, '`'), isCode: i % 2 === 1 }))
     .filter((it) => it.text !== '');
 }
 
-/** A checkpoint such as `p1.2` is a short answer, so it follows the worksheet's numbering. */
-const CHECKPOINT = /^p\d+\.\d+$/;
-
-/** The number of the first process in short answers. Chains always count from 0. */
-export function firstInAnswers({ processes, first = 0 }: Names = {}): number {
-  return processes ? 0 : first;
+/** Escapes custom names for use in a text with markup. */
+export function escapeNames(names: Names, escaped: (name: string) => string): Names {
+  return { ...names, processes: names.processes?.map(escaped), values: names.values?.map(escaped) };
 }
 
 /** Formats a paragraph, given how to format its words and its code. */

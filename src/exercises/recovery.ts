@@ -10,14 +10,16 @@ import { type CheckpointPattern, patternOf, withCrashes } from '../rollback-reco
 import { type Recovery, recover } from '../rollback-recovery/recovery.js';
 import { simulate } from '../rollback-recovery/simulate.js';
 import { workload } from '../rollback-recovery/workload.js';
+import { DEFAULT_NAMES, type Names, processName } from '../text/names.js';
 import {
   type Difficulty,
   type Exercise,
   type ExerciseSource,
+  firstInAnswers,
   listQuestion,
   type MakeExercise,
-  processChoices,
   type Question,
+  shiftChoice,
   sizeFor,
 } from './exercise.js';
 import type { SheetTexts } from './texts/en.js';
@@ -38,16 +40,16 @@ export const orphansExercise: MakeExercise = ({ random, difficulty, texts }) => 
   const pattern = patternOf(run);
   const kept = keptBy(pattern, lastCheckpoints(pattern));
   const { title, task, question, key } = texts.orphans;
-  const names = run.messages.map((it) => it.label!);
-  const found = orphansOf(pattern).map((m) => names[m]!);
-  const questions = [listQuestion(question, names, found)];
+  const labels = run.messages.map((it) => it.label!);
+  const found = orphansOf(pattern).map((m) => labels[m]!);
+  const questions = [listQuestion(question, labels, found)];
   return {
     given: serialiseEvents(withCrashes(run, [])),
     title,
     task,
     // Only the line is drawn, because shading the undone events would single out the orphans.
-    picture: (isSolved) =>
-      annotatedPicture(run, isSolved ? found : [], key, stageDiagram(run, { kept }).cut),
+    picture: (isSolved, names) =>
+      annotatedPicture(run, isSolved ? found : [], key, names, stageDiagram(run, { kept }).cut),
     questions,
   };
 };
@@ -91,7 +93,7 @@ export const uselessExercise: MakeExercise = (source) => makeUselessExercise(sou
 export const legacyUseless: MakeExercise = (source) => makeUselessExercise(source, 0);
 
 function makeUselessExercise(
-  { random, difficulty, texts }: ExerciseSource,
+  { random, difficulty, texts, firstInChains }: ExerciseSource,
   minUseful: number,
 ): Exercise {
   const uselessIn = (run: Run) => uselessCheckpoints(patternOf(run));
@@ -107,30 +109,32 @@ function makeUselessExercise(
   return {
     given: serialiseEvents(run),
     title,
-    task,
-    picture: (isSolved) => annotatedPicture(run, isSolved ? found : [], key),
+    task: (names) =>
+      task(shiftChoice('p1.2', firstInAnswers(names, firstInChains)), processName(names, 1)),
+    picture: (isSolved, names) => annotatedPicture(run, isSolved ? found : [], key, names),
     questions,
   };
 }
 
 /**
- * Draws a run, highlighting the named messages (`m3`) and checkpoints (`p1.2`) as `key` explains.
- * Checkpoints also get a star, because their colour is lost in greyscale.
+ * Draws a run, highlighting the `marked` messages (`m3`) and checkpoints (`p1.2`) as `key`
+ * explains. Checkpoints also get a star, because their colour is lost in greyscale.
  */
 function annotatedPicture(
   run: Run,
-  names: readonly string[],
+  marked: readonly string[],
   key: string,
+  names: Names | undefined,
   cut?: Diagram['cut'],
 ): Picture {
-  const plain = single({ run }, { remarks: names.length > 0 ? [key] : [] });
+  const plain = single({ run }, { remarks: marked.length > 0 ? [key] : [], names });
   const emphasis = 'changed' as const;
   const cells = plain.cells.map(({ diagram, ...cell }) => {
     const arrows = diagram.arrows.map((it) =>
-      names.includes(it.label!) ? { ...it, emphasis } : it,
+      marked.includes(it.label!) ? { ...it, emphasis } : it,
     );
     const marks = diagram.marks.map((it) =>
-      names.includes(`p${it.at.row}.${it.text}`) ? { ...it, emphasis, text: `${it.text}*` } : it,
+      marked.includes(`p${it.at.row}.${it.text}`) ? { ...it, emphasis, text: `${it.text}*` } : it,
     );
     return { ...cell, diagram: { ...diagram, arrows, marks, cut } };
   });
@@ -152,31 +156,35 @@ function rollbackExercise(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts
   const questions = run.events.map((log, p): Question => {
     const state = pattern.states[p]![line[p]!]!;
     return {
-      text: question(`p${p}`),
+      text: (names) => question(processName(names, p)),
       choices: ['0', ...checkpointsIn(log), '-'],
       answers: [state.kind === 'present' ? '-' : String(state.checkpoint)],
     };
   });
-  const rollbackTexts = steps.map(({ process, to, reason }) =>
-    step(
-      `p${process}`,
-      pattern.states[process]![to]!.checkpoint,
-      reason.kind === 'orphan' ? run.messages[reason.message]!.label : undefined,
-    ),
-  );
-  const names = processChoices(run.events.length);
-  const rule = crash(`p${pattern.crashed[0]}`);
+  const rollbackTexts = (names: Names) =>
+    steps.map(({ process, to, reason }) =>
+      step(
+        processName(names, process),
+        pattern.states[process]![to]!.checkpoint,
+        reason.kind === 'orphan' ? run.messages[reason.message]!.label : undefined,
+      ),
+    );
+  const subject = (names: Names = DEFAULT_NAMES) => ({
+    run,
+    names: run.events.map((_, p) => processName(names, p)),
+  });
+  const rule = (names: Names) => crash(processName(names, pattern.crashed[0]!));
   return {
     given: serialiseEvents(run),
     title: texts[kind].title,
-    task: `${rule} ${texts[kind].task} ${restart}`,
-    quizTask: `${rule} ${restart}`,
-    picture: (isSolved) =>
-      isSolved ? recoveryPicture({ run, names }, recovery, false) : single({ run }),
+    task: (names) => `${rule(names)} ${texts[kind].task} ${restart}`,
+    quizTask: (names) => `${rule(names)} ${restart}`,
+    picture: (isSolved, names) =>
+      isSolved ? recoveryPicture(subject(names), recovery, false) : single({ run }, { names }),
     questions,
     // Explaining a domino effect takes more lines to write on.
     room: kind === 'dominoes' ? 4 : 1,
-    answer: rollbackTexts.join(' '),
+    answer: (names) => rollbackTexts(names).join(' '),
   };
 }
 

@@ -4,17 +4,9 @@ import type { LegendWords } from '../draw/layout/legend.js';
 import type { Size } from '../draw/layout/metrics.js';
 import type { Picture } from '../draw/model/picture.js';
 import { svg } from '../draw/render/svg.js';
-import { renamePicture } from '../report/pictures/naming.js';
-import type { Names } from '../text/names.js';
 
 /** The width of a worksheet's figures in pixels at 96 dpi. It fits both A4 and letter paper. */
 export const TEXT_WIDTH = 650;
-
-/** The names and labels used in a worksheet's diagrams. */
-export interface PictureLabels {
-  readonly naming: Names;
-  readonly legend: LegendWords;
-}
 
 export interface ScaledFigure {
   readonly figure: Figure;
@@ -54,18 +46,17 @@ const UNLIMITED = 100_000;
  * diagrams are preferred because they leave more room between the lines to draw in.
  */
 export function flexibleFigure(
-  original: Picture,
-  { naming, legend }: PictureLabels,
+  picture: Picture,
+  legend: LegendWords,
   maxHeight: number,
 ): FlexibleFigure {
-  const picture = renamePicture(original, naming);
   const full = atSize(picture, 'full', legend);
   return full.minHeight <= maxHeight ? full : atSize(picture, 'compact', legend);
 }
 
 /** A picture as SVG for a format without pages. */
-export function unpagedSvg(picture: Picture, words: PictureLabels): string {
-  const { figure, scale } = flexibleFigure(picture, words, Infinity).within(Infinity);
+export function unpagedSvg(picture: Picture, legend: LegendWords): string {
+  const { figure, scale } = flexibleFigure(picture, legend, Infinity).within(Infinity);
   return svg(figure, { scale });
 }
 

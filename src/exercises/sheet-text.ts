@@ -1,20 +1,17 @@
 import type { Picture } from '../draw/model/picture.js';
-import { renameProcesses } from '../report/pictures/naming.js';
 import { visible } from '../text/escape.js';
-import { type Names, processName } from '../text/names.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../text/names.js';
 import {
   allowsPartialCredit,
   answersOf,
   choiceWord,
   type Exercise,
+  firstInAnswers,
   formCode,
   lineLabel,
-  processChoices,
 } from './exercise.js';
 import { sumOf } from './points.js';
-import { firstInAnswers, type Prose, prose } from './prose.js';
-import type { PictureLabels } from './sheet-figure.js';
-import type { SheetTexts } from './texts/en.js';
+import { type Prose, prose, type Wording, worded } from './prose.js';
 import { coversSubject, type ExerciseName, FIRST_EDITION, type Worksheet } from './worksheet.js';
 
 /** How to print a worksheet. */
@@ -71,7 +68,7 @@ export function sheetTitle({ title, names, texts }: Worksheet): string {
 
 /** The definitions that a reader of these exercises needs. */
 export function preface(
-  { model, texts }: Worksheet,
+  { model, texts, firstInChains }: Worksheet,
   names: readonly ExerciseName[],
   { naming }: SheetStyle,
 ): readonly Prose[] {
@@ -81,16 +78,24 @@ export function preface(
   );
   const scope =
     exercisesUsingModel.length < names.length ? `${words.scope(exercisesUsingModel)} ` : '';
+  const processes = (it: Names) => [0, 1, 2].map((p) => processName(it, p));
+  const values = (it: Names) => [0, 1].map((value) => valueName(it, value));
+  const similar: Wording = (it) => words.similar(processName(it, 1));
+  const notation: Wording = (it) =>
+    words.notation(model.n, processes(it), processes({ first: firstInChains }));
+  const valence: Wording = (it) => words.valence(processName(it, 0), values(it));
+  const digits: Wording = (it) => words.digits(values(it));
   return [
     ...(exercisesUsingModel.length > 0 ? [scope + words.model(model)] : []),
-    ...(coversSubject(names, 'chain') ? [words.similar, words.notation(model.n)] : []),
-    ...(coversSubject(names, 'valence') ? [words.valence] : []),
+    ...(coversSubject(names, 'chain') ? [similar, notation] : []),
+    ...(coversSubject(names, 'valence') ? [valence] : []),
+    ...(naming?.values && coversSubject(names, 'chain', 'valence') ? [digits] : []),
   ].map((it) => prose(it, naming));
 }
 
-/** The names and labels used in a worksheet's diagrams. */
-export function pictureLabels({ texts }: Worksheet, { naming }: SheetStyle): PictureLabels {
-  return { naming: { ...naming, round: texts.round }, legend: texts.signs };
+/** The names used in a worksheet's diagrams. */
+export function namesInDiagrams({ texts }: Worksheet, { naming }: SheetStyle): Names {
+  return { ...naming, round: texts.round };
 }
 
 /** The format-independent content of one exercise. */
@@ -113,8 +118,13 @@ export interface SheetPart {
   readonly file: string | undefined;
 }
 
-export function partsOf(sheet: Worksheet, style: SheetStyle): readonly SheetPart[] {
-  return sheet.exercises.map((exercise, i) => partOf(exercise, i + 1, sheet, style));
+/** @param inText the names outside diagrams and files, if the format must escape them */
+export function partsOf(
+  sheet: Worksheet,
+  style: SheetStyle,
+  inText = style.naming,
+): readonly SheetPart[] {
+  return sheet.exercises.map((exercise, i) => partOf(exercise, i + 1, sheet, style, inText));
 }
 
 function partOf(
@@ -122,25 +132,33 @@ function partOf(
   number: number,
   sheet: Worksheet,
   style: SheetStyle,
+  inText: Names | undefined,
 ): SheetPart {
   const { texts, points, student } = sheet;
   const { isSolved } = style;
-  const named = (text: string) => prose(text, style.naming);
+  const named = (text: Wording) => prose(text, inText);
   const isOnPaper = !hasForm(exercise, sheet);
   const heading = `${number}. ${exercise.title}`;
-  const request = isOnPaper ? '' : submissionInstructions(exercise, number, sheet, style);
+  const request: Wording = (names) =>
+    isOnPaper ? '' : submissionInstructions(exercise, number, sheet, names);
   return {
     heading,
     continued: texts.head.continued(heading),
     margin: [student?.name, texts.points(points[number - 1]!)].filter(Boolean).join(' · '),
     task: named(exercise.task),
-    picture: exercise.picture?.(isSolved),
+    picture: exercise.picture?.(isSolved, namesInDiagrams(sheet, style)),
     table: tableOf(exercise),
     lines: isOnPaper && !isSolved ? exercise.questions.map(({ text }) => named(text)) : [],
     room: isSolved ? 0 : (exercise.room ?? 1),
-    words: named(isSolved ? (exercise.answer ?? answersOf(exercise.questions, texts)) : request),
-    file: isOnPaper ? undefined : answerForm(exercise, number, texts, style),
+    words: named(isSolved ? solutionOf(exercise, sheet) : request),
+    file: isOnPaper ? undefined : answerForm(exercise, number, sheet, style),
   };
+}
+
+/** The solution in words. */
+export function solutionOf({ answer, questions }: Exercise, sheet: Worksheet): Wording {
+  const { texts, firstInChains } = sheet;
+  return answer ?? ((it) => answersOf(questions, texts, it, firstInAnswers(it, firstInChains)));
 }
 
 export function tableOf({ table = [] }: Exercise): SheetPart['table'] {
@@ -152,7 +170,7 @@ function submissionInstructions(
   exercise: Exercise,
   number: number,
   sheet: Worksheet,
-  style: SheetStyle,
+  names: Names,
 ): string {
   const words = sheet.texts.handIn;
   const { chain } = exercise;
@@ -160,7 +178,7 @@ function submissionInstructions(
     ...(sheet.isPartial && allowsPartialCredit(exercise)
       ? [chain ? words.eachLink : words.eachLine]
       : []),
-    ...(chain || style.naming?.processes ? namesInFiles(sheet, style) : []),
+    ...(chain || names.processes ? namesInFiles(sheet, names) : []),
     chain ? words.chain(`answer${number}.chain`) : words.lines(`answer${number}.txt`),
     ...(chain && !chain.isSolvedByCheck ? [words.check(`answer${number}.chain`)] : []),
   ].join(' ');
@@ -171,23 +189,23 @@ function hasForm({ chain }: Exercise, { edition }: Worksheet): boolean {
   return chain !== undefined || edition > 1;
 }
 
-/** Answer files always use p0, p1 …, so a worksheet with custom names explains the mapping. */
+/** Explains what processes are called in answer files, if the text calls them something else. */
 export function namesInFiles(
-  { model, texts }: Worksheet,
-  { naming = {} }: SheetStyle,
+  { model, texts, firstInChains }: Worksheet,
+  names: Names,
 ): readonly string[] {
-  const names = processChoices(model.n);
-  const isRenamed = names.some((name, p) => name !== processName(naming, p));
-  return isRenamed ? [texts.handIn.names(names)] : [];
+  const all = (it: Names) => Array.from({ length: model.n }, (_, p) => processName(it, p));
+  const [shown, typed] = [all(names), all({ first: firstInChains })];
+  return shown.some((name, p) => name !== typed[p]) ? [texts.handIn.names(shown, typed)] : [];
 }
 
 /** The forms for all exercises on a worksheet, as one text to fill in. */
 export function wholeForm(sheet: Worksheet, style: SheetStyle): string {
-  const { texts, exercises, student } = sheet;
+  const { exercises, student } = sheet;
   const title = [frameOf(sheet, style).title, student?.name].filter(Boolean).join(': ');
   const forms = exercises.flatMap((it, i) =>
     hasForm(it, sheet)
-      ? [`# answer${i + 1}: ${it.title}\n${answerForm(it, i + 1, texts, style)}`]
+      ? [`# answer${i + 1}: ${it.title}\n${answerForm(it, i + 1, sheet, style)}`]
       : [],
   );
   return [`# (${visible(title)})\n`, ...forms].join('\n');
@@ -197,17 +215,17 @@ export function wholeForm(sheet: Worksheet, style: SheetStyle): string {
 function answerForm(
   { chain, questions, given }: Exercise,
   number: number,
-  texts: SheetTexts,
-  { isSolved, naming }: SheetStyle,
+  { texts, firstInChains }: Worksheet,
+  { isSolved, naming = DEFAULT_NAMES }: SheetStyle,
 ): string {
   if (chain) return isSolved ? chain.solution : chain.form;
-  const first = firstInAnswers(naming);
+  const first = firstInAnswers(naming, firstInChains);
   const lines = questions.map(({ text, answers, needsAll }, i) => {
     const right = (needsAll ? answers : answers.slice(0, 1)).map((it) =>
       choiceWord(it, texts, first),
     );
     const line = `${lineLabel(number, i)}: ${isSolved ? right.join(', ') : '?'}`;
-    return `${line.padEnd(20)} # ${renameProcesses(text, { first }).replace(/:$/, '')}\n`;
+    return `${line.padEnd(20)} # ${worded(text, { first }).replace(/:$/, '')}\n`;
   });
   return `${number} code: ${formCode(given, first)}\n${lines.join('')}`;
 }

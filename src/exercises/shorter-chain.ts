@@ -31,12 +31,14 @@ export const shorterChain: MakeExercise = (source) => {
       given: executionsOf([given[0]!, given.at(-1)!]),
       title: texts.shorter.title,
       task: texts.shorter.task(links, mostLinks),
-      picture: (isSolved) =>
-        isSolved ? strip(drawnSteps(model, found)) : unmarkedSteps(drawnSteps(model, given)),
+      picture: (isSolved, names) =>
+        isSolved
+          ? strip(drawnSteps(model, found), { names })
+          : unmarkedSteps(drawnSteps(model, given), names),
       questions: [],
       chain: {
-        form: formWithEnds(model, found, 0),
-        solution: chainFile(model, found),
+        form: formWithEnds(source, found, 0),
+        solution: chainFile(source, found),
         // Any valid chain between the same endpoints is accepted if it is this short.
         demands: { ...sameEnds(model, found), mostLinks },
       },

@@ -1,6 +1,7 @@
-import { picture, single } from '../draw/model/picture.js';
+import { single } from '../draw/model/picture.js';
 import type { Run } from '../events/run.js';
 import { unfold } from '../events/unfold.js';
+import { processName } from '../text/names.js';
 import { executionsOf, randomSegment } from './chain-steps.js';
 import { listQuestion, type MakeExercise, processChoices, sizeFor } from './exercise.js';
 
@@ -17,7 +18,7 @@ export const viewExercise: MakeExercise = (source) => {
   const questions = asked.flatMap((p) =>
     Array.from({ length: model.rounds }, (_, i) =>
       listQuestion(
-        texts.view.question(`p${p}`, i + 1),
+        (names) => texts.view.question(processName(names, p), i + 1),
         processChoices(model.n).toSpliced(p, 1),
         sendersTo(run, p, i + 1).map((sender) => `p${sender}`),
       ),
@@ -27,11 +28,11 @@ export const viewExercise: MakeExercise = (source) => {
     given: `${executionsOf(steps)} ${asked.join()}`,
     title: texts.view.title,
     task: texts.view.task,
-    picture: (isSolved) => {
-      const plain = single({ run, name: 'γ' });
+    picture: (isSolved, names) => {
+      const plain = single({ run, name: 'γ' }, { names });
       if (!isSolved) return plain;
-      const views = asked.flatMap((p) => single({ run, name: 'γ' }, { highlight: p }).cells);
-      return picture(plain.title, plain.description, views);
+      const views = asked.flatMap((p) => single({ run, name: 'γ' }, { highlight: p, names }).cells);
+      return { ...plain, cells: views };
     },
     questions,
   };

@@ -4,7 +4,7 @@ import { Random } from '../random.js';
 import { bivalent } from './bivalent.js';
 import { brokenRule } from './broken-rule.js';
 import type { Student } from './class/student.js';
-import type { Difficulty, Disguise, Exercise, ExerciseSource, MakeExercise } from './exercise.js';
+import type { Difficulty, Disguise, Exercise, MakeExercise } from './exercise.js';
 import { fillInWitness } from './fill-in-witness.js';
 import { lastLinks } from './last-links.js';
 import { missingExecution } from './missing-execution.js';
@@ -95,8 +95,10 @@ export interface Worksheet {
   readonly edition: number;
   readonly texts: SheetTexts;
   readonly title: string | undefined;
-  /** The number of the first process in short answers. */
-  readonly first: number;
+  /** The number of the first process in chain files. */
+  readonly firstInChains: number;
+  /** The number of the first process in the text, if it was chosen separately. */
+  readonly firstProcess: number | undefined;
   /** The variant number (from 1), if the class has several variants. */
   readonly variant?: number | undefined;
   readonly student?: Student | undefined;
@@ -110,6 +112,7 @@ export interface WorksheetOptions {
   readonly salt?: string | undefined;
   /** Repeats as needed. */
   readonly points?: readonly number[] | undefined;
+  readonly first?: number | undefined;
   readonly firstProcess?: number | undefined;
   readonly partial?: boolean | undefined;
   readonly edition?: number | undefined;
@@ -130,13 +133,13 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
     texts = en,
     edition = EDITION,
   } = options;
-  const { salt, points = [1], partial = false, title } = options;
+  const { salt, points = [1], partial = false, title, first: firstInChains = 0 } = options;
   const secret = saltedSeed(seed, salt);
   const random = new Random(secret);
   const { model } = chain;
   // A disguise permutes processes and flips inputs for a variant. This one changes nothing.
   const disguise: Disguise = (it) => it;
-  const source: ExerciseSource = { chain, model, random, difficulty, texts, disguise, edition };
+  const source = { chain, model, random, difficulty, texts, firstInChains, disguise, edition };
   const made = names.flatMap((name, i) => {
     // A revised exercise has its own random source, so the shared one advances as in edition 1.
     const original = (FIRST_EDITION[name] ?? EXERCISES[name].make)(source);
@@ -157,7 +160,8 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
     points: made.map((_, i) => points[i % points.length]!),
     isPartial: partial,
     edition,
-    first: options.firstProcess ?? 0,
+    firstInChains,
+    firstProcess: options.firstProcess,
     texts,
     title,
   };

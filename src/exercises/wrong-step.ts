@@ -32,29 +32,29 @@ export const wrongStep: MakeExercise = (source) => {
     title,
     task: task(minLinks !== undefined),
     quizTask,
-    picture: (isSolved) => {
+    picture: (isSolved, names) => {
       // `strip` draws the executions in sequence, and marks the differences between them.
-      if (isSolved) return strip(drawnSteps(model, invalidSteps));
+      if (isSolved) return strip(drawnSteps(model, invalidSteps), { names });
       const claimed = drawnSteps(model, invalidSteps).map((step, i) => ({
         ...step,
         relation:
           step.relation && ({ kind: 'similar', witness: invalidSteps[i]?.witness } as const),
       }));
-      return unmarkedSteps(claimed);
+      return unmarkedSteps(claimed, names);
     },
     questions: [
       { text, choices: invalidSteps.slice(1).map((_, i) => `${i + 1}`), answers: [`${index}`] },
     ],
     chain: {
-      form: chainFile(model, invalidSteps),
-      solution: chainFile(model, renameSteps(validSteps)),
+      form: chainFile(source, invalidSteps),
+      solution: chainFile(source, renameSteps(validSteps)),
       // The repaired chain must keep its endpoints and, after edition 1, must not be shorter.
       demands: { ...sameEnds(model, invalidSteps), links: minLinks },
       isSolvedByCheck: true,
     },
     // Leave three lines to write the explanation on.
     room: 3,
-    answer: `${answer(index)} ${texts.noWitness(witness!, compared)}`,
+    answer: (names) => `${answer(index)} ${texts.noWitness(witness!, compared, names)}`,
   };
 };
 

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { DIFFICULTIES } from '../../src/exercises/exercise.js';
 import { sheetAssignment } from '../../src/exercises/grading/sheet-assignment.js';
+import { worded } from '../../src/exercises/prose.js';
 import { type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
 import { bytesOf } from '../../src/input/bytes.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
@@ -32,7 +33,7 @@ function exerciseOf(name: ExerciseName, seed: number, chain = textbook(SMALL), s
   const { model } = chain;
   return {
     model,
-    task: exercise.task,
+    task: worded(exercise.task, {}),
     form: exercise.chain.form,
     solution: exercise.chain.solution.split('\n').slice(3).filter(Boolean).map(executionIn),
     isRight: async (answer: string) =>
@@ -88,7 +89,7 @@ law([anySeed, fc.constantFrom(...DIFFICULTIES)])(
   'the "shorter" exercise rejects a chain that exceeds the allowed number of links',
   async (seed, size) => {
     const exercise = exerciseOf('shorter', seed, textbook(SMALL), size)!;
-    const [, links, most] = /(\d+) links\..*at most (\d+) link/.exec(exercise.task)!;
+    const [, links, most] = /(\d+) links\..*at most (\d+) link/.exec(worded(exercise.task, {}))!;
     const { solution, isRightChain } = exercise;
     expect(solution.length - 1).toBe(Number(most));
     const longer = Array.from({ length: Number(links) - Number(most) }, () => solution[0]!);

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { bivalent, DECISION_RULES } from '../../src/exercises/bivalent.js';
 import { DIFFICULTIES, type ExerciseSource } from '../../src/exercises/exercise.js';
 import { choicesIn } from '../../src/exercises/grading/mark-form.js';
+import { worded } from '../../src/exercises/prose.js';
 import { en } from '../../src/exercises/texts/en.js';
 import { faultyIn } from '../../src/lower-bound/failures/omissions.js';
 import { Random } from '../../src/random.js';
@@ -28,7 +29,7 @@ function described(task: string, n: number) {
     orders.flatMap((order) =>
       [0, 1]
         .filter((value) =>
-          task.includes(`process decides ${words(value, order.map(named))}. Is each`),
+          task.includes(`process decides ${words(value, order.map(named), {})}. Is each`),
         )
         .map((value) => ({ name: name as 'first', bias: { value, process: order[0]! } })),
     ),
@@ -56,10 +57,10 @@ slowTest.each([
   const rules = new Set<string>();
   for (let seed = 0; seed < seeds; seed++) {
     const { task, questions } = exerciseOf(n, f, seed);
-    const simulator = new Simulator(described(task, n) as Algorithm, model);
+    const simulator = new Simulator(described(worded(task, {}), n) as Algorithm, model);
     rules.add(simulator.algorithm.name);
     for (const { text, answers } of questions) {
-      const inputs = [...text.replace(/\D/g, '')].map(Number);
+      const inputs = [...worded(text, {}).replace(/\D/g, '')].map(Number);
       const decided = [...adversaryOf(model).all!.after({ inputs, crashes: [] }, 0)].flatMap(
         (it) => {
           const trial = simulator.run(it);

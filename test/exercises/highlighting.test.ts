@@ -4,6 +4,7 @@ import type { Item } from '../../src/draw/layout/figure.js';
 import { layOutPicture } from '../../src/draw/layout/lay-out-picture.js';
 import type { Picture } from '../../src/draw/model/picture.js';
 import { DIFFICULTIES } from '../../src/exercises/exercise.js';
+import { worded } from '../../src/exercises/prose.js';
 import { EXERCISE_NAMES, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { law } from '../law.js';
@@ -72,7 +73,7 @@ test.each(['orphans', 'useless', 'view'] as const)(
         .map((it) => `p${it.at.row}.${it.text![0]}`),
       ...rows.filter((it) => it.emphasis === 'lit').map((it) => `p${it.process}`),
     ]);
-    const asked = questions.flatMap((it) => /p\d/.exec(it.text)?.[0] ?? it.answers);
+    const asked = questions.flatMap((it) => /p\d/.exec(worded(it.text, {}))?.[0] ?? it.answers);
     expect(new Set(marked)).toEqual(new Set(asked));
   },
 );

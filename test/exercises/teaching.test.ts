@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DIFFICULTIES, type Difficulty } from '../../src/exercises/exercise.js';
+import { worded } from '../../src/exercises/prose.js';
 import { dominoRun } from '../../src/exercises/recovery.js';
 import { EXERCISE_NAMES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
@@ -41,7 +42,7 @@ always('"proposals" expects the highest-ballot values, and a no-op in a gap', (s
 always('"chosen" expects yes only for highest-ballot values, and no for others', (seed, level) => {
   const { table, questions } = exercise('chosen', seed, level);
   const answers = highest(table).map((it, i) =>
-    questions[i]!.text.endsWith(` ${it}:`) ? 'yes' : 'no',
+    worded(questions[i]!.text, {}).endsWith(` ${it}:`) ? 'yes' : 'no',
   );
   expect(questions.flatMap((it) => it.answers)).toEqual(answers);
   expect(new Set(answers).size).toBe(2);
@@ -107,7 +108,7 @@ always('the "too-big" exercise expects exactly the senders whose messages differ
 test.each(EXERCISE_NAMES)('the easy and hard versions of exercise %s differ', (name) => {
   const [easy, , hard] = DIFFICULTIES.map((level) => {
     const { given, task, questions } = exercise(name, 1, level);
-    return [given, task, questions.length];
+    return [given, worded(task, {}), questions.length];
   });
   expect(easy).not.toEqual(hard);
 });

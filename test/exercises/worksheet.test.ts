@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { worded } from '../../src/exercises/prose.js';
 import { checkDigits } from '../../src/exercises/salted-seed.js';
 import { worksheet } from '../../src/exercises/worksheet.js';
 import { Checker } from '../../src/kernel/chain/checker.js';
@@ -43,7 +44,7 @@ law([anySheet])(
     const { form } = chain!;
     const verdict = judged(form, model);
     if (verdict.kind !== 'rejected') throw new Error(`this holds:\n${form}`);
-    expect(answer).toContain(`link ${verdict.index},`);
+    expect(worded(answer!, {})).toContain(`link ${verdict.index},`);
     const lines = form.split('\n');
     const rest = [
       ...lines.slice(0, 3),

@@ -13,6 +13,7 @@ import { timeLimit } from '../../isolation/stopwatch.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import { runCommand } from '../../report/refute/reproduce.js';
+import type { Names } from '../../text/names.js';
 import type { Context, ScratchSpace } from '../framework/context.js';
 import { checkPython, checkRules, pythonVersion } from './preflight.js';
 
@@ -27,6 +28,7 @@ interface TestCase {
   readonly program: StudentProgram;
   readonly part: AlgorithmTask;
   readonly test: AlgorithmTest;
+  readonly names: Names;
 }
 
 /** A run, and the temporary folder that its messages mention. */
@@ -46,6 +48,7 @@ export class Tester {
     readonly scratch: ScratchSpace,
     readonly sheet: string,
     readonly python: string | undefined,
+    readonly names: Names,
   ) {}
 
   /** @throws CommandError if the instructor's rules cannot be used for a part's tests */
@@ -60,7 +63,7 @@ export class Tester {
     // Undefined until a run reveals them. They do not matter if one algorithm was chosen by name.
     let others: readonly string[] | undefined = program.choice === undefined ? undefined : [];
     for (const test of part.tests) {
-      const testCase = { program, part, test };
+      const testCase = { program, part, test, names: this.names };
       const first = await this.#jobs.shared(() => this.#search(testCase));
       const fault = faultOf(first);
       // The file has several algorithms and no default, so there is nothing to test.
@@ -188,7 +191,7 @@ function referenceOf({ main, choice }: StudentProgram): string {
 }
 
 function resultIn(
-  { program, part, test }: TestCase,
+  { program, part, test, names }: TestCase,
   { run, directory }: RunInFolder,
   { isRepeated = false } = {},
 ): TestResult {
@@ -197,8 +200,14 @@ function resultIn(
     directory,
     isPython: program.main.endsWith('.py'),
     isRepeated,
+    names,
     again: (reproduction, more) =>
-      runCommand(referenceOf(program), reproduction, 'posix', { ...flags, ...more }),
+      runCommand(referenceOf(program), reproduction, 'posix', {
+        ...flags,
+        ...more,
+        // A piped execution comes from JSON, which counts from 0.
+        first: more?.isPiped ? 0 : names.first,
+      }),
   });
 }
 

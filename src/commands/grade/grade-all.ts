@@ -2,6 +2,7 @@ import { dirname, join } from 'node:path';
 import { type Assignment, isAlgorithmTask } from '../../exercises/grading/assignment.js';
 import type { Gradebook } from '../../exercises/grading/grade.js';
 import { type ClassSubmissions, gradeClass } from '../../exercises/grading/grade-class.js';
+import type { Names } from '../../text/names.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { needsShell } from '../framework/host.js';
@@ -10,6 +11,8 @@ import { perform } from '../framework/perform.js';
 interface RunOptions {
   /** The path of the assignment file. */
   readonly sheet: string;
+  /** The names in counterexamples. */
+  readonly names: Names;
   readonly trust?: true | undefined;
   readonly python?: string | undefined;
 }
@@ -22,7 +25,7 @@ export async function gradeAll(
   context: Context,
   assignment: Assignment,
   submissions: ClassSubmissions,
-  { sheet, trust, python }: RunOptions,
+  { sheet, trust, python, names }: RunOptions,
 ): Promise<Gradebook> {
   const task: { doing: string; unit: string; total?: number } = {
     doing: 'graded',
@@ -44,7 +47,7 @@ export async function gradeAll(
   const scratch = await context.scratch?.();
   if (scratch === undefined) throw needsShell('grading algorithms');
   const { Tester } = await import('./algorithm-tester.js');
-  const tester = new Tester(context, scratch, sheet, python);
+  const tester = new Tester(context, scratch, sheet, python, names);
   const running = new Set<Promise<unknown>>();
   // After Ctrl-C, the programs must be stopped and their copies deleted.
   const release = context.holdInterrupts();

@@ -41,6 +41,7 @@ export interface SheetChoice extends Partial<ModelOptions> {
   readonly variants?: number | undefined;
   readonly title?: string | undefined;
   readonly language?: keyof typeof LANGUAGES | undefined;
+  readonly first?: number | undefined;
   readonly firstProcess?: number | undefined;
   readonly edition?: number | undefined;
 }

@@ -4,7 +4,7 @@ import { latex } from '../../exercises/latex.js';
 import { fenced, markdown } from '../../exercises/markdown.js';
 import { moodle } from '../../exercises/moodle.js';
 import { unpagedSvg } from '../../exercises/sheet-figure.js';
-import { pictureLabels, type SheetStyle, wholeForm } from '../../exercises/sheet-text.js';
+import { type SheetStyle, wholeForm } from '../../exercises/sheet-text.js';
 import type { Worksheet } from '../../exercises/worksheet.js';
 import { renderPicture } from '../../report/pictures/render.js';
 import type { Reply } from '../framework/declaration.js';
@@ -52,14 +52,14 @@ function markdownFiles(
   style: SheetStyle,
   output: string,
 ): { readonly text: string; readonly pictures: ReadonlyMap<string, string> } {
-  const inPictures = pictureLabels(sheets[0]!, style);
+  const legend = sheets[0]!.texts.signs;
   const pictures = new Map<string, string>();
   const texts = sheets.map((sheet) =>
     markdown(sheet, style, (picture, exercise) => {
-      if (output === '-') return fenced(renderPicture(picture, { format: 'text', ...inPictures }));
+      if (output === '-') return fenced(renderPicture(picture, { format: 'text', legend }));
       const number = sheet.variant ? `${sheet.variant}-${exercise}` : exercise;
       const file = `${basename(output, extname(output))}-${number}.svg`;
-      pictures.set(join(dirname(output), file), unpagedSvg(picture, inPictures));
+      pictures.set(join(dirname(output), file), unpagedSvg(picture, legend));
       return `![exercise ${exercise}](${encodeURI(file)})`;
     }),
   );

@@ -1,12 +1,12 @@
 import { CODES } from '../../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
-import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { quotedNamed } from '../../lower-bound/chain/notation.js';
 import { failuresName } from '../../lower-bound/failures/adversary.js';
-import { valueNamesOf } from '../../lower-bound/problem/describe.js';
+import { namesFor, valueNamesOf } from '../../lower-bound/problem/describe.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
-import { diagnose } from '../../refute/algorithm/diagnose.js';
+import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
-import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
+import { brokenProperty, explainUncounted, violationClause } from '../../refute/explanation.js';
 import type { NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
 import { render } from '../../report/pictures/render.js';
 import { assumptionSentences } from '../../report/refute/assumptions.js';
@@ -17,6 +17,7 @@ import { type Reproduction, reproduceLine, reproductionOf } from '../../report/r
 import { PLAIN } from '../../report/style.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
+import type { Names } from '../../text/names.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
 import type { TestResult } from '../grading/grade.js';
 import { type Evidence, evidenceOf, type RunContext, type TestRun } from './evidence.js';
@@ -25,6 +26,7 @@ import { REVIEW_REASONS, reviewOf } from './review-reasons.js';
 /** Where a program was run, and the command line that repeats one of its executions. */
 export interface TestContext extends RunContext {
   readonly directory: string;
+  readonly names: Names;
   readonly again: (
     reproduction: Reproduction,
     flags?: { isPiped: boolean; isTraced: true },
@@ -43,7 +45,7 @@ export function resultOf(test: AlgorithmTest, run: TestRun, context: TestContext
   const note =
     'uncounted' in run &&
     run.uncounted &&
-    explainUncounted(run.uncounted, 0, valueNamesOf(run.model));
+    explainUncounted(run.uncounted, context.names.first, valueNamesOf(run.model));
   const result = {
     title: `n=${n}, f=${f}, ${failuresName(test.setting)}`,
     weight: test.weight,
@@ -97,7 +99,7 @@ function explanationOf(
 function explainCounterexample(
   { setting }: AlgorithmTest,
   refuted: Refuted,
-  { again }: TestContext,
+  { again, names }: TestContext,
 ): Explanation {
   const { tested: _tested, suggestions = [], ...rest } = refuted;
   const shown = { ...rest, suggestions: suggestions.filter((it) => CODE_SUGGESTIONS.includes(it)) };
@@ -106,14 +108,17 @@ function explainCounterexample(
   const command = (found: Refuted, isPiped: boolean): string =>
     again(reproductionOf(setting, found), { isPiped, isTraced: true });
   const violates = `violates ${brokenProperty(violation)}`;
-  const how = explainViolation(counterexample, 0, valueNamesOf(refuted.model));
+  const how = violationClause(counterexample, namesFor(refuted.model, names));
   const message = `the algorithm ${violates}: ${how}`;
   // Without `sent`, the execution is too large to draw.
-  const picture = refuted.sent && executionFigure({ ...refuted, outcome, violation });
+  const picture = refuted.sent && executionFigure({ ...refuted, outcome, violation }, { names });
   return {
     diagnostic: diagnosticOf('algorithm.refuted', undefined, message),
-    failure: `${violates} in ${quotedExecution(outcome.execution)}`,
-    report: renderJudgement(shown, PLAIN, { remark: (found) => reproduceLine(command, found) }),
+    failure: `${violates} in ${quotedNamed(outcome.execution, names)}`,
+    report: renderJudgement(shown, PLAIN, {
+      names,
+      remark: (found) => reproduceLine(command, found),
+    }),
     figure: picture && { title: picture.title, svg: render(picture, { format: 'svg' }) },
   };
 }
@@ -124,13 +129,13 @@ const CODE_SUGGESTIONS: Refuted['suggestions'] & {} = ['own-message', 'empty-sig
 function explainFault(
   { setting }: AlgorithmTest,
   fault: AlgorithmFault,
-  { directory, again }: TestContext,
+  { directory, again, names: { first = 0 } }: TestContext,
 ): Explanation {
   const { details = [], ...bare } = fault;
-  const { code, message, hint } = diagnose(bare);
+  const { code, message, hint } = diagnoseNumbered(bare, first);
   const isThrown = code === 'algorithm.threw';
   const report = isThrown
-    ? (faultDiagnostic(fault, setting, directory, again).hint ?? '').split('\n')
+    ? (faultDiagnostic(fault, setting, directory, again, first).hint ?? '').split('\n')
     : details;
   const advice = KEEPS_USUAL_HINT.includes(fault.code) ? hint : STUDENT_HINTS[fault.code];
   return withoutFolder(directory, {

@@ -31,7 +31,7 @@ export function* variantsOf(
   count: number,
   { salt, difficulty = 'medium' }: WorksheetOptions,
 ): Work<SheetVariants> {
-  const { model, names, texts, seed } = first;
+  const { model, names, texts, seed, firstInChains } = first;
   const taken = new Map(names.map((name) => [name, new Set<string>()]));
   for (const [i, name] of names.entries()) taken.get(name)!.add(first.exercises[i]!.given);
   const shared = new Set<ExerciseName>();
@@ -40,7 +40,7 @@ export function* variantsOf(
     const exercises = names.map((name, i) => {
       const random = new Random(saltedSeed(seed, `${salt ?? ''} ${variant} ${i}`));
       const disguise = randomDisguise(model.n, random);
-      const source = { chain, model, random, difficulty, texts, disguise };
+      const source = { chain, model, random, difficulty, texts, firstInChains, disguise };
       const fresh = newExercise(name, source, taken.get(name)!);
       if (fresh) return fresh;
       // A second pass through the same exercises spreads them evenly.

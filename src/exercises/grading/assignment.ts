@@ -44,10 +44,10 @@ export interface ChainTask extends AnyPart {
 export interface FormTask extends AnyPart {
   /** The exercise number, which starts each line. */
   readonly number: number;
-  /** Printed on the form to identify the worksheet it belongs to. */
-  readonly code: string;
-  /** The number of the first process. */
-  readonly first: number;
+  /** The code that identifies the form, if it numbers processes from 0 and from 1. */
+  readonly codes: readonly string[];
+  /** The number of the first process. If it is undefined, the form's code decides. */
+  readonly first: number | undefined;
   readonly questions: readonly Question[];
   readonly texts: SheetTexts;
 }

@@ -3,17 +3,23 @@ import { bytesOf } from '../../input/bytes.js';
 import { openInput } from '../../input/input.js';
 import type { Reading } from '../../input/reading.js';
 import { similarity } from '../../kernel/chain/similarity.js';
+import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ChainFault, FaultyChain } from '../../lower-bound/chain/chain-judge.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import { claimOf } from '../../lower-bound/chain/demands.js';
 import { explainFaults } from '../../lower-bound/chain/explain-fault.js';
 import { plainNotation } from '../../lower-bound/chain/format/markup.js';
 import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink } from '../../lower-bound/chain/format/result.js';
-import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';
+import {
+  briefExecution,
+  formatExecution,
+  parseExecution,
+} from '../../lower-bound/chain/notation.js';
 import { hasSameMessages, isSame } from '../../lower-bound/chain/same-execution.js';
-import { exerciseConclusion, ONLY_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
+import { conclusion, ONLY_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { count } from '../../text/count.js';
 import type { Attempt } from '../submissions/attempt.js';
 import { MAX_TEXT_LENGTH } from '../submissions/sections.js';
@@ -45,7 +51,7 @@ export async function markChain(
       status: 'right',
       faults: () => [],
       tally: { unit: 'links', right: links, of: links },
-      proven: exerciseConclusion(checkResult.verdict),
+      proven: provenBy(checkResult.verdict, reading.first),
       content: contentHash(text),
     };
   }
@@ -68,6 +74,14 @@ export async function markChain(
       ? undefined
       : contentHash(text),
   };
+}
+
+/** What a valid chain proves. An exercise may ask for only part of the lower bound. */
+function provenBy(chain: Accepted, first: number): readonly string[] {
+  const { model, links, start, end } = chain;
+  if (claimOf(model, start, end) === 'bound') return conclusion(chain, { first });
+  const ends = `from ${briefExecution(start, first)} to ${briefExecution(end, first)}`;
+  return [`a valid chain of ${count(links, 'link')} ${ends}.`];
 }
 
 const WHICH_VALIDITY = {
@@ -107,7 +121,9 @@ function isUnreadable({ faults }: FaultyChain, text: string): boolean {
 function isUnfilled(line: string): boolean {
   const plain = plainNotation(line).trim();
   const [, witness, rest = ''] = /^[>\s]*~p(\?|\d+)\s+(.*)$/i.exec(plain) ?? [];
-  return rest === '?' || (witness === '?' && parseExecution(rest).kind === 'parsed');
+  const isExecution = (first: number) =>
+    parseExecution(rest, 0, undefined, first).kind === 'parsed';
+  return rest === '?' || (witness === '?' && [0, 1].some(isExecution));
 }
 
 /** Undefined represents a line that is not an execution. */

@@ -3,10 +3,17 @@ import { once } from '../../collections/lazy.js';
 import { type Diagnostic, diagnosticOf, type Position } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
 import type { Hints } from '../../lower-bound/chain/explain-fault.js';
-import { renameProcesses } from '../../report/pictures/naming.js';
 import { quote } from '../../text/json.js';
 import { normalizeLine } from '../../text/lookalike.js';
-import { answerText, isCorrectAnswer, lineLabel, type Question, shiftChoice } from '../exercise.js';
+import {
+  answerText,
+  choiceWord,
+  isCorrectAnswer,
+  lineLabel,
+  type Question,
+  shiftChoice,
+} from '../exercise.js';
+import { worded } from '../prose.js';
 import { FORM_LINE, isProse, MAX_TEXT_LENGTH } from '../submissions/sections.js';
 import { LANGUAGES } from '../texts/languages.js';
 import type { FormTask } from './assignment.js';
@@ -21,11 +28,11 @@ interface Entry {
 
 /**
  * Grades a short-answer form, which has a line such as `3a: p1` for each question, and a code that
- * identifies the worksheet. A line that cannot be interpreted gives the form the status `open`,
- * which leaves it for manual review.
+ * identifies the worksheet and its numbering. A line that cannot be interpreted gives the form the
+ * status `open`, which leaves it for manual review.
  */
 export function markForm(text: string, part: FormTask, reading: Reading): Marking {
-  const { number, code, questions } = part;
+  const { number, codes } = part;
   if (text.length > MAX_TEXT_LENGTH)
     return simpleMarking(
       'open',
@@ -35,8 +42,30 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
   const entries = entriesIn(text, number, reading);
   if (entries.size === 0)
     return simpleMarking('open', 'answer.unclear', `expected a line such as "${number}a: …"`);
-  const wrongCode = entries.get(`${number}code`)?.find((it) => it.written !== code);
   const mayBeElsewhere = once(() => hasProse(text));
+  const markFrom = (first: number) => markLines(entries, { ...part, first }, mayBeElsewhere);
+  const code = entries.get(`${number}code`)?.[0]?.written;
+  const first = part.first ?? [0, 1].find((it) => codes[it] === code);
+  if (first !== undefined) return markFrom(first);
+  const [fromZero, fromOne] = [markFrom(0), markFrom(1)];
+  if (code !== undefined || fromZero.share === fromOne.share) return fromOne;
+  return simpleMarking('open', 'answer.unclear', UNKNOWN_NUMBERING);
+}
+
+const UNKNOWN_NUMBERING =
+  'the form has no code line, so its numbering is unknown; grade with --first-process 1 if the ' +
+  'worksheet starts at p1, or with --first-process 0 if it starts at p0';
+
+type NumberedForm = FormTask & { readonly first: number };
+
+function markLines(
+  entries: ReadonlyMap<string, readonly Entry[]>,
+  part: NumberedForm,
+  mayBeElsewhere: () => boolean,
+): Marking {
+  const { number, questions } = part;
+  const code = part.codes[part.first];
+  const wrongCode = entries.get(`${number}code`)?.find((it) => it.written !== code);
   const lines = questions.map((question, i) => {
     const label = lineLabel(number, i);
     return {
@@ -110,7 +139,7 @@ function lineOf(
 ): Line {
   const filled = entries.filter((it) => it.written !== '');
   if (filled.length === 0) {
-    const printed = renameProcesses(question.text, { first });
+    const printed = worded(question.text, { first });
     const hasRemark = entries.some((it) => !isPrintedQuestion(it.comment.trim(), printed));
     return { entry: entries[0], named: mayBeElsewhere() || hasRemark ? undefined : [] };
   }
@@ -134,12 +163,12 @@ function isPrintedQuestion(comment: string, text: string): boolean {
  */
 function faultOf(
   { question, label, entry, named }: Line & { readonly question: Question; readonly label: string },
-  { texts, first }: FormTask,
+  { texts, first }: NumberedForm,
   hints: Hints,
 ): Diagnostic {
   const { wrong, blank, unclear, solution, elsewhere } = texts.feedback;
-  const answer = solution(answerText(question, texts, first));
-  const reason = question.reason ? `. ${renameProcesses(question.reason, { first })}` : '';
+  const answer = solution(answerText(question, texts, (it) => choiceWord(it, texts, first)));
+  const reason = question.reason ? `. ${worded(question.reason, { first })}` : '';
   const questionHint = hints === 'few' && named?.length ? question.hint : undefined;
   const hint = hints === 'all' ? answer + reason : questionHint;
   const message = entry?.written
@@ -177,7 +206,7 @@ export function choicesIn(
     .filter((it) => !FILLER_WORDS.has(it));
   const named = words.map((it) => choiceOf(shiftChoice(it, -first), choices));
   if (named.length === 0 || !named.every((it) => it !== undefined)) return undefined;
-  // Names both `0-valent` and `1-valent`, for example, means `bivalent`.
+  // Naming both `0-valent` and `1-valent`, for example, means `bivalent`.
   const isBoth = both !== undefined && choices.every((it) => it === both || named.includes(it));
   return isBoth ? [both] : [...new Set(named)].sort();
 }

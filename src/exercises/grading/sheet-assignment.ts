@@ -10,7 +10,10 @@ export function sheetAssignment(...sheets: readonly Worksheet[]): Assignment {
   return { title, parts: variants[0]!, variants, hints: 'few', texts };
 }
 
-function partsOf({ exercises, points, isPartial, texts, first }: Worksheet): readonly Part[] {
+function partsOf(sheet: Worksheet): readonly Part[] {
+  const { exercises, points, isPartial, texts, firstProcess, firstInChains } = sheet;
+  // Up to version 1.3, `grade --first 1` applied only to chains, so it does not settle this.
+  const first = firstProcess ?? (firstInChains === 0 ? 0 : undefined);
   return exercises.map((exercise, i) => {
     const { chain, questions, given } = exercise;
     const part = {
@@ -18,9 +21,10 @@ function partsOf({ exercises, points, isPartial, texts, first }: Worksheet): rea
       points: points[i]!,
       isPartial: isPartial && allowsPartialCredit(exercise),
     };
+    const codes = [0, 1].map((it) => formCode(given, it));
     return chain
       ? { ...part, demands: chain.demands }
-      : { ...part, number: i + 1, code: formCode(given, first), first, questions, texts };
+      : { ...part, number: i + 1, codes, first, questions, texts };
   });
 }
 

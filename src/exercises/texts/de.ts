@@ -1,5 +1,6 @@
 import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import { count, plural } from '../../text/count.js';
+import { type Names, processName, valueName } from '../../text/names.js';
 import type { SheetTexts } from './en.js';
 
 export const de: SheetTexts = {
@@ -56,20 +57,23 @@ export const de: SheetTexts = {
       'einer Runde sendet jeder Prozess jedem anderen eine Nachricht. Stürzt ein Prozess in ' +
       'einer Runde ab, so sendet er in ihr womöglich nur einen Teil seiner Nachrichten und ' +
       'danach keine mehr.',
-    similar:
-      'Zwei Ausführungen sind für p1 ähnlich, α ~p1 β, wenn p1 in beiden korrekt ist und ' +
+    similar: (p) =>
+      `Zwei Ausführungen sind für ${p} ähnlich, α ~${p} β, wenn ${p} in beiden korrekt ist und ` +
       'dasselbe sieht: Er hat dieselbe Eingabe, hört in jeder Runde dieselben Prozesse und ' +
-      'erfährt von ihnen dasselbe. Dann ist p1 ein Zeuge dieses Schritts. Für die anderen ' +
+      `erfährt von ihnen dasselbe. Dann ist ${p} ein Zeuge dieses Schritts. Für die anderen ` +
       'Prozesse gilt das entsprechend.',
-    notation: (n) =>
-      `In einer Datei steht \`${'1'.padEnd(n, '0')} p0@1-p2\` für die Ausführung mit diesen ` +
-      'Eingaben, in der p0 in Runde 1 abstürzt und alle außer p2 erreicht. Bei `p0@1:p2` ' +
-      'erreicht er nur p2, bei `p0@1` niemanden. Beginnt eine Zeile mit `~p1`, so ist p1 der ' +
-      'Zeuge des Schritts von der vorigen Zeile zu dieser.',
-    valence:
+    notation: (n, [p, q, r], [a, b, c]) =>
+      `In einer Datei steht \`${'1'.padEnd(n, '0')} ${a}@1-${c}\` für die Ausführung mit diesen ` +
+      `Eingaben, in der ${p} in Runde 1 abstürzt und alle außer ${r} erreicht. Bei ` +
+      `\`${a}@1:${c}\` erreicht er nur ${r}, bei \`${a}@1\` niemanden. Beginnt eine Zeile mit ` +
+      `\`~${b}\`, so ist ${q} der Zeuge des Schritts von der vorigen Zeile zu dieser.`,
+    valence: (first, [zero, one]) =>
       'Eine Anfangskonfiguration wird als Folge ihrer Eingaben geschrieben, beginnend mit der ' +
-      'von p0. Sie ist 0-valent, wenn die korrekten Prozesse von ihr aus in jeder Ausführung 0 ' +
-      'entscheiden, 1-valent, wenn sie immer 1 entscheiden, und bivalent, wenn beides möglich ist.',
+      `von ${first}. Sie ist 0-valent, wenn die korrekten Prozesse von ihr aus in jeder ` +
+      `Ausführung ${zero} entscheiden, 1-valent, wenn sie immer ${one} entscheiden, und ` +
+      'bivalent, wenn beides möglich ist.',
+    digits: ([zero, one]) =>
+      `Eingaben werden als Ziffern geschrieben: \`0\` für ${zero} und \`1\` für ${one}.`,
   },
   round: 'Runde',
   signs: {
@@ -105,13 +109,14 @@ export const de: SheetTexts = {
     lines: (file) =>
       `Kopieren Sie zur Abgabe diese Vorlage in eine Datei \`${file}\` und ersetzen Sie das ` +
       '`?` nach jedem Doppelpunkt.',
-    names: (names) => `In der Datei steht ${names.map((it) => `\`${it}\` für ${it}`).join(', ')}.`,
+    names: (shown, typed) =>
+      `In der Datei steht ${shown.map((it, p) => `\`${typed[p]}\` für ${it}`).join(', ')}.`,
     eachLink: 'Jeder richtige Schritt gibt Teilpunkte.',
     eachLine: 'Jede richtige Zeile gibt Teilpunkte.',
   },
   example: 'Zum Beispiel diese Kette.',
   undrawn: 'Was gegeben ist, steht nur in der Vorlage unten: Zeichnen Sie es zuerst.',
-  noWitness: (p, all) => `p${p} ${reasonText(all[p]!)}.`,
+  noWitness: (p, all, names) => `${processName(names, p)} ${reasonText(all[p]!, names)}.`,
   witness: {
     title: 'Wer merkt nichts?',
     task:
@@ -213,11 +218,12 @@ export const de: SheetTexts = {
   },
   useless: {
     title: 'Welche Checkpoints sind nutzlos?',
-    task:
+    task: (checkpoint, process) =>
       'Ein Checkpoint ist nutzlos, wenn er in keiner konsistenten Menge von Checkpoints liegt. ' +
       'Eine solche Menge enthält von jedem Prozess einen Checkpoint, und keine Nachricht wird ' +
       'vor ihr empfangen, aber erst nach ihr gesendet. Auch Anfangs- und Endzustand eines ' +
-      'Prozesses zählen als Checkpoints. `p1.2` ist der zweite Checkpoint von p1.',
+      'Prozesses zählen als Checkpoints. ' +
+      `\`${checkpoint}\` ist der zweite Checkpoint von ${process}.`,
     question: 'Die nutzlosen Checkpoints:',
     key: 'Nutzlose Checkpoints sind mit * markiert.',
   },
@@ -272,7 +278,8 @@ export const de: SheetTexts = {
       'Sind die folgenden Anfangskonfigurationen jeweils `0-valent`, `1-valent` oder `bivalent`?',
     rules: {
       extreme: (value) => `die ${value ? 'größte' : 'kleinste'} Eingabe, die er kennt`,
-      majority: (value) => `die häufigste ihm bekannte Eingabe, bei Gleichstand für ${value}`,
+      majority: (value, _, names) =>
+        `die häufigste ihm bekannte Eingabe, bei Gleichstand für ${valueName(names, value)}`,
       first: (_, order) => `die erste ihm bekannte Eingabe in der Reihenfolge ${order.join(', ')}`,
       leader: (value, [leader]) =>
         `die Eingabe von ${leader}, falls er sie kennt, und sonst für die ` +
@@ -280,9 +287,9 @@ export const de: SheetTexts = {
       chair: (_, order) =>
         'die häufigste ihm bekannte Eingabe. Bei Gleichstand wählt er die erste ihm bekannte ' +
         `Eingabe in der Reihenfolge ${order.join(', ')}`,
-      deputies: (value, [leader]) =>
+      deputies: (value, [leader], names) =>
         `die Eingabe von ${leader}, falls er sie kennt. Sonst wählt er die häufigste ihm ` +
-        `bekannte Eingabe, bei Gleichstand ${value}`,
+        `bekannte Eingabe, bei Gleichstand ${valueName(names, value)}`,
     },
     question: (inputs) => `Eingaben ${inputs}:`,
     hint: (f) =>
@@ -291,9 +298,9 @@ export const de: SheetTexts = {
     method: (f) =>
       'In mindestens einer Runde stürzt niemand ab, also kennen am Ende alle korrekten Prozesse ' +
       `dieselben Eingaben. Abstürze können bis zu ${count(f, 'Eingabe', 'Eingaben')} verbergen.`,
-    isBivalent: (inputs, value, silent) =>
-      `${inputs} ist bivalent: Ohne Absturz wird ${value} entschieden, aber ${1 - value}, wenn ` +
-      `${silent.join(', ').replace(/, (?=\w+$)/, ' und ')} vor dem ersten Senden ` +
+    isBivalent: (inputs, [usual, other], silent) =>
+      `${inputs} ist bivalent: Ohne Absturz wird ${usual} entschieden, aber ${other}, wenn ` +
+      `${new Intl.ListFormat('de').format(silent)} vor dem ersten Senden ` +
       `${plural(silent.length, 'abstürzt', 'abstürzen')}.`,
     isUnivalent: (inputs, value, f) =>
       `${inputs} ist ${value}-valent: Die Entscheidung bleibt gleich, auch wenn ` +
@@ -348,12 +355,12 @@ const SIDES = {
   both: 'in beiden Ausführungen',
 };
 
-function reasonText({ faulty, difference }: ProcessComparison): string {
+function reasonText({ faulty, difference }: ProcessComparison, names: Names): string {
   if (faulty) return `stürzt ${SIDES[faulty]} ab`;
   if (difference === undefined) return 'sieht in beiden dasselbe';
   const { cause, round } = difference;
   if (cause.kind === 'input') return 'hat verschiedene Eingaben';
   return cause.kind === 'only'
-    ? `hört p${cause.sender} in Runde ${round} nur ${SIDES[cause.side]}`
-    : `erfährt in Runde ${round} von p${cause.sender} einen Unterschied`;
+    ? `hört ${processName(names, cause.sender)} in Runde ${round} nur ${SIDES[cause.side]}`
+    : `erfährt in Runde ${round} von ${processName(names, cause.sender)} einen Unterschied`;
 }

@@ -2,9 +2,10 @@ import type { LegendWords } from '../../draw/layout/legend.js';
 import type { Code } from '../../input/codes.js';
 import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Model } from '../../kernel/model/model.js';
-import { explainStanding, standingText } from '../../lower-bound/chain/explain-difference.js';
+import { sideName, standingText } from '../../lower-bound/chain/explain-difference.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { type Names, processName, valueName } from '../../text/names.js';
 
 /**
  * All student-facing text in one language. In tasks, tables and solutions, backticks enclose what
@@ -71,19 +72,22 @@ export const en = {
       `${count(f, 'crash', 'crashes')}. In each round, every process sends a message to every ` +
       `other process. A process that crashes may send only some of its messages in that ` +
       `round, and sends none afterwards.`,
-    similar:
-      'Two executions are similar for p1, written α ~p1 β, if p1 is correct in both and has ' +
-      'the same view in both: it has the same input and receives the same messages in every ' +
-      'round. We then call p1 a witness of the link. The same applies to every other process.',
-    notation: (n: number) =>
-      `In files, \`${'1'.padEnd(n, '0')} p0@1-p2\` denotes the execution with these inputs in ` +
-      'which p0 crashes in round 1 and its message reaches everyone except p2. With `p0@1:p2` ' +
-      'the message reaches only p2, and with `p0@1` it reaches no one. A line that starts with ' +
-      '`~p1` is linked to the previous line, with p1 as the witness.',
-    valence:
-      'An initial configuration is written as its inputs, starting with that of p0. It is ' +
-      '0-valent if the correct processes decide 0 in every execution that starts from it, ' +
-      '1-valent if they always decide 1, and bivalent if both decisions are possible.',
+    similar: (p: string) =>
+      `Two executions are similar for ${p}, written α ~${p} β, if ${p} is correct in both and ` +
+      'has the same view in both: it has the same input and receives the same messages in every ' +
+      `round. We then call ${p} a witness of the link. The same applies to every other process.`,
+    /** Takes three processes as the text calls them, and as files do. */
+    notation: (n: number, [p, q, r]: readonly string[], [a, b, c]: readonly string[]) =>
+      `In files, \`${'1'.padEnd(n, '0')} ${a}@1-${c}\` denotes the execution with these inputs ` +
+      `in which ${p} crashes in round 1 and its message reaches everyone except ${r}. With ` +
+      `\`${a}@1:${c}\` the message reaches only ${r}, and with \`${a}@1\` it reaches no one. A ` +
+      `line that starts with \`~${b}\` is linked to the previous line, with ${q} as the witness.`,
+    valence: (first: string, [zero, one]: readonly string[]) =>
+      `An initial configuration is written as its inputs, starting with that of ${first}. It is ` +
+      `0-valent if the correct processes decide ${zero} in every execution that starts from it, ` +
+      `1-valent if they always decide ${one}, and bivalent if both decisions are possible.`,
+    digits: ([zero, one]: readonly string[]) =>
+      `Inputs are written as digits: \`0\` for ${zero} and \`1\` for ${one}.`,
   },
   round: 'round',
   /** Overrides for diagram legends, which default to English. */
@@ -96,16 +100,17 @@ export const en = {
     lines: (file: string) =>
       `To submit your answer, copy this form into \`${file}\` and replace the \`?\` after ` +
       'each colon.',
-    /** `names` are p0, p1 …, which are then renamed outside backticks. */
-    names: (names: readonly string[]) =>
-      `In the file, ${names.map((it) => `${it} is \`${it}\``).join(', ')}.`,
+    names: (shown: readonly string[], typed: readonly string[]) =>
+      `In the file, ${shown.map((it, p) => `${it} is \`${typed[p]}\``).join(', ')}.`,
     eachLink: 'Each correct link earns partial credit.',
     eachLine: 'Each correct line earns partial credit.',
   },
   example: 'One possible answer:',
   undrawn: 'No diagram is given, so start by drawing one from the form below.',
-  noWitness: (p: number, all: readonly ProcessComparison[]) =>
-    `p${p} ${all[p]!.faulty ? standingText(all[p]!) : explainStanding(p, all)}.`,
+  noWitness: (p: number, all: readonly ProcessComparison[], names: Names) =>
+    all[p]!.faulty
+      ? `${processName(names, p)} ${standingText(all[p]!)}.`
+      : `${differenceOf(p, all, names)}.`,
   witness: {
     title: 'Name the witnesses',
     task:
@@ -137,7 +142,7 @@ export const en = {
     change: (changes: readonly string[]) =>
       `In the next execution of the chain, ${list(changes)}. All other inputs and message ` +
       `deliveries stay the same.`,
-    proposes: (process: string, input: number) => `${process} has input ${input}`,
+    proposes: (process: string, input: string) => `${process} has input ${input}`,
     message: (from: string, to: string, round: number) =>
       `${from}'s round-${round} message to ${to}`,
     lost: (message: string) => `${message} is lost`,
@@ -204,11 +209,11 @@ export const en = {
   },
   useless: {
     title: 'Which checkpoints are useless?',
-    task:
+    task: (checkpoint: string, process: string) =>
       'A checkpoint is useless if it belongs to no consistent set of checkpoints. A ' +
       'consistent set has one checkpoint per process, and no message is received before the ' +
-      'set but sent after it. Initial and final states also count as checkpoints. `p1.2` ' +
-      "denotes p1's second checkpoint.",
+      'set but sent after it. Initial and final states also count as checkpoints. ' +
+      `\`${checkpoint}\` denotes ${process}'s second checkpoint.`,
     question: 'The useless checkpoints:',
     key: 'Useless checkpoints are marked with *.',
   },
@@ -267,7 +272,8 @@ export const en = {
     /** `order` lists all processes, starting with the one that the rule favours. */
     rules: {
       extreme: (value, _) => `the ${value ? 'largest' : 'smallest'} input it knows`,
-      majority: (value, _) => `the majority of the inputs it knows, or ${value} on a tie`,
+      majority: (value, _, names) =>
+        `the majority of the inputs it knows, or ${valueName(names, value)} on a tie`,
       first: (_, order) => `the first input it knows in the order ${order.join(', ')}`,
       leader: (value, [leader]) =>
         `${leader}'s input if it knows that input, and otherwise the ` +
@@ -275,18 +281,18 @@ export const en = {
       chair: (_, order) =>
         `the majority of the inputs it knows. On a tie, it decides the first input it knows in ` +
         `the order ${order.join(', ')}`,
-      deputies: (value, [leader]) =>
+      deputies: (value, [leader], names) =>
         `${leader}'s input if it knows that input. Otherwise it decides the majority of the ` +
-        `inputs it knows, or ${value} on a tie`,
-    } satisfies Record<string, (value: number, order: readonly string[]) => string>,
+        `inputs it knows, or ${valueName(names, value)} on a tie`,
+    } satisfies Record<string, (value: number, order: readonly string[], names: Names) => string>,
     question: (inputs: string) => `Inputs ${inputs}:`,
     hint: (f: number) =>
       `check whether the decision changes if crashes hide up to ${count(f, 'input')}`,
     method: (f: number) =>
       `At least one round has no crash, so all correct processes know the same inputs in the ` +
       `end. Crashes can hide up to ${count(f, 'input')} from them.`,
-    isBivalent: (inputs: string, value: number, silent: readonly string[]) =>
-      `${inputs} is bivalent: the decision is ${value} without crashes, but ${1 - value} if ` +
+    isBivalent: (inputs: string, [usual, other]: readonly string[], silent: readonly string[]) =>
+      `${inputs} is bivalent: the decision is ${usual} without crashes, but ${other} if ` +
       `${list(silent)} ${plural(silent.length, 'crashes', 'crash')} before sending anything.`,
     isUnivalent: (inputs: string, value: number, f: number) =>
       `${inputs} is ${value}-valent: hiding ${f > 1 ? 'up to ' : ''}${count(f, 'input')} never ` +
@@ -321,3 +327,16 @@ export const en = {
     faults: {} as Readonly<Partial<Record<Code, string>>>,
   },
 };
+
+/** How a process's two views differ, traced back to the cause. */
+function differenceOf(p: number, all: readonly ProcessComparison[], names: Names): string {
+  const [name, { difference }] = [processName(names, p), all[p]!];
+  if (difference === undefined) return `${name} has the same view in both`;
+  const { cause, round } = difference;
+  if (cause.kind === 'input') return `${name} has a different input`;
+  const sender = processName(names, cause.sender);
+  return cause.kind === 'only'
+    ? `${name} receives ${sender}'s round-${round} message only in ${sideName(cause.side)}`
+    : `${name} receives a different round-${round} message from ${sender} because ` +
+        differenceOf(cause.sender, all, names);
+}
