@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
@@ -48,7 +48,7 @@ const COMMANDS: Readonly<Record<string, readonly string[] | string>> = {
   valence: ['floodset -n 3 -f 1 -r 1', "floodset '011 p0@1:p1' -f 1 --format text"],
   new: ['chain -n 3 -f 1 -o -'],
   worksheet: ['-n 3 -f 1 --seed 1'],
-  grade: ['ASSIGNMENT WRONG'],
+  grade: ['ASSIGNMENT SUBMISSIONS --feedback OUT'],
   explore: 'Its page builds the text in the browser.',
   lesson: 'It reads no execution, and follows the lecture, which counts from p0.',
   merge: 'It reads JSON results, and repeats their verdicts.',
@@ -70,14 +70,29 @@ async function outputOf(line: string, first = 0, options = ''): Promise<string> 
   const out = join(folder, `${files++}.txt`);
   const typed = shifted(line, first).replace(/\b[A-Z]{3,}\b/g, (name) => {
     if (name === 'OUT') return out;
+    if (name === 'SUBMISSIONS') return submissions(first);
     const path = join(folder, name);
     writeFileSync(path, shifted(INPUTS[name]!, first));
     return path;
   });
   const { exit, stdout, stderr } = await sameview(`${typed} ${options}`.trim());
   expect(exit, stderr).toBeLessThan(2);
-  const written = existsSync(out) ? readFileSync(out, 'utf8') : '';
+  const written = existsSync(out) ? contentOf(out) : '';
   return (stdout + stderr + written).replaceAll(folder, '');
+}
+
+function contentOf(path: string): string {
+  if (statSync(path).isFile()) return readFileSync(path, 'utf8');
+  return readdirSync(path)
+    .map((it) => contentOf(join(path, it)))
+    .join('');
+}
+
+function submissions(first: number): string {
+  const path = join(folder, 'submissions');
+  mkdirSync(path, { recursive: true });
+  writeFileSync(join(path, 'ann.chain'), shifted(INPUTS['WRONG']!, first));
+  return path;
 }
 
 function processesIn(text: string): string | undefined {
