@@ -1,17 +1,17 @@
 import { columns } from '../../events/causal.js';
 import type { Event, Run } from '../../events/run.js';
-import type { Arrow, Diagram } from './diagram.js';
+import type { Arrow, Diagram, LinePlace } from './diagram.js';
 import { cascadeDiagram, type RollbackStage } from './rollback.js';
 
 /**
- * Like `cascadeDiagram`, but if a message would cross the recovery line twice, the processes wait
+ * Like `cascadeDiagram`, but if a message might cross the recovery line twice, the processes wait
  * for each other so that the line is vertical. That is possible because the cut is consistent
  * (Mattern's rubber band transformation). Rounds and times cannot be stretched.
  */
 export function untangledCascade(run: Run, stages: readonly RollbackStage[]): Diagram {
   const usual = cascadeDiagram(run, stages);
   const canStretch = !usual.isTimed && usual.columns[0]?.kind === 'event';
-  if (!canStretch || !usual.arrows.some((it) => crossesTwice(it, usual))) return usual;
+  if (!canStretch || !mayBeTangled(usual)) return usual;
   const { kept } = stages.at(-1)!;
   const ends = columns(run).map((all, p) => all[kept[p]! - 1] ?? -1);
   const column = Math.max(...ends);
@@ -40,10 +40,18 @@ const WAIT: Event = { kind: 'compute' };
 /** How far the recovery line should be able to run vertically from a row, in rows. */
 const CLEARANCE = 0.3;
 
-function crossesTwice({ from, to }: Arrow, { cut, columns: all }: Diagram): boolean {
-  if (cut === undefined || from.row === to.row) return false;
+function mayBeTangled({ cut, columns: all, arrows, marks }: Diagram): boolean {
+  if (cut === undefined) return false;
+  // Losses and decisions widen their columns, so the grid does not show where a message passes.
+  const isUneven =
+    arrows.some((it) => it.fate === 'lost') || marks.some((it) => it.kind === 'decide');
+  return isUneven || arrows.some((it) => crossesTwice(it, cut, all.length));
+}
+
+function crossesTwice({ from, to }: Arrow, cut: readonly LinePlace[], width: number): boolean {
+  if (from.row === to.row) return false;
   const sides = cut.flatMap((place, row) => {
-    const last = place === 'before' ? -1 : place === 'after' ? all.length : place.column;
+    const last = place === 'before' ? -1 : place === 'after' ? width : place.column;
     return [row - CLEARANCE, row, row + CLEARANCE]
       .map((y) => (y - from.row) / (to.row - from.row))
       .filter((fraction) => fraction >= 0 && fraction <= 1)
