@@ -1,9 +1,9 @@
-import { namedCell } from '../../draw/model/named-cell.js';
 import type { Picture } from '../../draw/model/picture.js';
+import { namedCell } from '../../draw/model/picture.js';
 import { formatRun } from '../../events/format/write.js';
 import type { NamedRun } from '../../events/named-run.js';
 import type { Answer, Screen } from '../../report/answer.js';
-import { FIGURE_FORMATS, PICTURE_FORMATS, renderPicture } from '../../report/pictures/render.js';
+import { FIGURE_FORMATS, PICTURE_FORMATS, render } from '../../report/pictures/render.js';
 import { recoveryDot } from '../../report/rollback-recovery/dot.js';
 import {
   type Findings,
@@ -162,7 +162,7 @@ function textWithPicture(findings: Findings, options: LineOptions, screen: Scree
   const words = recoveryText({ ...findings, subject: { ...subject, names } }, screen.style);
   const width = options.width ?? screen.width;
   const how = { ...options, format: 'text', width } as const;
-  return `${words}\n${renderPicture(pictureOf(findings, options, recoveryPicture), how)}`;
+  return `${words}\n${render(pictureOf(findings, options, recoveryPicture), how)}`;
 }
 
 function pictureOf(

@@ -6,7 +6,7 @@ import { moodle } from '../../exercises/moodle.js';
 import { unpagedSvg } from '../../exercises/sheet-figure.js';
 import { type SheetStyle, wholeForm } from '../../exercises/sheet-text.js';
 import type { Worksheet } from '../../exercises/worksheet.js';
-import { renderPicture } from '../../report/pictures/render.js';
+import { render } from '../../report/pictures/render.js';
 import type { Reply } from '../framework/declaration.js';
 import type { Files } from '../framework/files.js';
 
@@ -56,7 +56,7 @@ function markdownFiles(
   const pictures = new Map<string, string>();
   const texts = sheets.map((sheet) =>
     markdown(sheet, style, (picture, exercise) => {
-      if (output === '-') return fenced(renderPicture(picture, { format: 'text', legend }));
+      if (output === '-') return fenced(render(picture, { format: 'text', legend }));
       const number = sheet.variant ? `${sheet.variant}-${exercise}` : exercise;
       const file = `${basename(output, extname(output))}-${number}.svg`;
       pictures.set(join(dirname(output), file), unpagedSvg(picture, legend));

@@ -6,8 +6,7 @@ import { FORGERY_SIGN } from '../../lower-bound/chain/forgery-notation.js';
 import { isFault, OMISSION_KINDS, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
 import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
-import { eventValueName } from './named-cell.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
 
 /** More processes than this are counted, not listed. */
 const MAX_LISTED = 6;
@@ -41,6 +40,11 @@ export function processText(all: readonly number[], names: Names = DEFAULT_NAMES
   return all.length > MAX_LISTED
     ? `${all.length} others`
     : list(all.map((p) => processName(names, p)));
+}
+
+/** Events hold their values as text, in which a single digit is one of the model's values. */
+export function eventValueName(names: Names, value: string): string {
+  return valueName(names, /^\d$/.test(value) ? Number(value) : value);
 }
 
 function valueSentence(run: Run, names: Names): readonly string[] {

@@ -5,7 +5,7 @@ import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import { changes } from './changes.js';
 import { describe, processText } from './describe.js';
 import { type Diagram, type DiagramOptions, diagram, type Row } from './diagram.js';
-import { namedCell, namedRelation } from './named-cell.js';
+import { namedDiagram } from './named-diagram.js';
 import { SILENCED_NOTE, sentBy, silencedIn } from './silenced.js';
 
 /** A run to draw, with its name. */
@@ -36,8 +36,6 @@ export interface Picture {
   readonly caption: string | undefined;
   /** Notes that list everything the picture omits. */
   readonly notes: readonly string[];
-  /** The names that the picture was built with, if any were given. */
-  readonly names?: Names | undefined;
   /** Whether the title is shown above the diagrams. Otherwise it only names the file or slide. */
   readonly showsTitle?: boolean | undefined;
   /** Whether to lay out the cells as a chain, in rows of equal length that name processes once. */
@@ -213,8 +211,24 @@ export function picture(
   );
   const style = messages === 'silenced' ? [SILENCED_NOTE] : [];
   const all = [...new Set([...remarks, ...style, ...notes])];
-  const named = names && { names, cells: cells.map((cell) => namedCell(cell, names)) };
-  return { kind: 'diagrams', title, description, cells, caption, notes: all, ...named };
+  const named = names ? cells.map((cell) => namedCell(cell, names)) : cells;
+  return { kind: 'diagrams', title, description, cells: named, caption, notes: all };
+}
+
+/** Labels a cell's rows, inputs, decisions and witness. Its title is left as it is. */
+export function namedCell(cell: PictureCell, names: Names): PictureCell {
+  const { diagram, relation, solution } = cell;
+  return {
+    ...cell,
+    ...(solution && { solution: namedCell(solution, names) }),
+    diagram: namedDiagram(diagram, names),
+    relation: relation && namedRelation(relation, names),
+  };
+}
+
+export function namedRelation(relation: DrawnRelation, names: Names): DrawnRelation {
+  if (relation.kind === 'asked' || relation.witness === undefined) return relation;
+  return { ...relation, name: processName(names, relation.witness) };
 }
 
 /** Replaces a picture's caption, also on its slides. `false` removes the notes as well. */

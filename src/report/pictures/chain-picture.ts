@@ -1,12 +1,12 @@
 import { describe } from '../../draw/model/describe.js';
 import type { Diagram } from '../../draw/model/diagram.js';
 import { defaultMessages, linkDiagrams } from '../../draw/model/link-diagrams.js';
-import { namedRelation } from '../../draw/model/named-cell.js';
 import type { ChainOutline } from '../../draw/model/outline.js';
 import {
   type DrawnLink,
   type DrawnStep,
   link,
+  namedRelation,
   type Picture,
   type PictureCell,
   type PictureOptions,

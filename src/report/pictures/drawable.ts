@@ -60,13 +60,13 @@ export interface FigureKind<T = Drawable> {
   withoutCaption?(drawn: T): T;
   /** Places the user's caption. By default, it goes below the figure. */
   withCaption?(drawn: T, caption: string): T;
-  text?(drawn: T, style: FigureStyle): string;
+  text?(drawn: T, style: RenderStyle): string;
   mermaid?(drawn: T): string;
-  figure(drawn: T, style: FigureStyle): Figure;
-  slides(drawn: T, room: Room, style: FigureStyle): readonly Figure[];
+  figure(drawn: T, style: RenderStyle): Figure;
+  slides(drawn: T, room: Room, style: RenderStyle): readonly Figure[];
 }
 
-export interface FigureStyle {
+export interface RenderStyle {
   /** The maximum width, in columns for text and otherwise in figure units. */
   readonly width?: number | undefined;
   readonly ascii: boolean;

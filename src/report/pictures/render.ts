@@ -9,9 +9,7 @@ import { svg } from '../../draw/render/svg.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
 import { type TextOptions, textTitle } from '../../draw/render/text.js';
 import { tikz, UNIT } from '../../draw/render/tikz.js';
-import type { Names } from '../../text/names.js';
-import { type Drawable, type FigureStyle, kindOf } from './drawable.js';
-import { renamePicture } from './naming.js';
+import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
 import { type PictureWidth, pixels, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
 
 /** The formats of every command that draws. */
@@ -36,7 +34,6 @@ export interface Rendering {
   /** Defaults to light. In TeX, `auto` also means light. */
   readonly theme?: PictureTheme | undefined;
   readonly legend?: SheetOptions['legend'];
-  readonly naming?: Names | undefined;
   /** Replaces the title, and shows it above the figure. An empty title shows none. */
   readonly title?: string | undefined;
   /** Replaces the caption. `false` omits the caption and the notes. */
@@ -50,9 +47,8 @@ export type { Drawable };
 /** Renders a figure in any format for which its kind has a renderer (see `drawable.ts`). */
 export function render(original: Drawable, given: Rendering): string {
   const kind = kindOf(original);
-  const { caption, naming } = given;
-  const named = naming && 'cells' in original ? renamePicture(original, naming) : original;
-  const drawn = given.title === undefined ? named : (kind.withoutTitle?.(named) ?? named);
+  const { caption } = given;
+  const drawn = given.title === undefined ? original : (kind.withoutTitle?.(original) ?? original);
   const title = given.title ?? (kind.showsTitle?.(drawn) ? drawn.title : undefined);
   if (caption && kind.withCaption)
     return renderFramed(kind.withCaption(drawn, caption), { ...given, title, caption: undefined });
@@ -60,13 +56,11 @@ export function render(original: Drawable, given: Rendering): string {
   return renderFramed(bare, { ...given, title });
 }
 
-export { render as renderPicture };
-
 /** Renders a figure between the title and the caption of `rendering`. */
 function renderFramed(drawn: Drawable, rendering: Rendering): string {
   const kind = kindOf(drawn);
   const { format, title, caption, legend } = rendering;
-  const style: FigureStyle = {
+  const style: RenderStyle = {
     ascii: format === 'ascii',
     legend: legend !== false,
     legendWords: legend,

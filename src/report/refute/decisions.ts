@@ -16,7 +16,7 @@ import {
 import { count } from '../../text/count.js';
 import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
 import { outcomePicture } from '../pictures/outcome-picture.js';
-import { renderPicture } from '../pictures/render.js';
+import { render } from '../pictures/render.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import { describeByzantineSends } from './byzantine-sends.js';
@@ -114,7 +114,7 @@ function picture(outcome: Outcome, { model, sent, names }: OutcomeContext): stri
     run,
     names: namesFor(model, names),
   });
-  const text = renderPicture(drawn, {
+  const text = render(drawn, {
     format: 'text',
     width: { kind: 'plain', value: 78 },
   });

@@ -5,12 +5,13 @@ import { layOut } from '../../../src/draw/layout/layout.js';
 import { legendOf } from '../../../src/draw/layout/legend.js';
 import { METRICS } from '../../../src/draw/layout/metrics.js';
 import { overview } from '../../../src/draw/layout/overview.js';
+import { namedCell } from '../../../src/draw/model/picture.js';
 import { ASCII, UNICODE } from '../../../src/draw/render/glyphs.js';
 import { elements } from '../../../src/draw/render/svg.js';
 import { TextDiagram } from '../../../src/draw/render/text-diagram.js';
 import { textLegend } from '../../../src/draw/render/text-legend.js';
 import { linkPicture } from '../../../src/report/pictures/chain-picture.js';
-import { renderPicture } from '../../../src/report/pictures/render.js';
+import { render } from '../../../src/report/pictures/render.js';
 import { type Pair, pairs, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
 import { firstDifferences } from '../../oracle/similar.js';
@@ -107,12 +108,9 @@ law([pairs(smallVariant)])(
 test.each(['text', 'svg', 'tikz', 'beamer'] as const)(
   'in %s the legend can be left out, and rounds renamed',
   (format) => {
-    expect(renderPicture(PICTURES.link, { format })).toContain('seen by');
-    const bare = renderPicture(PICTURES.link, {
-      format,
-      legend: false,
-      naming: { round: 'Runde' },
-    });
+    expect(render(PICTURES.link, { format })).toContain('seen by');
+    const cells = PICTURES.link.cells.map((it) => namedCell(it, { round: 'Runde' }));
+    const bare = render({ ...PICTURES.link, cells }, { format, legend: false });
     expect(bare).not.toContain('seen by');
     expect(bare).toContain('Runde 1');
   },

@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
+import { namedCell } from '../../../src/draw/model/picture.js';
 import { linkPicture } from '../../../src/report/pictures/chain-picture.js';
-import { renderPicture } from '../../../src/report/pictures/render.js';
+import { render } from '../../../src/report/pictures/render.js';
 import { x } from '../../notation.js';
 import { PICTURES } from '../examples.js';
 
 test('custom process names are escaped and numbering applies, but the title is not escaped', () => {
-  const naming = { processes: ['Ann; end'], first: 1 };
-  const lines = renderPicture(PICTURES.link, { format: 'mermaid', naming }).split('\n');
-  expect(lines[1]).toBe('  accTitle: α_1^0 ~p2 α_2^0: p2 has the same view; p3 does not');
+  const names = { processes: ['Ann; end'], first: 1 };
+  const cells = PICTURES.link.cells.map((it) => namedCell(it, names));
+  const lines = render({ ...PICTURES.link, cells }, { format: 'mermaid' }).split('\n');
+  expect(lines[1]).toBe('  accTitle: α_1^0 ~p1 α_2^0: p1 has the same view; p2 does not');
   expect(lines.slice(3, 5)).toEqual([
     '  participant p0 as Ann#59; #101;nd',
     '  participant p1 as p2',
@@ -22,7 +24,7 @@ test('if only some processes are drawn, exactly those are participants', () => {
     names: ['a', 'b'],
     relation: { kind: 'similar', witness: 1 },
   });
-  const drawn = renderPicture(picture, { format: 'mermaid' });
+  const drawn = render(picture, { format: 'mermaid' });
   expect(drawn).toContain('  participant p29\n');
   expect(drawn).toContain('Note over p0,p29: round 1');
 });

@@ -9,7 +9,7 @@ import { tikz } from '../../../src/draw/render/tikz.js';
 import { latex } from '../../../src/exercises/latex.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../../src/exercises/worksheet.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
-import { renderPicture } from '../../../src/report/pictures/render.js';
+import { render } from '../../../src/report/pictures/render.js';
 import { parseWidth } from '../../../src/report/pictures/width.js';
 import { sharedFolder } from '../../folder.js';
 import { largest, tried } from '../../law.js';
@@ -47,12 +47,12 @@ test('every picture fits on a letter page of an article, also at half and at twi
   const pdflatex = tool('LaTeX', context);
   const pictures = [
     ...[0.5, 1, 2].flatMap((scale) =>
-      Object.values(PICTURES).map((it) => renderPicture(it, { format: 'tikz', scale })),
+      Object.values(PICTURES).map((it) => render(it, { format: 'tikz', scale })),
     ),
     ...['80mm', '\\textwidth', '0.4\\textwidth'].map((text) =>
-      renderPicture(PICTURES.strip, { format: 'tikz', width: parseWidth(text) }),
+      render(PICTURES.strip, { format: 'tikz', width: parseWidth(text) }),
     ),
-    ...Object.values(OUTLINES).map((it) => renderPicture(it, { format: 'tikz' })),
+    ...Object.values(OUTLINES).map((it) => render(it, { format: 'tikz' })),
   ];
   const log = logOf(pdflatex, [
     '\\documentclass{article}\\usepackage{tikz}',
@@ -76,8 +76,8 @@ test.for(SHAPES)(
       `\\documentclass[aspectratio=${ratio}]{beamer}`,
       '\\usepackage{tikz}',
       '\\begin{document}',
-      ...pictures.map((picture) => renderPicture(picture, { format: 'beamer' })),
-      ...Object.values(OUTLINES).map((it) => renderPicture(it, { format: 'beamer' })),
+      ...pictures.map((picture) => render(picture, { format: 'beamer' })),
+      ...Object.values(OUTLINES).map((it) => render(it, { format: 'beamer' })),
       '\\end{document}',
     ]);
     const room = { width, height: 273 };

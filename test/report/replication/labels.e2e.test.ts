@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
-import { renderPicture } from '../../../src/report/pictures/render.js';
+import { render } from '../../../src/report/pictures/render.js';
 import { runPicture } from '../../../src/report/replication/picture.js';
 import { launchBrowser } from '../../browser.js';
 
@@ -8,7 +8,7 @@ import { launchBrowser } from '../../browser.js';
 const PICTURES = Array.from({ length: 10 }, (_, seed) => {
   const cluster = { servers: 3, leaders: 2, slots: 2, fill: 'no-op', broken: undefined } as const;
   const { run } = randomSchedule({ ...EVERY_FAULT, cluster, seed, steps: 40 });
-  return renderPicture(runPicture(run, `seed ${seed}`), { format: 'svg' });
+  return render(runPicture(run, `seed ${seed}`), { format: 'svg' });
 });
 
 test('no two labels in a figure overlap in Chromium', async (context) => {
