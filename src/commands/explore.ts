@@ -5,10 +5,10 @@ import { commandOf } from '../isolation/load/modules.js';
 import { isAdversary } from '../lower-bound/failures/adversary.js';
 import type { Answer } from '../report/answer.js';
 import { shellWord } from '../text/shell.js';
-import { windowsSubject } from './byzantine.js';
 import { pageFacts } from './explore/facts.js';
 import { fileSubject, problemSubject } from './explore/file-subject.js';
 import type { SubjectOptions } from './explore/options.js';
+import { ringSubject } from './explore/ring-subject.js';
 import { type CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare, OutputForm } from './framework/declaration.js';
@@ -26,6 +26,7 @@ import {
 } from './options/algorithm.js';
 import { assertBuilt, strategyOption } from './options/chain.js';
 import { withCompletions } from './options/completions.js';
+import { figureNames } from './options/figure-names.js';
 import { withLogOptions } from './options/log.js';
 import {
   type AlgorithmModelOptions,
@@ -37,7 +38,7 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
-import { firstOption } from './options/naming.js';
+import { numberBetween } from './options/number.js';
 import { outputOption } from './options/output.js';
 import { withRequiredProblem } from './options/problem.js';
 import { headerOption } from './options/trace.js';
@@ -79,7 +80,8 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(roundsOption())
     .addOption(algorithmFailuresOption())
     .addOption(strategyOption())
-    .addOption(firstOption())
+    .addOption(numberingOption('--first <number>', 'in the input and on the page'))
+    .addOption(numberingOption('--first-process <number>', 'on the page only'))
     .addOption(
       withCompletions(
         option('--algorithm <algorithm>', 'algorithm to step through, such as mine.py', {
@@ -135,6 +137,13 @@ export const declare: Declare = (command, context, toAction) => {
     );
 };
 
+function numberingOption<const Flags extends string>(flags: Flags, where: string) {
+  return option(flags, `number of the first process ${where} (0 or 1)`, {
+    group: 'input',
+    notFor: ['runFile'],
+  }).argParser(numberBetween(0, 1));
+}
+
 /** Without -o the page opens in a browser. The lesson is written to a file even in a pipe. */
 function formOf(output: string, given: readonly string[], isLesson: boolean): OutputForm {
   if (given.includes('output')) return { output, afterWriting: 'mention' };
@@ -181,14 +190,18 @@ export async function generatedPage(
   const options = asChainOptions(proofOptions(given));
   // The options select the proof that Byzantine agreement needs n > 3f, which is not a chain.
   if (options === undefined)
-    return explorerPage(await windowsSubject(proofOptions(given)), await context.pageAssets());
+    return explorerPage(await ringSubject(proofOptions(given)), await context.pageAssets());
   const { strategy = 'textbook' } = options;
   const model = withRequiredProblem(modelOf(requireSize(context, options)), options);
+  const names = figureNames(options);
   if (model.problem)
-    return explorerPage(await problemSubject(context, model, strategy), await context.pageAssets());
+    return explorerPage(
+      await problemSubject(context, model, strategy, names),
+      await context.pageAssets(),
+    );
   assertBuilt(strategy, model);
   return explorerPage(
-    { ...generatedChainSubject(model, strategy, undefined), opensOn },
+    { ...generatedChainSubject(model, strategy, undefined, names), opensOn },
     await context.pageAssets(),
   );
 }

@@ -1,5 +1,5 @@
 import { readableText } from '../input/bytes.js';
-import { chainWriter } from '../lower-bound/chain/format/write.js';
+import { TextWriter } from '../lower-bound/chain/format/text-writer.js';
 import { embeddedChain } from './embedded-chain.js';
 import type { PageSubject } from './subject/subject.js';
 
@@ -18,7 +18,7 @@ export function isEditable(subject: PageSubject): boolean {
 export function editableText(subject: PageSubject): string {
   if ('steps' in subject) return '';
   const { model, first, last, at } = embeddedChain(subject);
-  const writer = chainWriter('chain');
+  const writer = new TextWriter(subject.names?.first);
   writer.begin(model);
   for (let index = first; index <= last; index++) {
     const { execution, witness, name } = at(index);

@@ -1,5 +1,6 @@
 import type { Execution } from '../kernel/model/execution.js';
 import type { Step } from '../lower-bound/chain/chain.js';
+import { inNames } from '../lower-bound/chain/name.js';
 import { parseExecution } from '../lower-bound/chain/notation.js';
 import { STRATEGIES } from '../lower-bound/chain/strategy.js';
 import { type CheckProgress, checkChain, checkSteps } from './chain-check.js';
@@ -17,7 +18,7 @@ import type {
  */
 export function embeddedChain(subject: ChainSubject): IndexedChain {
   return subject.kind === 'generated'
-    ? indexChain(STRATEGIES[subject.strategy](subject.model))
+    ? indexChain(inNames(STRATEGIES[subject.strategy](subject.model), subject.names ?? {}))
     : indexSteps(subject.model, BigInt(subject.from), stepsOf(subject));
 }
 

@@ -1,4 +1,5 @@
-import { type Derivation, title } from '../lower-bound/chain/derivation.js';
+import { type Derivation, titleIn } from '../lower-bound/chain/derivation.js';
+import { DEFAULT_NAMES, type Names } from '../text/names.js';
 import type { ChainPart } from './chain-part.js';
 
 /** The parts that the reader has expanded or collapsed, identified by their lines' keys. */
@@ -53,11 +54,16 @@ const ALL_LEVELS_KEY = 'levels';
  * A chain's lemma tree as a list of lines. The tree is expanded along the path to the current link,
  * and wherever the reader has expanded it.
  */
-export function treeLines(root: ChainPart, link: bigint, state: TreeState): readonly TreeLine[] {
+export function treeLines(
+  root: ChainPart,
+  link: bigint,
+  state: TreeState,
+  names: Names = DEFAULT_NAMES,
+): readonly TreeLine[] {
   const path = root.pathTo(link);
   const isDeep = path.length > TOP + BOTTOM + 2 && !state.full.has(ALL_LEVELS_KEY);
   const linesOf = (part: ChainPart): readonly TreeLine[] => {
-    const line = lineOf(part, path.includes(part), state);
+    const line = lineOf(part, path.includes(part), state, names);
     const { key, level } = line;
     if (isDeep && part === path[TOP]) {
       const count = path.length - TOP - BOTTOM;
@@ -95,7 +101,12 @@ function listedParts(lemma: ChainPart, link: bigint, isFull: boolean): readonly 
   );
 }
 
-function lineOf(part: ChainPart, isWithin: boolean, { opened, closed }: TreeState): LemmaLine {
+function lineOf(
+  part: ChainPart,
+  isWithin: boolean,
+  { opened, closed }: TreeState,
+  names: Names,
+): LemmaLine {
   const indices: number[] = [];
   for (let it = part; it.parent; it = it.parent) indices.unshift(it.index);
   const key = indices.join('.');
@@ -104,7 +115,7 @@ function lineOf(part: ChainPart, isWithin: boolean, { opened, closed }: TreeStat
     kind: 'part',
     key,
     level: indices.length + 1,
-    title: outlineTitle(part.derivation),
+    title: outlineTitle(part.derivation, names),
     first: part.first,
     length: part.length,
     expanded: isLink ? undefined : !closed.has(key) && (opened.has(key) || isWithin),
@@ -115,8 +126,8 @@ function lineOf(part: ChainPart, isWithin: boolean, { opened, closed }: TreeStat
 }
 
 /** A part's title in the outline. A segment is named after its two ends, as in `α^0 ≈ α^1`. */
-export function outlineTitle(derivation: Derivation): string {
-  const words = title(derivation);
+export function outlineTitle(derivation: Derivation, names: Names = DEFAULT_NAMES): string {
+  const words = titleIn(derivation, names);
   const [, turn] = /^α\^(\d+)$/.exec(words) ?? [];
   if (turn !== undefined) return `α^${turn} ≈ α^${Number(turn) + 1}`;
   return words === 'α^0 to α^n' ? 'α^0 ≈ α^n' : words;

@@ -1,4 +1,5 @@
-import { type Derivation, title } from '../lower-bound/chain/derivation.js';
+import { type Derivation, titleIn } from '../lower-bound/chain/derivation.js';
+import { DEFAULT_NAMES, type Names, processName } from '../text/names.js';
 import type { ChainPart } from './chain-part.js';
 import { positionText } from './position.js';
 
@@ -6,31 +7,42 @@ import { positionText } from './position.js';
  * Derives a link's purpose from the lemma tree: either a process is silenced to hide a later link
  * that it will notice, or it resumes sending afterwards. Undefined for other links.
  */
-export function purposeOf(root: ChainPart, link: bigint): string | undefined {
+export function purposeOf(
+  root: ChainPart,
+  link: bigint,
+  names: Names = DEFAULT_NAMES,
+): string | undefined {
   const path = root.pathTo(link);
   const own = messageOf(path.at(-1)!.derivation);
   if (own === undefined) return undefined;
   for (const lemma of path.toReversed()) {
-    const noticed = noticedIn(lemma, own);
+    const noticed = noticedIn(lemma, own, names);
     if (noticed.length === 0) continue;
     const goal = own.isLost
       ? noticed.find(({ at }) => at > link)
       : noticed.findLast(({ at }) => at < link);
     if (goal === undefined) return undefined;
     const where = `link ${positionText(goal.at)}`;
+    const sender = processName(names, own.from);
     return own.isLost
-      ? `p${own.from} is being silenced to hide that it ${goal.event} in ${where}.`
-      : `p${own.from} can send again, because it was silenced only to hide ${where}.`;
+      ? `${sender} is being silenced to hide that it ${goal.event} in ${where}.`
+      : `${sender} can send again, because it was silenced only to hide ${where}.`;
   }
   return undefined;
 }
 
 /** The recursion around a link, from the outside in: `silence p0`, `silence p3`. */
-export function recursionAt(root: ChainPart, link: bigint): readonly string[] {
-  const names = root
+export function recursionAt(
+  root: ChainPart,
+  link: bigint,
+  names: Names = DEFAULT_NAMES,
+): readonly string[] {
+  const levels = root
     .pathTo(link)
-    .flatMap((it) => /^(?:silence|restore) p\d+(?= from)/.exec(title(it.derivation)) ?? []);
-  return names.filter((name, i) => name !== names[i - 1]);
+    .flatMap(
+      (it) => /^(?:silence|restore) p\d+(?= from)/.exec(titleIn(it.derivation, names)) ?? [],
+    );
+  return levels.filter((name, i) => name !== levels[i - 1]);
 }
 
 interface ChangedMessage {
@@ -52,17 +64,25 @@ function messageOf(part: Derivation): ChangedMessage | undefined {
 }
 
 /** The links directly under a lemma that the sender of `own` notices before sending it. */
-function noticedIn(lemma: ChainPart, own: ChangedMessage): { at: bigint; event: string }[] {
+function noticedIn(
+  lemma: ChainPart,
+  own: ChangedMessage,
+  names: Names,
+): { at: bigint; event: string }[] {
   return lemma.links().flatMap(({ derivation, first }) => {
-    const event = eventOf(derivation, own);
+    const event = eventOf(derivation, own, names);
     return event === undefined ? [] : [{ at: first, event }];
   });
 }
 
-function eventOf(part: Derivation, { from, round }: ChangedMessage): string | undefined {
+function eventOf(
+  part: Derivation,
+  { from, round }: ChangedMessage,
+  names: Names,
+): string | undefined {
   const [change] = part.kind === 'link' ? part.changes : [];
   if (change?.kind === 'input' && change.process === from) return `gets input ${change.to}`;
   const message = messageOf(part);
   if (message?.to !== from || message.round >= round) return undefined;
-  return `${message.isLost ? 'misses' : 'regains'} p${message.from}’s message`;
+  return `${message.isLost ? 'misses' : 'regains'} ${processName(names, message.from)}’s message`;
 }

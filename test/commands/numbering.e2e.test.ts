@@ -49,7 +49,7 @@ const COMMANDS: Readonly<Record<string, readonly string[] | string>> = {
   new: ['chain -n 3 -f 1 -o -'],
   worksheet: ['-n 3 -f 1 --seed 1'],
   grade: ['ASSIGNMENT SUBMISSIONS --feedback OUT'],
-  explore: 'Its page builds the text in the browser.',
+  explore: 'Its page builds the text in the browser; see explorer/browser/numbering.e2e.test.ts.',
   lesson: 'It reads no execution, and follows the lecture, which counts from p0.',
   merge: 'It reads JSON results, and repeats their verdicts.',
   recover: 'Its runs are asynchronous.',

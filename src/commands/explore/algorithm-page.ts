@@ -28,7 +28,9 @@ import { tooFewProcesses } from './too-few-processes.js';
 
 type Options = Omit<SubjectOptions, 'failures'> & AlgorithmModelOptions;
 
-type PageOptions = SettingOptions & LimitOptions & { readonly title?: string | undefined };
+type PageOptions = SettingOptions &
+  LimitOptions &
+  Pick<Options, 'first' | 'firstProcess'> & { readonly title?: string | undefined };
 
 /** The execution that a page opens with, and what a search found. */
 interface PageStart {
@@ -61,7 +63,9 @@ export async function algorithmPage(
     );
   const found = await findPageStart(context, reference, options);
   const execution =
-    options.run === undefined ? found.execution : executionIn(found.model, options.run);
+    options.run === undefined
+      ? found.execution
+      : executionIn(found.model, options.run, options.first);
   const page = await pageOf(context, reference, { ...found, execution }, options);
   if (found.searched !== undefined) await context.note(`${NOT_REFUTED}\n`);
   return page;
@@ -90,8 +94,9 @@ async function pageOf(
   { model, execution, coin: foundCoin, refuted, searched }: PageStart,
   options: PageOptions,
 ): Promise<string> {
+  const names = { first: options.firstProcess ?? options.first };
   const isOnChain = refuted?.found.method === 'proof' && hasChain(options);
-  const chain = isOnChain ? generatedChainSubject(model, 'textbook', refuted) : undefined;
+  const chain = isOnChain ? generatedChainSubject(model, 'textbook', refuted, names) : undefined;
   const assets = await context.pageAssets();
   const error = tooLarge(model);
   if (error) {
@@ -103,13 +108,30 @@ async function pageOf(
   const { timeout, python, title } = options;
   const start = formatExecution(execution);
   const preface = [tooFewProcesses(reference, model, demands) ?? [], searched ?? []].flat();
-  const subject = { reference, model, demands, start, coin, timeout, python, preface, title };
+  const subject = {
+    reference,
+    model,
+    demands,
+    names,
+    start,
+    coin,
+    timeout,
+    python,
+    preface,
+    title,
+  };
   const page = (data: AlgorithmSubject, worker: string): string =>
     explorerPage(chain, assets, { script: assets.algorithm, worker, data });
   const code = pageCode(reference, context.files.directory);
   if ('modules' in code) return page({ ...subject, ...code }, assets.algorithmWorker);
   const { rounds } = model;
-  const recording = await record(context, reference, execution, { ...options, rounds, coin });
+  const recording = await record(
+    context,
+    reference,
+    execution,
+    { ...options, rounds, coin },
+    names,
+  );
   if (code.obstacle !== undefined)
     await context.note(`The page shows a recording, because ${visible(code.obstacle)}.\n`);
   return page({ ...subject, modules: [], exported: undefined, recording }, '');
@@ -165,11 +187,16 @@ function hasChain(options: SettingOptions): boolean {
   return hasProof(options) && !isByzantine(options);
 }
 
-function executionIn(model: Model, text: string): Execution {
+function executionIn(model: Model, text: string, first = 0): Execution {
   const notation = parseTextbookName(text)
-    ? expandExecutionNames([text], { processes: model.n, failures: model.failures })[0]!
+    ? expandExecutionNames([text], { processes: model.n, failures: model.failures, first })[0]!
     : text;
-  const { execution, errorAt } = parseArgument(notation, 'the execution', 0, isByzantine(model));
+  const { execution, errorAt } = parseArgument(
+    notation,
+    'the execution',
+    first,
+    isByzantine(model),
+  );
   const fault = executionFault(model, execution);
   if (fault) throw errorAt(fault, model);
   return execution;

@@ -7,7 +7,7 @@ import { replicationSubject, traceSubject } from '../../explorer/subject/trace.j
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { chainWriter } from '../../lower-bound/chain/format/write.js';
+import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import { textbookModelFor } from '../../lower-bound/problem/construction.js';
 import { problemName } from '../../lower-bound/problem/describe.js';
@@ -17,12 +17,13 @@ import { recordTrace } from '../../replication/trace/recorded-trace.js';
 import { impossibility } from '../../report/chain/conclusion.js';
 import { capitalize } from '../../text/capitalize.js';
 import { groupedCount } from '../../text/count.js';
-import { windowsSubject } from '../byzantine.js';
+import type { Names } from '../../text/names.js';
 import { problemChain } from '../chain/problem-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type InputFile, openFile, openFor } from '../framework/input.js';
 import { assertApplicable } from '../framework/option-rules.js';
+import { type FigureNameOptions, figureNames } from '../options/figure-names.js';
 import { logOptions } from '../options/log.js';
 import type { OrByzantine } from '../options/model.js';
 import { assertSameProblem, assertTextbookAnswers } from '../options/problem.js';
@@ -33,6 +34,7 @@ import { crashedRun } from '../recover/names.js';
 import { readNamedRun } from '../recover/run-file.js';
 import { playStoryFile } from '../replicate/story.js';
 import type { SubjectOptions } from './options.js';
+import { ringSubject } from './ring-subject.js';
 
 /**
  * Reads a file as the subject of an `explore` page, which is the data that the page shows.
@@ -49,7 +51,7 @@ export async function fileSubject(
   const options = optionsForFile(given, file.input.format?.name);
   const { name: format = 'chain' } = file.input.format ?? {};
   // The file's format or --failures selects the proof that Byzantine agreement needs n > 3f.
-  if (format === 'windows' || options === undefined) return windowsSubject(given, file);
+  if (format === 'windows' || options === undefined) return ringSubject(given, file);
   const isChain = format === 'chain' && !given.header && !logOptions(given);
   assertApplicable(options, 'file');
   if (!isChain) {
@@ -58,12 +60,9 @@ export async function fileSubject(
   }
   file.input.reading.first = options.first ?? 0;
   const result = await subjectOf(context, file, options);
-  const { first } = file.input.reading;
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
   if (isChain && result.subject.kind === 'given')
     assertSameProblem(result.subject.model, given.question);
-  if (first === 1)
-    await context.note('The page numbers processes from 0, so your p1 appears as p0.\n');
   return result.subject;
 }
 
@@ -99,7 +98,7 @@ async function subjectOf(
     return givenChainSubject(await expandedProof(context, file, options), name);
   return format === 'replication'
     ? replicationSubject(await playStoryFile(file), name)
-    : givenChainSubject(file.input, name, modelRequirements(options));
+    : givenChainSubject(file.input, name, modelRequirements(options), options);
 }
 
 /** The maximum number of links on a page. */
@@ -109,7 +108,7 @@ const MAX_LINKS = 19_999n;
 async function expandedProof(
   context: Context,
   { name, quoted, input }: InputFile,
-  options: ProofModelOptions,
+  options: ProofModelOptions & FigureNameOptions,
 ): Promise<Iterable<Uint8Array>> {
   const read = await readProof(input);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
@@ -117,7 +116,7 @@ async function expandedProof(
   if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
   const { links } = result.verdict;
   if (links > MAX_LINKS) throw tooLongError(links, name, quoted);
-  return chainBytes(expand(read.proof, result.verdict));
+  return chainBytes(expand(read.proof, result.verdict), figureNames(options));
 }
 
 /**
@@ -130,20 +129,21 @@ export async function problemSubject(
   context: Context,
   model: Model,
   strategy: Strategy,
+  names: Names | undefined,
 ): Promise<PageSubject> {
   const chain = await problemChain(context, model, strategy);
   const links = length(chain.derivation);
   const textbookModel = links > MAX_LINKS && textbookModelFor(model, strategy);
   if (textbookModel) {
     const theorem = capitalize(impossibility(model));
-    return { ...generatedChainSubject(textbookModel, strategy, undefined), theorem };
+    return { ...generatedChainSubject(textbookModel, strategy, undefined, names), theorem };
   }
   if (links > MAX_LINKS) {
     const message = `this chain has ${groupedCount(links, 'link')}, too many for a page`;
     const hint = 'use fewer processes, or pipe "sameview generate … --count 1000" to "explore -"';
     throw new CommandError({ code: 'chain.too-large', at: undefined, message, hint });
   }
-  const result = await givenChainSubject(chainBytes(chain), problemName(model));
+  const result = await givenChainSubject(chainBytes(chain, names), problemName(model));
   if (result.kind === 'invalid') throw new Error(result.diagnostic.message);
   return result.subject;
 }
@@ -156,8 +156,8 @@ function tooLongError(links: bigint, source: string, quoted: string): CommandErr
   return new CommandError({ code: 'proof.too-large', at: undefined, message, hint }, source);
 }
 
-function* chainBytes(chain: Chain): Generator<Uint8Array> {
-  const writer = chainWriter('chain');
+function* chainBytes(chain: Chain, names: Names | undefined): Generator<Uint8Array> {
+  const writer = new TextWriter(names?.first);
   writer.begin(chain.model);
   for (const { execution, witness } of stepsFrom(chain)) {
     writer.execution(execution, witness, undefined);

@@ -10,6 +10,7 @@ export interface SubjectOptions
     LimitOptions,
     LogFileOptions {
   readonly first?: number | undefined;
+  readonly firstProcess?: number | undefined;
   readonly strategy?: Strategy | undefined;
   readonly algorithm?: string | undefined;
   readonly assumeStateless?: true | undefined;

@@ -1,6 +1,7 @@
 import { type ShownRun, shownRun } from '../../explorer/algorithm/shown-run.js';
 import { replayIsolated } from '../../isolation/isolate.js';
 import type { Execution } from '../../kernel/model/execution.js';
+import type { Names } from '../../text/names.js';
 import { algorithmError, performIsolated } from '../algorithm/run-search.js';
 import type { Context } from '../framework/context.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
@@ -15,8 +16,15 @@ export async function record(
   reference: string,
   execution: Execution,
   options: SettingOptions & LimitOptions,
+  names: Names,
 ): Promise<ShownRun> {
-  const setting = { ...settingFrom(options), execution, explain: true, isTraced: true };
+  const setting = {
+    ...settingFrom(options),
+    execution,
+    first: names.first,
+    explain: true,
+    isTraced: true,
+  };
   // The search has already shown what the algorithm prints.
   const log = (): void => undefined;
   const result = await performIsolated(context, reference, options, (limits) =>
@@ -24,5 +32,5 @@ export async function record(
   );
   if (result.kind === 'faulty') throw algorithmError(context, reference, result, options);
   if (result.kind !== 'replayed') throw new RangeError('not an execution of the model');
-  return shownRun(result);
+  return shownRun(result, names);
 }

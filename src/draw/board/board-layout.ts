@@ -1,4 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
+import { type Names, processName } from '../../text/names.js';
 import type { CentredBox, Point } from '../layout/figure.js';
 import { Geometry, stretched } from '../layout/geometry.js';
 import { METRICS, type Metrics } from '../layout/metrics.js';
@@ -48,7 +49,7 @@ export class BoardLayout {
   constructor(model: Model, width: number, height: number, board?: Board) {
     this.isWide = width > 620;
     this.#board = board;
-    const empty = emptyDiagram(model, board ? byzantineOn(board) : []);
+    const empty = emptyDiagram(model, board ? byzantineOn(board) : [], board?.names);
     const diagram = { ...empty, rows: board?.run?.rows ?? empty.rows };
     const base = { ...BOARD_METRICS, tail: this.isWide ? 190 : 60 };
     const limits = { row: [36, 110], column: [20, width] } as const;
@@ -114,13 +115,14 @@ export class BoardLayout {
   }
 }
 
-function emptyDiagram({ n, rounds }: Model, byzantine: readonly number[]): Diagram {
+function emptyDiagram({ n, rounds }: Model, byzantine: readonly number[], names?: Names): Diagram {
   const row = { value: '', changed: false, lit: undefined, crash: undefined };
   return {
     columns: Array.from({ length: rounds }, (_, k) => ({ kind: 'round', round: k + 1 })),
     rows: Array.from({ length: n }, (_, process) => ({
       ...row,
       process,
+      ...(names && { name: processName(names, process) }),
       emphasis: 'plain',
       isByzantine: byzantine.includes(process),
     })),

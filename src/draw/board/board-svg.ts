@@ -1,3 +1,4 @@
+import { DEFAULT_NAMES, processName } from '../../text/names.js';
 import { stack, textBlock } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point } from '../layout/figure.js';
 import { Geometry } from '../layout/geometry.js';
@@ -156,7 +157,8 @@ function bead({ x, y }: Point, action: keyof typeof BEAD_ICONS): string {
   return tag('path', { class: 'bead', d: `M${x - 7} ${y - 7}h14v14h-14z${BEAD_ICONS[action]}` });
 }
 
-function button({ comparison, tampering }: Board, layout: BoardLayout, handle: Handle): string {
+function button(board: Board, layout: BoardLayout, handle: Handle): string {
+  const { comparison, tampering, names = DEFAULT_NAMES } = board;
   const { process } = handle;
   const spot = layout.handlePoint(handle);
   const buttonTag = (name: string, sign: string): string =>
@@ -167,18 +169,19 @@ function button({ comparison, tampering }: Board, layout: BoardLayout, handle: H
       sign,
     );
   if (handle.kind !== 'message') {
-    const name = handle.kind === 'input' ? `Change p${process}’s input` : `Choose p${process}`;
+    const owner = processName(names, process);
+    const name = handle.kind === 'input' ? `Change ${owner}’s input` : `Choose ${owner}`;
     return buttonTag(name, circle('hoop', spot, 18));
   }
   if (tampering) {
     const sent = tampering(handle);
     const now = sent ? ` (now ${sent.label ?? 'nothing'})` : '';
     return buttonTag(
-      `Change ${messageText(handle)}${now}`,
+      `Change ${messageText(handle, names)}${now}`,
       sent?.label ? '' : bead(spot, 'change'),
     );
   }
   return comparison.second.pattern.hears(handle.to, process, handle.round)
-    ? buttonTag(`Drop ${messageText(handle)}`, bead(spot, 'drop'))
-    : buttonTag(`Restore ${messageText(handle)}`, bead(spot, 'restore'));
+    ? buttonTag(`Drop ${messageText(handle, names)}`, bead(spot, 'drop'))
+    : buttonTag(`Restore ${messageText(handle, names)}`, bead(spot, 'restore'));
 }

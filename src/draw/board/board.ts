@@ -1,4 +1,5 @@
 import type { Comparison } from '../../lower-bound/link/comparison.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { Spot } from '../layout/grid.js';
 import type { Arrow, Diagram, Mark } from '../model/diagram.js';
 
@@ -9,6 +10,7 @@ import type { Arrow, Diagram, Mark } from '../model/diagram.js';
 export interface Board {
   /** Compares the previous execution (`first`) with the one that is drawn (`second`). */
   readonly comparison: Comparison;
+  readonly names?: Names | undefined;
   /**
    * What orange marks: nothing, who notices the last change (`step`), or who learns of the only
    * input 0 (`zero`). With `zero`, the first execution is the same one with all inputs 1, so a
@@ -155,6 +157,7 @@ function signedEnd({ comparison, marks, wrong, tampering }: Board, p: number): L
 /** Describes the board for a screen reader. */
 export function boardText(board: Board): string {
   const { processes, second } = board.comparison;
+  const { names = DEFAULT_NAMES } = board;
   const lines = processes.map((p) => {
     const value = board.decisions[p] === '–' ? 'nothing' : board.decisions[p];
     const decides = value === '?' ? 'decision unknown' : `decides ${value}`;
@@ -163,17 +166,23 @@ export function boardText(board: Board): string {
     const end = crash
       ? [early, `crashes in round ${crash.round}`]
       : [early || decides, lineEnd(board, p).words];
-    return `p${p} has input ${second.execution.inputs[p]}, ${end.filter(Boolean).join(', ')}.`;
+    const name = processName(names, p);
+    return `${name} has input ${second.execution.inputs[p]}, ${end.filter(Boolean).join(', ')}.`;
   });
   const messages = boardMessages(board);
-  const lost = messages.filter(({ arrives }) => !arrives).map((it) => `Lost: ${messageText(it)}.`);
+  const lost = messages
+    .filter(({ arrives }) => !arrives)
+    .map((it) => `Lost: ${messageText(it, names)}.`);
   const path = (board.run?.arrows ?? [])
     .filter((it) => board.run?.violation && (it.changed || it.tampered || it.emphasis === 'lit'))
-    .map((it) => messageText(messageOf(it)));
+    .map((it) => messageText(messageOf(it), names));
   const pathSentences = path.length > 0 ? [`Led to the violation: ${path.join(', ')}.`] : [];
   return [...lines, ...lost, ...pathSentences].join(' ');
 }
 
-export function messageText({ process, to, round }: MessageHandle): string {
-  return `p${process}’s round-${round} message to p${to}`;
+export function messageText(
+  { process, to, round }: MessageHandle,
+  names: Names = DEFAULT_NAMES,
+): string {
+  return `${processName(names, process)}’s round-${round} message to ${processName(names, to)}`;
 }

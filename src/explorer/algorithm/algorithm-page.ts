@@ -1,12 +1,13 @@
 import type { Handle } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatNamed } from '../../lower-bound/chain/notation.js';
 import { failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { crashRound } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { settingOf } from '../../refute/algorithm/setting.js';
 import { runCommand } from '../../report/refute/reproduce.js';
 import { count } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { button } from '../browser/controls.js';
 import { each, fill, h, set } from '../browser/dom.js';
 import { arrowKeys, listenTo } from '../browser/keys.js';
@@ -49,6 +50,7 @@ export class AlgorithmPage {
   readonly #search: SearchControls | undefined;
   readonly #valence: ValenceLine | undefined;
   readonly #byzantine: ByzantineControls | undefined;
+  readonly #names: Names;
   readonly #table: RoundTable;
   readonly #board = new BoardFrame((handle) => this.#onBoardClick(handle));
   readonly #title = h('h1');
@@ -58,7 +60,7 @@ export class AlgorithmPage {
   readonly #command = h('code');
   readonly #notation: HTMLInputElement = h('input', {
     spellcheck: 'false',
-    onchange: () => this.#edit(readRun(this.#notation.value, this.subject.model)),
+    onchange: () => this.#edit(readRun(this.#notation.value, this.subject.model, this.#names)),
   });
   /** What the algorithm does in this execution. Undefined while the runner is working on it. */
   #shown: ShownRun | undefined;
@@ -72,6 +74,7 @@ export class AlgorithmPage {
     readonly onMove: (place: RunPlace, isEdit: boolean) => void,
   ) {
     const { model } = subject;
+    this.#names = subject.names ?? DEFAULT_NAMES;
     const edit = (execution: Execution) => this.#edit(execution);
     if ('newRunner' in source) {
       const { newRunner } = source;
@@ -82,11 +85,13 @@ export class AlgorithmPage {
         say: (words) => fill(this.#notice, words),
       });
       if (isByzantine(model))
-        this.#byzantine = new ByzantineControls(model, newRunner(), edit, () => this.#drawRound());
+        this.#byzantine = new ByzantineControls(model, this.#names, newRunner(), edit, () =>
+          this.#drawRound(),
+        );
       else this.#valence = new ValenceLine(newRunner());
     }
     this.#notation.readOnly = !this.#runner;
-    this.#table = new RoundTable(model, this.#runner && edit, this.#byzantine);
+    this.#table = new RoundTable(model, this.#names, this.#runner && edit, this.#byzantine);
     const condition = failuresOf(model).condition(model.f);
     const size = `${count(model.rounds, 'round')} with n=${count(model.n, 'process')}`;
     const header = h(
@@ -143,7 +148,7 @@ export class AlgorithmPage {
     this.place = place;
     this.#shown = undefined;
     this.showNotice('');
-    this.#notation.value = formatExecution(place.execution);
+    this.#notation.value = formatNamed(place.execution, this.#names);
     const show = (shown: ShownRun): void => {
       if (opensOn === 'violation' && shown.violation)
         this.place = { ...this.place, round: shown.violation.round };
@@ -168,8 +173,8 @@ export class AlgorithmPage {
   #failed(error: string): ShownRun {
     const { execution, coin, round } = this.place;
     const words = `The algorithm cannot run here: ${error}`;
-    const { reference: name, model } = this.subject;
-    return { name, coin, ...failedRun(model, execution, { words, round }) };
+    const { reference: name } = this.subject;
+    return { name, coin, ...failedRun(this.subject, execution, { words, round }) };
   }
 
   #show(shown: ShownRun): void {
@@ -185,7 +190,7 @@ export class AlgorithmPage {
       reference,
       { execution: this.place.execution, setting: settingOf(demands, { model, coin }) },
       'posix',
-      { python },
+      { python, first: this.#names.first },
     );
     this.#byzantine?.show(shown);
     this.#drawRound();
@@ -202,7 +207,12 @@ export class AlgorithmPage {
     const messages = (this.#byzantine?.changeable() ?? sent).map(handleOf);
     const handles = this.#runner ? [...inputs, ...messages] : [];
     if (model.rounds > 0)
-      this.#board.show({ ...runBoard(model, execution, shown), handles, round });
+      this.#board.show({
+        ...runBoard(model, execution, shown),
+        handles,
+        round,
+        names: this.#names,
+      });
     this.#round.textContent = round === 0 ? 'Initial state' : `Round ${round} of ${model.rounds}`;
     this.#table.show(execution, shown.trace[round] ?? { round, steps: [] });
   }
@@ -226,7 +236,8 @@ export class AlgorithmPage {
 
   /** Goes to an edited execution if the model allows it. A string says why the edit failed. */
   #edit(wanted: Execution | string, round = this.place.round): void {
-    const execution = typeof wanted === 'string' ? wanted : inModel(wanted, this.subject.model);
+    const execution =
+      typeof wanted === 'string' ? wanted : inModel(wanted, this.subject.model, this.#names);
     if (typeof execution === 'string') this.showNotice(`Not possible: ${execution}.`);
     else this.#go({ ...this.place, execution, round });
   }

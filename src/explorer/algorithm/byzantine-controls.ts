@@ -3,6 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
 import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { type Names, processName } from '../../text/names.js';
 import { textButton } from '../browser/controls.js';
 import { h, set } from '../browser/dom.js';
 import {
@@ -40,13 +41,14 @@ export class ByzantineControls {
   /** `onKnown` is called when there are more messages to choose from. */
   constructor(
     readonly model: Model,
+    readonly names: Names,
     readonly runner: AlgorithmRunner,
     readonly onEdit: (execution: Execution) => void,
     readonly onKnown: () => void,
   ) {
     this.#buttons = Array.from({ length: model.n }, (_, p) =>
-      textButton(`p${p}`, () => onEdit(withByzantineToggled(this.#run, p, model)), {
-        'aria-label': `p${p} is Byzantine`,
+      textButton(processName(names, p), () => onEdit(withByzantineToggled(this.#run, p, model)), {
+        'aria-label': `${processName(names, p)} is Byzantine`,
       }),
     );
     this.element = h('div', { class: 'actions byzantine' }, 'Byzantine:', this.#buttons);
@@ -100,6 +102,7 @@ export class ByzantineControls {
   /** A menu with every choice for a message. */
   menu(slot: MessageSlot): HTMLElement {
     const { from, to } = slot;
+    const [sender, receiver] = [processName(this.names, from), processName(this.names, to)];
     const [current, choices] = [choiceAt(this.#run, slot), this.#choicesAt(slot)];
     const honest = this.#labelOf(this.#honestAt(slot) ?? NO_MESSAGE);
     const options = choices.map((it) => {
@@ -107,9 +110,9 @@ export class ByzantineControls {
       return h('option', { selected: it === current }, shortened(words, MAX_OPTION_LENGTH));
     });
     const onchange = () => this.onEdit(this.#with(slot, choices[list.selectedIndex]));
-    const name = { id: `reach-${from}-${to}`, 'aria-label': `p${from}’s message to p${to}` };
+    const name = { id: `reach-${from}-${to}`, 'aria-label': `${sender}’s message to ${receiver}` };
     const list: HTMLSelectElement = h('select', { ...name, onchange }, options);
-    return h('label', {}, `to p${to}`, list);
+    return h('label', {}, `to ${receiver}`, list);
   }
 
   /** Includes a message that the reader has typed. */

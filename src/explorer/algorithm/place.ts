@@ -10,6 +10,7 @@ import {
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { executionFault } from '../../lower-bound/failures/execution-fault.js';
 import type { Demands } from '../../refute/algorithm/property.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { ShownRun } from './shown-run.js';
 
 /** The largest model whose board is still readable and clickable. */
@@ -26,6 +27,8 @@ export interface AlgorithmSubject {
   readonly recording?: ShownRun;
   readonly model: Model;
   readonly demands: Demands;
+  /** What the page calls the processes. `start`, URLs and the algorithm count from 0. */
+  readonly names?: Names | undefined;
   /** The execution that the page opens with, in notation, and its coin. */
   readonly start: string;
   readonly coin: number | undefined;
@@ -67,15 +70,26 @@ export function placeAt(hash: string, model: Model): RunPlace | string {
   };
 }
 
-export function readRun(text: string, model: Model): Execution | string {
-  const read = (isByzantine(model) ? parseByzantineExecution : parseExecution)(text.trim());
-  if (read.kind === 'parsed') return inModel(read.execution, model);
-  const example = isByzantine(model) ? '0111 p0*1:p1=0,p2=nothing' : '0111 p0@1:p1';
+export function readRun(
+  text: string,
+  model: Model,
+  names: Names = DEFAULT_NAMES,
+): Execution | string {
+  const read = isByzantine(model)
+    ? parseByzantineExecution(text.trim(), 0, names.first)
+    : parseExecution(text.trim(), 0, undefined, names.first);
+  if (read.kind === 'parsed') return inModel(read.execution, model, names);
+  const [p, q, r] = [0, 1, 2].map((it) => processName(names, it));
+  const example = isByzantine(model) ? `0111 ${p}*1:${q}=0,${r}=nothing` : `0111 ${p}@1:${q}`;
   return `syntax error at column ${read.fault.column}; write an execution such as "${example}"`;
 }
 
 /** Returns the execution if the model allows it, or else the reason why not. */
-export function inModel(execution: Execution, model: Model): Execution | string {
+export function inModel(
+  execution: Execution,
+  model: Model,
+  { first }: Names = {},
+): Execution | string {
   const fault = executionFault(model, execution);
-  return fault ? explainExecutionFault(fault, model).message : execution;
+  return fault ? explainExecutionFault(fault, model, first).message : execution;
 }

@@ -5,7 +5,7 @@ import { problemFor } from '../../refute/adversary/problem.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';
 import { describeAtLength } from '../../refute/algorithm/describe.js';
-import { diagnose } from '../../refute/algorithm/diagnose.js';
+import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import { failureAfter, MAX_AFTER } from '../../refute/failure-after.js';
 import { refuteInSteps } from '../../refute/refute.js';
 import { replay } from '../../refute/replay.js';
@@ -59,7 +59,7 @@ export const QUESTIONS = { run, messages, valences, fromHere, anywhere };
 /** Runs the algorithm in one execution. */
 function* run(
   algorithm: Algorithm,
-  { model, demands }: AlgorithmSubject,
+  { model, demands, names }: AlgorithmSubject,
   place: RunPlace,
 ): Work<ShownRun> {
   const { execution } = place;
@@ -68,13 +68,15 @@ function* run(
   const detailed = trace(simulator, execution, describeAtLength);
   const forging = isByzantine(model) && forgeableIn(simulator, execution);
   yield 1;
-  const setting = { ...demands, ...model, coin, explain: true, isTraced: true };
+  const first = names?.first ?? 0;
+  const setting = { ...demands, ...model, coin, first, explain: true, isTraced: true };
   const result = replay(algorithm, execution, setting);
-  if (result.kind === 'replayed') return { ...shownRun(result, detailed), ...forging };
+  if (result.kind === 'replayed') return { ...shownRun(result, names, detailed), ...forging };
   if (result.kind !== 'faulty') throw new RangeError('not an execution of the model');
   const { fault } = result;
   const round = ('call' in fault ? fault.call?.round : undefined) ?? 0;
-  const failed = failedRun(model, execution, { words: diagnose(fault).message, round }, detailed);
+  const words = diagnoseNumbered(fault, first).message;
+  const failed = failedRun({ model, names }, execution, { words, round }, detailed);
   return { name: algorithm.name, coin, ...failed, ...forging };
 }
 
@@ -100,7 +102,7 @@ function* messages(
 /** The values that can still be decided after each round, or the reason why they are unknown. */
 function* valences(
   algorithm: Algorithm,
-  { model, demands }: AlgorithmSubject,
+  { model, demands, names }: AlgorithmSubject,
   { execution, coin }: RunPlace,
 ): Work<ShownValences | string> {
   const request = { ...model, execution, coin, limit: MAX_CONFIGURATIONS };
@@ -113,7 +115,7 @@ function* valences(
         ? `the model has more than ${grouped(MAX_CONFIGURATIONS)} configurations`
         : 'it is unavailable with Byzantine failures';
     case 'faulty':
-      return diagnose(result.fault).message;
+      return diagnoseNumbered(result.fault, names?.first ?? 0).message;
     default:
       throw new RangeError('not an execution of the model');
   }
@@ -161,7 +163,8 @@ function* anywhere(
       return { words: describeSearch(result) };
     case 'faulty': {
       const { fault } = result;
-      if (fault.code !== 'algorithm.threw') return { words: diagnose(fault).message };
+      if (fault.code !== 'algorithm.threw')
+        return { words: diagnoseNumbered(fault, subject.names?.first ?? 0).message };
       return {
         words,
         place: { execution: fault.execution, round: fault.call.round, coin: fault.coin },

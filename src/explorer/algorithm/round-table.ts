@@ -5,6 +5,7 @@ import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
+import { type Names, processName } from '../../text/names.js';
 import { textButton } from '../browser/controls.js';
 import { type Child, fill, h, headerRow } from '../browser/dom.js';
 import type { ByzantineControls } from './byzantine-controls.js';
@@ -31,6 +32,7 @@ export class RoundTable {
   /** Without `onEdit`, the table has no controls. */
   constructor(
     readonly model: Model,
+    readonly names: Names,
     readonly onEdit: ((execution: Execution) => void) | undefined,
     readonly byzantine?: ByzantineControls,
   ) {
@@ -48,8 +50,8 @@ export class RoundTable {
       const crash = crashRound(run, p);
       const crashed = crash <= round ? `crashed in round ${crash}` : undefined;
       const cells = [
-        messageEntries(sends, marks?.sends ?? [], this.model.n),
-        messageEntries(receives, marks?.receives ?? [], this.model.n),
+        messageEntries(sends, marks?.sends ?? [], this.model.n, this.names),
+        messageEntries(receives, marks?.receives ?? [], this.model.n, this.names),
         [{ text: state ?? crashed, isMarked: marks?.state }],
         [{ text: decides, isMarked: marks?.decides }],
       ].map((entries, column) => entries.map((it, i) => this.#entry(it, `${p} ${column} ${i}`)));
@@ -57,7 +59,7 @@ export class RoundTable {
       const all = [...cells, ...controls].map((it, i) =>
         h('td', { 'data-head': this.#headers[i + 1] }, it),
       );
-      return h('tr', {}, h('th', { scope: 'row' }, `p${p}`), all);
+      return h('tr', {}, h('th', { scope: 'row' }, processName(this.names, p)), all);
     });
     fill(this.#body, rows);
     this.legend.hidden = steps.every(({ marks }) => marks === undefined);
@@ -100,9 +102,10 @@ export class RoundTable {
   /** With many processes, this button is easier to click than the message on the board. */
   #delivery(run: Execution, slot: MessageSlot): HTMLElement {
     const { from, to } = slot;
-    return textButton(`p${to}`, () => this.onEdit?.(withMessageToggled(run, slot, this.model)), {
+    const [sender, receiver] = [processName(this.names, from), processName(this.names, to)];
+    return textButton(receiver, () => this.onEdit?.(withMessageToggled(run, slot, this.model)), {
       id: `reach-${from}-${to}`,
-      'aria-label': `p${from} reaches p${to}`,
+      'aria-label': `${sender} reaches ${receiver}`,
       'aria-pressed': String(!lossAt(run, slot)),
     });
   }
@@ -110,8 +113,9 @@ export class RoundTable {
   #change(run: Execution, p: number, round: number): Child {
     const offer = (words: string, next: Execution) =>
       textButton(words, () => this.onEdit?.(next), { id: `change-${p}` });
+    const name = processName(this.names, p);
     const other = withNextInput(run, p, this.model);
-    if (round === 0) return offer(`Give p${p} input ${other.inputs[p]}`, other);
+    if (round === 0) return offer(`Give ${name} input ${other.inputs[p]}`, other);
     const { byzantine } = this;
     if (byzantine)
       return faultyIn(run).has(p)
@@ -119,8 +123,8 @@ export class RoundTable {
         : [];
     if (failuresOf(this.model).mostFailing(this.model) === 0) return undefined;
     return crashRound(run, p) <= round
-      ? offer(`Revive p${p}`, withRevived(run, p, this.model))
-      : offer(`Crash p${p}`, withCrash(withRevived(run, p, this.model), p, round));
+      ? offer(`Revive ${name}`, withRevived(run, p, this.model))
+      : offer(`Crash ${name}`, withCrash(withRevived(run, p, this.model), p, round));
   }
 }
 
@@ -129,12 +133,13 @@ function messageEntries(
   all: readonly TracedMessage[],
   marked: readonly number[],
   n: number,
+  names: Names,
 ): readonly TableEntry[] {
   const missing = marked.filter((p) => !all.some(({ peers }) => peers.includes(p)));
   return [true, false].flatMap((isMarked) => {
     const messages = [...all, { message: '(missing)', peers: missing }]
       .map((it) => ({ ...it, peers: it.peers.filter((p) => marked.includes(p) === isMarked) }))
       .filter(({ peers }) => peers.length > 0);
-    return messageTexts(messages, n).map((text) => ({ text, isMarked }));
+    return messageTexts(messages, n, names).map((text) => ({ text, isMarked }));
   });
 }

@@ -4,7 +4,7 @@ import { chooseAlgorithm } from '../../isolation/load/choose-algorithm.js';
 import { type ModuleFactory, runModules } from '../../isolation/load/link.js';
 import { type Algorithm, always, sometimes } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
-import { diagnose } from '../../refute/algorithm/diagnose.js';
+import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { guarded } from '../../refute/runtime/guarded.js';
@@ -39,13 +39,16 @@ export function replyTo(request: RunnerRequest, load: () => Algorithm): RunnerRe
     }
     return { answer: step.value };
   } catch (error) {
-    return errorReply(error);
+    return errorReply(error, subject.names?.first);
   }
 }
 
-export function errorReply(error: unknown): RunnerReply {
+export function errorReply(error: unknown, first = 0): RunnerReply {
   return {
-    error: error instanceof AlgorithmFaultError ? diagnose(error.fault).message : describe(error),
+    error:
+      error instanceof AlgorithmFaultError
+        ? diagnoseNumbered(error.fault, first).message
+        : describe(error),
   };
 }
 

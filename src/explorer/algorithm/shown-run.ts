@@ -2,12 +2,13 @@ import type { Diagram } from '../../draw/model/diagram.js';
 import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import { type Counterexample, involvedProcesses } from '../../refute/algorithm/property.js';
-import { explainViolation } from '../../refute/explanation.js';
+import { violationClause } from '../../refute/explanation.js';
 import type { Replayed } from '../../refute/replay.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { propertyNames, violatedName } from '../../report/refute/judgement.js';
 import { runDiagram } from '../../report/refute/marked-picture.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import type { MessageLabels, MessageTable } from './messages.js';
 
 /** What an algorithm does in an execution, as the page shows it. */
@@ -40,11 +41,15 @@ interface ShownViolation {
  * Converts a replay that was traced and explained. `detailed` is a trace of the same execution
  * with longer texts.
  */
-export function shownRun(replayed: Replayed, detailed = replayed.trace ?? []): ShownRun {
+export function shownRun(
+  replayed: Replayed,
+  names: Names = DEFAULT_NAMES,
+  detailed = replayed.trace ?? [],
+): ShownRun {
   const { outcome, violations, problem, causes = [], sent = [] } = replayed;
   const found = violations.map((violation): Counterexample => ({ ...outcome, violation }));
   const broken = found.map(
-    (it) => `Violates ${violatedName(it.violation, problem)}: ${explainViolation(it)}.`,
+    (it) => `Violates ${violatedName(it.violation, problem)}: ${violationClause(it, names)}.`,
   );
   return {
     name: replayed.algorithm,
@@ -54,8 +59,8 @@ export function shownRun(replayed: Replayed, detailed = replayed.trace ?? []): S
       ? [...broken, ...causes]
       : [`This execution satisfies ${propertyNames(problem)}.`],
     decisions: outcome.decisions.map((it) => valueText(it?.value, '–')),
-    diagram: runDiagram({ ...replayed, violation: violations[0] }),
-    trace: shownTrace(withMarks(detailed, replayed.trace)),
+    diagram: runDiagram({ ...replayed, violation: violations[0] }, names),
+    trace: shownTrace(withMarks(detailed, replayed.trace), names),
     sent,
   };
 }

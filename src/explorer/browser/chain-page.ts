@@ -1,5 +1,6 @@
 import { linkCount } from '../../draw/model/outline.js';
 import { count } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import { embeddedChain, refutedIn, rejectionOf } from '../embedded-chain.js';
 import { type ComparedLink, ComparedLinks, type IndexedChain } from '../indexed-chain.js';
 import { hasLesson } from '../lesson/scenes.js';
@@ -34,6 +35,7 @@ import { WhoKnows } from './views/who-knows.js';
 export class ChainPage implements Mode, ChainContext {
   readonly element: HTMLElement;
   readonly chain: IndexedChain;
+  readonly names: Names;
   readonly #links: ComparedLinks;
   readonly #bar: PositionBar;
   readonly #outline: OutlinePanel | undefined;
@@ -67,18 +69,19 @@ export class ChainPage implements Mode, ChainContext {
     readonly addressBar: Pick<AddressBar, 'read' | HistoryMode>,
   ) {
     this.chain = embeddedChain(subject);
+    this.names = subject.names ?? DEFAULT_NAMES;
     this.#links = new ComparedLinks(this.chain);
     this.#fragment = { link: this.#initialLink() };
     const { lemmas, model } = this.chain;
     const goToLink = (link: bigint, how?: HistoryMode): void => this.go({ link }, how);
     this.#bar = new PositionBar(this.#track(), goToLink);
-    this.#outline = lemmas && new OutlinePanel(lemmas, goToLink);
+    this.#outline = lemmas && new OutlinePanel(lemmas, this.names, goToLink);
     const isTextbook = subject.kind === 'generated' && subject.strategy === 'textbook';
-    this.#reason = new ReasonPanel(isTextbook ? lemmas : undefined, (process) =>
+    this.#reason = new ReasonPanel(isTextbook ? lemmas : undefined, this.names, (process) =>
       this.go({ process, tab: 'process' }),
     );
     this.#tabs = new Tabs(this.#panels(), (tab) => this.go({ tab }));
-    const names = Array.from({ length: model.n }, (_, p) => `p${p}`);
+    const names = Array.from({ length: model.n }, (_, p) => processName(this.names, p));
     fill(this.#viewer, each('option', ['the witness', ...names]));
     this.element = this.#build();
     this.#title = document.title;
@@ -136,10 +139,10 @@ export class ChainPage implements Mode, ChainContext {
       this.#linkView,
       motionPanel(this),
       new WhoKnows(),
-      new ViewPanel(),
+      new ViewPanel(this.names),
       lengthPanel(this),
       graph && new GraphView(graph, (link) => this.go({ link })),
-      algorithm && counterexamplePanel(algorithm, this.chain.model),
+      algorithm && counterexamplePanel(algorithm, this),
     ].filter((it) => it !== undefined);
   }
 
@@ -199,6 +202,7 @@ export class ChainPage implements Mode, ChainContext {
     const tipping = refutedIn(this.subject)?.tipping;
     return {
       ...compared,
+      names: this.names,
       process,
       witness: after.witness ?? comparison.witnesses[0],
       decisions: tipping?.link === String(after.index) ? tipping : undefined,

@@ -69,7 +69,7 @@ export class EditPage implements Mode {
       [new TextEncoder().encode(text)],
       'mine.chain',
       {},
-      FILLED_SHARE,
+      { share: FILLED_SHARE },
     );
     if (text !== this.#editor.text) return;
     if (result.kind === 'invalid') this.#show(result.diagnostic);

@@ -2,9 +2,14 @@ import type { Figure } from '../../draw/layout/figure.js';
 import { layOutPicture } from '../../draw/layout/lay-out-picture.js';
 import { layOut } from '../../draw/layout/layout.js';
 import { legendOf } from '../../draw/layout/legend.js';
-import type { Diagram } from '../../draw/model/diagram.js';
 import { defaultMessages, linkDiagrams } from '../../draw/model/link-diagrams.js';
-import { type DrawnRelation, picture, symbolOf } from '../../draw/model/picture.js';
+import { namedCell, namedRelation } from '../../draw/model/named-cell.js';
+import {
+  type DrawnRelation,
+  type PictureCell,
+  picture,
+  symbolOf,
+} from '../../draw/model/picture.js';
 import {
   containsLink,
   defaultZoom,
@@ -14,6 +19,7 @@ import {
 } from '../../draw/model/viewport.js';
 import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { executionSummary, shortNotation } from '../../lower-bound/link/execution-summary.js';
+import type { Names } from '../../text/names.js';
 import { arrange } from '../pair-arrangement.js';
 import { positionText } from '../position.js';
 import { fill, h, label, set } from './dom.js';
@@ -70,25 +76,20 @@ export class LinkView implements Panel {
     const isNewLink = link.after !== this.#shown?.after;
     if (isNewLink && this.#zoom) this.#zoom = { ...this.#zoom, centre: undefined };
     this.#shown = link;
-    const { before, after } = link;
+    const { before, after, names } = link;
     set(this.#pair, 'data-single', before === after ? 'true' : undefined);
-    fill(this.#captions[0], ...captionOf(before));
-    fill(this.#captions[1], ...captionOf(after));
+    fill(this.#captions[0], ...captionOf(before, names));
+    fill(this.#captions[1], ...captionOf(after, names));
     this.#showRelation();
     this.#draw();
   }
 
   /** Both diagrams as one figure to download. Call `show` first. */
   figure(): Figure {
-    const { before, after } = this.#link;
-    const [first, second] = this.#diagrams(this.#viewport());
-    const names = [before, after].map(({ index }) => `execution ${positionText(index)}`);
-    const cells = [
-      { diagram: first, name: names[0], relation: undefined },
-      { diagram: second, name: names[1], relation: this.#relationOf() },
-    ];
-    const summaries = [before, after].map(({ execution }) => executionSummary(execution));
-    const both = picture(names.join(' and '), summaries.join(' and '), cells);
+    const { before, after, names } = this.#link;
+    const cells = this.#cells(this.#viewport());
+    const summaries = [before, after].map(({ execution }) => executionSummary(execution, names));
+    const both = picture(cells.map((it) => it.name).join(' and '), summaries.join(' and '), cells);
     return layOutPicture(both, { size: 'full', width: 1400 });
   }
 
@@ -117,21 +118,21 @@ export class LinkView implements Panel {
       this.#availableSize.width === 0
     )
       return;
-    const { before, after } = this.#shown;
+    const { before, after, names } = this.#shown;
     const viewport = this.#viewport();
-    const diagrams = this.#diagrams(viewport);
-    const height = this.#availableSize.height - (diagrams[1].notes.length > 0 ? NOTES_HEIGHT : 0);
-    const { isBeside, width, scale, metrics } = arrange(diagrams[0], {
+    const diagrams = this.#cells(viewport).map((it) => it.diagram);
+    const height = this.#availableSize.height - (diagrams[1]!.notes.length > 0 ? NOTES_HEIGHT : 0);
+    const { isBeside, width, scale, metrics } = arrange(diagrams[0]!, {
       ...this.#availableSize,
       height,
     });
     set(this.#pair, 'data-beside', isBeside);
     for (const [i, step] of [before, after].entries()) {
       const panels = layOut(diagrams[i]!, metrics, width / scale);
-      fill(this.#drawings[i]!, panelElements(panels, describe(step), scale));
+      fill(this.#drawings[i]!, panelElements(panels, describe(step, names), scale));
     }
     fill(this.#legend, legendOf(diagrams).map(legendItem));
-    this.#notes.textContent = diagrams[1].notes.join('; ');
+    this.#notes.textContent = diagrams[1]!.notes.join('; ');
     this.#showZoom(viewport);
   }
 
@@ -163,13 +164,17 @@ export class LinkView implements Panel {
     return viewport;
   }
 
-  #diagrams(viewport: Viewport): readonly [Diagram, Diagram] {
-    const { comparison, reason, process, witness, decisions } = this.#link;
+  #cells(viewport: Viewport): readonly PictureCell[] {
+    const { before, after, comparison, reason, process, witness, decisions, names } = this.#link;
     const defaults = defaultMessages(comparison.model.n);
     const messages = this.#allMessages.checked ? 'all' : defaults;
     set(this.#messages, 'hidden', defaults === 'all');
     const viewer = process ?? witness;
-    return linkDiagrams({ comparison, reason, viewer, viewport, messages, decisions });
+    const diagrams = linkDiagrams({ comparison, reason, viewer, viewport, messages, decisions });
+    return [before, after].map(({ index }, i) => {
+      const cell = { diagram: diagrams[i]!, name: `execution ${positionText(index)}` };
+      return namedCell({ ...cell, relation: i === 0 ? undefined : this.#relationOf() }, names);
+    });
   }
 
   /** Shows the minimap and zoom controls only if part of the diagram is out of view. */
@@ -205,7 +210,7 @@ export class LinkView implements Panel {
 
   #showRelation(): void {
     const relation = this.#relationOf();
-    const { sign, witness } = symbolOf(relation);
+    const { sign, witness } = symbolOf(namedRelation(relation, this.#link.names));
     set(this.#relation, 'class', `relation ${relation.kind}`);
     fill(
       this.#relation,
@@ -215,18 +220,18 @@ export class LinkView implements Panel {
   }
 }
 
-function captionOf({ index, execution, name }: NumberedStep): readonly Node[] {
+function captionOf({ index, execution, name }: NumberedStep, names: Names): readonly Node[] {
   const short = name !== undefined && name.length <= MAX_NAME_LENGTH ? ` ${name}` : '';
   const title = label(`execution ${positionText(index)}${short}`);
-  const summary = executionSummary(execution);
-  const isNotation = shortNotation(execution) !== undefined;
+  const summary = executionSummary(execution, names);
+  const isNotation = shortNotation(execution, names) !== undefined;
   return [
     h('span', { class: 'name', title: String(index) }, ...title),
     isNotation ? h('code', {}, summary) : h('span', { class: 'brief' }, label(summary)),
   ];
 }
 
-function describe({ index, execution }: NumberedStep): string {
+function describe({ index, execution }: NumberedStep, names: Names): string {
   const number = positionText(index);
-  return `Space-time diagram of execution ${number}: ${executionSummary(execution)}`;
+  return `Space-time diagram of execution ${number}: ${executionSummary(execution, names)}`;
 }

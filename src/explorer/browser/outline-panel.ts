@@ -1,5 +1,6 @@
 import { linkCount } from '../../draw/model/outline.js';
 import { abbreviated } from '../../text/count.js';
+import type { Names } from '../../text/names.js';
 import type { ChainPart } from '../chain-part.js';
 import { type LemmaLine, type TreeLine, treeLines } from '../lemma-tree.js';
 import { sidePane } from './controls.js';
@@ -36,6 +37,7 @@ export class OutlinePanel {
 
   constructor(
     readonly lemmas: ChainPart,
+    readonly names: Names,
     readonly onGo: (link: bigint) => void,
   ) {}
 
@@ -56,7 +58,7 @@ export class OutlinePanel {
 
   #render(): void {
     const state = { opened: this.#opened, closed: this.#closed, full: this.#listedInFull };
-    this.#lines = treeLines(this.lemmas, this.#link, state);
+    this.#lines = treeLines(this.lemmas, this.#link, state, this.names);
     const hadFocus = this.#list.contains(document.activeElement);
     this.#keepFocusable();
     const items = this.#items.of(this.#lines);

@@ -1,5 +1,6 @@
 import type { Figure } from '../../draw/layout/figure.js';
 import type { Decisions } from '../../draw/model/execution-diagram.js';
+import type { Names } from '../../text/names.js';
 import type { ComparedLink, IndexedChain } from '../indexed-chain.js';
 import type { ChainSubject } from '../subject/subject.js';
 import type { PageFragment } from '../url-fragment.js';
@@ -24,6 +25,7 @@ export interface Panel {
 
 /** A link of the chain as it is shown. */
 export interface ShownLink extends ComparedLink {
+  readonly names: Names;
   readonly witness: number | undefined;
   /** The process whose view is highlighted, if it is not the witness. */
   readonly process: number | undefined;
@@ -35,6 +37,7 @@ export interface ShownLink extends ComparedLink {
 export interface ChainContext {
   readonly subject: ChainSubject;
   readonly chain: IndexedChain;
+  readonly names: Names;
   /**
    * Navigates to a position, keeping omitted fields unchanged. Back undoes a jump (the default).
    */

@@ -1,6 +1,7 @@
 import { changeSentences, propagationSentences } from '../../lower-bound/link/reason-sentences.js';
 import { whyWitnessIn } from '../../lower-bound/problem/deadline-witness.js';
 import { processNames } from '../../text/list.js';
+import { type Names, processName } from '../../text/names.js';
 import type { ChainPart } from '../chain-part.js';
 import { positionText } from '../position.js';
 import { type ProcessGroup, processGroups } from '../process-groups.js';
@@ -34,20 +35,21 @@ export class ReasonPanel {
   /** `lemmas` are the lemmas of the textbook recursion, if this is the textbook chain. */
   constructor(
     readonly lemmas: ChainPart | undefined,
+    readonly names: Names,
     readonly onChoose: (process: number) => void,
   ) {}
 
   /** `fault`: why the checker rejects the link; undefined if it does not. */
   show(link: ShownLink, fault: string | undefined): void {
-    const { after, comparison, reason, witness, process } = link;
+    const { after, comparison, reason, witness, process, names } = link;
     const chosen = process ?? witness;
     const groups = processGroups(comparison).map((group) => ({ ...group, chosen }));
     fill(this.#list, ...this.#groups.of(groups));
     const follows = fault === undefined ? conclusionOf(link) : faultText(fault);
     fill(
       this.#body,
-      h('p', { class: 'change' }, label(changeSentences(reason).join(' '))),
-      paragraph(propagationSentences(reason)),
+      h('p', { class: 'change' }, label(changeSentences(reason, names).join(' '))),
+      paragraph(propagationSentences(reason, names)),
       follows,
       this.lemmas && purposeBox(this.lemmas, link),
       this.#list,
@@ -59,13 +61,14 @@ export class ReasonPanel {
     const names =
       processes.length <= MAX_BUTTONS
         ? h('span', { class: 'who' }, ...processes.map((p) => this.#button(p, p === chosen)))
-        : h('span', {}, label(processNames(processes)));
+        : h('span', {}, label(processNames(processes, this.names)));
     return h('li', { class: role }, names, h('div', { class: 'minor' }, label(words)));
   }
 
   #button(process: number, isPressed: boolean): HTMLElement {
-    const state = { title: `Show p${process}’s view`, 'aria-pressed': String(isPressed) };
-    return textButton(label(`p${process}`), () => this.onChoose(process), {
+    const name = processName(this.names, process);
+    const state = { title: `Show ${name}’s view`, 'aria-pressed': String(isPressed) };
+    return textButton(label(name), () => this.onChoose(process), {
       class: 'process',
       ...state,
     });
@@ -73,10 +76,11 @@ export class ReasonPanel {
 }
 
 /** Shows a link's purpose and its depth in the recursion. */
-function purposeBox(lemmas: ChainPart, { after, comparison }: ShownLink): HTMLElement | undefined {
-  const purpose = purposeOf(lemmas, after.index);
+function purposeBox(lemmas: ChainPart, link: ShownLink): HTMLElement | undefined {
+  const { after, comparison, names } = link;
+  const purpose = purposeOf(lemmas, after.index, names);
   if (purpose === undefined) return undefined;
-  const levels = recursionAt(lemmas, after.index);
+  const levels = recursionAt(lemmas, after.index, names);
   const shown = levels.length > MAX_LEMMAS ? [levels[0], '…', ...levels.slice(-3)] : levels;
   return h(
     'div',
@@ -95,22 +99,27 @@ function paragraph(sentences: readonly string[]): HTMLElement | undefined {
   return sentences.length === 0 ? undefined : h('p', {}, explained(sentences.join(' ')));
 }
 
-function conclusionOf({ before, after, comparison, witness, decisions }: ShownLink): HTMLElement {
+function conclusionOf(link: ShownLink): HTMLElement {
+  const { before, after, comparison, witness, decisions, names } = link;
   if (witness === undefined || comparison.witnesses.length === 0)
-    return faultText(endText(comparison));
+    return faultText(endText(comparison, names));
   const why = comparison.standings[witness]?.faulty
     ? 'is faulty'
     : 'can distinguish the executions';
   if (!comparison.witnesses.includes(witness))
-    return faultText(`p${witness} is not a witness, because it ${why}.`);
+    return faultText(`${processName(names, witness)} is not a witness, because it ${why}.`);
   if (decisions === undefined)
-    return h('p', {}, explained(whyWitnessIn(comparison, witness) ?? conclusion(witness)));
+    return h(
+      'p',
+      {},
+      explained(whyWitnessIn(comparison, witness, names) ?? conclusion(witness, names)),
+    );
   const [first, second] = [before, after].map(({ index }) => `execution ${positionText(index)}`);
-  const words = brokenConclusion(comparison, witness, [
+  const sides = [
     { name: first!, decisions: decisions.before },
     { name: second!, decisions: decisions.after },
-  ]);
-  return faultText(words);
+  ] as const;
+  return faultText(brokenConclusion(comparison, witness, sides, names));
 }
 
 function faultText(words: string): HTMLElement {

@@ -14,10 +14,11 @@ import {
   similarityGraph,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
-import { brokenProperty, explainRefutation, explainViolation } from '../../refute/explanation.js';
+import { brokenProperty, explainRefutation, violationClause } from '../../refute/explanation.js';
 import type { Refuted } from '../../refute/plan/refutation.js';
 import { impossibility } from '../../report/chain/conclusion.js';
 import { capitalize } from '../../text/capitalize.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { LimitReached, runToEnd } from '../../work.js';
 import type { ExecutionGraph, GeneratedChain, RefutedAlgorithm } from './subject.js';
 
@@ -29,25 +30,27 @@ export function generatedChainSubject(
   model: Model,
   strategy: Strategy,
   refuted: Refuted | undefined,
+  names: Names = DEFAULT_NAMES,
 ): GeneratedChain {
   return {
     kind: 'generated',
+    names,
     strategy,
     model,
     theorem: capitalize(impossibility(model)),
-    algorithm: refuted && refutedAlgorithm(refuted),
+    algorithm: refuted && refutedAlgorithm(refuted, names),
     graph: executionGraph(STRATEGIES[strategy](model)),
   };
 }
 
-function refutedAlgorithm(refuted: Refuted): RefutedAlgorithm {
+function refutedAlgorithm(refuted: Refuted, names: Names): RefutedAlgorithm {
   const { algorithm, found, counterexample } = refuted;
   const { tipping, samples = [] } =
     found.method === 'proof' ? found : { tipping: undefined, samples: [] };
   return {
     name: algorithm,
     verdict: `${algorithm} violates ${brokenProperty(counterexample.violation)}`,
-    words: explainRefutation(refuted),
+    words: explainRefutation(refuted, names),
     samples: samples.map(({ index, decides }) => ({
       index: String(index),
       decides: decides === 'broken' ? decides : decides === 0 ? '0' : '1',
@@ -57,17 +60,17 @@ function refutedAlgorithm(refuted: Refuted): RefutedAlgorithm {
       before: decisionsOf(tipping.before),
       after: decisionsOf(tipping.after),
     },
-    counterexample: counterexampleOf(refuted),
+    counterexample: counterexampleOf(refuted, names),
   };
 }
 
 /** The shrunk counterexample. */
-function counterexampleOf({ shrunk }: Refuted): RefutedAlgorithm['counterexample'] {
+function counterexampleOf({ shrunk }: Refuted, names: Names): RefutedAlgorithm['counterexample'] {
   const { counterexample } = shrunk;
   return {
     execution: formatExecution(counterexample.execution),
     decisions: decisionsOf(counterexample),
-    violation: `${explainViolation(counterexample)}.`,
+    violation: `${violationClause(counterexample, names)}.`,
   };
 }
 

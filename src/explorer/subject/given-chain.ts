@@ -1,4 +1,4 @@
-import type { Chunks } from '../../input/input.js';
+import { type Chunks, openInput } from '../../input/input.js';
 import type { Accepted, LinkFault, Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js';
@@ -26,17 +26,19 @@ const [MAX_KEPT, MAX_CHARACTERS] = [20_000, 6_000_000];
  * has an execution to show.
  * @param demands the model, which replaces the header, and the default problem
  * @param share the part of the usual limit on filled links that there is time for
+ * @param firstProcess the number of the first process on the page; by default, as in the file
  */
 export async function givenChainSubject(
   chunks: Chunks,
   file: string,
   demands: ChainDemands = {},
-  share = 1,
+  { share = 1, firstProcess }: { share?: number; firstProcess?: number | undefined } = {},
 ): Promise<SubjectResult> {
-  const judge = new Collector(demands);
-  // The page always numbers processes from 0. An error without a page uses the file's numbering.
-  const { first = 0, ...written } = await judge.read(chunks);
-  const result = runToEnd(checkFilled(runToEnd(fillGaps(judge, written)), share));
+  const input = await openInput(chunks);
+  const judge = new Collector(demands, () => ({ first: firstProcess ?? input.reading.first }));
+  const { first = 0, ...written } = await judge.read(input);
+  const names = judge.names();
+  const result = runToEnd(checkFilled(runToEnd(fillGaps(judge, { ...written, ...names })), share));
   if (result.kind === 'undecided') return refused(result.diagnostic);
   if (result.kind === 'faulty' && (isUnparsed(result) || judge.count === 0))
     return refused(explainFault(result.faults[0], result.model, demands, 'all', first));
@@ -49,7 +51,7 @@ export async function givenChainSubject(
   const { model } = judge.checker;
   return {
     kind: 'subject',
-    subject: { kind: 'given', file, model, ...part, executions, witnesses },
+    subject: { kind: 'given', file, model, names, ...part, executions, witnesses },
   };
 }
 
@@ -60,7 +62,11 @@ class Collector extends ChainJudge {
   /** The number of valid executions read, including one reached by an invalid link. */
   count = 0;
 
-  constructor(readonly given: ChainDemands) {
+  /** `names` is a function because the numbering is known only after the model line. */
+  constructor(
+    readonly given: ChainDemands,
+    readonly names: () => { readonly first: number },
+  ) {
     super(given.model ? given : {}, false, []);
   }
 
@@ -78,7 +84,10 @@ class Collector extends ChainJudge {
     const before = this.#ring[(this.count - 1) % MAX_KEPT]?.execution;
     const renumbered = leap && {
       ...leap,
-      ends: [nameOrNotation(before!), nameOrNotation(execution)] as const,
+      ends: [
+        nameOrNotation(before!, this.names()),
+        nameOrNotation(execution, this.names()),
+      ] as const,
     };
     const path = super.execution(execution, witness, name, renumbered);
     if (this.checker.count === 0 || (path && this.count === 0)) return path;
@@ -102,7 +111,7 @@ type Part = Pick<GivenChain, 'verdict' | 'from' | 'total'> & {
 /** The start of an accepted chain or a sketch. */
 function validPart(
   result: Sketch | { readonly verdict: Accepted },
-  { firsts, count }: Collector,
+  { firsts, count, names }: Collector,
 ): Part {
   if ('gaps' in result) {
     const verdict = { kind: 'sketch', words: sketchConclusion(result) } as const;
@@ -111,8 +120,8 @@ function validPart(
   }
   const { verdict } = result;
   const words = [
-    ...conclusion(verdict),
-    ...(verdict.model.problem ? validityRemarks(verdict) : []),
+    ...conclusion(verdict, names()),
+    ...(verdict.model.problem ? validityRemarks(verdict, names().first) : []),
   ];
   return { verdict: { kind: 'accepted', words }, from: 0, total: count, shown: onPage(firsts) };
 }
@@ -126,7 +135,8 @@ function* withGapsFilled(steps: readonly Step[], { gaps }: Sketch): Generator<St
 /** The executions that lead to a fault. Those of a false ≈ are shown as one invalid link. */
 function rejectedPart(fault: ChainFault, judge: Collector, file: string): Part {
   const { model } = judge.checker;
-  const diagnostic = explainFault(fault, model, {}, 'all');
+  const { first } = judge.names();
+  const diagnostic = explainFault(fault, model, {}, 'all', first);
   const { at, message } = diagnostic;
   const place = at === undefined ? file : `${file}:${at.line}:${at.column}`;
   const verdict = {
@@ -153,16 +163,16 @@ function rejectedPart(fault: ChainFault, judge: Collector, file: string): Part {
   const link = rejected &&
     isLinkFault(rejected.fault) && {
       link: rejected.index,
-      reason: linkReason(rejected.fault, rejected, model),
+      reason: linkReason(rejected.fault, rejected, model, first),
     };
   const shown = onPage(judge.lasts.toReversed()).reverse();
   return { verdict: { ...verdict, ...link }, from: total - shown.length, total, shown };
 }
 
 /** Only a deadline or uniform agreement needs the executions for its reason. */
-function linkReason(fault: LinkFault, { before, execution }: Rejected, model: Model): string {
-  const pair = hasMoreWitnesses(model) ? ([before!, execution!] as const) : undefined;
-  return explainLinkFault(fault, model, 0, pair).message;
+function linkReason(fault: LinkFault, at: Rejected, model: Model, first: number): string {
+  const pair = hasMoreWitnesses(model) ? ([at.before!, at.execution!] as const) : undefined;
+  return explainLinkFault(fault, model, first, pair).message;
 }
 
 /** Formats as many of these steps as fit on a page, starting from the first. */

@@ -6,10 +6,11 @@ import type { Model } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import type { GraphComponent } from '../../lower-bound/similarity-graph/component.js';
 import type { SlotHistory, SlotStep } from '../../report/replication/slot-grid.js';
+import type { Names } from '../../text/names.js';
 
 /**
  * What a page shows. It is embedded as plain JSON, so big integers are decimal strings and
- * executions are written in their notation.
+ * executions are written in their notation. They count from p0, whatever `names` the page shows.
  */
 export type PageSubject = ChainSubject | AnnotatedRun | RingSubject;
 
@@ -18,6 +19,7 @@ export type ChainSubject = GeneratedChain | GivenChain;
 /** A chain that the page generates itself, computing each part on demand. */
 export interface GeneratedChain {
   readonly kind: 'generated';
+  readonly names?: Names | undefined;
   readonly strategy: Strategy;
   readonly model: Model;
   readonly theorem: string;
@@ -47,6 +49,7 @@ export interface ExecutionGraph extends GraphComponent {
  */
 export interface GivenChain {
   readonly kind: 'given';
+  readonly names?: Names | undefined;
   readonly file: string;
   readonly model: Model;
   readonly verdict: VerdictWords;

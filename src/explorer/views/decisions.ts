@@ -5,6 +5,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { RefutedAlgorithm } from '../subject/subject.js';
 
 /** What the processes decide in an execution, and which decisions break a rule. */
@@ -70,10 +71,11 @@ export interface DecidedExecution {
 }
 
 /** What follows from a link for every algorithm that solves consensus. */
-export function conclusion(witness: number): string {
+export function conclusion(witness: number, names: Names = DEFAULT_NAMES): string {
+  const name = processName(names, witness);
   return (
-    `p${witness} is correct in both and has the same view, so it decides the same value. ` +
-    `Every correct process must agree with p${witness}.`
+    `${name} is correct in both and has the same view, so it decides the same value. ` +
+    `Every correct process must agree with ${name}.`
   );
 }
 
@@ -85,13 +87,14 @@ export function brokenConclusion(
   { first, second }: Comparison,
   witness: number,
   [before, after]: readonly [DecidedExecution, DecidedExecution],
+  names: Names = DEFAULT_NAMES,
 ): string {
   const decided = before.decisions[witness]?.value;
   const violations = [
-    ...describeViolations(first, before, witness),
-    ...describeViolations(second, after, witness),
+    ...describeViolations(first, before, witness, names),
+    ...describeViolations(second, after, witness, names),
   ];
-  const same = `p${witness} is correct in both and has the same view`;
+  const same = `${processName(names, witness)} is correct in both and has the same view`;
   if (decided === undefined) return `${same}, but it never decides, which violates termination.`;
   return [`${same}, so it decides ${decided} in both.`, ...violations].join(' ');
 }
@@ -101,6 +104,7 @@ function describeViolations(
   { pattern }: ComparedExecution,
   { name, decisions }: DecidedExecution,
   witness: number,
+  names: Names,
 ): readonly string[] {
   const decided = (p: number) => decisions[p]?.value;
   const others = [...decisions.keys()].filter(
@@ -112,6 +116,7 @@ function describeViolations(
       value === undefined
         ? [`${plural(one, 'does', 'do')} not decide`, 'termination']
         : [`${plural(one, 'decides', 'decide')} ${value}`, 'agreement'];
-    return `But ${processNames(processes)} ${outcome} in ${name}, which violates ${property}.`;
+    const who = processNames(processes, names);
+    return `But ${who} ${outcome} in ${name}, which violates ${property}.`;
   });
 }

@@ -11,6 +11,7 @@ import { silenceAfter } from '../../lower-bound/link/link-reason.js';
 import { whyWitnessIn } from '../../lower-bound/problem/deadline-witness.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 
 /*
  * Diagrams and sentences that show how the difference between two executions spreads: which
@@ -60,35 +61,44 @@ export function spreadDiagram(comparison: Comparison, round: number, viewport: V
 /**
  * Describes which processes can distinguish the executions after a round, why, and which go silent.
  */
-export function spreadText(comparison: Comparison, round: number): string {
+export function spreadText(
+  comparison: Comparison,
+  round: number,
+  names: Names = DEFAULT_NAMES,
+): string {
   const { processes, standings } = comparison;
   const informed = processes.filter((p) => isInformed(comparison, p, round));
   const when = round === 0 ? 'At the start' : `After round ${round}`;
   if (informed.length === 0) return `${when}, no process can distinguish the executions.`;
-  const who = informed.length === processes.length ? 'every process' : processNames(informed);
+  const who =
+    informed.length === processes.length ? 'every process' : processNames(informed, names);
   const newlyInformed = informed.filter((p) => standings[p]?.difference?.round === round);
   return [
     `${when}, ${who} can distinguish the executions.`,
-    ...reasons(comparison, newlyInformed),
-    ...silenceText(comparison, informed, round),
+    ...reasons(comparison, newlyInformed, names),
+    ...silenceText(comparison, informed, round, names),
   ].join(' ');
 }
 
 /** Processes that learn of the difference from the same sender share one sentence. */
-function reasons({ standings }: Comparison, processes: readonly number[]): readonly string[] {
+function reasons(
+  { standings }: Comparison,
+  processes: readonly number[],
+  names: Names,
+): readonly string[] {
   const bySender = new Map<number, number[]>();
   const sentences: string[] = [];
   for (const process of processes) {
     const standing = standings[process]!;
     const cause = standing.difference?.cause;
-    if (cause?.kind !== 'told')
-      sentences.push(`p${process} ${standingText({ ...standing, faulty: undefined })}.`);
+    const why = standingText({ ...standing, faulty: undefined }, names.first);
+    if (cause?.kind !== 'told') sentences.push(`${processName(names, process)} ${why}.`);
     else bySender.set(cause.sender, [...(bySender.get(cause.sender) ?? []), process]);
   }
   for (const [sender, receivers] of bySender)
     sentences.push(
-      `${processNames(receivers)} ${plural(receivers.length, 'learns', 'learn')} it ` +
-        `from p${sender}.`,
+      `${processNames(receivers, names)} ${plural(receivers.length, 'learns', 'learn')} it ` +
+        `from ${processName(names, sender)}.`,
     );
   return sentences.slice(0, MAX_REASONS);
 }
@@ -98,6 +108,7 @@ function silenceText(
   comparison: Comparison,
   informed: readonly number[],
   round: number,
+  names: Names,
 ): readonly string[] {
   const silent = informed.filter((p) => {
     const silence = silenceAfter(comparison.standings[p]!.difference!.round, p, comparison);
@@ -112,25 +123,26 @@ function silenceText(
     hasStoppedSpreading && silent.length === informed.length
       ? ', so no other process finds out'
       : '';
-  return [`${processNames(silent)} ${plural(silent.length, 'is', 'are')} silent afterwards${end}.`];
+  const who = processNames(silent, names);
+  return [`${who} ${plural(silent.length, 'is', 'are')} silent afterwards${end}.`];
 }
 
 /** A title that says whether the difference stays hidden from a potential witness. */
-export function hidingText({ witnesses }: Comparison): string {
+export function hidingText({ witnesses }: Comparison, names: Names = DEFAULT_NAMES): string {
   return witnesses.length === 0
     ? 'The change does not stay hidden'
-    : `In this link, the change stays hidden from p${witnesses[0]}`;
+    : `In this link, the change stays hidden from ${processName(names, witnesses[0]!)}`;
 }
 
 /** Describes the outcome after the last round. */
-export function endText(comparison: Comparison): string {
+export function endText(comparison: Comparison, names: Names = DEFAULT_NAMES): string {
   const { witnesses } = comparison;
   // With a deadline or uniform agreement, a witness may decide before it fails or its views differ.
-  const earlyDecisionText = whyWitnessIn(comparison, witnesses[0]);
+  const earlyDecisionText = whyWitnessIn(comparison, witnesses[0], names);
   if (earlyDecisionText !== undefined) return earlyDecisionText;
   return witnesses.length === 0
     ? 'This is not a link, because no process is correct in both and has the same view.'
-    : `After the last round, p${witnesses[0]} still has the same view in both.`;
+    : `After the last round, ${processName(names, witnesses[0]!)} still has the same view in both.`;
 }
 
 /**

@@ -1,21 +1,24 @@
 import { layOutPicture } from '../../../draw/layout/lay-out-picture.js';
 import { executionDiagram } from '../../../draw/model/execution-diagram.js';
+import { namedCell } from '../../../draw/model/named-cell.js';
 import { picture } from '../../../draw/model/picture.js';
 import { defaultZoom, viewportOf } from '../../../draw/model/viewport.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { formatNamed } from '../../../lower-bound/chain/notation.js';
 import { compare } from '../../../lower-bound/link/comparison.js';
 import { embeddedExecution } from '../../embedded-chain.js';
 import type { RefutedAlgorithm } from '../../subject/subject.js';
 import { h, label } from '../dom.js';
 import { Drawing } from '../drawing.js';
-import type { Panel } from '../panel.js';
+import type { ChainContext, Panel } from '../panel.js';
 
 /** The execution in which an algorithm fails, with all decisions, and how it was found. */
-export function counterexamplePanel(algorithm: RefutedAlgorithm, model: Model): Panel {
+export function counterexamplePanel(algorithm: RefutedAlgorithm, page: ChainContext): Panel {
   const { words, counterexample, verdict } = algorithm;
-  const { execution: name, violation } = counterexample;
-  const [drawing, diagram] = [new Drawing(), diagramOf(counterexample, model)];
-  const cells = [{ diagram, name, relation: undefined }];
+  const { execution, violation } = counterexample;
+  const name = formatNamed(embeddedExecution(execution), page.names);
+  const [drawing, diagram] = [new Drawing(), diagramOf(counterexample, page.chain.model)];
+  const cell = namedCell({ diagram, name, relation: undefined }, page.names);
   return {
     name: 'counterexample',
     title: 'Counterexample',
@@ -33,8 +36,8 @@ export function counterexamplePanel(algorithm: RefutedAlgorithm, model: Model): 
       words.map((sentence) => h('p', {}, label(sentence))),
     ),
     hasViewer: false,
-    show: () => drawing.show(diagram, `Space-time diagram of the counterexample ${name}`),
-    figure: () => layOutPicture(picture(verdict, violation, cells, violation)),
+    show: () => drawing.show(cell.diagram, `Space-time diagram of the counterexample ${name}`),
+    figure: () => layOutPicture(picture(verdict, violation, [cell], violation)),
   };
 }
 

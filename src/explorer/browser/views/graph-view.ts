@@ -5,7 +5,9 @@ import { distance, moved } from '../../../draw/layout/plane.js';
 import { disc } from '../../../draw/layout/symbols.js';
 import { linkCount } from '../../../draw/model/outline.js';
 import { elements } from '../../../draw/render/svg.js';
+import { formatNamed } from '../../../lower-bound/chain/notation.js';
 import { grouped } from '../../../text/count.js';
+import { embeddedExecution } from '../../embedded-chain.js';
 import type { ExecutionGraph } from '../../subject/subject.js';
 import { fill, h, label, path, pointIn, set, svgElement } from '../dom.js';
 import { pathLegend } from '../drawing.js';
@@ -55,11 +57,12 @@ export class GraphView implements Panel {
   }
 
   /** Marks a link. The graph is laid out when it is shown for the first time. */
-  show({ after: { index: link } }: ShownLink): void {
+  show({ after: { index: link }, names }: ShownLink): void {
     const { nodes, chain } = this.graph;
     const [from, to] = [chain[Math.max(0, Number(link) - 1)]!, chain[Number(link)]!];
-    const target = from === to ? 'an execution in the same class' : nodes[to];
-    fill(this.#words, label(`This link leads from ${nodes[from]} to ${target}.`));
+    const notation = (node: number) => formatNamed(embeddedExecution(nodes[node]!), names);
+    const target = from === to ? 'an execution in the same class' : notation(to);
+    fill(this.#words, label(`This link leads from ${notation(from)} to ${target}.`));
     this.#layout ??= this.#draw();
     set(this.#here, 'd', pathData(this.#layout.nodes[from]!, this.#layout.nodes[to]!));
   }

@@ -1,5 +1,6 @@
 import type { Figure } from '../../../draw/layout/figure.js';
 import { changeSentences } from '../../../lower-bound/link/reason-sentences.js';
+import { processName } from '../../../text/names.js';
 import { algorithmDecisions, forcedDecisions, type ShownDecisions } from '../../views/decisions.js';
 import { BoardView } from '../board-view.js';
 import { each, fill, h, label } from '../dom.js';
@@ -48,10 +49,10 @@ class MotionView implements Panel {
 
   #draw(): void {
     if (this.#link === undefined) return;
-    const { after, before, comparison, process } = this.#link;
+    const { after, before, comparison, process, names } = this.#link;
     fill(this.#sentence, label(linkSentence(this.#link)));
     const marks = before.index === after.index ? 'none' : 'step';
-    this.#board.show({ comparison, marks, viewer: process, ...this.#decisions(this.#link) });
+    this.#board.show({ comparison, marks, names, viewer: process, ...this.#decisions(this.#link) });
   }
 
   #decisions({ after: { execution, index }, witness }: ShownLink): ShownDecisions {
@@ -66,9 +67,9 @@ class MotionView implements Panel {
 }
 
 /** What changes in a link, and which process has the same view. */
-export function linkSentence({ comparison, reason, witness }: ShownLink): string {
-  const change = changeSentences(reason).join(' ');
+export function linkSentence({ comparison, reason, witness, names }: ShownLink): string {
+  const change = changeSentences(reason, names).join(' ');
   return witness !== undefined && comparison.witnesses.includes(witness)
-    ? `${change} p${witness} has the same view.`
+    ? `${change} ${processName(names, witness)} has the same view.`
     : change;
 }

@@ -1,6 +1,7 @@
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import { count } from '../../../text/count.js';
 import { processNames } from '../../../text/list.js';
+import { type Names, processName } from '../../../text/names.js';
 import { type HeardProcess, inputDiffers, type ViewRow, viewRows } from '../../views/view-table.js';
 import { type ViewNode, viewTree } from '../../views/view-tree.js';
 import { menu, textButton } from '../controls.js';
@@ -31,6 +32,8 @@ export class ViewPanel implements Panel {
   readonly #expandedPaths = new Set<string>();
   #shown: { readonly comparison: Comparison; readonly process: number } | undefined;
 
+  constructor(readonly names: Names) {}
+
   show(link: ShownLink): void {
     const { comparison, process = link.witness ?? 0 } = link;
     if (this.#shown?.comparison === comparison && this.#shown.process === process) return;
@@ -55,9 +58,9 @@ export class ViewPanel implements Panel {
     tag.textContent = verdictText(round);
     fill(
       this.element,
-      h('h3', {}, label(`p${process}’s view`), tag),
+      h('h3', {}, label(`${processName(this.names, process)}’s view`), tag),
       this.#table(comparison, process, comparison.model.rounds, String(process)),
-      viewTrees(comparison, process),
+      viewTrees(comparison, process, this.names),
     );
   }
 
@@ -69,7 +72,7 @@ export class ViewPanel implements Panel {
     return h(
       'table',
       { class: 'view' },
-      h('caption', { class: 'hidden' }, `p${process}’s view`),
+      h('caption', { class: 'hidden' }, `${processName(this.names, process)}’s view`),
       h(
         'thead',
         {},
@@ -102,11 +105,12 @@ export class ViewPanel implements Panel {
     round: number,
     path: string,
   ): HTMLElement {
+    const sender = processName(this.names, process);
     const note = side === 'both' ? '' : ` (${side} execution only)`;
     const cell = h(
       'td',
       { colspan: 3, class: 'nested' },
-      h('p', { class: 'minor' }, label(`What p${process} reports in round ${round}${note}:`)),
+      h('p', { class: 'minor' }, label(`What ${sender} reports in round ${round}${note}:`)),
       this.#table(comparison, process, round - 1, path),
     );
     return h('tr', {}, cell);
@@ -130,7 +134,9 @@ export class ViewPanel implements Panel {
       'hears from ',
       buttons.map((it) => [it, ' ']),
       ...(others.length === 0 ? [] : [this.#select(others, rowPath, buttons.length > 0)]),
-      ...(absent.length === 0 || isFew ? [] : label(`, but not from ${processNames(absent)}`)),
+      ...(absent.length === 0 || isFew
+        ? []
+        : label(`, but not from ${processNames(absent, this.names)}`)),
     ];
   }
 
@@ -140,7 +146,13 @@ export class ViewPanel implements Panel {
       ? `and ${processes.length} more`
       : count(processes.length, 'other');
     const unfold = (p: number): void => this.#toggle(`${rowPath}:${p}`);
-    return menu('Expand a process’s message', title, processes, (p) => `p${p}`, unfold);
+    return menu(
+      'Expand a process’s message',
+      title,
+      processes,
+      (p) => processName(this.names, p),
+      unfold,
+    );
   }
 
   #button({ process, side, differs }: HeardProcess, rowPath: string): HTMLElement {
@@ -148,8 +160,9 @@ export class ViewPanel implements Panel {
     const isUnfolded = this.#expandedPaths.has(key);
     const symbol = side !== 'both' ? ' only here' : differs ? ' ≠' : '';
     const act = `${isUnfolded ? 'collapse' : 'expand'} its message`;
-    const name = `p${process}${symbol}: ${act}${differs ? ', which differs between the two' : ''}`;
-    return textButton([label(`p${process}`), symbol], () => this.#toggle(key), {
+    const sender = processName(this.names, process);
+    const name = `${sender}${symbol}: ${act}${differs ? ', which differs between the two' : ''}`;
+    return textButton([label(sender), symbol], () => this.#toggle(key), {
       class: `process${side !== 'both' ? ' only' : differs ? ' differs' : ''}`,
       title: name,
       'aria-label': name,
@@ -209,13 +222,13 @@ function tableRow(
 const MAX_LEAVES = 18;
 
 /** A process's views in both executions as two trees, with matching nodes at the same height. */
-function viewTrees(comparison: Comparison, process: number): Child {
+function viewTrees(comparison: Comparison, process: number, names: Names): Child {
   const tree = viewTree(comparison, process, MAX_LEAVES);
   // With many processes, not even the first level of branches fits.
   if (tree.isFolded) return undefined;
   const sides = (['first', 'second'] as const).map((side) => [
-    h('figcaption', {}, label(`p${process} in the ${side} execution`)),
-    h('ul', {}, nodeElement(tree, side)),
+    h('figcaption', {}, label(`${processName(names, process)} in the ${side} execution`)),
+    h('ul', {}, nodeElement(tree, side, names)),
   ]);
   return [
     h('div', { class: 'view-trees beside' }, each('figure', sides)),
@@ -227,19 +240,19 @@ const EXPLANATION =
   'The root, on the left, is the process after its last round. Each node’s children are the ' +
   'process itself and those it heard from, one round earlier. The leaves are the inputs.';
 
-function nodeElement(node: ViewNode, side: 'first' | 'second'): HTMLElement {
+function nodeElement(node: ViewNode, side: 'first' | 'second', names: Names): HTMLElement {
   const { process, inputs, parts, differs, isFolded } = node;
   const isAbsent = node.side !== 'both' && node.side !== side;
   const isChanged = differs || node.side === side;
   const value = inputs?.[side === 'first' ? 0 : 1];
   const words = [
-    label(`p${process}`),
+    label(processName(names, process)),
     value === undefined ? undefined : h('b', {}, String(value)),
     isFolded ? ' …' : undefined,
     isAbsent ? h('span', { class: 'hidden' }, ' (no message received)') : undefined,
   ];
   const kind = isAbsent ? 'absent' : isChanged ? 'news' : 'same';
-  const below = parts.map((part) => nodeElement(part, side));
+  const below = parts.map((part) => nodeElement(part, side, names));
   const list = below[0] && h('ul', { 'aria-hidden': isAbsent && 'true' }, below);
   return h('li', { class: kind }, h('span', { class: 'node' }, words), list);
 }

@@ -2,9 +2,11 @@ import type { Figure } from '../../../draw/layout/figure.js';
 import { Geometry } from '../../../draw/layout/geometry.js';
 import { layOutPicture } from '../../../draw/layout/lay-out-picture.js';
 import { METRICS } from '../../../draw/layout/metrics.js';
+import { namedCell } from '../../../draw/model/named-cell.js';
 import { type PictureCell, picture } from '../../../draw/model/picture.js';
 import { defaultZoom, firstDifference, viewportOf } from '../../../draw/model/viewport.js';
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
+import type { Names } from '../../../text/names.js';
 import {
   endText,
   hidingText,
@@ -53,12 +55,13 @@ export class WhoKnows implements Panel {
     h('div', { class: 'beside' }, this.#hidden.element, this.#leaking.element),
   );
   #last = 0;
-  #shown: { readonly comparison: Comparison; readonly leak: Leak | undefined } | undefined;
+  #shown: (ShownLink & { readonly leak: Leak | undefined }) | undefined;
 
-  show({ comparison }: ShownLink): void {
+  show(link: ShownLink): void {
+    const { comparison } = link;
     if (this.#shown?.comparison === comparison) return;
     const leak = leakOf(comparison);
-    this.#shown = { comparison, leak };
+    this.#shown = { ...link, leak };
     set(this.#leaking.element, 'hidden', leak === undefined);
     const { rounds } = (leak?.comparison ?? comparison).model;
     const changed = firstDifference(comparison);
@@ -78,14 +81,14 @@ export class WhoKnows implements Panel {
   /** A difference spreads within one round, so nothing changes after the last step. */
   #go(step: number): void {
     if (this.#shown === undefined) return;
-    const { comparison, leak } = this.#shown;
+    const { comparison, leak, names } = this.#shown;
     this.#round.value = String(step);
     this.#when.value = step === 0 ? 'At the start' : `After round ${step}`;
     set(this.#round, 'aria-valuetext', this.#when.value);
     if (step >= this.#last) this.#player.stop();
     const round = step === this.#last ? Number.POSITIVE_INFINITY : step;
-    this.#hidden.show(hidingText(comparison), comparison, round);
-    if (leak !== undefined) this.#leaking.show(LEAKS[leak.kind], leak.comparison, round);
+    this.#hidden.show(hidingText(comparison, names), comparison, round, names);
+    if (leak !== undefined) this.#leaking.show(LEAKS[leak.kind], leak.comparison, round, names);
   }
 }
 
@@ -107,21 +110,21 @@ class Spread {
   readonly element = h('div', { class: 'spread' }, this.#title, this.#figure.element, this.#words);
   cell: PictureCell | undefined;
 
-  show(title: string, comparison: Comparison, asked: number): void {
+  show(title: string, comparison: Comparison, asked: number, names: Names): void {
     const { model } = comparison;
     const round = Math.min(asked, model.rounds);
     const centre = firstDifference(comparison) + 1;
     const viewport = viewportOf(comparison, { ...defaultZoom(model), rounds: ROUNDS, centre });
-    const words = spreadText(comparison, round);
+    const words = spreadText(comparison, round, names);
     fill(this.#title, label(title));
     const diagram = spreadDiagram(comparison, round, viewport);
     // Stack the diagrams if their text would be too small side by side.
     const { width } = new Geometry(diagram, { ...METRICS.full, tail: 20 });
     this.element.style.flexBasis = `${Math.ceil(MIN_SCALE * width)}px`;
     this.element.style.maxWidth = `${Math.round(MAX_SCALE * width)}px`;
-    this.cell = { diagram, name: title, relation: undefined };
-    this.#figure.show(diagram, words);
-    const end = round < model.rounds ? '' : ` ${endText(comparison)}`;
+    this.cell = namedCell({ diagram, name: title, relation: undefined }, names);
+    this.#figure.show(this.cell.diagram, words);
+    const end = round < model.rounds ? '' : ` ${endText(comparison, names)}`;
     fill(this.#words, label(words + end));
   }
 }

@@ -1,0 +1,26 @@
+import { basename } from 'node:path';
+import type { RingSubject } from '../../explorer/subject/subject.js';
+import { windowsConclusion } from '../../lower-bound/byzantine/explain.js';
+import { statedProblem } from '../../lower-bound/problem/question.js';
+import { ringOf, windowsOf } from '../byzantine.js';
+import type { InputFile } from '../framework/input.js';
+import type { OrByzantine } from '../options/model.js';
+import type { SubjectOptions } from './options.js';
+
+/** The page for the proof that Byzantine agreement needs n > 3f. @throws CommandError */
+export async function ringSubject(
+  options: OrByzantine<SubjectOptions>,
+  file?: InputFile,
+): Promise<RingSubject> {
+  const checked = await windowsOf(options, file);
+  const { proof, fault } = checked;
+  const ring = ringOf(checked, file?.name, { first: options.firstProcess });
+  const theorem = windowsConclusion(proof, statedProblem(options.question)).at(-1);
+  const verdict = fault
+    ? ({ tone: 'bad', words: `Rejected: ${fault.message}.` } as const)
+    : ({ tone: 'good', words: `Accepted. ${theorem}` } as const);
+  const titles = ['Run all doubles together', ...ring.windows.map((it) => it.title)];
+  const steps = titles.map((words) => ({ words }));
+  const name = file ? basename(file.name) : 'lying';
+  return { kind: 'ring', file: name, title: ring.title, verdict, ring, steps };
+}
