@@ -5,18 +5,16 @@ import type { Model } from '../../kernel/model/model.js';
 import { hasSignatures } from '../../lower-bound/failures/adversary.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { sentRun } from '../../report/refute/sent-run.js';
-import { shownTrace } from '../../report/refute/shown-trace.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import type { ShownRun } from './shown-run.js';
 
-/** A run that ends in an error, with its trace up to that point. */
+/** A run that ends in an error, with its `shownTrace` up to that point. */
 export function failedRun(
   { model, names = DEFAULT_NAMES }: { readonly model: Model; readonly names?: Names | undefined },
   execution: Execution,
   error: { readonly words: string; readonly round: number },
-  traced: readonly TracedRound[] = [],
+  trace: readonly TracedRound[] = [],
 ): Omit<ShownRun, 'name' | 'coin'> {
-  const trace = shownTrace(traced, names);
   const sent = trace.flatMap(({ round, steps }) =>
     steps.flatMap(({ process: from, sends }) =>
       sends.flatMap(({ message: text, peers }) => peers.map((to) => ({ from, to, round, text }))),

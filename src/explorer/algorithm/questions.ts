@@ -15,6 +15,7 @@ import { Simulator } from '../../refute/runtime/simulator/simulator.js';
 import { trace } from '../../refute/runtime/simulator/trace.js';
 import { valenceInSteps } from '../../refute/valence/valence.js';
 import { coinText, searchScope } from '../../report/refute/judgement.js';
+import { shownTrace } from '../../report/refute/shown-trace.js';
 import { grouped } from '../../text/count.js';
 import type { Work } from '../../work.js';
 import { describeSearch } from './describe-search.js';
@@ -76,7 +77,8 @@ function* run(
   const { fault } = result;
   const round = ('call' in fault ? fault.call?.round : undefined) ?? 0;
   const words = diagnoseNumbered(fault, first).message;
-  const failed = failedRun({ model, names }, execution, { words, round }, detailed);
+  const traced = shownTrace(detailed, names);
+  const failed = failedRun({ model, names }, execution, { words, round }, traced);
   return { name: algorithm.name, coin, ...failed, ...forging };
 }
 
