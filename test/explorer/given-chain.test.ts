@@ -7,15 +7,15 @@ function subjectOf(executions: string): ReturnType<typeof givenChainSubject> {
 }
 
 test('the page gets the reason for an invalid link separately from the full message', async () => {
-  const reason = 'the witness p0 is faulty in the second execution';
+  const reason = 'the witness p1 is faulty in the second execution';
   expect(await subjectOf('000\n~p1 000 p1@1-p3')).toMatchObject({
-    subject: { verdict: { link: 1, reason, message: `link 1, 000 ~ 000 p0@1-p2: ${reason}` } },
+    subject: { verdict: { link: 1, reason, message: `link 1, 000 ~ 000 p1@1-p3: ${reason}` } },
   });
 });
 
-test('1-based process numbers apply to command-line errors, but not to the page', async () => {
+test('1-based process numbers apply to command-line errors and to the page', async () => {
   expect(await subjectOf('000\n~p2 000 p1@1-p1')).toMatchObject({
-    subject: { verdict: { message: expect.stringContaining('p0 does not send') } },
+    subject: { verdict: { message: expect.stringContaining('p1 does not send') } },
   });
   expect(await subjectOf('000 p1@1-p1')).toMatchObject({
     diagnostic: { message: expect.stringContaining('p1 does not send') },

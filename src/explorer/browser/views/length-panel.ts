@@ -1,5 +1,5 @@
 import { linkCount } from '../../../draw/model/outline.js';
-import { title } from '../../../lower-bound/chain/derivation.js';
+import { titleIn } from '../../../lower-bound/chain/derivation.js';
 import { abbreviated, count, grouped } from '../../../text/count.js';
 import type { ChainPart } from '../../chain-part.js';
 import { shareBefore } from '../../position.js';
@@ -18,12 +18,13 @@ const MIN_LABELLED_SHARE = 0.09;
  * Shows the chain as a bar, with the expanded part below it, and so on down to the current link.
  * This explains how a chain of 10^192 links fits on a page. User-written chains have no parts.
  */
-export function lengthPanel({ chain: { lemmas }, go }: ChainContext): Panel | undefined {
+export function lengthPanel(page: ChainContext): Panel | undefined {
+  const { lemmas } = page.chain;
   if (lemmas === undefined) return undefined;
   const element = h('section');
   const show = ({ after: { index } }: ShownLink): void => {
     const levels = lemmas.pathTo(index).slice(0, -1);
-    const bars = (some: readonly ChainPart[]) => some.map((it) => bar(it, it.indexOf(index), go));
+    const bars = (some: readonly ChainPart[]) => some.map((it) => bar(it, it.indexOf(index), page));
     const hidden = levels.length - TOP - BOTTOM;
     const gap = h('p', { class: 'notes' }, `… ${hidden} more levels …`);
     fill(
@@ -35,10 +36,10 @@ export function lengthPanel({ chain: { lemmas }, go }: ChainContext): Panel | un
   return { name: 'length', title: 'Length', element, hasViewer: false, show };
 }
 
-function bar(lemma: ChainPart, opened: number, go: ChainContext['go']): HTMLElement {
+function bar(lemma: ChainPart, opened: number, { go, names }: ChainContext): HTMLElement {
   const buttons = lemma.firsts.map((link, i) => {
     const { derivation, length } = lemma.part(i);
-    const [name, links] = [title(derivation), linkCount(length)];
+    const [name, links] = [titleIn(derivation, names), linkCount(length)];
     const share = shareBefore(length, { first: 0n, last: lemma.length });
     const [shown, unseen] = share < MIN_LABELLED_SHARE ? ['', name] : [name, ''];
     const words = [label(shown), h('span', { class: 'hidden' }, `${unseen}: ${links}`)];
