@@ -1,5 +1,5 @@
 import { diagram } from '../../draw/model/diagram.js';
-import { namedCell } from '../../draw/model/named-cell.js';
+import { namedDiagram } from '../../draw/model/named-diagram.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { hasSignatures } from '../../lower-bound/failures/adversary.js';
@@ -21,12 +21,11 @@ export function failedRun(
     ),
   );
   const drawn = diagram(sentRun(execution, model.rounds, sent), { isComplete: true });
-  const cell = namedCell({ diagram: drawn, name: undefined, relation: undefined }, names);
   return {
     violation: { round: error.round },
     sentences: [error.words],
     decisions: execution.inputs.map(() => '?'),
-    diagram: { ...cell.diagram, isSigned: hasSignatures(model) },
+    diagram: { ...namedDiagram(drawn, names), isSigned: hasSignatures(model) },
     trace,
     sent,
   };

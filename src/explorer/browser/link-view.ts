@@ -3,9 +3,10 @@ import { layOutPicture } from '../../draw/layout/lay-out-picture.js';
 import { layOut } from '../../draw/layout/layout.js';
 import { legendOf } from '../../draw/layout/legend.js';
 import { defaultMessages, linkDiagrams } from '../../draw/model/link-diagrams.js';
-import { namedCell, namedRelation } from '../../draw/model/named-cell.js';
 import {
   type DrawnRelation,
+  namedCell,
+  namedRelation,
   type PictureCell,
   picture,
   symbolOf,

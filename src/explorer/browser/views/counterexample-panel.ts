@@ -1,7 +1,6 @@
 import { layOutPicture } from '../../../draw/layout/lay-out-picture.js';
 import { executionDiagram } from '../../../draw/model/execution-diagram.js';
-import { namedCell } from '../../../draw/model/named-cell.js';
-import { picture } from '../../../draw/model/picture.js';
+import { namedCell, picture } from '../../../draw/model/picture.js';
 import { defaultZoom, viewportOf } from '../../../draw/model/viewport.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { formatNamed } from '../../../lower-bound/chain/notation.js';
