@@ -66,6 +66,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
   ['Draw the proof that Byzantine agreement needs n > 3f', 'draw -n 3 -f 1 --failures byzantine'],
+  ['Draw the whole recursion on one page', 'draw -n 4 -f 2 --levels -o levels.svg'],
   ['Animate a short chain', 'draw -n 3 -f 1 --animate -o proof.svg'],
   ['Draw one link of a long chain', 'draw -n 6 -f 4 --link 20000'],
 ];
@@ -113,6 +114,13 @@ export const declare: Declare = (command, context, toAction) => {
         common: true,
         notFor: ['executions', 'windows'],
       }),
+    )
+    .addOption(
+      option('--levels', 'draw one row for each level of the recursion (--link picks the path)', {
+        group: 'chain',
+        common: true,
+        notFor: ['executions', 'windows'],
+      }).conflicts(['at', 'strip', 'ends', 'animate']),
     )
     .addOption(
       option('--ends', 'draw only the first and last executions, joined by ≈', {
@@ -261,6 +269,7 @@ async function drawGenerated(
   const chain = model.problem
     ? await problemChain(context, model, strategy)
     : chainFor(strategy, model);
+  if (options.levels) return (await import('./draw/levels.js')).drawLevels(chain, options);
   const names = drawnNames(model, options);
   const last = length(chain.derivation);
   const [from, to] = selection ? rangeIn(chain, selection) : [0n, last];
@@ -289,12 +298,14 @@ async function drawFile(
     throw usageError(`${visible(path)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
   if (others.length > 0) throw usageError('cannot draw several files', 'draw one file at a time');
   const selection = selectionOf(given);
-  const file = await openFor(context, path, 'draw');
+  const file = await openFor(context, path, given.levels ? 'draw --levels' : 'draw');
   const format = file.input.format?.name;
   const options = optionsForFile(given, format);
   // `windows` is the file format of the Byzantine proof.
   if (format === 'windows' || options === undefined)
     return drawByzantineProof(context, given, file);
+  if (options.levels)
+    return (await import('./draw/levels.js')).drawFileLevels(context, file, options);
   const { reading } = file.input;
   // The reader may change `reading.first` if it finds that the file numbers processes from 1.
   reading.first = options.first ?? 0;

@@ -20,7 +20,6 @@ import { option } from './framework/option.js';
 import { assertApplicable } from './framework/option-rules.js';
 import { performWithinLimit } from './framework/perform.js';
 import { OWN_FACTS } from './framework/result.js';
-import { ALWAYS_WHOLE } from './framework/subjects.js';
 import { FORMATS, type GenerateOptions } from './generate/options.js';
 import { assertBuilt, withExecutions } from './options/chain.js';
 import {
@@ -110,7 +109,7 @@ export const declare: Declare = (command, context, toAction) => {
 function numberingOption<const Flags extends string>(flags: Flags, where: string) {
   return option(flags, `number of the first process ${where} (0 or 1; JSON always uses 0)`, {
     group: 'chain',
-    notFor: ALWAYS_WHOLE,
+    notFor: ['proof', 'coq', 'simplices'],
   }).argParser(numberBetween(0, 1));
 }
 
@@ -121,7 +120,11 @@ function numberingOption<const Flags extends string>(flags: Flags, where: string
  */
 async function generate(context: Context, given: OrByzantine<GenerateOptions>): Promise<Content> {
   const options = asChainOptions(given);
-  if (options === undefined) return (await import('./byzantine.js')).windowsText(given);
+  if (options === undefined)
+    return (await import('./byzantine.js')).windowsText({
+      ...given,
+      first: given.firstProcess ?? given.first,
+    });
   const { agreement = 1, strategy, question } = options;
   if (agreement !== 1) {
     assertSimplicesAnswer(question);

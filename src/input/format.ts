@@ -16,8 +16,12 @@ export interface Format {
  * have `format` and `version` fields. Each reader is in the module that owns its data.
  */
 export const FORMATS = {
-  chain: { title: 'a chain', latest: 3, readBy: ['check', 'draw', 'explore', 'expand'] },
-  proof: { title: 'a proof', latest: 1, readBy: ['check', 'expand', 'explore'] },
+  chain: {
+    title: 'a chain',
+    latest: 3,
+    readBy: ['check', 'draw', 'explore', 'expand', 'draw --levels'],
+  },
+  proof: { title: 'a proof', latest: 1, readBy: ['check', 'expand', 'explore', 'draw --levels'] },
   simplices: { title: 'a list of simplices for k-set agreement', latest: 1, readBy: ['check'] },
   windows: { title: 'a Byzantine proof', latest: 1, readBy: ['check', 'draw', 'explore'] },
   run: { title: 'a run', latest: 1, readBy: ['recover', 'explore'] },

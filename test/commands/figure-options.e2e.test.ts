@@ -11,6 +11,7 @@ const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {
   component: 'graph -n 3 -f 1',
   tables: `replicate ${STORY} --table 1`,
   lanes: `replicate ${STORY}`,
+  rows: 'draw -n 3 -f 1 --levels',
 };
 const ARGUMENTS: Record<string, string> = {
   '--title': 'Mine',
@@ -65,6 +66,7 @@ test.each([
   '-n 3 -f 1 --ends',
   '-n 3 -f 1 --problem broadcast',
   '-n 4 -f 2',
+  '-n 4 -f 2 --levels',
   '-n 4 -f 2 --link 5',
   '-n 4 -f 2 --strip 16..22 --blank-executions 17',
   '-n 4 -f 2 --strategy short --at 9',

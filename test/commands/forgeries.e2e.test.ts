@@ -172,7 +172,7 @@ describe('--signatures', () => {
 
   test.each([
     ['--format text', '⟨1⟩₀,₂'],
-    ['--format tikz', '$\\langle$1$\\rangle$$_0$,$_2$'],
+    ['--format tikz', `$\\langle$1$\\rangle$\${}_0$,\${}_2$`],
   ])('a diagram with %s shows a Byzantine process’s signature chain as %s', async (flags, text) => {
     const execution = '111 p2*2=[{signer:2,value:{signer:0,value:1}}]';
     expect((await run('dolev-strong', execution, `${SIGNED} ${flags}`)).stdout).toContain(text);

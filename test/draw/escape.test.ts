@@ -9,7 +9,6 @@ import { mermaid } from '../../src/draw/render/mermaid.js';
 import { svg } from '../../src/draw/render/svg.js';
 import { tex } from '../../src/draw/render/tex.js';
 import { text } from '../../src/draw/render/text.js';
-import { visible } from '../../src/text/escape.js';
 import { unicodeText } from '../any-text.js';
 import { law } from '../law.js';
 
@@ -106,11 +105,11 @@ law([anyName])(
   (name) => {
     const lines = mermaid(named(name)).split('\n');
     expect(lines.length).toBe(
-      mermaid(named('x')).split('\n').length - (visible(name).trim() === '' ? 1 : 0),
+      mermaid(named('x')).split('\n').length - (plainLabel(name).trim() === '' ? 1 : 0),
     );
     const after = (start: string) => lines.find((it) => it.startsWith(start))?.slice(start.length);
     const title = after('  accTitle: ')!;
-    const shown = visible(name).trim();
+    const shown = plainLabel(name).trim();
     expect(title).not.toMatch(/[#`<>%&]/);
     expect(title.normalize('NFKD')).toBe((shown || 'Diagram').normalize('NFKD'));
     if (shown === '') return;

@@ -20,23 +20,24 @@ async function printed(line: string, stdin = ''): Promise<string> {
   return `${exit} ${stdout}${stderr}`;
 }
 
-/** `generate` numbers the processes from 0, so it is not suggested for a chain numbered from 1. */
-const withoutGenerate = (text: string) => text.replace(/\. To find links to paste here.*/g, '');
+const withoutFirst = (text: string) => text.replaceAll(' --first 1', '');
 
-test('a chain numbered from p1 gets no command that would number it from p0', async () => {
+test('a chain numbered from p1 gets a command that numbers its links from p1', async () => {
   const body = '\n000\n~p0 000 p1@1:p0\n~p0 000 p0@1-p1\n';
   const usual = up(await printed('check -', HEAD + body));
   expect(usual).toContain('--between');
-  expect(await printed('check - --first 1', HEAD + up(body))).toBe(withoutGenerate(usual));
+  const numbered = await printed('check - --first 1', HEAD + up(body));
+  expect(numbered).toContain('--first 1');
+  expect(withoutFirst(numbered)).toBe(usual);
 });
 
 law([fc.array(link, { maxLength: 3 }), fc.constantFrom('check -', 'check - --all', 'draw -')])(
   'a chain numbered from p1 gets the same output, with the processes numbered from p1',
   async (links, line) => {
     const body = `\n000\n${links.join('')}`;
-    const expected = withoutGenerate(up(await printed(line, HEAD + body)));
-    expect(await printed(line, `${HEAD} first=1${up(body)}`)).toBe(expected);
-    expect(await printed(`${line} --first 1`, HEAD + up(body))).toBe(expected);
+    const expected = up(await printed(line, HEAD + body));
+    expect(withoutFirst(await printed(line, `${HEAD} first=1${up(body)}`))).toBe(expected);
+    expect(withoutFirst(await printed(`${line} --first 1`, HEAD + up(body)))).toBe(expected);
   },
 );
 

@@ -20,6 +20,7 @@ export interface DrawOptions
     ChainPictureOptions,
     PictureSize {
   readonly animate?: true | undefined;
+  readonly levels?: true | undefined;
   readonly ends?: true | undefined;
   readonly blankExecutions?: string | undefined;
   /** `--values`, whose usual name belongs to `--no-values` here. */

@@ -12,6 +12,7 @@ export interface GenerateOptions extends ModelOptions, ExecutionOptions, Questio
   readonly strategy: Strategy | 'shortest';
   readonly between?: readonly string[] | undefined;
   readonly first?: number | undefined;
+  readonly firstProcess?: number | undefined;
   readonly shard?: Shard | undefined;
   readonly format?: (typeof FORMATS)[number] | undefined;
   readonly output: string;

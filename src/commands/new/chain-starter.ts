@@ -3,10 +3,7 @@ import { stepsFrom } from '../../lower-bound/chain/chain.js';
 import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
 import { allPropose } from '../../lower-bound/failures/omissions.js';
 import { constructedChain } from '../../lower-bound/problem/construction.js';
-
-const EXPLANATION = `# One execution per line: an input for each process, and then the failures.
-# "~p1" says that p1 has the same view as in the previous execution.
-`;
+import { processName } from '../../text/names.js';
 
 /** The beginning of a chain file: the model, and the first link of its proof if there is one. */
 export function chainStarter(model: Model, first = 0): string {
@@ -24,5 +21,9 @@ export function chainStarter(model: Model, first = 0): string {
   const advice = chain
     ? `# Continue until ${goal}.`
     : '# The known proofs do not cover this model. "sameview solve" says whether it has one.';
-  return `${header}${EXPLANATION}${new TextDecoder().decode(writer.take())}${advice}\n`;
+  const witness = processName({ first }, 1);
+  const explanation =
+    '# One execution per line: an input for each process, and then the failures.\n' +
+    `# "~${witness}" says that ${witness} has the same view as in the previous execution.\n`;
+  return `${header}${explanation}${new TextDecoder().decode(writer.take())}${advice}\n`;
 }

@@ -40,9 +40,9 @@ export function firstProcessOption() {
   }).argParser(numberBetween(0, 1));
 }
 
-/** Like `firstProcessOption`, but for the input of a command. */
+/** Like `firstProcessOption`, but for the input of a command too. */
 export function firstOption() {
-  return option('--first <number>', 'number of the first process in the input (0 or 1)', {
+  return option('--first <number>', 'number of the first process in input and output (0 or 1)', {
     group: 'input',
     notFor: ALL_BUT_CHAIN_FILES,
   }).argParser(numberBetween(0, 1));

@@ -1,10 +1,10 @@
 import { isFault } from '../../lower-bound/failures/omissions.js';
-import { visible } from '../../text/escape.js';
 import type { Column } from '../layout/grid.js';
 import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
 import { decisionPhrases } from '../model/decision.js';
 import { omissionText } from '../model/describe.js';
 import { type Arrow, type Diagram, forgedWords, type Mark, type Row } from '../model/diagram.js';
+import { plainLabel } from '../model/label-parts.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
 import { type Picture, type PictureCell, symbolOf } from '../model/picture.js';
 
@@ -35,7 +35,7 @@ export function mermaid({ title, description, cells, caption, notes }: Picture):
 /** The front matter that gives any Mermaid diagram a visible title. */
 export function mermaidTitle(title: string): string {
   // A JSON string is a YAML string. Backticks could end the code fence around the diagram.
-  const quoted = JSON.stringify(visible(title)).replaceAll('`', '\\u0060');
+  const quoted = JSON.stringify(plainLabel(title)).replaceAll('`', '\\u0060');
   return `---\ntitle: ${quoted}\n---\n`;
 }
 
@@ -152,7 +152,7 @@ function markText(mark: Mark, { violation, isTimed }: Diagram): string {
  * This covers all special characters and the word `end`.
  */
 export function escapeMermaid(text: string): string {
-  return visible(text).replace(
+  return plainLabel(text).replace(
     /\be(?=nd\b)|[^\p{L}\p{N} .,()/+=^~≁→·_-]/giu,
     (character) => `#${character.codePointAt(0)};`,
   );
@@ -163,7 +163,7 @@ export function escapeMermaid(text: string): string {
  * decode entity codes there, so characters that could start markup get their full-width forms.
  */
 export function accessible(key: 'accTitle' | 'accDescr', text: string): string {
-  const plain = visible(text).replace(/[#%&<>`]/g, (it) =>
+  const plain = plainLabel(text).replace(/[#%&<>`]/g, (it) =>
     String.fromCharCode(it.charCodeAt(0) + 0xfee0),
   );
   return `${key}: ${plain.trim() || 'Diagram'}`;

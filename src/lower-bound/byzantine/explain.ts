@@ -20,7 +20,10 @@ export function describeByzantine(
   const correct = new Set(members.map((it) => doubles[it]!.process));
   const byzantine = Array.from({ length: n }, (_, p) => p).filter((p) => !correct.has(p));
   if (byzantine.length === 0) return 'no process is Byzantine';
-  return `${processNames(byzantine, names)} ${plural(byzantine.length, 'is Byzantine', 'are Byzantine')}`;
+  return (
+    `${processNames(byzantine, names)} ` +
+    `${plural(byzantine.length, 'is Byzantine', 'are Byzantine')}`
+  );
 }
 
 /** As in "n=3 processes and up to 1 Byzantine failure". */

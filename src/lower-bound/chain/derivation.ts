@@ -1,7 +1,7 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { type Change, changeTitle } from './change.js';
-import { oppositeTitle, titled, type Wording } from './step-titles.js';
+import { oppositeTitle, type TitleWording, titled } from './step-titles.js';
 
 export type { Change };
 
@@ -19,7 +19,7 @@ export interface Link {
    * The title in other names, if it mentions processes or values.
    * @internal
    */
-  readonly wording?: Wording | undefined;
+  readonly wording?: TitleWording | undefined;
 }
 
 /** A derivation run backwards. */
@@ -40,7 +40,7 @@ export interface Lemma {
    * The title in other names, if it mentions processes or values.
    * @internal
    */
-  readonly wording?: Wording | undefined;
+  readonly wording?: TitleWording | undefined;
   readonly length: bigint;
   readonly effect: readonly Change[];
   /** The net change before part `i`, if the lemma can compute it without visiting those parts. */
@@ -81,7 +81,7 @@ export function totalLength(parts: readonly Derivation[]): bigint {
 }
 
 /** The lemma that consists of these parts, of which there must be at least one. */
-export function lemmaOf(wording: Wording, parts: readonly Derivation[]): Lemma {
+export function lemmaOf(wording: TitleWording, parts: readonly Derivation[]): Lemma {
   return {
     kind: 'lemma',
     ...titled(wording),

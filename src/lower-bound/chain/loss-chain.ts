@@ -6,7 +6,7 @@ import { changeTitle } from './change.js';
 import { chainOfTurns } from './crash-chain.js';
 import { type Change, type Derivation, type Lemma, reverse } from './derivation.js';
 import { CHANGE_NAMES } from './name.js';
-import { messageTitle, titled, type Wording } from './step-titles.js';
+import { messageTitle, type TitleWording, titled } from './step-titles.js';
 
 /**
  * The message-loss chain from α^0 to α^n, for f ≥ n−1 ≥ 1 and any number of rounds r. It has
@@ -23,7 +23,7 @@ export function lossChain(model: Model): Chain {
  * and `to`, with none in later rounds. They differ either in one lost message or by `flip`.
  */
 interface Secret {
-  readonly wording: Wording;
+  readonly wording: TitleWording;
   readonly process: number;
   readonly round: number;
   readonly from: readonly Omission[];
@@ -50,7 +50,7 @@ class Recursion {
   /** From α^i to α^(i+1): before the first round only p_i knows its input. */
   turn(i: number): Lemma {
     const flip: Change = { kind: 'input', process: i, from: 0, to: 1 };
-    const wording: Wording = (names) => changeTitle(flip, names);
+    const wording: TitleWording = (names) => changeTitle(flip, names);
     const whole = this.#join({ wording, process: i, round: 0, from: [], to: [], flip });
     const parts = whole.kind === 'lemma' ? whole.parts : () => [whole];
     const ends = `α^${i} to α^${i + 1}`;
@@ -97,7 +97,7 @@ class Recursion {
     ];
     const at = (i: number): Derivation => {
       const q = peers.at(-1 - i)!;
-      const wording: Wording = (names) => messageTitle('lose', p, q, round, names);
+      const wording: TitleWording = (names) => messageTitle('lose', p, q, round, names);
       return this.#join({ wording, process: q, round, from: after(i), to: after(i + 1) });
     };
     return {

@@ -2,10 +2,13 @@ import { BoundedCache } from '../../collections/bounded-cache.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 
 /** A title in whichever names the reader uses. */
-export type Wording = (names: Names) => string;
+export type TitleWording = (names: Names) => string;
 
 /** The fields of a link or lemma whose title mentions processes or values. */
-export function titled(wording: Wording): { readonly title: string; readonly wording: Wording } {
+export function titled(wording: TitleWording): {
+  readonly title: string;
+  readonly wording: TitleWording;
+} {
   return { title: wording(DEFAULT_NAMES), wording };
 }
 

@@ -6,7 +6,7 @@ import { type IterableChain, iterable } from '../chain/chain.js';
 import { linkTo } from '../chain/changes-between.js';
 import { type Derivation, lemmaOf } from '../chain/derivation.js';
 import { EXECUTION_NAMES } from '../chain/name.js';
-import type { Wording } from '../chain/step-titles.js';
+import type { TitleWording } from '../chain/step-titles.js';
 import { nameOrNotation } from '../chain/textbook-name.js';
 import { allowsAnyCrashes } from '../failures/adversary.js';
 import { hasMoreWitnesses } from '../problem/deadline-witness.js';
@@ -82,7 +82,7 @@ export class Connector {
   }
 
   #connected(start: Execution, end: Execution, parts: readonly Derivation[]): Connection {
-    const title: Wording = (names) =>
+    const title: TitleWording = (names) =>
       [start, end].map((it) => nameOrNotation(it, names)).join(' to ');
     const chain = {
       model: this.model,

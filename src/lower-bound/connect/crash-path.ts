@@ -17,7 +17,7 @@ import {
   titleIn,
   totalLength,
 } from '../chain/derivation.js';
-import { titled, type Wording } from '../chain/step-titles.js';
+import { type TitleWording, titled } from '../chain/step-titles.js';
 import { faultyIn } from '../failures/omissions.js';
 import { criticalRound, normalForm, silent, upTo } from './critical-round.js';
 
@@ -42,7 +42,7 @@ interface Ends {
 
 /** Changes in one round, of which process `noticers[i]` notices the i-th. Inputs are round 0. */
 interface Sweep {
-  readonly title: Wording;
+  readonly title: TitleWording;
   readonly round: number;
   readonly noticers: readonly number[];
   /** The net effect of the changes from `from` up to, but excluding, `to`. */

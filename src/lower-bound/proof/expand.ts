@@ -15,7 +15,7 @@ import {
   titleIn,
 } from '../chain/derivation.js';
 import { PROOF_NAMES } from '../chain/name.js';
-import { titled, type Wording } from '../chain/step-titles.js';
+import { type TitleWording, titled } from '../chain/step-titles.js';
 import { allPropose } from '../failures/omissions.js';
 import {
   type AppliedLemma,
@@ -63,7 +63,7 @@ class Expansion {
   }
 
   /** A named sequence of steps. `from` lists the failures before them. */
-  #sequence(title: Wording, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
+  #sequence(title: TitleWording, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
     const until = (i: number) => changesOf(from, steps.slice(0, i));
     const parts = this.#partsOf(steps);
     return {

@@ -82,14 +82,6 @@ export function byzantineCorollary({ question }: ProvenChain): readonly string[]
   return question?.isByzantine ? [CRASH_IS_BYZANTINE] : [];
 }
 
-/** Like `conclusion`, for an exercise, which may ask for only part of the lower bound. */
-export function exerciseConclusion(chain: Accepted): readonly string[] {
-  const { model, start, end } = chain;
-  if (claimOf(model, start, end) === 'bound') return conclusion(chain);
-  const ends = `from ${briefExecution(start)} to ${briefExecution(end)}`;
-  return [`a valid chain of ${lengthText(chain)} ${ends}.`];
-}
-
 /** The argument for a verdict, one sentence per line. */
 export function reasoning(proven: ProvenChain): readonly string[] {
   const { model, links, start, end } = proven;

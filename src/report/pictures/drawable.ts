@@ -6,6 +6,9 @@ import { layOutPicture, type SheetOptions } from '../../draw/layout/lay-out-pict
 import { overview } from '../../draw/layout/overview.js';
 import { type Ring, ringFigure, ringSlides } from '../../draw/layout/ring.js';
 import { outlineSlides, pictureSlides } from '../../draw/layout/slides.js';
+import { levelSlides, levelsFigure } from '../../draw/levels/levels-figure.js';
+import { levelsMermaid, levelsText } from '../../draw/levels/levels-text.js';
+import type { ProofLevels } from '../../draw/levels/proof-levels.js';
 import type { ChainOutline } from '../../draw/model/outline.js';
 import type { Picture } from '../../draw/model/picture.js';
 import { withCaption } from '../../draw/model/picture.js';
@@ -29,7 +32,8 @@ export type Drawable =
   | SlotTables
   | ConfigurationTree
   | DrawnGraph
-  | PhaseDiagram;
+  | PhaseDiagram
+  | ProofLevels;
 
 /** The options that only some kinds support. Any figure takes a title, caption, size and theme. */
 export const KIND_OPTIONS = [
@@ -53,6 +57,8 @@ export interface FigureKind<T = Drawable> {
   /** Completes the note "… has no effect on". */
   readonly noun: string;
   readonly options: readonly (typeof KIND_OPTIONS)[number][];
+  /** Whether it is meant for a page of its own, so that a wider TikZ figure may also be taller. */
+  readonly fillsPage?: true;
   /** Whether the figure's own title is shown. Otherwise it only names the file or slide. */
   showsTitle?(drawn: T): boolean;
   /** Removes anything else that serves as a title. */
@@ -83,7 +89,15 @@ const GRAPH_WIDTH_FACTOR = 1.5;
 const SLOTS_WIDTH_FACTOR = 1.1;
 
 /** The library's figures have no common tag, so each is identified by a field that only it has. */
-type KindField = 'cells' | 'parts' | 'windows' | 'levels' | 'component' | 'tables' | 'lanes';
+type KindField =
+  | 'cells'
+  | 'parts'
+  | 'windows'
+  | 'levels'
+  | 'component'
+  | 'tables'
+  | 'lanes'
+  | 'rows';
 
 export const FIGURE_KINDS: {
   readonly [Field in KindField]: FigureKind<Extract<Drawable, Record<Field, unknown>>>;
@@ -156,6 +170,16 @@ export const FIGURE_KINDS: {
     text: phaseText,
     figure: phaseFigure,
     slides: (it, _, { legend }) => phaseSlides(it, { legend }),
+  },
+  rows: {
+    noun: 'the levels of a proof',
+    fillsPage: true,
+    options: KIND_OPTIONS.filter((it) => it !== '--blank'),
+    withoutCaption: (it) => ({ ...it, caption: undefined }),
+    text: levelsText,
+    mermaid: levelsMermaid,
+    figure: (it, { width, legend }) => levelsFigure(it, width, legend),
+    slides: (it, { width }, { legend }) => levelSlides(it, width, legend),
   },
 };
 

@@ -84,12 +84,20 @@ function renderFramed(drawn: Drawable, rendering: Rendering): string {
       );
     }
     default:
-      return renderFigure((width) => {
-        const bare = kind.figure(drawn, { ...style, width });
-        const figure = caption ? captioned(bare, caption, width) : bare;
-        return title ? titled(figure, title, width) : figure;
-      }, rendering);
+      return renderFigure(
+        (width) => {
+          const bare = kind.figure(drawn, { ...style, width });
+          const figure = caption ? captioned(bare, caption, width) : bare;
+          return title ? titled(figure, title, width) : figure;
+        },
+        kind.fillsPage ? { height: pageHeight(rendering), ...rendering } : rendering,
+      );
   }
+}
+
+/** The height in points of a page whose text has the requested width. */
+function pageHeight({ width }: Rendering): number {
+  return Math.max(TEXT_HEIGHT, width?.kind === 'length' ? Math.SQRT2 * width.points : 0);
 }
 
 /** A figure in text, between the user's title and caption. */

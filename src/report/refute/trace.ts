@@ -87,7 +87,8 @@ function roundText({ round, steps }: TracedRound, n: number, names: Names): stri
   const fits = table.split('\n').every((line) => line.length <= WIDTH);
   const rest = steps.length - MAX_ROWS;
   return (
-    `${round === 0 ? 'Initial states' : `Round ${round}`}\n${fits ? table : asList(shown, n, names)}` +
+    `${round === 0 ? 'Initial states' : `Round ${round}`}\n` +
+    (fits ? table : asList(shown, n, names)) +
     (rest > 0 ? `  and ${count(rest, 'more process', 'more processes')}\n` : '')
   );
 }

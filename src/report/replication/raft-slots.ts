@@ -1,4 +1,3 @@
-import { DEFAULT_NAMES } from '../../text/names.js';
 import { type RaftEvent, showValue, type TraceValue } from '../../replication/trace/event.js';
 import type {
   RaftHistory,
@@ -9,6 +8,7 @@ import type { RaftState } from '../../replication/trace/raft/state.js';
 import { showVoters, voterSets } from '../../replication/trace/raft/voters.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import type { Names } from '../../text/names.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import type { Learned, SlotHistory, SlotState, SlotStep } from './slot-grid.js';
 import { loggedName } from './text.js';
 
@@ -53,7 +53,8 @@ export function raftSlots(
   const words = before.size > 0 ? `Before line ${moments[0]!.line}` : 'Before';
   const steps: SlotStep[] = [{ words, learned: start, ...grid.statuses() }];
   for (const { event, line, after } of moments) {
-    const eventLine = `Line ${line}: ${loggedName(event.server, names)} ${eventText(event, state, names)}`;
+    const eventLine =
+      `Line ${line}: ${loggedName(event.server, names)} ` + `${eventText(event, state, names)}`;
     steps.push({
       words: eventLine,
       learned: grid.update(event.server, after),
@@ -185,6 +186,8 @@ function eventText(event: RaftEvent, { hasPersists }: RaftState, names: Names): 
     case 'restore':
       return `loads a snapshot through entry ${event.index} into its state machine`;
     case 'reconfigure':
-      return `changes its voters to ${showVoters(voterSets(event.voters).map((set) => [...set].map((it) => loggedName(it, names))))}`;
+      return `changes its voters to ${showVoters(
+        voterSets(event.voters).map((set) => [...set].map((it) => loggedName(it, names))),
+      )}`;
   }
 }

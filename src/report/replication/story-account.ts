@@ -86,7 +86,10 @@ function proposalSentence(
   const { length } = proposals;
   const slots = slotsWords(proposals.map(({ slot }) => slot));
   if (why.kind === 'gap')
-    return `${processName(names, server)} fills ${slots} with ${plural(length, 'a no-op', 'no-ops')}.`;
+    return (
+      `${processName(names, server)} fills ${slots} ` +
+      `with ${plural(length, 'a no-op', 'no-ops')}.`
+    );
   const each = proposals.map(({ slot, value }) => `${shortValue(value)} for slot ${slot}`);
   const values = length > MAX_PROPOSALS ? `for ${slots}` : list(each);
   const goesOn =

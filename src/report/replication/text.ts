@@ -52,7 +52,10 @@ export function reasonText(why: ProposalReason): string {
 export function storyEventText(event: StoryEvent, names: Names = DEFAULT_NAMES): string {
   if (event.kind === 'action') return transitionText(event.action, event.transition, names);
   const { from, to } = event.message;
-  return `"${messageName(event.message)}" from ${processName(names, from)} to ${processName(names, to)} is lost`;
+  return (
+    `"${messageName(event.message)}" from ` +
+    `${processName(names, from)} to ${processName(names, to)} is lost`
+  );
 }
 
 /** A promise's report is left out, because the narrative gives it when the promise is made. */
@@ -87,7 +90,10 @@ function isImplied(it: PaxosEvent, all: readonly PaxosEvent[]): boolean {
 function actionText(action: Action, names: Names): string {
   switch (action.kind) {
     case 'deliver':
-      return `receives "${messageName(action.message)}" from ${processName(names, action.message.from)}`;
+      return (
+        `receives "${messageName(action.message)}" ` +
+        `from ${processName(names, action.message.from)}`
+      );
     case 'campaign':
       return 'campaigns';
     case 'request':
@@ -118,16 +124,21 @@ export function violationText(violation: SafetyViolation, names: Names = DEFAULT
   switch (violation.kind) {
     case 'agreement': {
       const [[p, q], [a, b]] = [violation.servers, violation.values.map(shortValue)];
-      return `agreement: for slot ${violation.slot}, ${processName(names, p)} learns ${a} but ${processName(names, q)} learns ${b}`;
+      return (
+        `agreement: for slot ${violation.slot}, ${processName(names, p)} ` +
+        `learns ${a} but ${processName(names, q)} learns ${b}`
+      );
     }
     case 'validity':
       return (
-        `validity: ${processName(names, violation.server)} learns ${shortValue(violation.value)} for slot ` +
+        `validity: ${processName(names, violation.server)} ` +
+        `learns ${shortValue(violation.value)} for slot ` +
         `${violation.slot}, which no client requested`
       );
     case 'order':
       return (
-        `execution order: ${processName(names, violation.server)} executes slot ${violation.executed} ` +
+        `execution order: ${processName(names, violation.server)} ` +
+        `executes slot ${violation.executed} ` +
         `before learning the value for slot ${violation.missing}`
       );
   }

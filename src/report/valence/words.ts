@@ -44,7 +44,9 @@ export function stepWords(
       if (reached.length === 0) return `${processName(names, process)} crashes before sending`;
       if (reached.length === running.length)
         return `${processName(names, process)} crashes after sending`;
-      return `${processName(names, process)} crashes, reaching only ${processNames(reached, names)}`;
+      return (
+        `${processName(names, process)} crashes, ` + `reaching only ${processNames(reached, names)}`
+      );
     });
   const omitting = omissions
     .filter((it) => it.round === round && (it.kind !== 'network' || it.peers.length > 0))
@@ -53,7 +55,10 @@ export function stepWords(
       const others = processNames(peers, names);
       if (peers.length === 0) return `${processName(names, process)} becomes faulty`;
       if (kind !== 'network')
-        return `${processName(names, process)} fails to ${kind === 'send' ? 'send to' : 'receive from'} ${others}`;
+        return (
+          `${processName(names, process)} fails to ` +
+          `${kind === 'send' ? 'send to' : 'receive from'} ${others}`
+        );
       return peers.length === 1
         ? `${processName(names, process)}'s message to ${others} is lost`
         : `${processName(names, process)}'s messages to ${others} are lost`;
@@ -89,7 +94,8 @@ export function summaryOf(
   const { algorithm, model, along, adversary } = valences;
   const shown = violationShown(valences);
   if (shown) {
-    const words = `${algorithm} violates ${shown.property} in ${formatNamed(shown.execution, names)}`;
+    const words =
+      `${algorithm} violates ${shown.property} ` + `in ${formatNamed(shown.execution, names)}`;
     return { verdict: 'refuted', words };
   }
   const path = along?.filter(isBivalent) ?? adversary;

@@ -1,5 +1,5 @@
 import { LazyList } from '../../../collections/lazy.js';
-import { groupName, messagesName, type Wording } from '../step-titles.js';
+import { groupName, messagesName, type TitleWording } from '../step-titles.js';
 import { type Processes, type SilencedSet, union, without } from './silenced-set.js';
 import type { Split } from './split.js';
 import { crashesOfRound, noCrashes, type RoundCrashes, type TurnCrashes } from './turn-crashes.js';
@@ -7,7 +7,7 @@ import { crashesOfRound, noCrashes, type RoundCrashes, type TurnCrashes } from '
 /** A turn and its act, which either changes the previous round's crashes or flips inputs. */
 export interface PlannedAct {
   readonly turn: SilencedSet;
-  readonly title: Wording;
+  readonly title: TitleWording;
   readonly before: () => RoundCrashes;
   readonly after: () => RoundCrashes;
 }
@@ -16,7 +16,7 @@ export interface PlannedAct {
 export interface DraftedAct {
   readonly silent: Processes;
   readonly turn?: SilencedSet;
-  readonly title: Wording;
+  readonly title: TitleWording;
   readonly after: () => RoundCrashes;
 }
 
@@ -83,7 +83,7 @@ export class ActPlanner {
     }
     const group = this.crashes.groupOrder(k, turn).lose(i);
     const senders = without(turn.silent, turn.before);
-    const title: Wording = (names) => `lose ${messagesName(senders, group, k, names)}`;
+    const title: TitleWording = (names) => `lose ${messagesName(senders, group, k, names)}`;
     return {
       silent: union(turn.silent, group),
       title,
@@ -109,7 +109,7 @@ export class ActPlanner {
   #regainOf(k: number, turn: SilencedSet, i: number, after: () => RoundCrashes): DraftedAct {
     const group = this.crashes.groupOrder(k, turn).regain(i);
     const senders = without(turn.silent, turn.after);
-    const title: Wording = (names) => `restore ${messagesName(senders, group, k, names)}`;
+    const title: TitleWording = (names) => `restore ${messagesName(senders, group, k, names)}`;
     return { silent: union(turn.silent, group), title, after };
   }
 

@@ -3,7 +3,7 @@ import type { Crash } from '../../../kernel/model/execution.js';
 import { DEFAULT_NAMES } from '../../../text/names.js';
 import { crashesBetween } from '../changes-between.js';
 import type { Change, Lemma, Link, Parts } from '../derivation.js';
-import type { Wording } from '../step-titles.js';
+import type { TitleWording } from '../step-titles.js';
 import { type Processes, without } from './silenced-set.js';
 
 /* Links and lemmas whose changes are only computed when a walk along the chain reaches them. */
@@ -16,7 +16,7 @@ export interface CrashesAndInputs {
 
 /** A link that is computed lazily. */
 export function link(
-  title: Wording | undefined,
+  title: TitleWording | undefined,
   changes: () => readonly Change[],
   witness: () => number,
 ): Link {
@@ -36,7 +36,7 @@ export function link(
 
 /** A lemma whose state before part i is `stateAt(i)`. `stateAt(count)` is its final state. */
 export function lemma(
-  title: Wording,
+  title: TitleWording,
   length: bigint,
   parts: () => Parts,
   stateAt: (i: number) => CrashesAndInputs,

@@ -4,7 +4,7 @@ import { plural } from '../../../text/count.js';
 import { valueName } from '../../../text/names.js';
 import { crashesBetween } from '../changes-between.js';
 import { type Derivation, inSequence, type Lemma, type Parts } from '../derivation.js';
-import { groupName, type Wording } from '../step-titles.js';
+import { groupName, type TitleWording } from '../step-titles.js';
 import { ActPlanner, type DraftedAct, type PlannedAct } from './acts.js';
 import { type CrashesAndInputs, flips, lemma, link, withoutFlips } from './lazy-lemma.js';
 import { type Processes, type SilencedSet, silencedSets, without } from './silenced-set.js';
@@ -68,7 +68,7 @@ export class Recursion {
   }
 
   #flip(turn: SilencedSet, flipping: Processes): Derivation {
-    const title: Wording = (names) =>
+    const title: TitleWording = (names) =>
       `${groupName(flipping, names)} ${plural(flipping.length, 'proposes', 'propose')} ` +
       valueName(names, 1);
     const isFirstOrLast =
@@ -86,7 +86,8 @@ export class Recursion {
    * group j, and part 2j+1 is the act in which that group loses its messages.
    */
   #enter(k: number, turn: SilencedSet): Derivation {
-    const title: Wording = (names) => `silence ${groupName(turn.silent, names)} from round ${k}`;
+    const title: TitleWording = (names) =>
+      `silence ${groupName(turn.silent, names)} from round ${k}`;
     if (k === this.split.rounds)
       return link(
         title,
@@ -114,7 +115,8 @@ export class Recursion {
    * group j regains its messages, and part 2j leads away from that group's turn.
    */
   #leave(k: number, turn: SilencedSet): Derivation {
-    const title: Wording = (names) => `let ${groupName(turn.silent, names)} speak from round ${k}`;
+    const title: TitleWording = (names) =>
+      `let ${groupName(turn.silent, names)} speak from round ${k}`;
     if (k === this.split.rounds)
       return link(
         title,
@@ -147,7 +149,7 @@ export class Recursion {
       without(next.silent, turn.silent),
       without(turn.silent, next.silent),
     ];
-    const title: Wording = (names) =>
+    const title: TitleWording = (names) =>
       `silence ${groupName(incoming, names)} instead of ${groupName(outgoing, names)} ` +
       `from round ${k}`;
     if (k === this.split.rounds) return this.#nextLastRoundTurn(title, turn, next, silentEarlier);
@@ -166,7 +168,7 @@ export class Recursion {
    * Otherwise it takes two, and no process crashes in that round in the execution between them.
    */
   #nextLastRoundTurn(
-    title: Wording,
+    title: TitleWording,
     turn: SilencedSet,
     next: SilencedSet,
     silentEarlier: Processes,

@@ -47,6 +47,7 @@ function windowText(
       `${processNames(processes, names)} (input ${input}) ` +
       `${plural(processes.length, 'decides', 'decide')} ${decision}`,
   );
-  const faulty = `${processNames(byzantine, names)} ${plural(byzantine.length, 'is', 'are')} Byzantine`;
+  const faulty =
+    `${processNames(byzantine, names)} ` + `${plural(byzantine.length, 'is', 'are')} Byzantine`;
   return `${byzantine.length === 0 ? 'no process is Byzantine' : faulty}; ${list(deciding)}`;
 }

@@ -1,0 +1,70 @@
+import type { ProofLevels } from '../../draw/levels/proof-levels.js';
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import { children } from '../../lower-bound/chain/derivation.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { groupSteps } from '../../lower-bound/levels/group-steps.js';
+import { ProofLevel } from '../../lower-bound/levels/level.js';
+import type { Facts } from '../../report/answer.js';
+import { levelsPicture } from '../../report/pictures/levels-picture.js';
+import { groupedCount } from '../../text/count.js';
+import { exactNumber } from '../../text/json.js';
+import { describedChain, isProof } from '../chain/described-chain.js';
+import { CommandError, usageError } from '../framework/command-error.js';
+import type { Context } from '../framework/context.js';
+import type { InputFile } from '../framework/input.js';
+import { highlightedProcess } from '../options/picture.js';
+import { type DrawOptions, drawnNames } from './options.js';
+
+/** Beyond these, the diagrams are too small to read on any page. */
+const [MAX_PROCESSES, MAX_ROUNDS] = [12, 10];
+
+interface DrawnLevels {
+  readonly picture: ProofLevels;
+  readonly facts: () => Facts;
+}
+
+/** The figure of `draw --levels`, for a valid chain. */
+export function drawLevels(chain: Chain, options: DrawOptions): DrawnLevels {
+  const { model } = chain;
+  if (model.n > MAX_PROCESSES || model.rounds > MAX_ROUNDS)
+    throw new CommandError({
+      code: 'picture.too-large',
+      at: undefined,
+      message: `--levels draws at most ${MAX_PROCESSES} processes and ${MAX_ROUNDS} rounds`,
+      hint: 'use "sameview explore", which shows one level at a time',
+    });
+  const whole = new ProofLevel(chain);
+  const { link = 1n } = options;
+  if (link < 1n || link > whole.links)
+    throw usageError(
+      `there is no link ${link}, because the chain has ${groupedCount(whole.links, 'link')}`,
+    );
+  const opened = options.link === undefined ? whole.deepest : whole.link(link);
+  const style = {
+    names: drawnNames(model, options),
+    highlight: highlightedProcess(options, model.n),
+  };
+  return {
+    picture: levelsPicture(opened, { ...options, ...style }),
+    facts: () => ({
+      model,
+      links: exactNumber(whole.links),
+      levels: opened.path.map((it) => [it.first, it.last].map((end) => formatExecution(end))),
+    }),
+  };
+}
+
+/** @throws CommandError if the chain, sketch or proof in the file is invalid */
+export async function drawFileLevels(
+  context: Context,
+  file: InputFile,
+  options: DrawOptions,
+): Promise<DrawnLevels> {
+  const described = await describedChain(context, file, { ...options, values: options.valueCount });
+  if (!('chain' in described)) throw new CommandError(described, file.name);
+  const { chain, first } = described;
+  const derivation = isProof(file)
+    ? chain.derivation
+    : groupSteps(chain.start, children(chain.derivation));
+  return drawLevels({ ...chain, derivation }, { ...options, first });
+}

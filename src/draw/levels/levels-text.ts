@@ -1,0 +1,48 @@
+import { symbolOf } from '../model/picture.js';
+import { ASCII, UNICODE } from '../render/glyphs.js';
+import { accessible, escapeMermaid } from '../render/mermaid.js';
+import { type TextOptions, textParagraph } from '../render/text.js';
+import type { LevelCell, ProofLevels } from './proof-levels.js';
+
+/** Each level as a sketch in the notation of chains. */
+export function levelsText(
+  { rows, caption }: ProofLevels,
+  { width = 80, ascii }: TextOptions,
+): string {
+  const { text } = ascii ? ASCII : UNICODE;
+  const prose = (words: string | undefined): readonly string[] =>
+    words ? textParagraph(text(words), width) : [];
+  const blocks = rows.map(({ heading, cost, explanation, cells }) => {
+    const lines = cells.map((it) => `  ${text(signOf(it)).padEnd(3)} ${text(it.notation)}`);
+    const column = Math.max(...lines.map((it) => it.length));
+    const commented = cells.map(({ step, isOpened }, i) =>
+      step
+        ? `${lines[i]!.padEnd(column)}  # ${text(step)}${isOpened ? ' (opened below)' : ''}`
+        : lines[i]!,
+    );
+    return [...prose(`${heading} (${cost})`), ...prose(explanation), ...commented];
+  });
+  const all = caption ? [...blocks, prose(caption)] : blocks;
+  return all.map((it) => `${it.join('\n')}\n`).join('\n');
+}
+
+/** A flowchart with one subgraph per level. The opened ≈ is a thick line. */
+export function levelsMermaid({ title, rows }: ProofLevels): string {
+  const body = rows.flatMap(({ heading, cost, cells }, r) => [
+    `subgraph l${r}["${escapeMermaid(`${heading} (${cost})`)}"]`,
+    'direction LR',
+    ...cells.map((it, i) => {
+      const node = `l${r}e${i}["${escapeMermaid(it.notation)}"]`;
+      const edge = `${it.isOpened ? '===' : '---'}|"${escapeMermaid(signOf(it))}"|`;
+      return i === 0 ? node : `l${r}e${i - 1} ${edge} ${node}`;
+    }),
+    'end',
+    ...(r > 0 ? [`l${r - 1} --> l${r}`] : []),
+  ]);
+  return `${['flowchart TB', accessible('accTitle', title), ...body].join('\n  ')}\n`;
+}
+
+function signOf({ relation }: LevelCell): string {
+  const { sign = '', witness = '' } = relation ? symbolOf(relation) : {};
+  return sign + witness;
+}

@@ -1,0 +1,25 @@
+import type { PictureCell } from '../model/picture.js';
+
+/** A proof from the top down. Each row opens one ≈ of the row above it. */
+export interface ProofLevels {
+  readonly title: string;
+  readonly rows: readonly LevelRow[];
+  readonly caption: string | undefined;
+}
+
+export interface LevelRow {
+  readonly heading: string;
+  /** How many failures the row's executions have. */
+  readonly cost: string;
+  readonly explanation: string | undefined;
+  readonly cells: readonly LevelCell[];
+}
+
+/** An execution, and the step that leads to it from the previous one. */
+export interface LevelCell extends PictureCell {
+  readonly notation: string;
+  /** What the step changes. */
+  readonly step: string | undefined;
+  /** Whether the next row opens the step. */
+  readonly isOpened: boolean;
+}

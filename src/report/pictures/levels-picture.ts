@@ -1,0 +1,124 @@
+import type { LevelCell, LevelRow, ProofLevels } from '../../draw/levels/proof-levels.js';
+import type { Arrow, Diagram } from '../../draw/model/diagram.js';
+import {
+  type DrawnStep,
+  namedCell,
+  type PictureOptions,
+  stripCell,
+} from '../../draw/model/picture.js';
+import { unfold } from '../../events/unfold.js';
+import type { Execution } from '../../kernel/index.js';
+import { formatNamed } from '../../lower-bound/chain/notation.js';
+import { textbookNameOf } from '../../lower-bound/chain/textbook-name.js';
+import type { ProofLevel } from '../../lower-bound/levels/level.js';
+import {
+  contradictionAt,
+  crashPerRound,
+  failureCount,
+  levelAction,
+  levelPlan,
+  levelTitle,
+} from '../../lower-bound/levels/level-words.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import { type DecisionOptions, supposition } from './chain-decisions.js';
+
+/** A row with more parts than this joins some of them into one ≈. */
+const MAX_STEPS = 4;
+
+/** The levels of a valid chain from the top down to one of its links. */
+export function levelsPicture(
+  link: ProofLevel,
+  options: PictureOptions & DecisionOptions,
+): ProofLevels {
+  const { names = DEFAULT_NAMES } = options;
+  const { path } = link;
+  const whole = path[0]!;
+  const rows = (path.length > 1 ? path.slice(1) : path).map((part, i): LevelRow => {
+    const level = part.parent ?? part;
+    const runs = runsAround(part);
+    const shown = [level.first, ...runs.map((it) => it[1].last)];
+    const costliest = shown.reduce((a, b) => (failuresIn(b) > failuresIn(a) ? b : a));
+    const theorem = i === 0 && options.decisions !== false ? theoremText(whole, names) : undefined;
+    return {
+      heading: `Level ${i + 1}: ${levelTitle(level, names)}`,
+      cost: failureCount(costliest),
+      explanation: [theorem, levelPlan(level, names)].filter(Boolean).join(' '),
+      cells: cellsOf(shown, runs, part, options),
+    };
+  });
+  const caption = [READING, crashPerRound(link, names)].filter(Boolean).join(' ');
+  return { title: `${levelTitle(whole, names)}, level by level`, rows, caption };
+}
+
+const READING =
+  'A link ∼ preserves the decision, because the process next to it has the same view on both ' +
+  'sides. A ≈ is a chain of links, and each level opens the marked ≈ of the level above.';
+
+function theoremText(whole: ProofLevel, names: Names): string | undefined {
+  const forced = contradictionAt(whole, names);
+  return (
+    forced &&
+    `${supposition(whole.chain.model)} Validity forces the decision ${forced[0]} in the first ` +
+      `execution and ${forced[1]} in the last, but ≈ preserves the decision: a contradiction.`
+  );
+}
+
+function failuresIn({ crashes, omissions = [] }: Execution): number {
+  return crashes.length + omissions.flatMap((it) => it.peers).length;
+}
+
+/** Consecutive parts that are drawn as one step. */
+type PartRun = readonly [first: ProofLevel, last: ProofLevel];
+
+/** Divides a part and its siblings into runs. The part and the first few stay on their own. */
+function runsAround(part: ProofLevel): readonly PartRun[] {
+  const { parent, index } = part;
+  if (parent === undefined) return [[part, part]];
+  const wanted = new Set(
+    [0, parent.size, index, index + 1, 1, 2, 3].filter((i) => i <= parent.size),
+  );
+  const cuts = [...wanted].slice(0, MAX_STEPS + 1).sort((a, b) => a - b);
+  return cuts.slice(1).map((end, i) => [parent.part(cuts[i]!), parent.part(end - 1)]);
+}
+
+function cellsOf(
+  executions: readonly Execution[],
+  runs: readonly PartRun[],
+  opened: ProofLevel,
+  options: PictureOptions,
+): readonly LevelCell[] {
+  const { names = DEFAULT_NAMES } = options;
+  const steps = executions.map((execution, i): DrawnStep => {
+    const [first, last] = runs[i - 1] ?? [];
+    const witness = first?.index === last?.index ? first?.witness : undefined;
+    return {
+      run: unfold(execution, opened.chain.model.rounds),
+      name: failuresIn(execution) === 0 ? textbookNameOf(execution) : undefined,
+      relation: first && { kind: witness === undefined ? 'connected' : 'similar', witness },
+    };
+  });
+  return steps.map((step, i) => {
+    const [first, last] = runs[i - 1] ?? [];
+    const parts = first ? last!.index - first.index + 1 : 0;
+    // Marks would cover the whole diagram if more than one message changed.
+    const isSmall =
+      parts === 1 && (first!.isLink || first!.claim.kind === 'input' || 'to' in first!.claim);
+    const marks = isSmall && options.marks;
+    const cell = stripCell(step, steps[i - 1], steps[i + 1], { ...options, marks });
+    return {
+      ...namedCell({ ...cell, diagram: withFaintMessages(cell.diagram) }, names),
+      notation: formatNamed(executions[i]!, names),
+      step: parts > 1 ? `${parts} more steps` : first && levelAction(first, names),
+      isOpened: first?.index === opened.index && !opened.isLink,
+    };
+  });
+}
+
+/** In so small a diagram, the messages that arrive would hide the few that do not. */
+function withFaintMessages(diagram: Diagram): Diagram {
+  const arrows = diagram.arrows.map(
+    (it): Arrow =>
+      it.fate === 'received' && it.emphasis === 'plain' ? { ...it, emphasis: 'muted' } : it,
+  );
+  return { ...diagram, arrows };
+}
