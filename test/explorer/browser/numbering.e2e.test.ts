@@ -16,7 +16,7 @@ const PAGES: readonly (readonly [line: string, hash: string, stdin?: string])[] 
   ['explore -', '', `${HEADER}\n000\n≈ 100 p0@1\n`],
   ['explore proofs/shorter.proof -n 3 -f 1', 'link=2'],
   [`explore ${BYZANTINE}`, ''],
-  ['explore -', '', 'sameview/windows 1\nn=2 f=1\np0=0 hears p1=0\np1=0 hears p0=0\np0=0 p1=0\n'],
+  ['explore -', '', (await sameview(`generate ${BYZANTINE}`)).stdout],
   ["explore --algorithm floodset -n 3 -f 1 -r 1 --run '011 p0@1:p1'", ''],
   [`explore --algorithm eig-majority ${BYZANTINE}`, ''],
   ['refute floodset -n 3 -f 1 -r 1 --format html', 'run=011+p0@1:p1&round=1'],
@@ -37,7 +37,7 @@ async function namesOn({ page }: Visit): Promise<string> {
     for (const it of copy.querySelectorAll('script, dialog')) it.remove();
     return [copy.innerHTML, ...[...copy.querySelectorAll('input')].map((it) => it.value)].join(' ');
   });
-  const text = html.replace(/<\/?tspan[^>]*>|<sub>| href="[^"]*"/g, '').normalize('NFKC');
+  const text = html.replace(/<\/?tspan[^>]*>|(<\/\w+>)?<sub>| href="[^"]*"/g, '').normalize('NFKC');
   return text.match(/.{0,25}\bp\d/g)!.join('\n');
 }
 
