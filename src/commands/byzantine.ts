@@ -1,6 +1,4 @@
-import { basename } from 'node:path';
 import type { Ring } from '../draw/layout/ring.js';
-import type { RingSubject } from '../explorer/subject/subject.js';
 import { bytesOf } from '../input/bytes.js';
 import { CODES } from '../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
@@ -113,23 +111,6 @@ export function ringOf(
   if (ring) return ring;
   const message = `cannot draw more than ${MAX_ON_RING} windows or distinct doubles`;
   throw new CommandError(diagnosticOf('picture.too-large', undefined, message), source);
-}
-
-export async function windowsSubject(
-  options: ByzantineOptions,
-  file?: InputFile,
-): Promise<RingSubject> {
-  const checked = await windowsOf(options, file);
-  const { proof, fault } = checked;
-  const ring = ringOf(checked, file?.name);
-  const theorem = windowsConclusion(proof, statedProblem(options.question)).at(-1);
-  const verdict = fault
-    ? ({ tone: 'bad', words: `Rejected: ${fault.message}.` } as const)
-    : ({ tone: 'good', words: `Accepted. ${theorem}` } as const);
-  const titles = ['Run all doubles together', ...ring.windows.map((it) => it.title)];
-  const steps = titles.map((words) => ({ words }));
-  const name = file ? basename(file.name) : 'lying';
-  return { kind: 'ring', file: name, title: ring.title, verdict, ring, steps };
 }
 
 function generateProof(options: ByzantineOptions): string {

@@ -9,7 +9,7 @@ test.each(['-n 4 -f 2', '-n 5 -f 3', '-n 7 -f 2 --link 400', '-n 5 -f 2 --strate
   async (line) => {
     const rows = (await levels(line))
       .split('\n\n')
-      .slice(0, -1)
+      .filter((it) => it.startsWith('Level'))
       .map((it) => it.match(/^ {2}.*/gm)!);
     const execution = (text: string) => text.slice(6).replace(/#.*/, '').trim();
     expect(rows.length).toBeGreaterThan(1);

@@ -15,7 +15,7 @@ const WIDTH = 640;
 const DIAGRAMS_HEIGHT = 360;
 
 const [FONT, SLIDE_FONT, SMALL, LEADING] = [10.5, 11.5, 9, 1.2];
-const [PADDING, FUNNEL, MARGIN] = [4, 9, 2];
+const [PADDING, MARGIN] = [4, 2];
 const [MIN_ROUND, MAX_ROUND] = [16, 52];
 
 /** Smaller than `compact`, so that seven rows fit on a page. A slide has taller diagrams. */
@@ -42,9 +42,16 @@ export function levelsFigure(levels: ProofLevels, limit = WIDTH, legend = true):
   const rows = levels.rows.map((row) => framedRow(row, { ...PAGE, row: height }, width));
   const footer = [
     ...(legend ? [legendFor(levels.rows, width)] : []),
-    ...paragraph(levels.caption, width, FONT, 'caption'),
+    ...paragraph(levels.caption, width, FONT - 1, 'caption'),
   ];
-  return figureOf(levels, stack([stack(rows, 0, 'left'), ...footer], PADDING, 'centre'));
+  return figureOf(
+    levels,
+    stack(
+      [...paragraph(levels.lead, width, FONT - 1, 'caption'), stack(rows, 0, 'left'), ...footer],
+      PADDING,
+      'centre',
+    ),
+  );
 }
 
 /** One slide per row. The last has the caption. */
@@ -57,6 +64,7 @@ export function levelSlides(levels: ProofLevels, limit: number, legend = true): 
       ...wordsAbove(row, width, font + 1),
       executionsWithin(row, SLIDE, width),
       ...(legend ? [legendFor([row], width)] : []),
+      ...paragraph(i === 0 ? levels.lead : undefined, width, 0.85 * font, 'note'),
       ...paragraph(i === rows.length - 1 ? levels.caption : undefined, width, 0.85 * font, 'note'),
     ];
     return figureOf(levels, stack(blocks, PADDING, 'centre'));
@@ -74,7 +82,7 @@ function legendFor(rows: readonly LevelRow[], width: number): Block {
     legendOf(diagrams, {
       message: '',
       unchanged: 'message',
-      changed: 'changed by the step before it',
+      changed: 'changed input or message',
     }),
     width,
     SMALL,
@@ -93,17 +101,18 @@ function framedRow(row: LevelRow, metrics: Metrics, width: number): Block {
     PADDING,
   );
   const frame = box({ x: width / 2, y: height / 2 }, width, height, 0, 'link');
+  const gap = 1.5 * metrics.row - 9;
   const funnel = (drawn.opened ?? []).map((x, side) =>
     line(
       { x: x + (width - drawn.width) / 2, y: height },
-      { x: side * width, y: height + FUNNEL },
+      { x: side * width, y: height + gap },
       'process',
       'lit',
     ),
   );
   return {
     width,
-    height: height + (drawn.opened ? FUNNEL : 0),
+    height: height + (drawn.opened ? gap : 0),
     items: [frame, ...items, ...funnel],
   };
 }

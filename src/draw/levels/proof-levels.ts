@@ -3,6 +3,8 @@ import type { PictureCell } from '../model/picture.js';
 /** A proof from the top down. Each row opens one ≈ of the row above it. */
 export interface ProofLevels {
   readonly title: string;
+  /** How to read the figure. */
+  readonly lead: string | undefined;
   readonly rows: readonly LevelRow[];
   readonly caption: string | undefined;
 }

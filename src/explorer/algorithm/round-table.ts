@@ -4,6 +4,7 @@ import { crashRound, lossAt, type MessageSlot } from '../../lower-bound/failures
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
+import { messageTexts } from '../../report/refute/trace.js';
 import { type Names, processName } from '../../text/names.js';
 import { textButton } from '../browser/controls.js';
 import { type Child, fill, h, headerRow } from '../browser/dom.js';
@@ -139,10 +140,6 @@ function messageEntries(
     const messages = [...all, { message: '(missing)', peers: missing }]
       .map((it) => ({ ...it, peers: it.peers.filter((p) => marked.includes(p) === isMarked) }))
       .filter(({ peers }) => peers.length > 0);
-    return messages.map(({ message, peers }) => {
-      const who =
-        peers.length === n - 1 && n > 2 ? ['all'] : peers.map((p) => processName(names, p));
-      return { text: `${who.join(' ')}: ${message}`, isMarked };
-    });
+    return messageTexts(messages, n, names).map((text) => ({ text, isMarked }));
   });
 }

@@ -82,10 +82,10 @@ function silencePlan(
       'Afterwards, its crash can be used again.'
     );
   return round === rounds
-    ? `Round ${round} is the last, so a receiver cannot tell anyone. Each message takes one ` +
-        'link, and the recursion ends.'
-    : `First silence ${p} from round ${round + 1}, with the same crash. Then drop its ` +
-        `round-${round} messages one at a time.`;
+    ? `Round ${round} is the last, so a receiver cannot tell anyone. Each message to a ` +
+        'running process takes one link.'
+    : `First silence ${p} from round ${round + 1}. Then drop its round-${round} messages one ` +
+        'by one, which only moves that crash earlier.';
 }
 
 /** Whether a ≈ has the parts that the textbook gives to its claim. */

@@ -310,7 +310,9 @@ function titleOf(step: NumberedStep): string {
 
 function longName(step: NumberedStep): readonly string[] {
   const { name = '', index } = step;
-  return name.length <= MAX_NAME_LENGTH || ownName(step) ? [] : [`execution ${index}: ${name}`];
+  return name.length <= MAX_NAME_LENGTH || ownName(step)
+    ? []
+    : [`execution ${index} is a step in ${name}`];
 }
 
 /** How execution `i` relates to the previous one, and which processes can distinguish them. */

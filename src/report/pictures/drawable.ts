@@ -175,7 +175,7 @@ export const FIGURE_KINDS: {
     noun: 'the levels of a proof',
     fillsPage: true,
     options: KIND_OPTIONS.filter((it) => it !== '--blank'),
-    withoutCaption: (it) => ({ ...it, caption: undefined }),
+    withoutCaption: (it) => ({ ...it, lead: undefined, caption: undefined }),
     text: levelsText,
     mermaid: levelsMermaid,
     figure: (it, { width, legend }) => levelsFigure(it, width, legend),

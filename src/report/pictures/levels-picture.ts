@@ -41,18 +41,19 @@ export function levelsPicture(
     const theorem = i === 0 && options.decisions !== false ? theoremText(whole, names) : undefined;
     return {
       heading: `Level ${i + 1}: ${levelTitle(level, names)}`,
-      cost: failureCount(costliest),
+      cost: `${failureCount(costliest)} in this row`,
       explanation: [theorem, levelPlan(level, names)].filter(Boolean).join(' '),
       cells: cellsOf(shown, runs, part, options),
     };
   });
-  const caption = [READING, crashPerRound(link, names)].filter(Boolean).join(' ');
-  return { title: `${levelTitle(whole, names)}, level by level`, rows, caption };
+  const caption = crashPerRound(link, names);
+  return { title: `${levelTitle(whole, names)}, level by level`, rows, lead: READING, caption };
 }
 
 const READING =
-  'A link ∼ preserves the decision, because the process next to it has the same view on both ' +
-  'sides. A ≈ is a chain of links, and each level opens the marked ≈ of the level above.';
+  'In a link ∼, the process named there is correct and has the same view (input and received ' +
+  'messages) on both sides. So it decides the same value, and the others must agree. A ≈ is a ' +
+  'chain of links, and each level opens the marked ≈ of the level above.';
 
 function theoremText(whole: ProofLevel, names: Names): string | undefined {
   const forced = contradictionAt(whole, names);

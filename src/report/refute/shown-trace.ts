@@ -1,5 +1,5 @@
+import { shownText } from '../../refute/runtime/shown-text.js';
 import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
-import { shownText } from '../../refute/runtime/simulator/trace.js';
 import type { Names } from '../../text/names.js';
 import type { Phrase } from '../../text/phrase.js';
 

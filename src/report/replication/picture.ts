@@ -1,4 +1,3 @@
-import { type Names } from '../../text/names.js';
 import { type Picture, single } from '../../draw/model/picture.js';
 import type { PhaseDiagram } from '../../draw/phases/phase-diagram.js';
 import { fates } from '../../events/fates.js';
@@ -7,6 +6,7 @@ import type { Cluster } from '../../replication/protocol/cluster.js';
 import { type Recording, recordActions } from '../../replication/protocol/run-recorder.js';
 import type { Server } from '../../replication/protocol/server.js';
 import type { Action } from '../../replication/protocol/step.js';
+import type { Names } from '../../text/names.js';
 import { render } from '../pictures/render.js';
 import { type Account, phasePicture } from './phases/phase-picture.js';
 import { transitionText } from './text.js';

@@ -1,11 +1,11 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import type { Names } from '../../../text/names.js';
-import { type Phrase, phraseText } from '../../../text/phrase.js';
+import type { Phrase } from '../../../text/phrase.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { isUndecided } from '../../algorithm/decided-value.js';
 import { describeFully, safeSnippet } from '../../algorithm/describe.js';
 import { type Display, displayed } from '../../algorithm/display.js';
 import { signedMessage } from '../message-text.js';
+import { MAX_TEXT_LENGTH, shownText } from '../shown-text.js';
 import type { Simulator } from './simulator.js';
 import { runWatched } from './watched.js';
 
@@ -84,14 +84,6 @@ export function trace(
     },
   });
   return notes.map((roundNotes, round) => ({ round, steps: roundNotes.flatMap(stepOf) }));
-}
-
-/** Maximum number of characters in a state or message that an algorithm displays itself. */
-const MAX_TEXT_LENGTH = 4000;
-
-/** The readable text of a state or message, on one line of limited length. */
-export function shownText(shown: Phrase, names?: Names): string {
-  return safeSnippet(() => phraseText(shown, names), MAX_TEXT_LENGTH);
 }
 
 interface Texts {
