@@ -1,10 +1,13 @@
 import type { Execution } from '../kernel/model/execution.js';
-import type { Step } from '../lower-bound/chain/chain.js';
-import { inNames } from '../lower-bound/chain/name.js';
+import type { Chain } from '../lower-bound/chain/chain.js';
+import { changesBetween } from '../lower-bound/chain/changes-between.js';
+import { type Derivation, lemmaOf } from '../lower-bound/chain/derivation.js';
 import { parseExecution } from '../lower-bound/chain/notation.js';
 import { STRATEGIES } from '../lower-bound/chain/strategy.js';
-import { type CheckProgress, checkChain, checkSteps } from './chain-check.js';
-import { type IndexedChain, indexChain, indexSteps } from './indexed-chain.js';
+import { crashPathsIn } from '../lower-bound/connect/crash-path.js';
+import { groupSteps } from '../lower-bound/levels/group-steps.js';
+import { expand } from '../lower-bound/proof/expand.js';
+import { type IndexedChain, indexChain } from './indexed-chain.js';
 import type {
   ChainSubject,
   GivenChain,
@@ -17,16 +20,16 @@ import type {
  * model and strategy, and a user-written one is parsed.
  */
 export function embeddedChain(subject: ChainSubject): IndexedChain {
-  return subject.kind === 'generated'
-    ? indexChain(inNames(STRATEGIES[subject.strategy](subject.model), subject.names ?? {}))
-    : indexSteps(subject.model, BigInt(subject.from), stepsOf(subject));
+  return indexChain(chainOf(subject), BigInt(subject.kind === 'given' ? subject.from : 0));
 }
 
-/** Checks a page's chain with the kernel. */
-export function checkEmbedded(subject: ChainSubject): Generator<CheckProgress> {
-  return subject.kind === 'generated'
-    ? checkChain(STRATEGIES[subject.strategy](subject.model))
-    : checkSteps(subject.model, stepsOf(subject), BigInt(subject.executions.length - 1));
+/** The chain that a subject describes. */
+export function chainOf(subject: ChainSubject): Chain {
+  const { model } = subject;
+  if (subject.kind === 'generated') return STRATEGIES[subject.strategy](model);
+  if (subject.lemmas === undefined) return writtenChain(subject);
+  const cases = subject.lemmas.cases.map((it) => ({ ...it, links: BigInt(it.links) }));
+  return expand(subject.lemmas.proof, { model, cases });
 }
 
 /** Why a page's chain is rejected, or undefined if it is not. */
@@ -48,9 +51,14 @@ export function embeddedExecution(notation: string): Execution {
   return result.execution;
 }
 
-function stepsOf({ executions, witnesses }: GivenChain): readonly Step[] {
-  return executions.map((notation, i) => ({
-    execution: embeddedExecution(notation),
-    witness: witnesses[i] ?? undefined,
-  }));
+function writtenChain({ model, executions, witnesses, gaps }: GivenChain): Chain {
+  const all = executions.map(embeddedExecution);
+  const [paths, gapEnds] = [crashPathsIn(model), new Set(gaps)];
+  const steps = all.slice(1).map((execution, i): Derivation => {
+    if (gapEnds.has(i + 1)) return lemmaOf(() => '', paths!.between(all[i]!, execution));
+    // A file need not name a witness, and an invalid link has none. A `Step` allows that too.
+    const witness = (witnesses[i + 1] ?? undefined) as number;
+    return { kind: 'link', changes: changesBetween(all[i]!, execution), witness };
+  });
+  return { model, start: all[0]!, derivation: groupSteps(all[0]!, steps), name: () => '' };
 }

@@ -3,8 +3,8 @@
  * `#lesson=trick`, and an empty one selects `start`. Anything else selects the proof.
  */
 export function modeOf(hash: string, modes: readonly string[], start = 'proof'): string {
-  const [name = start] = new URLSearchParams(hash.replace(/^#/, '')).keys();
-  return modes.includes(name) ? name : 'proof';
+  const [[name, value] = [start, '']] = new URLSearchParams(hash.replace(/^#/, ''));
+  return [`${name}=${value}`, name].find((it) => modes.includes(it)) ?? 'proof';
 }
 
 /**
@@ -12,16 +12,18 @@ export function modeOf(hash: string, modes: readonly string[], start = 'proof'):
  * by default), and the tab. It is stored in the URL fragment.
  */
 export interface PageFragment {
-  readonly link: bigint;
+  readonly link?: bigint | undefined;
+  /** Selects a ≈ instead of a link, by the index of the part that is opened at each level. */
+  readonly level?: readonly number[] | undefined;
   readonly process?: number | undefined;
   /** Defaults to the tab with both executions. */
   readonly tab?: string | undefined;
 }
 
 /** The URL fragment, such as `#link=77&process=p3&tab=process`. */
-export function formatFragment({ link, process, tab }: PageFragment): string {
+export function formatFragment({ link, level = [], process, tab }: PageFragment): string {
   const parts = [
-    `link=${link}`,
+    link === undefined ? `level=${level.join('.')}` : `link=${link}`,
     ...(process === undefined ? [] : [`process=p${process}`]),
     ...(tab === undefined ? [] : [`tab=${tab}`]),
   ];
@@ -29,13 +31,12 @@ export function formatFragment({ link, process, tab }: PageFragment): string {
 }
 
 /** Parses the output of `formatFragment`. Missing or invalid fields are undefined. */
-export function parseFragment(hash: string): {
-  readonly [Key in keyof PageFragment]: PageFragment[Key] | undefined;
-} {
+export function parseFragment(hash: string): PageFragment {
   const parts = new URLSearchParams(hash.replace(/^#/, ''));
   const link = /^\d{1,1000}$/.exec(parts.get('link') ?? '')?.[0];
   const process = /^p(\d{1,4})$/.exec(parts.get('process') ?? '')?.[1];
   return {
+    level: parts.has('level') ? (parts.get('level')!.match(/\d+/g) ?? []).map(Number) : undefined,
     link: link === undefined ? undefined : BigInt(link),
     process: process === undefined ? undefined : Number(process),
     tab: /^[a-z-]{1,40}$/.exec(parts.get('tab') ?? '')?.[0],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { indexChain, indexSteps } from '../../src/explorer/indexed-chain.js';
+import { indexChain } from '../../src/explorer/indexed-chain.js';
 import { stepsFrom, Walk } from '../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 
@@ -10,16 +10,15 @@ test('a generated chain’s executions can be accessed in any order', () => {
   const { at, milestones } = indexChain(chain);
   for (const index of [0n, 1n, 2n, 148n, 147n, 2n, 3n, 74n, 0n]) {
     const walk = new Walk(chain, index);
-    expect(at(index)).toEqual({ index, ...walk.current, name: walk.name });
+    expect(at(index)).toMatchObject({ index, ...walk.current });
   }
   expect(milestones).toEqual(MILESTONES);
 });
 
 test('an excerpt of a chain keeps its execution numbers, and names such as α^1', () => {
   const steps = [...stepsFrom(chain)];
-  const { at, first, last, milestones } = indexSteps(chain.model, 1000n, steps);
+  const { at, first, last, milestones } = indexChain(chain, 1000n);
   expect([first, last]).toEqual([1000n, 1148n]);
   expect(at(1001n)).toEqual({ index: 1001n, ...steps[1], name: undefined });
   expect(milestones).toEqual(MILESTONES.map(({ index, name }) => ({ index: index + 1000n, name })));
-  expect(() => at(999n)).toThrow('not on the page');
 });

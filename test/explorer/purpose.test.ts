@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { ChainPart } from '../../src/explorer/chain-part.js';
 import { describeSpread } from '../../src/explorer/lesson/step-sentences.js';
-import { purposeOf, recursionAt } from '../../src/explorer/purpose.js';
+import { purposeOf } from '../../src/explorer/purpose.js';
 import { at } from '../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
+import { ProofLevel } from '../../src/lower-bound/levels/level.js';
 import { compare } from '../../src/lower-bound/link/comparison.js';
 
-const lemmas = new ChainPart(textbook({ n: 4, f: 2, rounds: 2 }).derivation);
+const lemmas = new ProofLevel(textbook({ n: 4, f: 2, rounds: 2 }));
 
 test.each([
   [4n, 'p3 is being silenced to hide that it misses p0’s message in link 6.'],
@@ -14,7 +14,7 @@ test.each([
   [7n, 'p3 can send again, because it was silenced only to hide link 6.'],
   [19n, undefined],
 ])('the page explains why link %d is needed: "%s"', (link, words) => {
-  expect(purposeOf(lemmas, link)).toBe(words);
+  expect(purposeOf(lemmas.link(link))).toBe(words);
 });
 
 test('if the page announces a change at a later link ("p1 misses p0"), that link makes it', () => {
@@ -22,7 +22,7 @@ test('if the page announces a change at a later link ("p1 misses p0"), that link
   const events = { misses: 'misses', regains: 'now receives', 'gets input': 'now has input' };
   const announced = Array.from({ length: 361 }, (_, i) =>
     /^(p\d) .* that it (gets input|\w+) (\w+).* link (\d+)/.exec(
-      purposeOf(new ChainPart(chain.derivation), BigInt(i + 1)) ?? '',
+      purposeOf(new ProofLevel(chain).link(BigInt(i + 1))) ?? '',
     ),
   ).filter((it) => it !== null);
   expect(announced).toHaveLength(180);
@@ -32,10 +32,4 @@ test('if the page announces a change at a later link ("p1 misses p0"), that link
       `${process} ${events[verb as keyof typeof events]} ${object}`,
     );
   }
-});
-
-test('the lemmas that contain a link are listed outermost first, naming each process once', () => {
-  expect(recursionAt(lemmas, 1n)).toEqual(['silence p0']);
-  expect(recursionAt(lemmas, 4n)).toEqual(['silence p0', 'silence p3']);
-  expect(recursionAt(lemmas, 7n)).toEqual(['silence p0', 'restore p3']);
 });

@@ -93,7 +93,7 @@ const TOO_MANY = diagnosticOf(
  */
 const MAX_MESSAGES = 200_000_000;
 
-function assertExpandable({ n, f, rounds }: Model): void {
+export function assertExpandable({ n, f, rounds }: Model): void {
   if (rounds * n ** 2 <= MAX_MESSAGES) return;
   throw new CommandError({
     code: 'proof.too-large',

@@ -1,4 +1,7 @@
+import { chainOf } from '../../explorer/embedded-chain.js';
+import { onPage } from '../../explorer/subject/given-chain.js';
 import type { PageSubject } from '../../explorer/subject/subject.js';
+import { stepsFrom } from '../../lower-bound/chain/chain.js';
 import type { Facts } from '../../report/answer.js';
 import { ringFacts } from '../../report/pictures/facts.js';
 
@@ -8,7 +11,11 @@ export function pageFacts(subject: PageSubject): Facts {
     case 'generated':
       return { model: subject.model };
     case 'given': {
-      const { verdict, model, executions, witnesses } = subject;
+      const { verdict, model } = subject;
+      const steps =
+        subject.gaps || subject.lemmas ? onPage(stepsFrom(chainOf(subject))) : undefined;
+      const executions = steps?.map((it) => it.text) ?? subject.executions;
+      const witnesses = steps?.map((it) => it.witness ?? null) ?? subject.witnesses;
       return { verdict: verdict.kind, model, executions, witnesses };
     }
     case 'ring':

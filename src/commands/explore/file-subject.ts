@@ -11,13 +11,13 @@ import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import { textbookModelFor } from '../../lower-bound/problem/construction.js';
 import { problemName } from '../../lower-bound/problem/describe.js';
-import { expand } from '../../lower-bound/proof/expand.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { recordTrace } from '../../replication/trace/recorded-trace.js';
-import { impossibility } from '../../report/chain/conclusion.js';
+import { conclusion, impossibility } from '../../report/chain/conclusion.js';
 import { capitalize } from '../../text/capitalize.js';
 import { groupedCount } from '../../text/count.js';
 import type { Names } from '../../text/names.js';
+import { assertExpandable } from '../chain/described-chain.js';
 import { problemChain } from '../chain/problem-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
@@ -95,7 +95,7 @@ async function subjectOf(
     return trace.kind === 'invalid' ? trace : traceSubject(trace, name);
   }
   if (format === 'proof')
-    return givenChainSubject(await expandedProof(context, file, options), name);
+    return { kind: 'subject', subject: await proofSubject(context, file, options) };
   return format === 'replication'
     ? replicationSubject(await playStoryFile(file), name)
     : givenChainSubject(file.input, name, modelRequirements(options), options);
@@ -104,19 +104,26 @@ async function subjectOf(
 /** The maximum number of links on a page. */
 const MAX_LINKS = 19_999n;
 
-/** Expands a proof into the bytes of a chain file. @throws CommandError */
-async function expandedProof(
+/** @throws CommandError if the proof is not accepted */
+async function proofSubject(
   context: Context,
-  { name, quoted, input }: InputFile,
+  { name, input }: InputFile,
   options: ProofModelOptions & FigureNameOptions,
-): Promise<Iterable<Uint8Array>> {
+): Promise<PageSubject> {
   const read = await readProof(input);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
   const result = await checkProof(context, name, read, proofModel(read.model, options, name));
   if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
-  const { links } = result.verdict;
-  if (links > MAX_LINKS) throw tooLongError(links, name, quoted);
-  return chainBytes(expand(read.proof, result.verdict), figureNames(options));
+  const { model, cases } = result.verdict;
+  assertExpandable(model);
+  const names = figureNames(options);
+  const verdict = { kind: 'accepted', words: conclusion(result.verdict, names) } as const;
+  const lemmas = {
+    proof: read.proof,
+    cases: cases.map((it) => ({ ...it, links: String(it.links) })),
+  };
+  const steps = { from: 0, total: 0, executions: [], witnesses: [] };
+  return { kind: 'given', file: basename(name), model, names, verdict, lemmas, ...steps };
 }
 
 /**
@@ -146,14 +153,6 @@ export async function problemSubject(
   const result = await givenChainSubject(chainBytes(chain, names), problemName(model));
   if (result.kind === 'invalid') throw new Error(result.diagnostic.message);
   return result.subject;
-}
-
-function tooLongError(links: bigint, source: string, quoted: string): CommandError {
-  const message = `this proof expands to ${groupedCount(links, 'link')}, too many for a page`;
-  const hint =
-    'use a smaller model, such as -n 5 -f 3, or explore part of the chain: ' +
-    `sameview expand ${quoted} --count 1000 | sameview explore - -o part.html`;
-  return new CommandError({ code: 'proof.too-large', at: undefined, message, hint }, source);
 }
 
 function* chainBytes(chain: Chain, names: Names | undefined): Generator<Uint8Array> {

@@ -11,8 +11,8 @@ export class AddressBar {
   #timer: number | undefined;
   #written = location.hash;
   #latest = location.hash;
-  /** `#written` as the browser reports it, which may encode some characters. */
-  #shown = location.hash;
+  /** The URL with `#written` as the browser reports it, which may encode some characters. */
+  #shown = location.href;
 
   /** `current` translates fragments from earlier releases. */
   constructor(readonly current = (hash: string): string => hash) {}
@@ -34,16 +34,16 @@ export class AddressBar {
     if (hash === this.#written) return;
     this.#latest = this.#written = hash;
     history.pushState(null, '', hash);
-    this.#shown = location.hash;
+    this.#shown = location.href;
   }
 
   #replace(): void {
     window.clearTimeout(this.#timer);
     // The reader may just have gone back or followed a link, of which the event is still to come.
-    if (this.#latest === this.#written || location.hash !== this.#shown) return;
+    if (this.#latest === this.#written || location.href !== this.#shown) return;
     this.#written = this.#latest;
     history.replaceState(null, '', this.#written);
-    this.#shown = location.hash;
+    this.#shown = location.href;
   }
 
   /** Calls `show` now, and again whenever the reader navigates. */
@@ -56,10 +56,11 @@ export class AddressBar {
       this.push(link.hash);
       show();
     });
-    window.addEventListener('hashchange', () => {
-      if (location.hash === this.#shown) return;
+    window.addEventListener('popstate', () => {
+      if (location.href === this.#shown) return;
       window.clearTimeout(this.#timer);
-      this.#latest = this.#written = this.#shown = location.hash;
+      this.#latest = this.#written = location.hash;
+      this.#shown = location.href;
       show();
     });
     show();

@@ -1,21 +1,25 @@
 import { linkCount } from '../../draw/model/outline.js';
+import type { ProofLevel } from '../../lower-bound/levels/level.js';
+import { levelTitle } from '../../lower-bound/levels/level-words.js';
 import { count } from '../../text/count.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import { embeddedChain, refutedIn, rejectionOf } from '../embedded-chain.js';
-import { type ComparedLink, ComparedLinks, type IndexedChain } from '../indexed-chain.js';
+import type { IndexedChain } from '../indexed-chain.js';
 import { hasLesson } from '../lesson/scenes.js';
-import { clamp, positionText } from '../position.js';
-import type { ChainSubject, PageRejection } from '../subject/subject.js';
-import { formatFragment, type PageFragment, parseFragment } from '../url-fragment.js';
+import { positionText } from '../position.js';
+import type { ChainSubject } from '../subject/subject.js';
+import { formatFragment, parseFragment } from '../url-fragment.js';
+import { claimAndProof } from '../views/level-reasons.js';
 import type { AddressBar, HistoryMode } from './address-bar.js';
-import { each, fill, h, label, set } from './dom.js';
+import { type Child, each, fill, h, label, set } from './dom.js';
 import { listenTo, presenterKeys } from './keys.js';
-import { LinkView, MAX_NAME_LENGTH } from './link-view.js';
-import { OutlinePanel } from './outline-panel.js';
+import { LevelNavigator } from './levels/level-navigator.js';
+import { LinkView } from './link-view.js';
 import { header, type Mode, mainPane } from './page-frame.js';
-import { type ChainContext, type Panel, type ShownLink, Tabs } from './panel.js';
+import type { ChainContext, ChainPosition, Panel, ShownLink } from './panel.js';
 import { PositionBar } from './position-bar.js';
 import { ReasonPanel } from './reason-panel.js';
+import { faultIn, shownLink } from './shown-link.js';
 import { sizePicker } from './size-picker.js';
 import type { Track } from './slider.js';
 import { verdictLine } from './verdict-line.js';
@@ -27,25 +31,26 @@ import { ViewPanel } from './views/view-panel.js';
 import { WhoKnows } from './views/who-knows.js';
 
 /**
- * Shows the proof link by link: the lemma outline, one link's diagrams, and why it is valid.
+ * Shows a proof from the top down: the path from the theorem, one ≈ or link, and why it holds.
  *
- * Call `follow` to show the first link. The `subject` is a chain that the page generates itself, or
+ * Call `follow` to show the theorem. The `subject` is a chain that the page generates itself, or
  * one from a file, which the checker may have rejected.
  */
 export class ChainPage implements Mode, ChainContext {
   readonly element: HTMLElement;
   readonly chain: IndexedChain;
   readonly names: Names;
-  readonly #links: ComparedLinks;
   readonly #bar: PositionBar;
-  readonly #outline: OutlinePanel | undefined;
+  readonly #navigator: LevelNavigator;
   readonly #reason: ReasonPanel;
-  readonly #tabs: Tabs;
+  readonly #panels: readonly Panel[];
+  readonly #menu: HTMLSelectElement = h('select', {
+    'aria-label': 'View',
+    onchange: () => this.go({ tab: this.#menu.value }),
+  });
   readonly #linkView = new LinkView();
   readonly #linkTitle = h('h2', { class: 'link-title' });
-  /** A summary above the diagrams, for layouts that put the explanation below them. */
-  readonly #summary = h('p', { class: 'gist' });
-  readonly #announcement = h('p', { class: 'hidden', role: 'status' });
+  readonly #summary = h('div', { class: 'gist', role: 'status' });
   /** Selects the process whose view is highlighted. */
   readonly #viewer: HTMLSelectElement = h('select', {
     onchange: () => {
@@ -61,8 +66,8 @@ export class ChainPage implements Mode, ChainContext {
   );
   /** The browser tab's title. Other modes set their own. */
   readonly #title: string;
-  /** The reader's position as the URL records it: the link, the selected process and the tab. */
-  #fragment: PageFragment;
+  #position: ChainPosition;
+  #shown: ShownLink | undefined;
 
   constructor(
     readonly subject: ChainSubject,
@@ -70,56 +75,63 @@ export class ChainPage implements Mode, ChainContext {
   ) {
     this.chain = embeddedChain(subject);
     this.names = subject.names ?? DEFAULT_NAMES;
-    this.#links = new ComparedLinks(this.chain);
-    this.#fragment = { link: this.#initialLink() };
-    const { lemmas, model } = this.chain;
-    const goToLink = (link: bigint, how?: HistoryMode): void => this.go({ link }, how);
-    this.#bar = new PositionBar(this.#track(), goToLink);
-    this.#outline = lemmas && new OutlinePanel(lemmas, this.names, goToLink);
-    const isTextbook = subject.kind === 'generated' && subject.strategy === 'textbook';
-    this.#reason = new ReasonPanel(isTextbook ? lemmas : undefined, this.names, (process) =>
-      this.go({ process, tab: 'process' }),
+    const { whole, model, last } = this.chain;
+    // A rejected chain ends at its fault.
+    this.#position = { level: rejectionOf(subject) ? whole.link(last) : whole };
+    const isBroken = (level: ProofLevel): boolean => faultIn(level, subject) !== undefined;
+    this.#navigator = new LevelNavigator(this.names, isBroken, (level, how) =>
+      this.go({ level }, how),
     );
-    this.#tabs = new Tabs(this.#panels(), (tab) => this.go({ tab }));
+    this.#bar = new PositionBar(this.#track(), this.#goToLink, this.#navigator.buttons);
+    this.#reason = new ReasonPanel(this.names, (process) => this.go({ process, tab: 'process' }));
+    this.#panels = this.#availablePanels();
+    fill(
+      this.#menu,
+      this.#panels.map(({ name, title }) => h('option', { value: name }, title)),
+    );
     const names = Array.from({ length: model.n }, (_, p) => processName(this.names, p));
     fill(this.#viewer, each('option', ['the witness', ...names]));
     this.element = this.#build();
     this.#title = document.title;
     listenTo(this.element, {
       ...this.#bar.keys,
+      ...this.#navigator.keys,
+      ',': this.#bar.keys['ArrowLeft']!,
+      '.': this.#bar.keys['ArrowRight']!,
+      t: () => this.go({ level: whole }),
       w: () => this.go({ process: undefined }),
-      v: () => this.go({ tab: this.#fragment.tab === 'process' ? undefined : 'process' }),
-      // Presentation mode shows only the animation and one sentence.
-      ...presenterKeys(this.element, (isPresented) => isPresented && this.go({ tab: 'motion' })),
+      v: () => this.go({ tab: this.#position.tab === 'process' ? undefined : 'process' }),
+      ...presenterKeys(this.element),
     });
   }
 
+  /** The current link, or the first link of the current ≈. */
   get link(): bigint {
-    return this.#fragment.link;
+    const { from, to } = this.#position.level;
+    return from < to ? from + 1n : to;
   }
 
-  /** Shows what the URL selects. A URL without a link number keeps the current link. */
+  /** Shows what the URL selects. A URL without a position keeps the current one. */
   follow(): void {
     document.title = this.#title;
-    const { link = this.link, process, tab } = parseFragment(this.addressBar.read());
-    this.#show({ link, process, tab });
+    const { whole } = this.chain;
+    const { link, level: path, process, tab } = parseFragment(this.addressBar.read());
+    const level = link === undefined ? path && whole.descend(path) : whole.link(link);
+    this.#show({ level: level ?? this.#position.level, process, tab });
   }
 
   /** Moves to a position. 'push' adds a history entry, and 'write' replaces the current one. */
   readonly go: ChainContext['go'] = (to, how = 'push') => {
-    this.#show({ ...this.#fragment, ...to });
-    this.addressBar[how](formatFragment(this.#fragment));
+    this.#show({ ...this.#position, ...to });
+    const { level, ...view } = this.#position;
+    const place = level.isLink
+      ? { link: level.to }
+      : { level: level.path.slice(1).map((it) => it.index) };
+    this.addressBar[how](formatFragment({ ...place, ...view }));
   };
 
-  /**
-   * The initial link. A rejected chain opens at its invalid link, or else at the last accepted
-   * execution.
-   */
-  #initialLink(): bigint {
-    const { first, last } = this.#links.range;
-    const rejection = rejectionOf(this.subject);
-    return rejection ? BigInt(rejection.link ?? last) : first;
-  }
+  readonly #goToLink = (link: bigint, how?: HistoryMode): void =>
+    this.go({ level: this.chain.whole.link(link) }, how);
 
   /**
    * The slider's range and marks. If the page refutes an algorithm, `samples` are its decisions
@@ -127,13 +139,13 @@ export class ChainPage implements Mode, ChainContext {
    */
   #track(): Track {
     const { samples = [], tipping } = refutedIn(this.subject) ?? {};
-    const { first: start, milestones } = this.chain;
+    const { first: start, last, milestones } = this.chain;
     const marks = { milestones, samples, tipping: tipping && BigInt(tipping.link) };
-    return { ...this.#links.range, start, noun: 'link', ...marks };
+    return { first: start < last ? start + 1n : last, last, start, noun: 'link', ...marks };
   }
 
-  /** The tabs that have something to show for this chain. */
-  #panels(): readonly Panel[] {
+  /** The views that have something to show for this chain. */
+  #availablePanels(): readonly Panel[] {
     const { graph, algorithm } = this.subject.kind === 'generated' ? this.subject : {};
     return [
       this.#linkView,
@@ -141,22 +153,27 @@ export class ChainPage implements Mode, ChainContext {
       new WhoKnows(),
       new ViewPanel(this.names),
       lengthPanel(this),
-      graph && new GraphView(graph, (link) => this.go({ link })),
+      graph && new GraphView(graph, this.#goToLink),
       algorithm && counterexamplePanel(algorithm, this),
     ].filter((it) => it !== undefined);
   }
 
   get #panel(): Panel {
-    return this.#tabs.panels.find(({ name }) => name === this.#fragment.tab) ?? this.#linkView;
+    return this.#panels.find(({ name }) => name === this.#position.tab) ?? this.#linkView;
   }
 
   #build(): HTMLElement {
     const { subject } = this;
     const picker = sizePicker(subject);
-    const headerItems = [this.#linkTitle, this.#tabs.element, this.#viewerLabel];
-    const main = mainPane(headerItems, this.#summary, this.#tabs.elements, this.#announcement);
-    const kind = this.#outline === undefined ? 'columns bare' : 'columns';
-    const columns = h('div', { class: kind }, this.#outline?.element, main, this.#reason.element);
+    const { path, parts } = this.#navigator;
+    const views = this.#panels.map((it) => it.element);
+    const main = mainPane(
+      [this.#linkTitle, this.#viewerLabel, this.#menu],
+      this.#summary,
+      parts,
+      views,
+    );
+    const columns = h('div', { class: 'columns' }, path, main, this.#reason.element);
     return h(
       'div',
       { class: 'mode' },
@@ -181,51 +198,44 @@ export class ChainPage implements Mode, ChainContext {
     );
   }
 
-  /** Shows the requested position, or the nearest one that exists. */
-  #show(asked: PageFragment): void {
-    const link = clamp(asked.link, this.#links.range);
-    const process = (asked.process ?? 0) < this.chain.model.n ? asked.process : undefined;
-    this.#fragment = { ...asked, link, process };
-    const [shown, panel] = [this.#shownLink(this.#links.at(link), process), this.#panel];
+  #show({ level, process: asked, tab }: ChainPosition): void {
+    const process = (asked ?? 0) < this.chain.model.n ? asked : undefined;
+    this.#position = { level, process, tab };
+    if (this.#shown?.level !== level) this.#shown = shownLink(this, level);
+    const [shown, panel] = [{ ...this.#shown, process }, this.#panel];
     this.#showHeader(shown, panel);
-    fill(this.#summary, panel === this.#linkView ? label(linkSentence(shown)) : undefined);
-    // Always draw both executions, so that they are ready for their tab and the download menu.
+    this.#navigator.show(level);
+    for (const it of this.#panels) set(it.element, 'hidden', it !== panel);
+    this.#reason.show(shown);
+    this.#bar.show(this.link, !level.isLink);
+    // Always draw both executions, so that they are ready for their view and the download menu.
     this.#linkView.show(shown);
     if (panel !== this.#linkView) panel.show(shown);
-    this.#reason.show(shown, faultAt(link, rejectionOf(this.subject)));
-    this.#outline?.show(link);
-    this.#bar.show(link);
   }
 
-  #shownLink(compared: ComparedLink, process: number | undefined): ShownLink {
-    const { after, comparison } = compared;
-    const tipping = refutedIn(this.subject)?.tipping;
-    return {
-      ...compared,
-      names: this.names,
-      process,
-      witness: after.witness ?? comparison.witnesses[0],
-      decisions: tipping?.link === String(after.index) ? tipping : undefined,
-    };
-  }
-
-  #showHeader({ before, after, process }: ShownLink, panel: Panel): void {
-    const { index, name = '' } = after;
-    const words = `Link ${positionText(index)}`;
-    fill(this.#linkTitle, label(before.index === index ? 'The only execution' : words));
-    set(this.#linkTitle, 'title', String(index));
-    this.#announcement.textContent = `${words} ${name.length <= MAX_NAME_LENGTH ? name : ''}`;
+  #showHeader(shown: ShownLink, panel: Panel): void {
+    const { level, process, names } = shown;
+    const title = level.isLink ? `Link ${positionText(level.to)}` : levelTitle(level, names);
+    fill(this.#linkTitle, label(level.links === 0n ? 'The only execution' : title));
+    fill(this.#summary, summaryOf(shown));
     this.#viewer.selectedIndex = process === undefined ? 0 : process + 1;
-    this.#tabs.show(panel);
-    set(this.#viewerLabel, 'hidden', !panel.hasViewer);
+    this.#viewer.options[0]!.text = level.isLink ? 'the witness' : 'no process';
+    this.#menu.value = panel.name;
+    set(
+      this.#viewerLabel,
+      'hidden',
+      !panel.hasViewer || (!level.isLink && panel === this.#linkView && process === undefined),
+    );
   }
 }
 
-/** Why the checker rejects this link; undefined if it does not. */
-function faultAt(link: bigint, rejection: PageRejection | undefined): string | undefined {
-  if (rejection?.link !== Number(link)) return undefined;
-  const { reason, hint } = rejection;
-  return hint === undefined ? `${reason}.` : `${reason}. Hint: ${hint}.`;
+function summaryOf(shown: ShownLink): Child {
+  const { level, names, fault } = shown;
+  if (level.isLink) return label(linkSentence(shown));
+  const paragraphs = Object.entries(claimAndProof(level, names));
+  return (
+    fault ?? paragraphs.map(([name, words]) => h('p', {}, h('b', {}, `${name}. `), label(words)))
+  );
 }
 
 function factsOf(subject: ChainSubject, links: bigint): readonly string[] {

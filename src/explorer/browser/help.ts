@@ -5,7 +5,10 @@ import { listenTo } from './keys.js';
 type KeyRow = readonly [keys: string, meaning: string];
 
 const CHAIN_KEYS: readonly KeyRow[] = [
-  ['← →', 'previous link, next link'],
+  ['↓ ↑', 'step into the highlighted part, step out'],
+  ['→ ←', 'step over to the next part, step back'],
+  ['t', 'return to the theorem'],
+  [', .', 'previous link, next link'],
   ['⇧← ⇧→', 'previous α^i, next α^i'],
   ['Home End', 'first link, last link'],
   ['space', 'play, pause'],
@@ -42,9 +45,6 @@ const KEYS = { chain: CHAIN_KEYS, run: RUN_KEYS, lesson: LESSON_KEYS } as const;
 /** The pages that have their own keyboard shortcuts. */
 export type HelpPage = keyof typeof KEYS;
 
-const OUTLINE_HELP =
-  'In the outline, use the arrow keys to move and Enter to jump to a lemma’s first link. ';
-
 /** The button that lists a page's keyboard shortcuts. Pressing ? also opens the list. */
 export function helpButton(page: HelpPage): HTMLElement {
   const it = button('?', 'Keyboard shortcuts (?)', () => openHelp(page));
@@ -53,13 +53,12 @@ export function helpButton(page: HelpPage): HTMLElement {
 }
 
 function openHelp(page: HelpPage): void {
-  const outline = page === 'chain' ? OUTLINE_HELP : '';
   const onclose = (): void => dialog.remove();
   const dialog = h('dialog', { class: 'help', 'aria-label': 'Keyboard shortcuts', onclose });
   dialog.append(
     h('h2', {}, 'Keyboard shortcuts'),
     h('dl', {}, [...KEYS[page], ...ON_EVERY_PAGE].map(keyRow)),
-    h('p', { class: 'minor' }, `${outline}The URL always records your position.`),
+    h('p', { class: 'minor' }, 'The URL always records your position.'),
     textButton('Close', () => dialog.close()),
   );
   document.body.append(dialog);

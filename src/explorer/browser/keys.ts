@@ -24,13 +24,13 @@ export function arrowKeys(step: (by: -1 | 1) => void): Keys {
  * The keys that start and end a presentation, which shows a mode in full screen. If the browser
  * denies full screen, the mode fills the window instead.
  */
-export function presenterKeys(mode: HTMLElement, onChange: (isPresented: boolean) => void) {
+export function presenterKeys(mode: HTMLElement, onChange?: () => void) {
   const toggle = (): void => {
     const isPresented = mode.toggleAttribute('data-presented');
     const refused = (): void => {};
     if (isPresented) document.documentElement.requestFullscreen?.().catch(refused);
     else if (document.fullscreenElement) document.exitFullscreen().catch(refused);
-    onChange(isPresented);
+    onChange?.();
   };
   return { p: toggle, Escape: () => mode.hasAttribute('data-presented') && toggle() };
 }

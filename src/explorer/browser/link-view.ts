@@ -2,6 +2,7 @@ import type { Figure } from '../../draw/layout/figure.js';
 import { layOutPicture } from '../../draw/layout/lay-out-picture.js';
 import { layOut } from '../../draw/layout/layout.js';
 import { legendOf } from '../../draw/layout/legend.js';
+import { decisionPhrases } from '../../draw/model/decision.js';
 import { defaultMessages, linkDiagrams } from '../../draw/model/link-diagrams.js';
 import {
   type DrawnRelation,
@@ -19,6 +20,7 @@ import {
   type Zoom,
 } from '../../draw/model/viewport.js';
 import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
+import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
 import { executionSummary, shortNotation } from '../../lower-bound/link/execution-summary.js';
 import type { Names } from '../../text/names.js';
 import { arrange } from '../pair-arrangement.js';
@@ -27,9 +29,6 @@ import { fill, h, label, set } from './dom.js';
 import { legendItem, legendList, panelElements } from './drawing.js';
 import type { Panel, ShownLink } from './panel.js';
 import { Minimap, ZoomControls } from './zoom-controls.js';
-
-/** Longer execution names appear only in the explanation. */
-export const MAX_NAME_LENGTH = 24;
 
 /** The height in pixels of the legend below the diagrams, and also of the notes. */
 const NOTES_HEIGHT = 34;
@@ -78,11 +77,12 @@ export class LinkView implements Panel {
     if (isNewLink && this.#zoom) this.#zoom = { ...this.#zoom, centre: undefined };
     this.#shown = link;
     const { before, after, names } = link;
-    set(this.#pair, 'data-single', before === after ? 'true' : undefined);
-    fill(this.#captions[0], ...captionOf(before, names));
-    fill(this.#captions[1], ...captionOf(after, names));
+    set(this.#pair, 'data-single', before.index === after.index ? 'true' : undefined);
+    for (const [i, step] of [before, after].entries())
+      fill(this.#captions[i]!, captionOf(step, names), forcedText(link.forced[i]));
     this.#showRelation();
-    this.#draw();
+    this.#availableSize = undefined;
+    this.#measure();
   }
 
   /** Both diagrams as one figure to download. Call `show` first. */
@@ -94,10 +94,7 @@ export class LinkView implements Panel {
     return layOutPicture(both, { size: 'full', width: 1400 });
   }
 
-  /**
-   * Measures only on resize rather than at every step, because measuring forces the browser to lay
-   * out the whole page.
-   */
+  /** Redraws the diagrams if the space for them has changed. */
   #measure(): void {
     const pane = this.element.closest('main');
     const bar = this.element.closest('.proof')?.querySelector('.bar');
@@ -171,7 +168,17 @@ export class LinkView implements Panel {
     const messages = this.#allMessages.checked ? 'all' : defaults;
     set(this.#messages, 'hidden', defaults === 'all');
     const viewer = process ?? witness;
-    const diagrams = linkDiagrams({ comparison, reason, viewer, viewport, messages, decisions });
+    const { isLink, claim } = this.#link.level;
+    // Marks would cover the whole diagram if many things changed.
+    const marked = isLink || 'process' in claim ? reason : undefined;
+    const diagrams = linkDiagrams({
+      comparison,
+      reason: marked,
+      viewer,
+      viewport,
+      messages,
+      decisions,
+    });
     return [before, after].map(({ index }, i) => {
       const cell = { diagram: diagrams[i]!, name: `execution ${positionText(index)}` };
       return namedCell({ ...cell, relation: i === 0 ? undefined : this.#relationOf() }, names);
@@ -204,7 +211,8 @@ export class LinkView implements Panel {
   }
 
   #relationOf(): Exclude<DrawnRelation, { kind: 'asked' }> {
-    const { comparison, witness } = this.#link;
+    const { comparison, witness, level, fault } = this.#link;
+    if (!level.isLink && !fault) return { kind: 'connected', witness };
     const isSimilar = witness !== undefined && comparison.witnesses.includes(witness);
     return { kind: isSimilar ? 'similar' : 'different', witness };
   }
@@ -222,14 +230,18 @@ export class LinkView implements Panel {
 }
 
 function captionOf({ index, execution, name }: NumberedStep, names: Names): readonly Node[] {
-  const short = name !== undefined && name.length <= MAX_NAME_LENGTH ? ` ${name}` : '';
-  const title = label(`execution ${positionText(index)}${short}`);
+  const title = label(name ?? `execution ${positionText(index)}`);
   const summary = executionSummary(execution, names);
   const isNotation = shortNotation(execution, names) !== undefined;
   return [
     h('span', { class: 'name', title: String(index) }, ...title),
     isNotation ? h('code', {}, summary) : h('span', { class: 'brief' }, label(summary)),
   ];
+}
+
+function forcedText(decision: ForcedDecision<string> | undefined): HTMLElement | undefined {
+  const look = { class: 'forced', 'data-wrong': decision?.required !== undefined };
+  return decision && h('span', look, decisionPhrases(decision).join(' '));
 }
 
 function describe({ index, execution }: NumberedStep, names: Names): string {

@@ -1,14 +1,13 @@
 import { refutedIn } from '../embedded-chain.js';
-import { hasLesson } from '../lesson/scenes.js';
+import { hasLesson, LARGER } from '../lesson/scenes.js';
 import type { ChainSubject } from '../subject/subject.js';
 import { currentFragment, modeOf } from '../url-fragment.js';
 import { AddressBar } from './address-bar.js';
 import { ChainPage } from './chain-page.js';
-import { set } from './dom.js';
 import { EditPage } from './edit-page.js';
 import { LessonPage } from './lesson/lesson-page.js';
 import { hasEditor, type Mode, modeLink, openPage } from './page-frame.js';
-import { pickedSubject } from './size-picker.js';
+import { pickedSubject, textbookSubject } from './size-picker.js';
 import { serve } from './verdict-line.js';
 
 /* The script for a chain page. It also runs in the worker, which has no document. */
@@ -23,17 +22,24 @@ else open();
 function open(): void {
   const embedded = openPage();
   if ('steps' in embedded) return;
-  const subject = pickedSubject(embedded);
-  const addressBar = new AddressBar((hash) => currentFragment(hash, failureHash(subject)));
-  const builders = modesOf(subject, addressBar);
-  const start = subject.kind === 'generated' ? subject.opensOn : undefined;
+  const addressBar = new AddressBar((hash) => currentFragment(hash, failureHash(embedded)));
+  const start = embedded.kind === 'generated' ? embedded.opensOn : undefined;
   const built = new Map<string, Mode>();
+  let [size, builders] = [location.search, modesOf(pickedSubject(embedded), addressBar)];
+  let shown: Mode | undefined;
   addressBar.follow(() => {
+    if (size !== location.search) {
+      [size, builders] = [location.search, modesOf(pickedSubject(embedded), addressBar)];
+      built.clear();
+    }
     const name = modeOf(addressBar.read(), Object.keys(builders), start);
     const mode = built.get(name) ?? builders[name]!();
-    if (!built.has(name)) document.body.append(mode.element);
     built.set(name, mode);
-    for (const other of built.values()) set(other.element, 'hidden', other !== mode);
+    if (mode !== shown) {
+      shown?.element.remove();
+      document.body.append(mode.element);
+    }
+    shown = mode;
     mode.follow();
   });
 }
@@ -46,11 +52,26 @@ function modesOf(subject: ChainSubject, addressBar: AddressBar): Record<string, 
   if (algorithm)
     links.push(modeLink(failureHash(subject)!.slice(1), `Where ${algorithm.name} fails`));
   const offersLesson = subject.kind === 'generated' && hasLesson(subject.model);
+  const bonus = LARGER.map(({ name, f }) => [
+    `lesson=${name}`,
+    () => bonusPage(name, f, addressBar),
+  ]);
   return {
+    ...(offersLesson && Object.fromEntries(bonus)),
     ...(offersLesson && { lesson: () => new LessonPage(addressBar, links) }),
     proof: () => (page = new ChainPage(subject, addressBar)),
     ...(hasEditor() && { edit: () => new EditPage(subject, addressBar, () => page?.link) }),
   };
+}
+
+/** The lesson's bonus levels are the explorer for a larger model, under the lesson's address. */
+function bonusPage(name: string, f: number, addressBar: AddressBar): Mode {
+  const within = (hash: string): string => `#lesson=${name}&${hash.slice(1)}`;
+  return new ChainPage(textbookSubject(f + 2, f), {
+    read: () => addressBar.read(),
+    write: (hash) => addressBar.write(within(hash)),
+    push: (hash) => addressBar.push(within(hash)),
+  });
 }
 
 /** The URL fragment that shows where the page's algorithm fails. */

@@ -29,9 +29,11 @@ export class PositionBar {
   readonly #jump: JumpForm;
   #position: bigint;
 
+  /** `moves` replace the buttons that step from one position to the next. */
   constructor(
     readonly track: Track,
     readonly onGo: (position: bigint, how: HistoryMode) => void,
+    readonly moves?: readonly HTMLElement[],
   ) {
     const go = (position: bigint, how?: HistoryMode): void => this.#go(position, how);
     this.#position = track.first;
@@ -54,7 +56,9 @@ export class PositionBar {
     return h(
       'div',
       { class: 'controls row' },
-      this.#stepButtons(),
+      this.moves
+        ? [h('span', { class: 'group moves' }, this.moves), this.#player.button]
+        : this.#stepButtons(),
       this.#speed,
       this.#jump.element,
       milestones[1] && menu('Jump to', 'Jump to …', milestones, (it) => it.name, jump),
@@ -78,10 +82,11 @@ export class PositionBar {
     );
   }
 
-  show(position: bigint): void {
-    this.#position = position;
+  /** With `isAhead`, the reader is just before the position, and the next step leads to it. */
+  show(position: bigint, isAhead = false): void {
+    this.#position = isAhead ? position - 1n : position;
     this.#slider.show(position);
-    this.#jump.show(position);
+    this.#jump.show(isAhead ? '' : String(position));
     if (position === this.track.last) this.#player.stop();
   }
 
@@ -161,8 +166,7 @@ class JumpForm {
   }
 
   /** Shows the current position, unless the reader is typing. */
-  show(position: bigint): void {
-    const digits = String(position);
+  show(digits: string): void {
     if (document.activeElement !== this.#input) this.#input.value = digits;
     this.#input.style.width = `${Math.min(26, Math.max(6, digits.length + 4))}ch`;
   }

@@ -13,11 +13,22 @@ export function pickedSubject(subject: ChainSubject): ChainSubject {
   const query = new URLSearchParams(location.search);
   const n = within(query.get('n'), 3, MAX_PROCESSES) ?? subject.model.n;
   const f = within(query.get('f'), 1, n - 2) ?? Math.min(subject.model.f, n - 2);
-  if (n === subject.model.n && f === subject.model.f) return subject;
+  return n === subject.model.n && f === subject.model.f ? subject : textbookSubject(n, f);
+}
+
+export function textbookSubject(n: number, f: number): ChainSubject {
   const theorem =
     `No algorithm solves consensus in ${count(f, 'round')} with n=${n} processes and up to ` +
     `${count(f, 'crash', 'crashes')}.`;
-  return { ...subject, model: { n, f, rounds: f }, theorem, graph: undefined };
+  const model = { n, f, rounds: f };
+  return {
+    kind: 'generated',
+    strategy: 'textbook',
+    model,
+    theorem,
+    graph: undefined,
+    algorithm: undefined,
+  };
 }
 
 /** The fields for n and f, on a page that has them. */
@@ -29,9 +40,20 @@ export function sizePicker(subject: ChainSubject): HTMLElement | undefined {
       const query = { n: String(n), f: String(f), [name]: (target as HTMLInputElement).value };
       // The theorem needs n ≥ f+2, so a larger f raises n, and a smaller n lowers f.
       if (name === 'f') query.n = String(Math.max(n, Number(query.f) + 2));
-      location.assign(`?${new URLSearchParams(query)}`);
+      // Wait until the focus has moved, so that the same field of the new header can take it.
+      setTimeout(() => {
+        const focused = document.activeElement?.getAttribute('name');
+        history.pushState(null, '', `?${new URLSearchParams(query)}#proof`);
+        window.dispatchEvent(new PopStateEvent('popstate'));
+        document.querySelector<HTMLElement>(`.size [name=${focused}]`)?.focus();
+      });
     };
-    return h('label', {}, `${name} = `, h('input', { type: 'number', value, min, max, onchange }));
+    return h(
+      'label',
+      {},
+      `${name} = `,
+      h('input', { type: 'number', name, value, min, max, onchange }),
+    );
   };
   return h(
     'span',

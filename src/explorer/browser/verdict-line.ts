@@ -1,6 +1,7 @@
 import { abbreviated } from '../../text/count.js';
 import type { CheckProgress } from '../chain-check.js';
-import { checkEmbedded, rejectionOf } from '../embedded-chain.js';
+import { checkChain } from '../chain-check.js';
+import { chainOf, rejectionOf } from '../embedded-chain.js';
 import type { ChainSubject, GivenChain, VerdictWords } from '../subject/subject.js';
 import { fill, h, label, set } from './dom.js';
 
@@ -90,6 +91,6 @@ function startCheck(chain: ChainSubject, onProgress: (progress: CheckProgress) =
 /** Runs in the worker: checks the chain that it is sent. */
 export function serve(): void {
   self.onmessage = ({ data }: MessageEvent<ChainSubject>) => {
-    for (const progress of checkEmbedded(data)) self.postMessage(progress);
+    for (const progress of checkChain(chainOf(data))) self.postMessage(progress);
   };
 }

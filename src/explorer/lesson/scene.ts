@@ -5,7 +5,7 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 
 /** One screen of the lesson. */
-export type Scene = Puzzle | Walkthrough | RecursionScene;
+export type Scene = Puzzle | Walkthrough;
 
 interface SceneWords {
   /** The scene's name in the URL. */
@@ -25,11 +25,6 @@ export interface Walkthrough extends SceneWords {
   /** The first instruction. */
   readonly task: string;
   readonly chain: (solutions: Solutions) => Chain;
-}
-
-/** A scene in which the reader opens the recursion of a textbook chain, one level at a time. */
-export interface RecursionScene extends SceneWords {
-  readonly textbook: () => Chain;
 }
 
 /**

@@ -1,7 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
-import { textbook } from '../../lower-bound/chain/textbook.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import type { RecursionScene, Scene, Walkthrough } from './scene.js';
+import type { Scene, Walkthrough } from './scene.js';
 import { breakIt, enough } from './scenes/flooding.js';
 import { generals } from './scenes/generals.js';
 import { contradiction, firstValue, validity, witness } from './scenes/one-crash.js';
@@ -38,24 +37,15 @@ export const SCENES: readonly Scene[] = [
   ENDING,
 ];
 
-/** Textbook chains for models too large to solve by hand. */
-export const LARGER: readonly RecursionScene[] = [3, 4].map((f) => ({
+/** The models that are too large to solve by hand, and open in the explorer. */
+export const LARGER = [3, 4].map((f) => ({
+  f,
   name: `crashes-${f}`,
   title: `Bonus: ${f} crashes, ${f} rounds`,
-  lead: [
-    `With ${f} rounds, your trick is nested. Below, each *≈* between two executions is a ` +
-      'sub-proof that you can open. A crashed process sends nothing in later rounds, so it must ' +
-      'be *silenced* from the last round backwards.',
-  ],
-  more:
-    'To silence a process, drop its messages. To drop a message, silence its receiver from the ' +
-    `next round. Each repetition needs one more crash, so ${f} rounds need ${f} crashes. Two ` +
-    'more processes are needed in the last round: one notices, and one is the witness.',
-  textbook: () => textbook({ n: f + 2, f, rounds: f }),
 }));
 
 /** The optional scenes that the ending links to. */
-export const BONUS: readonly Scene[] = [generals, ...LARGER];
+export const BONUS: readonly Scene[] = [generals];
 
 /** The names and numbers that earlier URLs used, with the scenes that have that content. */
 const OLD_NAMES: readonly (readonly [name: string, scene: Scene])[] = [

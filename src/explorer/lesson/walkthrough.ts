@@ -42,7 +42,7 @@ export class ChainWalkthrough {
 
   /** `step` is at least 1. */
   words(step: number): string {
-    const { model, lemmas } = this.#indexed;
+    const { model, whole } = this.#indexed;
     if (step === this.end) {
       return (
         `The last execution must decide both 0 and 1. So no algorithm solves consensus in ` +
@@ -54,7 +54,7 @@ export class ChainWalkthrough {
     if (step === this.steps)
       return `${stillZero(comparison)} But every input is now 1! Step on to compare the ends.`;
     const isLate = firstToNotice(comparison)?.round === model.rounds;
-    const purpose = isLate ? purposeOf(lemmas!, BigInt(step)) : undefined;
+    const purpose = isLate ? purposeOf(whole.link(BigInt(step))) : undefined;
     return `${stillZero(comparison)} ${purpose ?? describeSpread(comparison)}`;
   }
 

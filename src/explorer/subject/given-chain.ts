@@ -5,11 +5,13 @@ import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js'
 import { type Step, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { type ChainFault, ChainJudge, isUnparsed } from '../../lower-bound/chain/chain-judge.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import { length } from '../../lower-bound/chain/derivation.js';
 import { explainFault } from '../../lower-bound/chain/explain-fault.js';
 import { explainLinkFault, isLinkFault } from '../../lower-bound/chain/explain-rejection.js';
 import type { Leap } from '../../lower-bound/chain/format/result.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { nameOrNotation } from '../../lower-bound/chain/textbook-name.js';
+import { Connector } from '../../lower-bound/connect/connector.js';
 import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
 import { checkFilled, fillGaps, type Sketch } from '../../lower-bound/sketch/judge-sketch.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
@@ -38,14 +40,18 @@ export async function givenChainSubject(
   const judge = new Collector(demands, () => ({ first: firstProcess ?? input.reading.first }));
   const { first = 0, ...written } = await judge.read(input);
   const names = judge.names();
-  const result = runToEnd(checkFilled(runToEnd(fillGaps(judge, { ...written, ...names })), share));
+  const filled = runToEnd(fillGaps(judge, { ...written, ...names }));
+  const checked = runToEnd(checkFilled(filled, share));
+  const result = filled.kind === 'sketch' ? filled : checked;
   if (result.kind === 'undecided') return refused(result.diagnostic);
   if (result.kind === 'faulty' && (isUnparsed(result) || judge.count === 0))
     return refused(explainFault(result.faults[0], result.model, demands, 'all', first));
   const { shown, ...part } =
     result.kind === 'faulty'
       ? rejectedPart(result.faults[0], judge, file)
-      : validPart(result, judge);
+      : result.kind === 'sketch'
+        ? sketchPart(result, judge, checked === filled)
+        : acceptedPart(result.verdict, judge);
   const executions = shown.map((it) => it.text);
   const witnesses = shown.map((it) => it.witness ?? null);
   const { model } = judge.checker;
@@ -104,21 +110,11 @@ class Collector extends ChainJudge {
   }
 }
 
-type Part = Pick<GivenChain, 'verdict' | 'from' | 'total'> & {
+type Part = Pick<GivenChain, 'verdict' | 'from' | 'total' | 'gaps'> & {
   readonly shown: ReturnType<typeof onPage>;
 };
 
-/** The start of an accepted chain or a sketch. */
-function validPart(
-  result: Sketch | { readonly verdict: Accepted },
-  { firsts, count, names }: Collector,
-): Part {
-  if ('gaps' in result) {
-    const verdict = { kind: 'sketch', words: sketchConclusion(result) } as const;
-    const shown = onPage(withGapsFilled(firsts, result));
-    return { verdict, from: 0, total: Number(result.links) + 1, shown };
-  }
-  const { verdict } = result;
+function acceptedPart(verdict: Accepted, { firsts, count, names }: Collector): Part {
   const words = [
     ...conclusion(verdict, names()),
     ...(verdict.model.problem ? validityRemarks(verdict, names().first) : []),
@@ -126,10 +122,25 @@ function validPart(
   return { verdict: { kind: 'accepted', words }, from: 0, total: count, shown: onPage(firsts) };
 }
 
-function* withGapsFilled(steps: readonly Step[], { gaps }: Sketch): Generator<Step> {
-  const chains = new Map(gaps.map(({ index, chain }) => [index, chain]));
-  for (const [i, step] of steps.entries())
-    yield* chains.has(i) ? stepsFrom(chains.get(i)!, 1n) : [step];
+const UNCHECKED = 'its gaps were filled, but they have too many links to check them all.';
+
+/** The page repeats the textbook's construction, so only the other gaps are written out. */
+function sketchPart(sketch: Sketch, { firsts, count }: Collector, isChecked: boolean): Part {
+  const connector = new Connector(sketch.model);
+  const filled = new Map(sketch.gaps.map((it) => [it.index, it]));
+  const [steps, gaps]: [Step[], number[]] = [[], []];
+  for (const [i, step] of firsts.entries()) {
+    const gap = filled.get(i);
+    const isLazy =
+      gap &&
+      length(gap.chain.derivation) > 1n &&
+      connector.construct(gap.from, gap.to).kind === 'connected';
+    if (isLazy) gaps.push(steps.length);
+    for (const it of gap && !isLazy ? stepsFrom(gap.chain, 1n) : [step]) steps.push(it);
+  }
+  const words = isChecked ? sketchConclusion(sketch) : [UNCHECKED];
+  const total = count + steps.length - firsts.length;
+  return { verdict: { kind: 'sketch', words }, from: 0, total, gaps, shown: onPage(steps) };
 }
 
 /** The executions that lead to a fault. Those of a false ≈ are shown as one invalid link. */
@@ -176,7 +187,7 @@ function linkReason(fault: LinkFault, at: Rejected, model: Model, first: number)
 }
 
 /** Formats as many of these steps as fit on a page, starting from the first. */
-function onPage(steps: Iterable<Step>) {
+export function onPage(steps: Iterable<Step>) {
   const shown = [];
   let characters = 0;
   for (const { execution, witness } of steps) {

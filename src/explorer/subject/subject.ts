@@ -3,6 +3,8 @@ import type { Decisions } from '../../draw/model/execution-diagram.js';
 import type { Run } from '../../events/run.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
+import type { Proof } from '../../kernel/proof/proof.js';
+import type { ProvenCase } from '../../kernel/proof/verdict.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import type { GraphComponent } from '../../lower-bound/similarity-graph/component.js';
 import type { SlotHistory, SlotStep } from '../../report/replication/slot-grid.js';
@@ -60,6 +62,13 @@ export interface GivenChain {
   readonly executions: readonly string[];
   /** For each execution, the witness that the file names for the link leading to it. */
   readonly witnesses: readonly (number | null)[];
+  /** The positions of the executions that follow a gap, which the page fills on demand. */
+  readonly gaps?: readonly number[];
+  /** A proof with lemmas has no `executions`, because the page expands it on demand. */
+  readonly lemmas?: {
+    readonly proof: Proof<number>;
+    readonly cases: readonly (Omit<ProvenCase, 'links'> & { readonly links: string })[];
+  };
 }
 
 /** The checker's verdict on a chain, in words. */

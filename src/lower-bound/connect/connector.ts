@@ -8,11 +8,10 @@ import { type Derivation, lemmaOf } from '../chain/derivation.js';
 import { EXECUTION_NAMES } from '../chain/name.js';
 import type { TitleWording } from '../chain/step-titles.js';
 import { nameOrNotation } from '../chain/textbook-name.js';
-import { allowsAnyCrashes } from '../failures/adversary.js';
 import { hasMoreWitnesses } from '../problem/deadline-witness.js';
 import { searchableGraph, shortestBetween } from '../similarity-graph/between.js';
 import type { SimilarityGraph } from '../similarity-graph/similarity-graph.js';
-import { CrashPaths } from './crash-path.js';
+import { type CrashPaths, crashPathsIn } from './crash-path.js';
 import { isConstructive, type Separation, separation } from './critical-round.js';
 
 /** Whether A ≈ B. The chain has at least one link, and the kernel has not checked it. */
@@ -30,14 +29,11 @@ const UNDECIDED: Connection = { kind: 'undecided' };
  * Other models may need a search of all executions, whose graph is kept for further questions.
  */
 export class Connector {
-  /** The paths with up to n−2 crashes and no other failures, if the model allows all of those. */
   readonly #paths: CrashPaths | undefined;
   #graph: SimilarityGraph | LimitReached | undefined;
 
   constructor(readonly model: Model) {
-    const { n, f, rounds, values = 2 } = model;
-    const crashModel = { n, f: Math.min(f, n - 2), rounds, values };
-    this.#paths = allowsAnyCrashes(model) && n >= 2 ? new CrashPaths(crashModel) : undefined;
+    this.#paths = crashPathsIn(model);
   }
 
   /** Answers with the construction if it can, and otherwise with a search. */

@@ -18,6 +18,7 @@ import {
   totalLength,
 } from '../chain/derivation.js';
 import { type TitleWording, titled } from '../chain/step-titles.js';
+import { allowsAnyCrashes } from '../failures/adversary.js';
 import { faultyIn } from '../failures/omissions.js';
 import { criticalRound, normalForm, silent, upTo } from './critical-round.js';
 
@@ -47,6 +48,13 @@ interface Sweep {
   readonly noticers: readonly number[];
   /** The net effect of the changes from `from` up to, but excluding, `to`. */
   readonly changes: (from: number, to: number) => readonly Change[];
+}
+
+/** The paths with up to n−2 crashes and no other failures, if the model allows all of those. */
+export function crashPathsIn(model: Model): CrashPaths | undefined {
+  const { n, f, rounds, values = 2 } = model;
+  const crashModel = { n, f: Math.min(f, n - 2), rounds, values };
+  return allowsAnyCrashes(model) && n >= 2 ? new CrashPaths(crashModel) : undefined;
 }
 
 /** The paths of one model, which share the lengths of their lemmas. It needs n ≥ f+2. */

@@ -89,7 +89,7 @@ function silencePlan(
 }
 
 /** Whether a ≈ has the parts that the textbook gives to its claim. */
-export function followsTextbook(level: ProofLevel): boolean {
+function followsTextbook(level: ProofLevel): boolean {
   const { claim, size, chain } = level;
   if (level.isLink || size > chain.model.n + 1) return false;
   const parts = Array.from({ length: size }, (_, i) => level.part(i).claim);

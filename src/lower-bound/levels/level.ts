@@ -89,6 +89,12 @@ export class ProofLevel {
     );
   }
 
+  /** The parts that are single links. */
+  get ownLinks(): readonly ProofLevel[] {
+    const { parts, starts } = this.#division();
+    return starts.flatMap((_, i) => (linksOf(parts, i) === 1n ? this.part(i) : []));
+  }
+
   /** The levels from the whole chain down to this one. */
   get path(): readonly ProofLevel[] {
     return [...(this.parent?.path ?? []), this];

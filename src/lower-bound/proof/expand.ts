@@ -32,7 +32,10 @@ import {
  * The chain that an accepted proof describes, starting at α^0. Lemmas are expanded lazily, using
  * the lengths that the kernel computed.
  */
-export function expand(proof: Proof<number>, accepted: ProofAccepted): IterableChain {
+export function expand(
+  proof: Proof<number>,
+  accepted: Pick<ProofAccepted, 'model' | 'cases'>,
+): IterableChain {
   const { model } = accepted;
   const derivation = new Expansion(proof, accepted).theorem();
   return iterable({ model, start: allPropose(model.n, 0), derivation, ...PROOF_NAMES });
@@ -46,7 +49,7 @@ class Expansion {
 
   constructor(
     readonly proof: Proof<number>,
-    { model, cases }: ProofAccepted,
+    { model, cases }: Pick<ProofAccepted, 'model' | 'cases'>,
   ) {
     this.#model = model;
     this.#links = new Map(cases.map((it) => [keyOf(it), it.links]));

@@ -55,7 +55,8 @@ const READING =
   'messages) on both sides. So it decides the same value, and the others must agree. A ≈ is a ' +
   'chain of links, and each level opens the marked ≈ of the level above.';
 
-function theoremText(whole: ProofLevel, names: Names): string | undefined {
+/** The proof by contradiction, if validity forces different decisions at the ends. */
+export function theoremText(whole: ProofLevel, names: Names): string | undefined {
   const forced = contradictionAt(whole, names);
   return (
     forced &&

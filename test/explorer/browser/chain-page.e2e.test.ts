@@ -19,7 +19,7 @@ describe('the page of a generated chain', () => {
     expect(await visit.text('h1')).toBe(
       'No algorithm solves consensus in 2 rounds with n=4 processes and up to 2 crashes.',
     );
-    expect(await visit.executions()).toEqual([nth(0n), nth(1n)]);
+    expect(await visit.executions()).toEqual([nth(0n), nth(148n)]);
     await visit.sees('All 148 links were just checked in your browser.');
     expect(visit.requests.filter((url) => url.startsWith('blob:'))).toHaveLength(1);
   });
@@ -47,7 +47,7 @@ describe('the page of a generated chain', () => {
   test('can be used with the keyboard alone', async () => {
     const visit = await chromium.explore('-n 4 -f 2');
     const { page } = visit;
-    await visit.press('ArrowRight', 'ArrowRight', 'ArrowLeft');
+    await visit.press('.', '.', '.', ',');
     expect(await visit.executions()).toEqual([nth(1n), nth(2n)]);
     await visit.press('End');
     expect(await visit.executions()).toEqual([nth(147n), nth(148n)]);
@@ -59,9 +59,6 @@ describe('the page of a generated chain', () => {
     expect(await page.getByText('No such link').count()).toBe(1);
     await visit.jumpTo('42');
     expect(await visit.executions()).toEqual([nth(41n), nth(42n)]);
-    await page.locator('[role=treeitem][tabindex="0"]').focus();
-    await visit.press('ArrowUp', 'Home', 'ArrowDown', 'Enter');
-    expect(await visit.title()).toBe('Link 1');
     await visit.press('?');
     expect(await page.locator('dialog').isVisible()).toBe(true);
     await visit.press('Escape', 'v');
@@ -70,7 +67,7 @@ describe('the page of a generated chain', () => {
 
   test('the Back button returns to the link before a jump, skipping single steps', async () => {
     const visit = await chromium.explore('-n 3 -f 1');
-    await visit.press('ArrowRight', 'ArrowRight', 'End', 'ArrowLeft');
+    await visit.press('.', '.', '.', 'End', 'ArrowLeft');
     expect(await visit.title()).toBe('Link 14');
     await visit.page.waitForURL(/link=14/);
     await visit.page.goBack();
@@ -101,40 +98,8 @@ describe('the page of a generated chain', () => {
     expect(boxes.smallest).toBeGreaterThanOrEqual(11);
   });
 
-  test('leaves most of a phone’s screen to the link, and shows the selected tab', async () => {
-    const viewport = { width: 390, height: 760 };
-    const visit = await chromium.explore('-n 4 -f 2', { viewport });
-    const boxOf = async (selector: string) => (await visit.page.locator(selector).boundingBox())!;
-    const [tabs, bar] = [await boxOf('.tabs'), await boxOf('.bar')];
-    expect(bar.y - tabs.y - tabs.height).toBeGreaterThan(0.62 * viewport.height);
-    await visit.page.evaluate(() => {
-      location.hash = '#link=1&tab=length';
-    });
-    const overhang = async () => {
-      const { x, width } = await boxOf('#tab-length');
-      return x + width - viewport.width;
-    };
-    await expect.poll(overhang).toBeLessThanOrEqual(0);
-  });
-
-  test('keeps each round number in the lemma tree next to the word "round"', async () => {
-    const { page } = await chromium.explore('-n 4 -f 2');
-    const rounds = await page.locator('.line .title').evaluateAll((titles) =>
-      titles.flatMap(({ lastChild, textContent }) => {
-        const words = /round \d+$/.exec(lastChild?.textContent ?? '');
-        if (!lastChild || !words) return [];
-        const range = document.createRange();
-        range.selectNodeContents(lastChild);
-        range.setStart(lastChild, words.index);
-        return [{ textContent, lines: range.getClientRects().length }];
-      }),
-    );
-    expect(rounds.length).toBeGreaterThan(5);
-    expect(rounds.filter(({ lines }) => lines > 1)).toEqual([]);
-  });
-
   test('draws the changed message three times as thick as any other', async () => {
-    const { page } = await chromium.explore('-n 4 -f 2');
+    const { page } = await chromium.explore('-n 4 -f 2 #link=1');
     const widest = (selector: string) =>
       page
         .locator(`.pair .message${selector}`)
@@ -143,18 +108,6 @@ describe('the page of a generated chain', () => {
         );
     await expect.poll(() => widest('.changed')).toBeGreaterThan(0);
     expect(await widest('.changed')).toBeGreaterThanOrEqual(3 * (await widest(':not(.changed)')));
-  });
-
-  test('does not re-render lines of the lemma tree that a step leaves unchanged', async () => {
-    const visit = await chromium.explore('-n 4 -f 2 #link=40');
-    const { page } = visit;
-    const current = page.locator('.line[aria-current]');
-    const line = await page.locator('.line.within').last().elementHandle();
-    const before = await current.elementHandle();
-    await visit.press('ArrowLeft');
-    await page.waitForFunction((it) => !it?.isConnected, before);
-    expect(await line?.evaluate((it) => it.isConnected)).toBe(true);
-    expect(await current.count()).toBe(1);
   });
 
   test('plays the chain automatically and stops at the last link', async () => {
@@ -172,7 +125,7 @@ describe('the page of a generated chain', () => {
     expect(await visit.title()).toBe('Link 77');
     // Its mark stands beside the heading.
     expect(await visit.text('.process-view h3')).toBe('p3’s viewsame view in both');
-    await visit.press('ArrowRight');
+    await visit.press('.');
     await visit.page.waitForFunction(() => location.hash === '#link=78&process=p3&tab=process');
     await visit.page.evaluate(() => {
       location.hash = '#link=5';
@@ -180,19 +133,6 @@ describe('the page of a generated chain', () => {
     await visit.page.getByRole('heading', { name: 'Link 5', exact: true }).waitFor();
     const nonsense = await chromium.open(`${address}#link=99999999&process=p99&tab=%3Cimg%3E`);
     expect(await nonsense.title()).toBe('Link 148');
-  });
-
-  test('expands and collapses lemmas in the lemma tree', async () => {
-    const visit = await chromium.explore('-n 4 -f 2');
-    const items = visit.page.getByRole('treeitem');
-    const before = await items.count();
-    const third = visit.page.locator('[role=treeitem][data-id="2"]');
-    expect(await third.getAttribute('aria-expanded')).toBe('false');
-    await third.locator('.twist').click();
-    expect(await items.count()).toBe(before + 3);
-    expect(await visit.title()).toBe('Link 1');
-    await visit.page.locator('[role=treeitem][data-id="2.1"]').click();
-    expect(await visit.title()).toBe('Link 93');
   });
 
   test('follows the system’s light or dark theme unless the reader chooses one', async () => {
@@ -222,12 +162,12 @@ describe('the page of a generated chain', () => {
       });
   });
 
-  test('collapses the lemma tree’s pane and navigates with the "Jump to" menu', async () => {
+  test('collapses the path’s pane and navigates with the "Jump to" menu', async () => {
     const visit = await chromium.explore('-n 3 -f 1');
-    await visit.click('Outline');
-    expect(await visit.page.getByRole('tree').count()).toBe(0);
+    await visit.click('Path');
+    expect(await visit.page.locator('.path').isVisible()).toBe(false);
     await visit.page.getByLabel('Jump to').selectOption('α^2');
-    await visit.page.getByRole('tab', { selected: true }).press('ArrowLeft');
+    await visit.choose('All executions');
     await visit.page.waitForURL(/#link=10&tab=graph$/);
   });
 
@@ -236,7 +176,7 @@ describe('the page of a generated chain', () => {
     async (width) => {
       const address = await chromium.write('explore -n 4 -f 2');
       for (const [hash, colorScheme] of [
-        ['#link=40', 'light'],
+        ['#level=1.0.1', 'light'],
         ['#link=40&tab=process&process=p3', 'dark'],
       ] as const) {
         const visit = await chromium.open(address + hash, {
@@ -295,7 +235,7 @@ describe('the page of a hundred processes', () => {
     );
     await page.locator('.minimap > svg').click({ position: { x: 2, y: 2 } });
     await page.getByText('Rounds 1 to 3 of 98', { exact: true }).waitFor();
-    await page.getByRole('treeitem', { name: 'more levels' }).waitFor();
+    await page.getByText('more levels').waitFor();
     expect(await visit.violations()).toEqual([]);
     expect(await visit.overflow()).toBeLessThanOrEqual(0);
   });
@@ -324,7 +264,7 @@ describe('the page of a chain that the user wrote', () => {
     expect(await visit.count('.nested')).toBe(nested + 1);
     expect(await visit.violations()).toEqual([]);
     await visit.press('v');
-    await visit.press('ArrowLeft');
+    await visit.press(',');
     expect(await visit.text('.relation')).toContain('~');
     await visit.press('ArrowRight', 'ArrowRight');
     expect(await visit.title()).toBe('Link 4');
@@ -394,7 +334,7 @@ describe('the page of an algorithm', () => {
     expect(await visit.title()).toBe('Link 126');
     // Four inputs and two decisions in each execution.
     expect(await visit.count('.pair rect:is(.value, .one)')).toBe(12);
-    await visit.click('Counterexample', 'tab');
+    await visit.choose('Counterexample');
     expect(await visit.text('.counterexample .fault')).toMatch(
       /decides 0 and .* decides 1, and both are correct/,
     );

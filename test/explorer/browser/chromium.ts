@@ -56,8 +56,6 @@ export class Chromium {
   async open(address: string, options: BrowserContextOptions = {}): Promise<Visit> {
     const visit = await this.visit(address.includes('#') ? address : `${address}#proof`, options);
     await visit.page.locator('h2.link-title:not(:empty)').waitFor();
-    // The outline comes one frame after the pictures.
-    await visit.page.locator('.tree:empty').waitFor({ state: 'detached' });
     return visit;
   }
 
@@ -96,6 +94,10 @@ export class Visit {
 
   click(name: string | RegExp, role: 'button' | 'link' | 'tab' = 'button'): Promise<void> {
     return this.page.getByRole(role, { name }).click();
+  }
+
+  async choose(view: string): Promise<void> {
+    await this.page.getByLabel('View', { exact: true }).selectOption({ label: view });
   }
 
   sees(words: string): Promise<void> {

@@ -12,16 +12,16 @@ describe('the detail tabs of a link', () => {
       expect.stringContaining('p3 is silent afterwards, so no other process finds out.'),
       expect.stringContaining('p1 and p2 learn it from p3.'),
     ]);
-    expect(await visit.text('.purpose')).toMatch(/in link 19\..*silence p0crashes used: 2 of 2$/);
+    expect(await visit.text('.reason')).toContain('gets input 1 in link 19.');
     await page.getByRole('slider', { name: 'Rounds' }).press('Home');
     expect(await visit.text('.spread p')).toMatch(/^At the start, no process can distinguish/);
     expect(await visit.violations()).toEqual([]);
-    await visit.click('One process', 'tab');
+    await visit.choose('One process');
     expect(await visit.count('.view-trees li.same')).toBeGreaterThan(20);
     expect(await visit.violations()).toEqual([]);
-    await visit.click('Length', 'tab');
-    await page.getByTitle('α^2 to α^3: 37 links').click();
-    expect(await visit.title()).toBe('Link 75');
+    await visit.choose('Length');
+    await page.getByTitle('α^2 ≈ α^3: 37 links').click();
+    expect(await visit.title()).toBe('α2 ≈ α3');
     expect(await visit.violations()).toEqual([]);
   });
 });
@@ -32,7 +32,7 @@ describe('the proof animation', () => {
     const visit = await chromium.open(address);
     const { page } = visit;
     const wrong = page.locator('.motion .clash');
-    expect(await visit.text('.motion .sentence')).toMatch(
+    expect(await visit.text('.gist')).toMatch(
       /^p3’s round-2 message to p1 gets through again\. p\d has the same view\.$/,
     );
     expect(await wrong.count()).toBe(0);
@@ -43,9 +43,9 @@ describe('the proof animation', () => {
     expect(await visit.violations()).toEqual([]);
     await page.locator('.motion select').blur();
     await visit.press('p');
-    expect(await page.getByRole('button').count()).toBe(0);
+    expect(await page.locator('.top').isVisible()).toBe(false);
     await visit.press('Escape');
-    expect(await page.getByRole('button').count()).toBeGreaterThan(5);
+    expect(await page.locator('.top').isVisible()).toBe(true);
   });
 });
 
@@ -55,7 +55,7 @@ test('saving the diagram exports the one in the open tab', async () => {
     ['Animation', '2 of 2 crashes'],
     ['Who knows', 'It leaks'],
   ] as const) {
-    await visit.click(name, 'tab');
+    await visit.choose(name);
     expect((await visit.savedPicture('SVG')).text).toContain(words);
   }
 });

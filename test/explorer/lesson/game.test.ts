@@ -4,7 +4,6 @@ import { boardMessages, handleName, lineEnd } from '../../../src/draw/board/boar
 import { BoardLayout } from '../../../src/draw/board/board-layout.js';
 import { distance } from '../../../src/draw/layout/plane.js';
 import { LessonProgress } from '../../../src/explorer/lesson/game.js';
-import { levelPair, levelSentence } from '../../../src/explorer/lesson/level.js';
 import { chainFile } from '../../../src/explorer/lesson/own-chain.js';
 import type { BoardPair } from '../../../src/explorer/lesson/pair.js';
 import type { Puzzle, PuzzleState } from '../../../src/explorer/lesson/scene.js';
@@ -18,14 +17,13 @@ import {
 import { opening } from '../../../src/explorer/lesson/scenes/opening.js';
 import { secondRound } from '../../../src/explorer/lesson/scenes/second-round.js';
 import { trick, wholeChain } from '../../../src/explorer/lesson/scenes/two-crashes.js';
-import { BONUS, LARGER, SCENES, sceneNamed } from '../../../src/explorer/lesson/scenes.js';
+import { BONUS, SCENES, sceneNamed } from '../../../src/explorer/lesson/scenes.js';
 import { ownTrail } from '../../../src/explorer/lesson/trail.js';
 import { ChainWalkthrough } from '../../../src/explorer/lesson/walkthrough.js';
 import { currentFragment } from '../../../src/explorer/url-fragment.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
-import { ProofLevel } from '../../../src/lower-bound/levels/level.js';
 import { sameview } from '../../cli/sameview.js';
-import { IN_CI, law, slowTest } from '../../law.js';
+import { IN_CI, law } from '../../law.js';
 import { disagreements } from '../../text/agreement.js';
 
 const PUZZLES = [...SCENES, ...BONUS].filter((scene) => 'model' in scene);
@@ -146,14 +144,6 @@ describe('for any sequence of taps in the lesson', () => {
         }
     },
   );
-});
-
-slowTest('the sentences about a three-round chain correctly describe their diagrams', () => {
-  const visit = (level: ProofLevel): void => {
-    expectTrueOf(levelPair(level), levelSentence(level));
-    for (let i = 0; i < level.size; i++) visit(level.part(i));
-  };
-  visit(new ProofLevel(LARGER[0]!.textbook()).deeper);
 });
 
 test.each([

@@ -126,7 +126,7 @@ function nextSteps(): HTMLElement {
       'li',
       {},
       h('h3', {}, 'More puzzles'),
-      BONUS.map(({ name, title }) => link(`#lesson=${name}`, title)),
+      [...BONUS, ...LARGER].map(({ name, title }) => link(`#lesson=${name}`, title)),
     ),
   ];
   return h('section', {}, h('h2', {}, 'Next steps'), h('ul', {}, steps));

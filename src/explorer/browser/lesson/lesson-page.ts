@@ -1,4 +1,3 @@
-import { ProofLevel } from '../../../lower-bound/levels/level.js';
 import { LessonProgress } from '../../lesson/game.js';
 import type { Scene } from '../../lesson/scene.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
@@ -12,7 +11,6 @@ import { listenTo, presenterKeys } from '../keys.js';
 import type { Mode } from '../page-frame.js';
 import { emphasised } from './emphasised.js';
 import { endingView } from './ending-view.js';
-import { LevelsView } from './levels-view.js';
 import { PuzzleView } from './puzzle-view.js';
 import type { LessonStage, SceneView } from './stage.js';
 import { WalkthroughView } from './walkthrough-view.js';
@@ -124,14 +122,13 @@ export class LessonPage implements Mode, LessonStage {
   }
 
   /**
-   * A scene is the ending, the recursion of a `textbook` chain, a walk along a `chain`, or else a
+   * A scene is the ending, a walk along a `chain`, or else a
    * puzzle. Each view restores its state from the reader's saved actions.
    */
   #viewOf(scene: Scene): SceneView {
     const progress = this.#shared ?? this.#progress;
     if (scene === ENDING) return endingView(progress, this.#shared !== undefined, this);
     const actions = progress.actions(scene);
-    if ('textbook' in scene) return new LevelsView(new ProofLevel(scene.textbook()), actions, this);
     return 'chain' in scene
       ? new WalkthroughView(
           new ChainWalkthrough(scene.chain(progress.solutions)),

@@ -57,12 +57,15 @@ export class GraphView implements Panel {
   }
 
   /** Marks a link. The graph is laid out when it is shown for the first time. */
-  show({ after: { index: link }, names }: ShownLink): void {
+  show({ level, names }: ShownLink): void {
     const { nodes, chain } = this.graph;
-    const [from, to] = [chain[Math.max(0, Number(link) - 1)]!, chain[Number(link)]!];
+    const [from, to] = [chain[Number(level.from)]!, chain[Number(level.to)]!];
     const notation = (node: number) => formatNamed(embeddedExecution(nodes[node]!), names);
     const target = from === to ? 'an execution in the same class' : notation(to);
-    fill(this.#words, label(`This link leads from ${notation(from)} to ${target}.`));
+    fill(
+      this.#words,
+      label(`This ${level.isLink ? 'link' : 'part'} leads from ${notation(from)} to ${target}.`),
+    );
     this.#layout ??= this.#draw();
     set(this.#here, 'd', pathData(this.#layout.nodes[from]!, this.#layout.nodes[to]!));
   }

@@ -1,7 +1,7 @@
 import { linkCount } from '../../../draw/model/outline.js';
-import { titleIn } from '../../../lower-bound/chain/derivation.js';
+import type { ProofLevel } from '../../../lower-bound/levels/level.js';
+import { levelTitle } from '../../../lower-bound/levels/level-words.js';
 import { abbreviated, count, grouped } from '../../../text/count.js';
-import type { ChainPart } from '../../chain-part.js';
 import { shareBefore } from '../../position.js';
 import { textButton } from '../controls.js';
 import { fill, h, label } from '../dom.js';
@@ -16,15 +16,14 @@ const MIN_LABELLED_SHARE = 0.09;
 
 /**
  * Shows the chain as a bar, with the expanded part below it, and so on down to the current link.
- * This explains how a chain of 10^192 links fits on a page. User-written chains have no parts.
+ * This explains how a chain of 10^192 links fits on a page.
  */
 export function lengthPanel(page: ChainContext): Panel | undefined {
-  const { lemmas } = page.chain;
-  if (lemmas === undefined) return undefined;
+  if (page.subject.kind === 'given') return undefined;
   const element = h('section');
-  const show = ({ after: { index } }: ShownLink): void => {
-    const levels = lemmas.pathTo(index).slice(0, -1);
-    const bars = (some: readonly ChainPart[]) => some.map((it) => bar(it, it.indexOf(index), page));
+  const show = ({ level }: ShownLink): void => {
+    const levels = (level.isLink ? level : level.deeper).path.slice(1);
+    const bars = (some: readonly ProofLevel[]) => some.map((it) => bar(it.parent!, it.index, page));
     const hidden = levels.length - TOP - BOTTOM;
     const gap = h('p', { class: 'notes' }, `… ${hidden} more levels …`);
     fill(
@@ -36,29 +35,29 @@ export function lengthPanel(page: ChainContext): Panel | undefined {
   return { name: 'length', title: 'Length', element, hasViewer: false, show };
 }
 
-function bar(lemma: ChainPart, opened: number, { go, names }: ChainContext): HTMLElement {
-  const buttons = lemma.firsts.map((link, i) => {
-    const { derivation, length } = lemma.part(i);
-    const [name, links] = [titleIn(derivation, names), linkCount(length)];
-    const share = shareBefore(length, { first: 0n, last: lemma.length });
+function bar(lemma: ProofLevel, opened: number, { go, names }: ChainContext): HTMLElement {
+  const buttons = Array.from({ length: lemma.size }, (_, i) => {
+    const level = lemma.part(i);
+    const [name, links] = [levelTitle(level, names), linkCount(level.links)];
+    const share = shareBefore(level.links, { first: 0n, last: lemma.links });
     const [shown, unseen] = share < MIN_LABELLED_SHARE ? ['', name] : [name, ''];
     const words = [label(shown), h('span', { class: 'hidden' }, `${unseen}: ${links}`)];
-    return textButton(words, () => go({ link }), {
+    return textButton(words, () => go({ level }), {
       title: `${name}: ${links}`,
       'aria-current': i === opened && 'true',
       style: `flex-grow: ${share}`,
     });
   });
-  const heading = h('span', { class: 'length' }, label(linkCount(lemma.length)));
+  const heading = h('span', { class: 'length' }, label(linkCount(lemma.links)));
   return h('div', { class: 'level' }, heading, h('div', { class: 'lemma-parts' }, buttons));
 }
 
-function explanation(levels: readonly ChainPart[]): string {
-  const parts = levels.reduce((sum, level) => sum + level.firsts.length, 0);
-  const links = abbreviated(levels[0]?.length ?? 1n);
+function explanation(levels: readonly ProofLevel[]): string {
+  const parts = levels.reduce((sum, level) => sum + level.parent!.size, 0);
+  const links = abbreviated(levels[0]?.parent?.links ?? 1n);
   return (
     `The chain has ${links} links, but there is no need to list them. It consists of nested ` +
-    `lemmas: ${count(levels.length, 'level')} with ${grouped(parts)} parts lead to this link. ` +
+    `lemmas: ${count(levels.length, 'level')} with ${grouped(parts)} parts lead here. ` +
     'Select a part to zoom in.'
   );
 }

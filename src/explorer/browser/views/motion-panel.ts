@@ -3,7 +3,7 @@ import { changeSentences } from '../../../lower-bound/link/reason-sentences.js';
 import { processName } from '../../../text/names.js';
 import { algorithmDecisions, forcedDecisions, type ShownDecisions } from '../../views/decisions.js';
 import { BoardView } from '../board-view.js';
-import { each, fill, h, label } from '../dom.js';
+import { each, h } from '../dom.js';
 import type { ChainContext, Panel, ShownLink } from '../panel.js';
 
 /** The largest model whose board is still readable. */
@@ -23,7 +23,6 @@ class MotionView implements Panel {
   readonly name = 'motion';
   readonly title = 'Animation';
   readonly hasViewer = true;
-  readonly #sentence = h('p', { class: 'sentence' });
   readonly #board = new BoardView();
   readonly #choice = h('select', { onchange: () => this.#draw() }, each('option', ['0', '1']));
   readonly element: HTMLElement;
@@ -35,7 +34,7 @@ class MotionView implements Panel {
     const words = 'Suppose that in the first execution all processes decide ';
     const choice = isOpen ? h('label', { class: 'choice' }, words, this.#choice) : undefined;
     const picture = [this.#board.element, this.#board.legend];
-    this.element = h('section', { class: 'motion' }, this.#sentence, ...picture, choice);
+    this.element = h('section', { class: 'motion' }, ...picture, choice);
   }
 
   show(link: ShownLink): void {
@@ -49,9 +48,8 @@ class MotionView implements Panel {
 
   #draw(): void {
     if (this.#link === undefined) return;
-    const { after, before, comparison, process, names } = this.#link;
-    fill(this.#sentence, label(linkSentence(this.#link)));
-    const marks = before.index === after.index ? 'none' : 'step';
+    const { level, comparison, process, names } = this.#link;
+    const marks = level.links === 1n ? 'step' : 'none';
     this.#board.show({ comparison, marks, names, viewer: process, ...this.#decisions(this.#link) });
   }
 
