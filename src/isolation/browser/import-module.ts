@@ -2,6 +2,8 @@ import { dirname, isAbsolute, join, relative } from 'pathe';
 import { transform } from 'sucrase';
 import { readableText } from '../../input/bytes.js';
 import { sourceLines, sourcePlaces, ThrownByAlgorithm } from '../../refute/algorithm/describe.js';
+import { knownStateless } from '../../refute/bundled/bundled.js';
+import { isTextbookSource } from '../../refute/bundled/textbook-source.js';
 import * as sameview from '../index.js';
 import { builtInModule, isBuiltIn } from '../load/built-in-modules.js';
 import { type ModuleFactory, runModules } from '../load/link.js';
@@ -17,11 +19,15 @@ export async function importModule(path: string, directory: string): Promise<Exp
   const factories = modules.map(
     ({ code }) => new Function('module', 'exports', 'require', code) as ModuleFactory,
   );
-  return runModules(modules, factories, (name, from) => {
+  const exports = runModules(modules, factories, (name, from) => {
     const unread = missing.find((it) => it.name === name && it.from === from);
     if (unread && !isBuiltIn(name)) throw unread.error;
     return builtInModule(name, sameview);
   });
+  // A browser cannot watch a module's variables, but our own unedited sources need no watching.
+  if (isTextbookSource(readableText(workerContext.files.get(modules[0]!.file)!)))
+    knownStateless.add(exports['default'] as object);
+  return exports;
 }
 
 /** The lines that `new Function` puts before the code. The translation itself moves no line. */

@@ -66,3 +66,6 @@ export const bundled: ReadonlyMap<string, Algorithm> = new Map<string, Algorithm
   ['follow-p0', followP0],
   ['eig-committee', eigCommittee],
 ]);
+
+/** Our own algorithms, which are known to change nothing outside their processes' states. */
+export const knownStateless: WeakSet<object> = new WeakSet(bundled.values());

@@ -13,7 +13,7 @@ import type { Algorithm } from '../../algorithm/algorithm.js';
 import { COINS, withCoin } from '../../algorithm/coin.js';
 import { AlgorithmFaultError } from '../../algorithm/fault.js';
 import type { RunSetting } from '../../algorithm/setting.js';
-import { bundled } from '../../bundled/bundled.js';
+import { knownStateless } from '../../bundled/bundled.js';
 import { type Inspector, threadInspector } from '../inspector.js';
 import { moduleCodeOf } from '../language.js';
 import type { SideEffects } from '../side-effects.js';
@@ -84,7 +84,7 @@ export class WatchedModule {
     const fresh = instancesOf(given.algorithm, setting);
     const algorithm = mode === 'watched' ? given.algorithm : fresh && attemptToLoad(fresh);
     if (!algorithm) return undefined;
-    if ([...bundled.values()].includes(moduleCodeOf(algorithm)!.original))
+    if (knownStateless.has(moduleCodeOf(algorithm)!.original))
       return new WatchedModule(given, { mode, fresh: undefined, snapshot: undefined, effects: {} });
     const isWaived = mode === 'watched' && setting.assumeStateless;
     const inspector = isWaived ? undefined : threadInspector();
