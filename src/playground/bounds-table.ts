@@ -35,12 +35,12 @@ const MODELS = [
     answers: ['never', 'never', 'never', 'never'],
   },
   {
-    title: 'Byzantine, n > 3f',
+    title: 'Byzantine, n\u00a0>\u00a03f',
     options: '-n 4 -f 1 --failures byzantine',
     answers: ['f+1', '', 'f+1', ''],
   },
   {
-    title: 'Byzantine, n ≤ 3f',
+    title: 'Byzantine, n\u00a0≤\u00a03f',
     options: '-n 3 -f 1 --failures byzantine',
     answers: ['never', '', 'never', ''],
   },

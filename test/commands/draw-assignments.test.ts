@@ -33,10 +33,10 @@ test('an excerpt that is selected by name keeps the decision of the earlier link
 
 test('an unnamed execution is titled by its change, unless that reveals a blank', async () => {
   const line = '-n 4 -f 2 --strip 1..3';
-  expect(await drawn(line)).toContain('3: p0’s round-2 message to p1 is lost');
+  expect(await drawn(line)).toContain('3: p0→p1 lost in round 2');
   const asked = await drawn(`${line} --blank-executions 2`);
   expect(asked).toContain('3: 0000 p0@2');
-  expect(asked).not.toContain('is lost');
+  expect(asked).not.toMatch(/3: .* lost/);
 });
 
 async function layoutOf(line: string) {

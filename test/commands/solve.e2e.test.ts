@@ -2,9 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { KNOWN_ALGORITHMS } from '../../src/refute/solve/known-results.js';
-import { algorithmSources } from '../../tools/build/algorithm-sources.js';
 import { sameview } from '../cli/sameview.js';
-import { ROOT, sharedFolder, writerIn } from '../folder.js';
+import { ROOT, sharedFolder } from '../folder.js';
 import { sampled } from '../law.js';
 
 const folder = sharedFolder();
@@ -93,18 +92,6 @@ test.each(
   },
 );
 
-test.each([...KNOWN_ALGORITHMS])('the source of %s runs on its own', async (name) => {
-  const { code, variable } = algorithmSources()[name]!;
-  const file = writerIn(folder)(`alone-${name}.mjs`, `${code}export default ${variable};`);
-  const [own, original] = [file, name].map((it) =>
-    sameview(['run', it, '0111', '-f', '1', '--json']),
-  );
-  expect(JSON.parse((await own!).stdout).decisions).toHaveLength(4);
-  expect(JSON.parse((await own!).stdout).decisions).toEqual(
-    JSON.parse((await original!).stdout).decisions,
-  );
-});
-
 test.each([
   [
     '-n 4 -f 1 --failures general-omission --problem commit --limit 2000',
@@ -173,3 +160,20 @@ test.each(['-n 5 -f 2 --agreement 2', '-n 3 -f 1 --failures byzantine --signatur
     for (const line of lines) expect((await sameview(line.split(' | ')[0]!)).exit, line).toBe(0);
   },
 );
+
+test('the figure of a shortest chain shows each execution once, with all its changes', async () => {
+  const file = join(folder, 'shortest.chain');
+  await sameview(`solve -n 3 -f 1 --problem consensus --chain '${file}'`);
+  const { stdout } = await sameview(`draw '${file}' --width 400`);
+  expect(stdout.match(/\b[1-6](?=: p)/g)?.join('')).toBe('123456');
+  expect(stdout).toContain('5: p0 is faulty; p1 is correct');
+});
+
+test.each([...KNOWN_ALGORITHMS])('the source of %s has no side effects', async (name) => {
+  const file = `${ROOT}examples/textbook/${name}.js`;
+  const failures = name === 'follow-p0' ? '--failures message-loss' : '';
+  const problem = { 'commit-bit': 'commit', 'oral-messages': 'broadcast' }[name] ?? 'consensus';
+  const line = `refute '${file}' -n 4 -f 1 ${failures} --problem ${problem} --json`;
+  const { verdict, assumptions = [], sideEffects } = JSON.parse((await sameview(line)).stdout);
+  expect([verdict, assumptions, sideEffects]).toEqual(['proven', [], undefined]);
+});

@@ -8,7 +8,7 @@ import {
   stagesOf,
   symbolOf,
 } from '../model/picture.js';
-import { evenFlow, flow, row, space, stack, textBlock } from './arrange.js';
+import { evenFlow, flow, proseBlock, row, space, stack } from './arrange.js';
 import type { Block } from './figure.js';
 import { box, group, line, text } from './items.js';
 import { type ItemCache, layOut } from './layout.js';
@@ -113,12 +113,19 @@ class RowLayout {
   wrapped(stage: readonly PictureCell[]): readonly Block[] {
     const { limit, slot, isCompactChain } = this.shape;
     const indent = stage.some((cell) => cell.relation) ? slot : 0;
-    const blocks = stage.map((cell, i) => ({ cell, ...this.#cell(cell, false, i ? 0 : indent) }));
+    // A chain's cells are equally wide, so that the rows line up whatever their titles are.
+    const column = isCompactChain
+      ? stage.reduce((most, cell) => Math.max(most, this.#cell(cell, false, indent).width), 0)
+      : 0;
+    const blocks = stage.map((cell, i) => ({
+      cell,
+      ...this.#cell(cell, false, i ? 0 : indent, column),
+    }));
     // The first cell of a row may be wider, because only it shows the process names.
-    const labelsWidth = this.#cell(stage[0]!, true, indent).width - blocks[0]!.width;
+    const labelsWidth = this.#cell(stage[0]!, true, indent, column).width - blocks[0]!.width;
     const rows = (isCompactChain ? evenFlow : flow)(blocks, limit - labelsWidth, this.#gap);
     return rows.map(([first, ...others], i) =>
-      this.#joined([this.#cell(first!.cell, true, i ? 0 : indent), ...others]),
+      this.#joined([this.#cell(first!.cell, true, i ? 0 : indent, column), ...others]),
     );
   }
 
@@ -134,7 +141,7 @@ class RowLayout {
    * The body is the relation symbol, followed by the diagram under its name. The foot is the ⇒
    * under the symbol, followed by the decision, which is centred under the diagram.
    */
-  #cell(cell: PictureCell, startsRow: boolean, indent = 0): CellBlock {
+  #cell(cell: PictureCell, startsRow: boolean, indent = 0, minWidth = 0): CellBlock {
     const { size, limit, slot, isCompactChain } = this.shape;
     const { name, relation } = cell;
     const sizes = SIZES[size];
@@ -146,7 +153,7 @@ class RowLayout {
       return stack(parts, sizes.gap, 'left');
     });
     const headingLimit = Math.max(panels.width, 8 * sizes.name);
-    const title = ({ name }: PictureCell) => textBlock(name!, headingLimit, sizes.name, 'name');
+    const title = ({ name }: PictureCell) => proseBlock(name!, headingLimit, sizes.name, 'name');
     const heading = name === undefined ? [] : [sizedBySolution(cell, title)];
     const foot = sizedBySolution(cell, ({ diagram }) =>
       decisionBlock(diagram.decision, panels.width, sizes.decision),
@@ -154,6 +161,7 @@ class RowLayout {
     // A wide name or decision widens the cell, but the decision may first stick out on both sides.
     const overhang = Math.min(symbolWidth, OVERHANG, (foot.width - panels.width) / 2);
     const widest = Math.max(
+      minWidth - symbolWidth,
       foot.width - 2 * overhang,
       ...heading.map(({ width }) => width + (isCompactChain ? 2 * OVERHANG : 0)),
     );

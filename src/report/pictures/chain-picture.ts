@@ -194,10 +194,12 @@ function withEarlyDecisions(step: DrawnStep, excerpt: Excerpt, i: number, value 
 
 /**
  * The positions at which the proof repeats: the failure-free executions that follow one with
- * failures. They are α^1 to α^(n−1) in the textbook chain.
+ * failures. They are α^1 to α^(n−1) in the textbook chain. A chain that starts with a failure,
+ * as a shortest one does, has no such pattern.
  */
 function stageBreaks({ steps }: Excerpt): ReadonlySet<number> {
   const fails = steps.map(({ execution: it }) => it.crashes.length > 0 || !!it.omissions?.length);
+  if (fails[0] && steps[0]!.index === 0n) return new Set();
   return new Set(
     fails.flatMap((_, i) => (fails[i - 1] && !fails[i] && i + 1 < fails.length ? [i] : [])),
   );

@@ -3,9 +3,8 @@ import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { textbookNameOf } from '../../lower-bound/chain/textbook-name.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { shortNotation } from '../../lower-bound/link/execution-summary.js';
-import { linkReason } from '../../lower-bound/link/link-reason.js';
-import { changeSentences } from '../../lower-bound/link/reason-sentences.js';
-import type { Names } from '../../text/names.js';
+import { type LinkChange, linkReason } from '../../lower-bound/link/link-reason.js';
+import { type Names, processName, valueName } from '../../text/names.js';
 
 /** A longer name, such as a path through the lemmas, is not used as a title. */
 export const MAX_NAME_LENGTH = 20;
@@ -14,7 +13,7 @@ export const MAX_NAME_LENGTH = 20;
 const MAX_NOTATION_LENGTH = 40;
 
 /** A title describes a change only if that takes a few lines, and is quick to compute. */
-const [MAX_CHANGE_LENGTH, MAX_DESCRIBED_PROCESSES] = [70, 10];
+const [MAX_CHANGE_LENGTH, MAX_DESCRIBED_PROCESSES] = [50, 10];
 
 /** The execution's own name, if it fits above a diagram. */
 export function ownName({ name, index, isNotation }: NumberedStep): string | undefined {
@@ -34,7 +33,7 @@ export function rowNames({ steps }: Excerpt): readonly (string | undefined)[] {
 
 /**
  * The title of an unnamed execution in a row: its number, and what has changed since `before`.
- * Without `before`, it shows the notation instead.
+ * Without `before`, or if much has changed, it shows the notation instead.
  */
 export function numberedTitle(
   model: Model,
@@ -43,10 +42,8 @@ export function numberedTitle(
   names: Names,
 ): string {
   if (step.index === 0n) return '0: start';
-  const words =
-    before && !step.gap
-      ? changeText(model, before, step, names)
-      : shortNotation(step.execution, names);
+  const change = before && !step.gap ? changeText(model, before, step, names) : undefined;
+  const words = change ?? shortNotation(step.execution, names);
   return words === undefined ? String(step.index) : `${step.index}: ${words}`;
 }
 
@@ -78,8 +75,30 @@ function changeText(
   names: Names,
 ): string | undefined {
   if (model.n > MAX_DESCRIBED_PROCESSES) return undefined;
-  const reason = linkReason(compare(model, before.execution, step.execution));
-  const sentences = changeSentences(reason, names).map((it) => it.replace(/\.$/, ''));
-  const texts = [sentences.join('; '), `${sentences[0]}, and more`];
-  return texts.find((text) => text.length <= MAX_CHANGE_LENGTH);
+  const { changes } = linkReason(compare(model, before.execution, step.execution));
+  const text = changes.map((it) => briefChange(it, model, names)).join('; ');
+  return text !== '' && text.length <= MAX_CHANGE_LENGTH ? text : undefined;
+}
+
+/** A title is only as wide as a small diagram, so it has no room for a caption's sentences. */
+function briefChange(change: LinkChange, { rounds }: Model, names: Names): string {
+  const name = processName(names, change.process);
+  switch (change.kind) {
+    case 'input':
+      return `${name} has input ${valueName(names, change.after)}`;
+    case 'fault':
+      return `${name} is ${change.isFaulty ? 'faulty' : 'correct'}`;
+    case 'crash':
+      return change.after
+        ? `${name} crashes in round ${change.after.round}`
+        : `${name} does not crash`;
+    case 'messages': {
+      const { messages, isLost } = change;
+      const arrows = messages.map(
+        ({ from, to }) => `${processName(names, from)}→${processName(names, to)}`,
+      );
+      const when = rounds > 1 ? ` in round ${messages[0]!.round}` : '';
+      return `${arrows.join(', ')} ${isLost ? 'lost' : 'restored'}${when}`;
+    }
+  }
 }
