@@ -96,9 +96,9 @@ export class AlgorithmPage {
     const size = `${count(model.rounds, 'round')} with n=${count(model.n, 'process')}`;
     const header = h(
       'header',
-      {},
+      { class: 'row' },
       h('div', {}, this.#title, h('p', {}, `${size}; ${condition}`)),
-      h('nav', {}, tools),
+      h('nav', { class: 'row' }, tools),
     );
     this.element = h('div', { class: 'algorithm' }, header, this.#main());
     const keys = arrowKeys((by) => this.#step(by));
@@ -113,7 +113,7 @@ export class AlgorithmPage {
       : RECORDED_INSTRUCTIONS;
     const controls = h(
       'div',
-      { class: 'actions row' },
+      { class: 'row' },
       button('←', 'Previous round (←)', () => this.#step(-1)),
       this.#round,
       button('→', 'Next round (→)', () => this.#step(1)),
@@ -131,7 +131,7 @@ export class AlgorithmPage {
       this.#valence?.element,
       h('section', { 'aria-label': 'This round', tabindex: 0 }, this.#table.element),
       this.#table.legend,
-      h('label', {}, 'Execution', this.#notation),
+      h('label', { class: 'row' }, 'Execution', this.#notation),
       h('p', { class: 'how' }, 'To reproduce this execution, share the URL or run ', this.#command),
     );
   }

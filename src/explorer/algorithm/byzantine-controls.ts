@@ -4,6 +4,7 @@ import { NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
 import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import { type Names, processName } from '../../text/names.js';
+import { shortened } from '../../text/shortened.js';
 import { textButton } from '../browser/controls.js';
 import { h, set } from '../browser/dom.js';
 import {
@@ -17,7 +18,6 @@ import {
 import type { MessageLabels, MessageTable } from './messages.js';
 import type { RunPlace } from './place.js';
 import type { AlgorithmRunner } from './runner.js';
-import { shortened } from './shortened.js';
 import type { ShownRun } from './shown-run.js';
 
 /** The maximum number of characters of a message in a menu. */
@@ -51,7 +51,7 @@ export class ByzantineControls {
         'aria-label': `${processName(names, p)} is Byzantine`,
       }),
     );
-    this.element = h('div', { class: 'actions byzantine' }, 'Byzantine:', this.#buttons);
+    this.element = h('div', { class: 'row byzantine' }, 'Byzantine:', this.#buttons);
   }
 
   open(place: RunPlace): void {
@@ -112,7 +112,7 @@ export class ByzantineControls {
     const onchange = () => this.onEdit(this.#with(slot, choices[list.selectedIndex]));
     const name = { id: `reach-${from}-${to}`, 'aria-label': `${sender}’s message to ${receiver}` };
     const list: HTMLSelectElement = h('select', { ...name, onchange }, options);
-    return h('label', {}, `to ${receiver}`, list);
+    return h('label', { class: 'row' }, `to ${receiver}`, list);
   }
 
   /** Includes a message that the reader has typed. */

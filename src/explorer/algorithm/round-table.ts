@@ -6,6 +6,7 @@ import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
 import { type Names, processName } from '../../text/names.js';
+import { shortened } from '../../text/shortened.js';
 import { textButton } from '../browser/controls.js';
 import { type Child, fill, h, headerRow } from '../browser/dom.js';
 import type { ByzantineControls } from './byzantine-controls.js';
@@ -89,7 +90,7 @@ export class RoundTable {
   #value(text: string, key: string): HTMLElement {
     if (text.length <= 60 && !text.includes('\n')) return h('code', {}, text);
     const ontoggle = () => (details.open ? this.#opened.add(key) : this.#opened.delete(key));
-    const brief = h('summary', {}, `${text.replace(/\s+/g, ' ').slice(0, 40)}…`);
+    const brief = h('summary', {}, shortened(text, 41));
     const details: HTMLDetailsElement = h(
       'details',
       { open: this.#opened.has(key), ontoggle },

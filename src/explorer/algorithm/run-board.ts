@@ -11,7 +11,7 @@ import { isByzantine, withForgeriesDelivered } from '../../lower-bound/failures/
 import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import { compare } from '../../lower-bound/link/comparison.js';
-import { shortened } from './shortened.js';
+import { shortened } from '../../text/shortened.js';
 import type { ShownRun } from './shown-run.js';
 
 /** The maximum number of characters of a message on the board. */

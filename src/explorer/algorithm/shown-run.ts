@@ -15,8 +15,8 @@ import type { MessageLabels, MessageTable } from './messages.js';
 export interface ShownRun {
   readonly name: string;
   readonly coin: number | undefined;
-  /** Undefined if the execution satisfies all properties. */
-  readonly violation: ShownViolation | undefined;
+  /** The round that causes a violation. Undefined if the execution satisfies all properties. */
+  readonly violation: { readonly round: number } | undefined;
   /** The verdict, followed by its causes. */
   readonly sentences: readonly string[];
   readonly decisions: readonly string[];
@@ -30,11 +30,6 @@ export interface ShownRun {
   readonly honest?: MessageTable<readonly (string | undefined)[]>;
   /** If Byzantine messages can be edited: the labels of the honest and the forged messages. */
   readonly labels?: MessageLabels;
-}
-
-interface ShownViolation {
-  /** The round that causes the violation. */
-  readonly round: number;
 }
 
 /**

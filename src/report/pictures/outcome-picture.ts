@@ -8,6 +8,7 @@ import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { list } from '../../text/list.js';
 import { type Names, processName } from '../../text/names.js';
+import { shortened } from '../../text/shortened.js';
 import { shownTrace } from '../refute/shown-trace.js';
 
 /** With more processes or longer text, there is no room to label arrows with their messages. */
@@ -60,18 +61,10 @@ function withDecisions(run: Run, { decisions }: Outcome): Run {
     );
     return log.toSpliced(after + 1, 0, {
       kind: 'decide',
-      value: truncateDecision(valueText(value)),
+      value: shortened(valueText(value), MAX_DECISION_LENGTH),
     });
   });
   return { ...run, events };
-}
-
-/** Cuts a decision to the room that a diagram has for it. The table shows more. */
-function truncateDecision(text: string): string {
-  const characters = [...text];
-  return characters.length > MAX_DECISION_LENGTH
-    ? `${characters.slice(0, MAX_DECISION_LENGTH - 1).join('')}…`
-    : text;
 }
 
 /** Labels the run's messages with their contents. */

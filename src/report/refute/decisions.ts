@@ -20,7 +20,7 @@ import { render } from '../pictures/render.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import { describeByzantineSends } from './byzantine-sends.js';
-import { sentRun } from './sent-run.js';
+import { sentRun, withLabelNote } from './sent-run.js';
 
 /** Above this many processes, the table lists only those involved in the violation. */
 const MAX_ROWS = 20;
@@ -114,7 +114,7 @@ function picture(outcome: Outcome, { model, sent, names }: OutcomeContext): stri
     run,
     names: namesFor(model, names),
   });
-  const text = render(drawn, {
+  const text = render(sent ? withLabelNote(drawn, run) : drawn, {
     format: 'text',
     width: { kind: 'plain', value: 78 },
   });

@@ -12,7 +12,7 @@ import { list } from '../../text/list.js';
 import type { Names } from '../../text/names.js';
 import { processName } from '../../text/names.js';
 import { type OutcomeDetails, outcomePicture, withContent } from '../pictures/outcome-picture.js';
-import { sentRun } from './sent-run.js';
+import { sentRun, withLabelNote } from './sent-run.js';
 import { shownTrace } from './shown-trace.js';
 
 /** The facts that the diagram of an algorithm's execution shows. */
@@ -42,8 +42,6 @@ const FRAMED: Readonly<Record<Violation['property'], string>> = {
 /** With more processes than this, there is no room to label the path with its messages. */
 const MAX_LABELLED = 7;
 
-const NO_ROOM = 'message contents that do not fit on their arrows are not shown';
-
 /**
  * The one diagram of an algorithm's execution, which both its figure and its page show. The wrong
  * decisions are framed, and the messages and crashes that led to them stand out.
@@ -57,10 +55,9 @@ export function markedPicture(drawn: MarkedOutcome, options: FigureStyle = {}): 
   const run = path.labelled(sentRun(outcome.execution, model.rounds, drawn.sent));
   const trace = isDetailed ? shown : undefined;
   const plain = outcomePicture(outcome, model, { ...options, run, trace });
-  const lacksLabel = (it: Message): boolean =>
-    it.label === undefined && (it.tampered ? it.tampered === 'forged' : !it.lost && path.has(it));
-  const isNoted = !trace && drawn.sent && options.labels !== false && run.messages.some(lacksLabel);
-  const picture = isNoted ? { ...plain, notes: [...plain.notes, NO_ROOM] } : plain;
+  const onPath = run.messages.filter((it) => !it.lost && path.has(it));
+  const isLabelled = !trace && drawn.sent && options.labels !== false;
+  const picture = isLabelled ? withLabelNote(plain, run, onPath) : plain;
   if (violation === undefined) return picture;
   const cell = picture.cells[0]!;
   const diagram = withViolationMarked(cell.diagram, run, path, violation, names);

@@ -1,10 +1,13 @@
-import type { Event, Run } from '../../events/run.js';
+import type { Picture } from '../../draw/model/picture.js';
+import type { Event, Message, Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
 
 /** With more processes or longer text, Byzantine messages are drawn without their content. */
 const MAX_LABELLED = { n: 10, characters: 12 };
+
+const NO_ROOM = 'message contents that do not fit on their arrows are not shown';
 
 /**
  * The run restricted to the messages in `sent` and those that are withheld. Keeps all messages if
@@ -26,11 +29,30 @@ export function sentRun(
     const message = numbers.get(run.messages[event.message]!);
     return message === undefined ? [] : [{ ...event, message }];
   };
-  const deviating = new Set(kept.flatMap((it) => (it.tampered ? `${it.from} ${it.round}` : [])));
+  const deviating = deviatingIn(kept);
   const hasRoom = run.events.length <= MAX_LABELLED.n;
   const messages = kept.map((it) => {
-    const label = hasRoom && deviating.has(`${it.from} ${it.round}`) && texts.get(keyOf(it));
+    const label = hasRoom && deviating.has(it) && texts.get(keyOf(it));
     return label && label.length <= MAX_LABELLED.characters ? { ...it, label } : it;
   });
   return { ...run, messages, events: run.events.map((log) => log.flatMap(renumbered)) };
+}
+
+/** Adds a note if a `sentRun` lacks the label of a Byzantine message, or of one of `others`. */
+export function withLabelNote(
+  picture: Picture,
+  run: Run,
+  others: readonly Message[] = [],
+): Picture {
+  const lacksLabel = [...deviatingIn(run.messages), ...others].some(
+    (it) => it.label === undefined && it.tampered !== 'withheld',
+  );
+  return lacksLabel ? { ...picture, notes: [...picture.notes, NO_ROOM] } : picture;
+}
+
+/** The messages whose sender forges or withholds some message in the same round. */
+function deviatingIn(messages: readonly Message[]): ReadonlySet<Message> {
+  const keyOf = ({ from, round }: Message): string => `${from} ${round}`;
+  const keys = new Set(messages.filter((it) => it.tampered).map(keyOf));
+  return new Set(messages.filter((it) => keys.has(keyOf(it))));
 }

@@ -123,3 +123,17 @@ test('the page keeps a message’s raw value (5), but labels it in readable form
   expect([labels?.get('2'), labels?.get('5')]).toEqual(['{1}', '{0, 2}']);
   expect(runToEnd(QUESTIONS.messages(...request)).labels.get('1')).toBe('{0}');
 });
+
+test('a run that throws still labels a long forged message, and shows that it is cut', () => {
+  const model = { n: 4, f: 1, rounds: 2, ...failureFields('byzantine') };
+  const [, subject, place] = asking('floodmin', model, '0111 p0*1:p1=123456789012345');
+  const receive = (state: unknown, _: number, inbox: readonly { message: unknown }[]) => {
+    if (inbox.some(({ message }) => Number(message) > 1)) throw new Error('too large');
+    return state;
+  };
+  const algorithm = guarded({ ...bundled.get('floodmin')!, receive });
+  const shown = runToEnd(QUESTIONS.run(algorithm, subject, place));
+  expect(shown.sentences[0]).toContain('too large');
+  const { tampering } = runBoard(model, place.execution, shown);
+  expect(tampering!({ kind: 'message', process: 0, to: 1, round: 1 })?.label).toBe('12345678…');
+});
