@@ -13,7 +13,6 @@ import {
   boardMessages,
   earlyDecisionRound,
   handleName,
-  lineEnd,
   messageOf,
   spotsOf,
 } from './board.js';
@@ -66,7 +65,8 @@ function comparedDiagram(board: Board, layout: BoardLayout): Diagram {
       emphasis:
         board.marks === 'step' && witnesses.includes(p) && (viewer ?? p) === p ? 'lit' : 'plain',
       crash: marks.find(({ at }) => at.row === p)?.at,
-      sign: lineEnd(board, p).sign || undefined,
+      // Next to the decision, a ≠ would read as "does not decide".
+      sign: undefined,
     }),
   );
   return { ...diagram, rows, arrows: boardMessages(board).map(comparedArrow), marks };
@@ -127,7 +127,13 @@ export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntr
   if (wrong) signs.push({ items: equality(MIDDLE, '≠', 5), words: `must be ${wrong.demanded}` });
   if (decisions.includes('?'))
     signs.push({ items: [text(MIDDLE, 'middle', '?', 16, 'bold')], words: 'unknown' });
-  return signs;
+  return [...signs, ...witnessKey(diagram)];
+}
+
+/** A narrow board has no room to say "same view" next to a witness's band. */
+function witnessKey({ rows }: Diagram): readonly LegendEntry[] {
+  const hasBand = rows.some(({ emphasis }) => emphasis === 'lit');
+  return hasBand ? [{ items: [box(MIDDLE, 24, 14, 3, 'witness')], words: 'same view' }] : [];
 }
 
 /** The two strokes of a plus sign, each as the offset from its centre to one end. */

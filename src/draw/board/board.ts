@@ -34,8 +34,6 @@ export interface Board {
   readonly handles?: readonly Handle[];
   /** A label that points the reader to one handle. */
   readonly cue?: { readonly handle: Handle; readonly words: string };
-  /** Omits = and ≠ from the ends of the lines, for a page that shows them next to the views. */
-  readonly omitsSigns?: boolean;
 }
 
 /** What a Byzantine process sends, and how that differs from the algorithm's own message. */
@@ -131,16 +129,12 @@ export function byzantineOn({ comparison: { processes, second }, tampering }: Bo
 
 /** The label at the end of a process's line. */
 export interface LineEnd {
+  /** Shown only in a table of views. */
   readonly sign: '' | '=' | '≠';
   readonly words: string;
 }
 
-export function lineEnd(board: Board, p: number): LineEnd {
-  const end = signedEnd(board, p);
-  return board.omitsSigns ? { ...end, sign: '' } : end;
-}
-
-function signedEnd({ comparison, marks, wrong, tampering }: Board, p: number): LineEnd {
+export function lineEnd({ comparison, marks, wrong, tampering }: Board, p: number): LineEnd {
   const { first, second, standings } = comparison;
   const { faulty, witness } = standings[p]!;
   if (second.pattern.isFaulty(p))

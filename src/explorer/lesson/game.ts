@@ -3,7 +3,7 @@ import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import { isSame } from '../../lower-bound/chain/same-execution.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { applyMove } from './move.js';
-import { type BoardPair, chainBoard, contradictionPair, pairOf, type SingleBoard } from './pair.js';
+import { type BoardPair, chainBoard, contradictionPair, pairOf } from './pair.js';
 import type { Puzzle, PuzzleState, Scene, SceneReply, Solutions } from './scene.js';
 import { SCENES } from './scenes.js';
 
@@ -90,29 +90,21 @@ export class Game {
     };
   }
 
-  /**
-   * The board and caption for a puzzle that shows only one execution. `puzzle.alone` must be set.
-   */
-  singleBoard(play: PuzzleState): SingleBoard {
-    const board = this.board(play);
-    return { board, caption: this.puzzle.alone!, outcome: undefined, ...outcomeOf(play, board) };
-  }
-
   /** The previous and the current execution, or the chain's two ends once the proof is complete. */
   pair(play: PuzzleState): BoardPair {
-    const { model, start, draw, isWholeChain } = this.puzzle;
+    const { model, start, draw, isWholeChain, alone } = this.puzzle;
     const { run, comparison, isDone, moves } = play;
     if (isDone && isWholeChain) return contradictionPair(model, start, run, moves.length);
     const previous = comparison.first.execution;
     const after = this.board(play);
     const before = { ...chainBoard(model, previous, run), marks: after.marks };
     const pair = pairOf({ ...before, ...draw?.(previous, model) }, after);
-    const { outcome, caption = pair.captions[1] } = outcomeOf(play, after) ?? {};
+    const { outcome, caption = alone ?? pair.captions[1] } = outcomeOf(play, after) ?? {};
     const isUnmoved = previous === run;
     const name = isUnmoved ? 'Starting execution' : 'Previous execution';
     const captions = [
       this.puzzle.isFree ? name : `${name}: decides 0 ${this.#whyZero(previous)}`,
-      isUnmoved ? 'Make your move here' : caption,
+      isUnmoved && !alone ? 'Make your move here' : caption,
     ] as const;
     return { ...pair, captions, outcome };
   }
@@ -176,7 +168,7 @@ export class Game {
 function outcomeOf(
   { isBroken }: PuzzleState,
   { decisions, comparison }: Board,
-): Omit<SingleBoard, 'board'> | undefined {
+): { readonly outcome: BoardPair['outcome']; readonly caption: string } | undefined {
   if (isBroken) return { outcome: 'mistake', caption: 'Current execution: there is no witness' };
   const decided = new Set(decisions.filter((_, p) => !comparison.second.crashOf(p)));
   if (decided.size < 2) return undefined;

@@ -17,13 +17,6 @@ export interface BoardPair {
   readonly between: ViewsTable | { readonly links: number };
 }
 
-/** The only execution of a scene that compares nothing. */
-export interface SingleBoard {
-  readonly board: Board;
-  readonly caption: string;
-  readonly outcome: BoardOutcome;
-}
-
 /** A board next to the execution that it is compared with. */
 export function pairOf(before: Board, after: Board): BoardPair {
   return {

@@ -21,10 +21,14 @@ export interface ViewsRow {
 
 const MISSING = '–';
 
+/** Among digits, a dash would read as a minus sign. */
+const UNHEARD = '?';
+
 const KEYS = [
   `A view is a process’s own input and the inputs it received. ${MISSING} is a missing message.`,
   'Each box is a round-2 message from its column’s process. It lists the inputs that this sender ' +
-    `heard in round 1, starting with p0’s. ${MISSING} marks a missing input or message.`,
+    `heard in round 1, p0’s first. ${UNHEARD} is a missing input, ` +
+    `and ${MISSING} a missing message.`,
 ];
 
 const NAMED_KEY =
@@ -69,7 +73,9 @@ export function knownValues(before: Board, after: Board): ViewsTable {
 
 function detailedBoxes({ model }: Comparison, side: ComparedExecution, p: number): string[] {
   const state = (q: number, round: number): string =>
-    round === 0 ? String(side.execution.inputs[q]) : view(q, round).join('');
+    round === 0
+      ? String(side.execution.inputs[q])
+      : view(q, round).join('').replaceAll(MISSING, UNHEARD);
   const view = (to: number, round: number): string[] =>
     received(side, to, round, (q) => state(q, round - 1));
   return view(p, model.rounds);

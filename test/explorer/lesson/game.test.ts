@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { boardMessages, handleName, lineEnd } from '../../../src/draw/board/board.js';
+import { boardDiagram } from '../../../src/draw/board/board-diagram.js';
 import { BoardLayout } from '../../../src/draw/board/board-layout.js';
 import { distance } from '../../../src/draw/layout/plane.js';
 import { LessonProgress } from '../../../src/explorer/lesson/game.js';
@@ -69,6 +70,8 @@ function expectTrueOf(pair: BoardPair, words: string): void {
   const messages = boardMessages(board);
   expect([words, words.split(' ').length <= 27, disagreements(words)]).toEqual([words, true, []]);
   expect(words).not.toMatch(/undefined|NaN/);
+  const { rows } = boardDiagram(board, new BoardLayout(board.comparison.model, 900, 400));
+  expect(rows.flatMap(({ sign }) => sign ?? [])).toEqual([]);
   const equal = board.comparison.processes.filter((p) => lineEnd(board, p).sign === '=');
   const same = /^((?:p\d|, | and )+) ha(?:s an|ve) unchanged view/.exec(words);
   if (same) expect(named(same[1])).toEqual(equal);
@@ -204,7 +207,7 @@ test.each([
 
 test('breaking an algorithm is a win, and a move without a witness is a mistake', () => {
   const game = (puzzle: Puzzle) => new LessonProgress().game(puzzle);
-  expect(game(opening).singleBoard(played(opening, 'i1-i2-021')).outcome).toBe('win');
+  expect(game(opening).pair(played(opening, 'i1-i2-021')).outcome).toBe('win');
   expect(game(breakIt).pair(game(breakIt).solved()).outcome).toBe('win');
   expect(game(trick).pair(played(trick, '031')).outcome).toBe('mistake');
 });

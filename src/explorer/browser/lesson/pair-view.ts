@@ -31,19 +31,18 @@ export class PairView {
 
   /**
    * `onTouch` gets the name of the input, message or decision that was tapped in the current
-   * execution, or undefined for a miss.
+   * execution, or undefined for a miss. With `isAlone`, only the current execution is shown.
    */
-  constructor(onTouch: (handle: string | undefined) => void) {
+  constructor(onTouch: (handle: string | undefined) => void, { isAlone = false } = {}) {
     this.#before = new BoardView(onTouch);
     this.#after = new BoardView(onTouch, (layout) => this.#align(layout));
-    this.element = h(
-      'div',
-      { class: 'both' },
-      h('figure', { class: 'previous' }, this.#captions[0], this.#before.element),
-      this.#between,
-      h('figure', { class: 'current' }, this.#captions[1], this.#after.element),
-    );
-    this.legend = h('div', { class: 'keys' }, this.#compare, this.#key, this.#after.legend);
+    const previous = h('figure', { class: 'previous' }, this.#captions[0], this.#before.element);
+    const current = h('figure', { class: 'current' }, this.#captions[1], this.#after.element);
+    this.element = isAlone
+      ? h('div', { class: 'both lone' }, current)
+      : h('div', { class: 'both' }, previous, this.#between, current);
+    const viewKeys = isAlone ? [] : [this.#compare, this.#key];
+    this.legend = h('div', { class: 'keys' }, viewKeys, this.#after.legend);
     this.#showDetails(showsDetails);
   }
 
@@ -61,8 +60,8 @@ export class PairView {
     set(this.element, 'data-large', !isEnd && rounds > 1 && n > 3);
     set(this.element, 'data-playable', after.handles && (rounds > 1 ? 'crowded' : true));
     this.element.style.setProperty('--n', String(n));
-    this.#after.show({ ...after, omitsSigns: true }, motion);
-    this.#before.show({ ...before, omitsSigns: true });
+    this.#after.show(after, motion);
+    this.#before.show(before);
   }
 
   #showDetails(isShown: boolean): void {

@@ -5,7 +5,6 @@ import type { BoardView } from '../board-view.js';
 import { textButton } from '../controls.js';
 import { set } from '../dom.js';
 import { PairView } from './pair-view.js';
-import { SingleBoardView } from './single-board-view.js';
 import type { LessonStage, SceneView } from './stage.js';
 import { TrailView } from './trail-view.js';
 
@@ -18,7 +17,7 @@ const STEP_DELAY_MS = 1000;
  * the saved actions restores the scene.
  */
 export class PuzzleView implements SceneView {
-  readonly #boards: SingleBoardView | PairView;
+  readonly #boards: PairView;
   readonly #trail: TrailView | undefined;
   readonly #undo = textButton('Undo', () => this.undo());
   readonly #help = textButton('', () => this.showMe());
@@ -34,7 +33,7 @@ export class PuzzleView implements SceneView {
   ) {
     const onTouch = (name: string | undefined): void =>
       name ? this.#act(name) : this.#draw(this.#play, 'pulse');
-    this.#boards = game.puzzle.alone ? new SingleBoardView(onTouch) : new PairView(onTouch);
+    this.#boards = new PairView(onTouch, { isAlone: game.puzzle.alone !== undefined });
     this.#trail = game.puzzle.goal && new TrailView(game.puzzle.model);
     const trail = this.#trail ? [this.#trail.element] : [];
     this.content = [this.#boards.element, this.#boards.legend, ...trail];
@@ -89,8 +88,6 @@ export class PuzzleView implements SceneView {
   #draw(play: PuzzleState, motion: Parameters<BoardView['show']>[1]): void {
     set(this.#boards.element, 'aria-busy', false);
     this.#trail?.show(ownTrail(this.game.puzzle, play));
-    if (this.#boards instanceof SingleBoardView)
-      this.#boards.show(this.game.singleBoard(play), motion);
-    else this.#boards.show(this.game.pair(play), motion);
+    this.#boards.show(this.game.pair(play), motion);
   }
 }

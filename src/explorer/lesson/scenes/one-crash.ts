@@ -5,14 +5,7 @@ import { ownChain } from '../own-chain.js';
 import type { Puzzle, PuzzleState, Walkthrough } from '../scene.js';
 import { describeSpread, stillZero } from '../step-sentences.js';
 
-/*
- * Scenes showing that one round cannot tolerate one crash. In a puzzle, the reader changes an
- * execution (`run`) by tapping its `handles`: inputs, messages or decisions. `reply` answers each
- * move, and ends the scene by returning `done`. `hint` suggests the next move.
- *
- * Each move needs a witness unless the puzzle `isFree`. A move without one sets `isBroken`, and
- * counts in `mistakes` instead of `moves`. See `../scene.ts` for the other fields.
- */
+/* Scenes showing that one round cannot tolerate one crash. `../scene.ts` explains the fields. */
 
 const model = { n: 3, f: 1, rounds: 1 };
 /** The inputs stay mixed when p0's input changes, so validity never forces the decision. */
