@@ -28,7 +28,10 @@ export function arrange(shown: Diagram, { width, height }: Room): PairArrangemen
     { ...METRICS.full, tail: 28 },
   ];
   const qualityOf = (room: Room): number => {
-    const { row, roundMin } = stretched(diagram, base, room, { ...LIMITS, column: [0, width] });
+    const { row, roundMin } = stretched(diagram, base, room, {
+      row: [0, height],
+      column: [0, width],
+    });
     return Math.min(GOOD.scale, row / GOOD.row, roundMin / GOOD.column);
   };
   const beside = { width: (width - GAP) / 2, height: height - CAPTION };

@@ -44,9 +44,12 @@ async function firstPicture(): Promise<number> {
 /** Milliseconds for each of so many steps, until the pictures are laid out again. */
 async function walk(steps: number): Promise<number[]> {
   const times: number[] = [];
+  const keys = ['ArrowUp', 'ArrowRight', 'ArrowDown', '.'];
   for (let i = 0; i < steps; i++) {
     const start = performance.now();
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+    document.body.dispatchEvent(
+      new KeyboardEvent('keydown', { key: keys[i % keys.length]!, bubbles: true }),
+    );
     (document.querySelector('.drawing svg') as SVGGraphicsElement).getBBox();
     times.push(performance.now() - start);
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
@@ -134,7 +137,7 @@ const folder = mkdtempSync(join(tmpdir(), 'sameview-bench-'));
 try {
   console.log(`load of the machine: ${loadavg()[0]?.toFixed(1)}\n`);
   console.log(`| ${COLUMNS.join(' | ')} |\n|${'---|'.repeat(COLUMNS.length)}`);
-  for (const n of [4, 5, 8, 30, 100]) console.log(await measure(browser, n, folder));
+  for (const n of [4, 10, 100]) console.log(await measure(browser, n, folder));
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true });

@@ -83,7 +83,7 @@ export class ChainPage implements Mode, ChainContext {
       this.go({ level }, how),
     );
     this.#bar = new PositionBar(this.#track(), this.#goToLink, this.#navigator.buttons);
-    this.#reason = new ReasonPanel(this.names, (process) => this.go({ process, tab: 'process' }));
+    this.#reason = new ReasonPanel(this.names, this.go);
     this.#panels = this.#availablePanels();
     fill(
       this.#menu,

@@ -5,7 +5,7 @@ import { currentFragment, modeOf } from '../url-fragment.js';
 import { AddressBar } from './address-bar.js';
 import { ChainPage } from './chain-page.js';
 import { EditPage } from './edit-page.js';
-import { LessonPage } from './lesson/lesson-page.js';
+import { LessonPage, stored } from './lesson/lesson-page.js';
 import { hasEditor, type Mode, modeLink, openPage } from './page-frame.js';
 import { pickedSubject, textbookSubject } from './size-picker.js';
 import { serve } from './verdict-line.js';
@@ -66,9 +66,11 @@ function modesOf(subject: ChainSubject, addressBar: AddressBar): Record<string, 
 
 /** The lesson's bonus levels are the explorer for a larger model, under the lesson's address. */
 function bonusPage(name: string, f: number, addressBar: AddressBar): Mode {
+  // Earlier releases kept the position with the lesson's progress.
+  const saved = new URLSearchParams(`${addressBar.read()}&${stored()}`).get(name);
   const within = (hash: string): string => `#lesson=${name}&${hash.slice(1)}`;
   return new ChainPage(textbookSubject(f + 2, f), {
-    read: () => addressBar.read(),
+    read: () => addressBar.read() + (saved ? `&level=${saved}` : ''),
     write: (hash) => addressBar.write(within(hash)),
     push: (hash) => addressBar.push(within(hash)),
   });

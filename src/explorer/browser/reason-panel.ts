@@ -1,3 +1,4 @@
+import type { ProofLevel } from '../../lower-bound/levels/level.js';
 import { crashPerRound, levelPlan } from '../../lower-bound/levels/level-words.js';
 import { changeSentences, propagationSentences } from '../../lower-bound/link/reason-sentences.js';
 import { whyWitnessIn } from '../../lower-bound/problem/deadline-witness.js';
@@ -12,7 +13,7 @@ import { endText } from '../views/spread.js';
 import { sidePane, textButton } from './controls.js';
 import { type Child, fill, h, label } from './dom.js';
 import { KeyedList } from './keyed-list.js';
-import type { ShownLink } from './panel.js';
+import type { ChainContext, ShownLink } from './panel.js';
 import { explained } from './views/glossary-panel.js';
 
 /** The maximum group size at which each process gets its own button. */
@@ -32,13 +33,25 @@ export class ReasonPanel {
 
   constructor(
     readonly names: Names,
-    readonly onChoose: (process: number) => void,
+    readonly go: ChainContext['go'],
   ) {}
 
   show(link: ShownLink): void {
     const { level, names, fault } = link;
     if (level.isLink) this.#showLink(link);
     else fill(this.#body, fault ? faultText(fault) : sections(levelReasons(level, link, names)));
+    if (!fault && crashPerRound(level.deepest, names))
+      this.#body.append(textButton('Try one more round', () => this.#showLeak(level)));
+    if (level.isLink) this.#body.append(this.#list);
+  }
+
+  /** Opens a last-round link that has all its crashes on both sides, and adds a round to it. */
+  #showLeak({ deepest }: ProofLevel): void {
+    const link = deepest.parent!.ownLinks.find(
+      (it) => it.first.crashes.length === it.last.crashes.length,
+    );
+    this.go({ level: link ?? deepest, tab: 'who-knows' });
+    document.querySelector('.spread:last-child')?.scrollIntoView({ block: 'center' });
   }
 
   #showLink(link: ShownLink): void {
@@ -55,7 +68,6 @@ export class ReasonPanel {
       sections({
         Purpose: level.parent && levelPlan(level.parent, names) && purposeOf(level, names),
       }),
-      this.#list,
       fault ? undefined : sections({ [LIMIT_HEADING]: crashPerRound(level, names) }),
     );
   }
@@ -71,7 +83,7 @@ export class ReasonPanel {
   #button(process: number, isPressed: boolean): HTMLElement {
     const name = processName(this.names, process);
     const state = { title: `Show ${name}’s view`, 'aria-pressed': String(isPressed) };
-    return textButton(label(name), () => this.onChoose(process), {
+    return textButton(label(name), () => this.go({ process, tab: 'process' }), {
       class: 'process',
       ...state,
     });

@@ -10,12 +10,21 @@ import { type Names, processName } from '../../text/names.js';
 /** What a ≈ claims, and how its parts prove that. */
 export function claimAndProof(level: ProofLevel, names: Names): Readonly<Record<string, string>> {
   const theorem = level.parent ? undefined : theoremText(level, names);
+  const plan = levelPlan(level, names);
   const parts = `Each of these ${grouped(level.size)} parts preserves the decision.`;
   return {
-    [theorem ? 'Goal' : 'Claim']:
+    [theorem ? 'Goal' : plan ? claimName(level) : 'Claim']:
       theorem ?? `The decision stays the same ${claimedChange(level, names)}.`,
-    Proof: levelPlan(level, names) ?? parts,
+    Proof: plan ?? parts,
   };
+}
+
+/** The place of a textbook claim in the induction. */
+function claimName({ claim, chain }: ProofLevel): string {
+  if ('to' in claim) return `Induction step from k=${claim.round + 1}`;
+  if (!('round' in claim))
+    return claim.kind === 'input' ? 'Claim, using the lemma for k=1' : 'Claim';
+  return `Lemma for k=${claim.round}${claim.round === chain.model.rounds ? ' (base case)' : ''}`;
 }
 
 function claimedChange({ claim }: ProofLevel, names: Names): string {
@@ -40,7 +49,6 @@ export function levelReasons(
   const { rounds } = level.chain.model;
   const cost = crashPerRound(level.deepest, names);
   return {
-    'How to read this': level.parent ? undefined : READING,
     'Why not one link?': obstacle(ends.comparison, ends.reason, names),
     'The lemma': cost && lemma(rounds),
     [LIMIT_HEADING]: cost,
@@ -49,16 +57,12 @@ export function levelReasons(
 
 export const LIMIT_HEADING = 'Why f+1 rounds break the proof';
 
-const READING =
-  'Two executions form a link (~) if a process that ' +
-  'is correct in both has the same view in both. ' +
-  'This witness decides the same value, and the others must agree. A ≈ is a chain of links.';
-
 function lemma(rounds: number): string {
   return (
     'If at most k−1 processes crash, and they are silent from round k on, then any other process ' +
     'can be silenced from round k without changing the decision. The proof is by induction from ' +
-    `the last round, k=${rounds}, down to k=1.`
+    `the last round, k=${rounds}, down to k=1. With n ≥ f+2, two processes remain at the end: ` +
+    'one that notices, and a witness.'
   );
 }
 

@@ -1,7 +1,6 @@
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Execution, Model } from '../../kernel/index.js';
 import { count, plural } from '../../text/count.js';
-import { list } from '../../text/list.js';
 import { type Names, processName, valueName } from '../../text/names.js';
 import { titleIn } from '../chain/derivation.js';
 import { messagesName, oppositeTitle, silenceTitle } from '../chain/step-titles.js';
@@ -128,11 +127,13 @@ export function crashPerRound(link: ProofLevel, names: Names): string | undefine
   );
   const isOnePerRound = silencings.every(({ round }, i) => round === i + 1);
   if (rounds === 0 || silencings.length !== rounds || !isOnePerRound) return undefined;
-  const all = silencings.map((it) => `${processName(names, it.process)} for round ${it.round}`);
-  const examples = rounds > 4 ? `${all[0]}, ${all[1]}, and so on` : list(all);
+  const all = silencings.map((it) => `${processName(names, it.process)} from round ${it.round}`);
+  const examples = rounds > 4 ? `${all[0]}, then ${all[1]}, and so on` : all.join(', then ');
   return (
-    `Each round takes one crash (here ${examples}), because whoever knows of a change before ` +
-    `that round must be silenced. With ${f + 1} rounds, this would take ${f + 1} crashes in one ` +
+    'Each round takes one crash, because whoever ' +
+    'knows of a change must be silenced before it can ' +
+    `tell the others: first ${examples}. With ${f + 1} ` +
+    `rounds, this would take ${f + 1} crashes in one ` +
     `execution, but only ${f} ${plural(f, 'is', 'are')} allowed.`
   );
 }

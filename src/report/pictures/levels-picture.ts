@@ -61,7 +61,8 @@ export function theoremText(whole: ProofLevel, names: Names): string | undefined
   return (
     forced &&
     `${supposition(whole.chain.model)} Validity forces the decision ${forced[0]} in the first ` +
-      `execution and ${forced[1]} in the last, but ≈ preserves the decision: a contradiction.`
+      `execution and ${forced[1]} in the last. But a chain (≈) of indistinguishable executions ` +
+      'makes them decide the same value, which is a contradiction.'
   );
 }
 

@@ -76,33 +76,17 @@ test('the overview of the reader’s chain grows when the reader adds a link', a
   await expect.poll(() => visit.count('.trail [role=img]')).toBe(4);
 });
 
-test('nested sub-proofs open with the keyboard, and stay open after a reload', async () => {
-  const visit = await chromium.visit(await lesson('#lesson=crashes-3'));
-  const signs = () => visit.page.locator('.sub-proofs strong').allTextContents();
-  await visit.sees('1,805 links');
-  await visit.press('Tab', 'Tab', 'Tab', 'Tab', 'Enter');
-  expect(await signs()).toEqual(['≈', '~', '≈']);
-  await visit.press('Enter', 'Enter', 'Enter', 'Enter', 'Enter', 'Enter');
-  expect(await visit.text('[aria-current]:focus')).toContain('drop p3→p2 in round 3');
-  expect(await visit.count('[data-verdict=witness]')).toBe(1);
-  visit.requests.length = 0;
-  await visit.page.reload();
-  await visit.click('silence p4 from round 2');
-  await visit.press('u');
-  expect(await visit.text('.sentence')).toMatch(/^p4 would report this change/);
-});
-
 test('a standalone lesson’s last screen has no external hyperlinks or shell commands', async () => {
   const visit = await chromium.visit(await lesson('#lesson=end'));
   await visit.sees('Next steps');
   expect(await visit.count('.lesson a:not([href^="#"])')).toBe(0);
   expect(await visit.text('.lesson')).not.toContain('npx');
   await visit.click('Open the full proof', 'link');
-  expect(await visit.title()).toBe('Link 1');
+  expect(await visit.title()).toBe('α0 ≈ α4');
 });
 
 test('explore opens its page on the lesson only if it was run without arguments', async () => {
-  expect(await (await chromium.visit(await lesson(''))).title()).toBe('Link 1');
+  expect(await (await chromium.visit(await lesson(''))).title()).toBe('α0 ≈ α4');
   await (await chromium.visit(await chromium.write('explore -o -'))).sees('1. How many rounds');
 });
 
@@ -126,7 +110,7 @@ test('a presentation remote’s PageDown key advances the lesson in presenter mo
   expect(new URL(visit.page.url()).hash).toBe('#lesson=witness&present');
   await visit.press('Escape');
   await visit.click('Full proof', 'link');
-  expect(await visit.title()).toBe('Link 1');
+  expect(await visit.title()).toBe('α0 ≈ α4');
 });
 
 test('old URLs of the tour and the exercises redirect to their replacements', async () => {
@@ -163,8 +147,8 @@ test.each([
     }
     for (const [place, selector] of [
       ['generals', '.both'],
-      ['crashes-3', '.collapsed'],
-      ['crashes-4&trick=&crashes-4=1-0-1-0-1-0-1-0-0', '.both[data-large]'],
+      ['crashes-3', '.sub-proofs'],
+      ['crashes-4&trick=&crashes-4=1-0-1-0-1-0-1-0-0', '.relation.similar'],
       ['contradiction&trick=&contradiction=15-done', '.contradiction'],
     ] as const) {
       await visit.page.goto(visit.page.url().replace(/#.*/, `#lesson=${place}`));
@@ -181,7 +165,7 @@ test('the chosen theme is kept when going from the lesson to the proof', async (
   await visit.title();
   expect(await visit.count('html[data-theme=light]')).toBe(1);
   await visit.click('Colours: Light');
-  expect(await visit.count('[title="Colours: Dark"]')).toBe(2);
+  expect(await visit.count('[title="Colours: Dark"]')).toBe(1);
 });
 
 test('a proof that is still playing does not change the URL of the lesson', async () => {

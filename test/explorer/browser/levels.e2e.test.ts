@@ -12,7 +12,7 @@ const SOURCES = {
   'a generated chain': async () => '',
   'a chain file': async (size: string) => (await sameview(`generate ${size}`)).stdout,
   'a proof': async (size: string) => (await sameview(`generate ${size} --format proof`)).stdout,
-  'a sketch': async () => 'α^0 ≈ α^n\n',
+  'a sketch': async () => 'sameview/chain 3\nα^0 ≈ α^n\n',
 };
 
 async function explore(source: string, size: string) {
@@ -41,6 +41,8 @@ test.each(Object.keys(SOURCES))(
       'drop p3→p2 in round 2',
     ]);
     expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 41', '~p0']);
+    await visit.click('one more round');
+    expect(await visit.text('.spread:last-child')).toContain('p2 learns it from p0');
   },
 );
 
@@ -80,7 +82,9 @@ test('a phone steps over, into and out by touch, and keeps the path in view', as
 });
 
 test('a part with an invalid link claims nothing', async () => {
-  const visit = await chromium.explore('- -n 3 -f 1', { stdin: '000\n~ 000 p0@1-p2\n~ 111\n' });
+  const visit = await chromium.explore('- -n 3 -f 1', {
+    stdin: 'sameview/chain 1\n000\n~ 000 p0@1-p2\n~ 111\n',
+  });
   await visit.press('t');
   expect(await visit.text('.gist')).toContain('link 2 is invalid');
   expect(await visit.text('main')).not.toContain('contradiction');

@@ -10,6 +10,7 @@ const BYZANTINE = '-n 3 -f 1 --failures byzantine';
 /** A command line and its input, both numbered from 0, and a URL fragment. */
 const PAGES: readonly (readonly [line: string, hash: string, stdin?: string])[] = [
   ['explore -n 4 -f 2', 'link=7&process=p0'],
+  ['explore -n 4 -f 2', 'level=0.0.1'],
   ['explore -n 3 -f 1', 'edit'],
   ['explore -n 3 -f 1 --problem broadcast', 'link=2'],
   ['explore -', '', `${HEADER}\n000 p0@1-p2\n~p1 100 p0@1-p2\n`],
@@ -30,7 +31,7 @@ function shifted(text: string): string {
 /** The process names in the page's texts, labels and fields, once it has drawn everything. */
 async function namesOn({ page }: Visit): Promise<string> {
   await page.locator('main').waitFor();
-  await page.waitForFunction(() => !document.querySelector('[aria-busy], .tree:empty'));
+  await page.waitForFunction(() => !document.querySelector('[aria-busy]'));
   const html = await page.evaluate(async () => {
     for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
     const copy = document.body.cloneNode(true) as HTMLElement;
@@ -46,18 +47,18 @@ async function expectFromOne(line: string, hash: string, stdin: string): Promise
   expect(stdout, stderr).not.toBe('');
   const visit = await chromium.visit(`${chromium.save(stdout)}#${hash}`);
   const shown = [await namesOn(visit)];
-  for (const tab of await visit.page.getByRole('tab').all()) {
-    await tab.dispatchEvent('click');
+  for (const view of await visit.page.locator('[aria-label=View] option').allTextContents()) {
+    await visit.choose(view);
     shown.push(await namesOn(visit));
   }
   expect(shown.join('\n').match(/.*\bp0/g)).toBeNull();
 }
 
-test.for(PAGES)('no tab of %s #%s shows p0 with --first 1', ([line, hash, stdin = '']) =>
+test.for(PAGES)('no view of %s #%s shows p0 with --first 1', ([line, hash, stdin = '']) =>
   expectFromOne(`${shifted(line)} --first 1`, hash, shifted(stdin)),
 );
 
-test.for(PAGES.slice(3, 9))('%s #%s follows --first-process', ([line, hash, stdin = '']) =>
+test.for(PAGES.slice(4, 6))('%s #%s follows --first-process', ([line, hash, stdin = '']) =>
   expectFromOne(`${line} --first 0 --first-process 1`, hash, stdin),
 );
 

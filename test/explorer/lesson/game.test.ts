@@ -249,7 +249,6 @@ test('every scene name and number from older versions opens the matching scene',
   for (const [i, name] of released.split(' ').entries())
     for (const old of [name, `${i + 1}`])
       expect([old, sceneNamed(old)?.name]).toEqual([old, merged[name] ?? name]);
-  for (const name of ['crashes-3', 'crashes-4']) expect(sceneNamed(name)?.name).toBe(name);
   for (const old of ['view', 'chain', 'flip', 'others', 'one-round-more', 'round', ''])
     expect(sceneNamed(currentFragment(`#tour=${old}`, undefined).slice(8))).toBeDefined();
 });

@@ -5,7 +5,7 @@ import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../../lower-bound/failures/omissions.js';
 import type { ProofLevel } from '../../../lower-bound/levels/level.js';
 import { failureCount, levelAction, levelTitle } from '../../../lower-bound/levels/level-words.js';
-import { grouped } from '../../../text/count.js';
+import { grouped, plural } from '../../../text/count.js';
 import { processNames } from '../../../text/list.js';
 import type { Names } from '../../../text/names.js';
 import type { HistoryMode } from '../address-bar.js';
@@ -19,7 +19,14 @@ const PATH_END = 10;
 /** The number of parts that are listed on each side of the marked one. */
 const NEARBY = 12;
 
-const HINT = 'Select a part to open it. Into (↓) opens the outlined part.';
+const HINTS = [
+  'Two executions form a link (~) if a process that ' +
+    'is correct in both has the same view in both. ' +
+    'This witness decides the same value, and the others must agree. A ≈ is a chain of links.',
+  'Select any part to open it. Into (↓) opens the outlined one, which shows the recursion best.',
+  'In the notation, p1@2 crashes in round 2 and sends nothing, p1@2:p2 reaches only p2, and ' +
+    'p1@2-p2 reaches all but p2.',
+];
 
 /**
  * Moves through a proof as a debugger moves through a program. It shows the path from the theorem,
@@ -31,7 +38,13 @@ export class LevelNavigator {
   readonly path = sidePane(
     'left',
     'Path',
-    h('div', {}, this.#budget, this.#levels, h('p', { class: 'budget minor' }, HINT)),
+    h(
+      'div',
+      {},
+      this.#budget,
+      this.#levels,
+      HINTS.map((it) => h('p', { class: 'budget minor' }, it)),
+    ),
   );
   readonly parts = h('ol', { class: 'sub-proofs' });
   readonly #moves = [
@@ -100,16 +113,17 @@ export class LevelNavigator {
           ]
         : lines(path);
     fill(this.#levels, each('li', shown));
-    const used = Math.max(faultyIn(first).size, faultyIn(last).size);
-    fill(this.#budget, `Faulty processes here: ${used} of at most ${chain.model.f}`);
+    const used = [...new Set([first, last].map((it) => faultyIn(it).size))].join(' → ');
+    fill(this.#budget, `Faulty here: ${used} of at most ${chain.model.f}`);
     set(this.#budget, 'hidden', !failuresOf(chain.model).blamesProcesses);
   }
 
   #line(level: ProofLevel): HTMLElement {
     const { spent, first, last } = level;
-    const verb = first.omissions || last.omissions ? 'faulty' : 'crash';
-    const cost =
-      spent.length > 0 ? `+${spent.length} ${verb}: ${processNames(spent, this.names)}` : '';
+    const noun =
+      first.omissions || last.omissions ? 'faulty' : plural(spent.length, 'crash', 'crashes');
+    const change = level.claim.kind === 'restore' ? 'frees' : `+${spent.length}`;
+    const cost = spent.length > 0 ? `${change} ${noun}: ${processNames(spent, this.names)}` : '';
     const note = this.isBroken(level) ? 'invalid' : cost;
     const content = [
       h('span', {}, label(levelTitle(level, this.names))),

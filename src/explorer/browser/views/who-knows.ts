@@ -83,6 +83,7 @@ export class WhoKnows implements Panel {
     const { comparison, leak, names } = this.#shown;
     this.#round.value = String(step);
     this.#when.value = step === 0 ? 'At the start' : `After round ${step}`;
+    if (step > comparison.model.rounds) this.#when.value += ', if there were one';
     set(this.#round, 'aria-valuetext', this.#when.value);
     if (step >= this.#last) this.#player.stop();
     const round = step === this.#last ? Number.POSITIVE_INFINITY : step;
@@ -95,7 +96,7 @@ const LEAD = 'Something changes. Which processes notice, and how does the news s
 
 const LEAKS: Readonly<Record<Leak['kind'], string>> = {
   unhidden: 'It leaks if no other process is silent',
-  longer: 'It leaks if there is one more round',
+  longer: 'It leaks if there is one more round, unless one more process fails',
 };
 
 /** Two rounds are drawn: the round of the change and the next one. */
