@@ -1,4 +1,12 @@
-import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  indentWithTab,
+  isolateHistory,
+  redo,
+  undo,
+} from '@codemirror/commands';
 import {
   bracketMatching,
   HighlightStyle,
@@ -6,7 +14,13 @@ import {
   syntaxHighlighting,
 } from '@codemirror/language';
 import { type Diagnostic as Mark, setDiagnostics } from '@codemirror/lint';
-import { Compartment, EditorState, type Extension, type Text } from '@codemirror/state';
+import {
+  Compartment,
+  EditorState,
+  type Extension,
+  type Text,
+  Transaction,
+} from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { indentedWrapping } from './wrapping.js';
@@ -16,6 +30,8 @@ export interface ErrorMark {
   readonly line: number;
   readonly column: number;
   readonly message: string;
+  /** How to fix the error. */
+  readonly hint?: string | undefined;
 }
 
 /** An undo history that the editor's owner keeps. */
@@ -33,6 +49,9 @@ export class Editor {
   readonly #language = new Compartment();
   readonly #label = new Compartment();
   readonly #view: EditorView;
+  readonly history: UndoHistory;
+  /** Called after the text has changed or the cursor has moved, for whatever reason. */
+  onUpdate: (() => void) | undefined;
   #isProgrammaticEdit = false;
 
   /**
@@ -40,10 +59,11 @@ export class Editor {
    * the language for a file name. Without `undoHistory`, the editor keeps its own.
    */
   constructor(
-    readonly changed: (text: string) => void,
+    readonly changed: (text: string, isTyped: boolean) => void,
     readonly languageOf: (name: string) => Extension,
     undoHistory?: UndoHistory,
   ) {
+    this.history = undoHistory ?? { undo: () => undo(this.#view), redo: () => redo(this.#view) };
     this.element.className = 'editor';
     const root = this.element.attachShadow({ mode: 'open' });
     const state = EditorState.create({
@@ -59,16 +79,42 @@ export class Editor {
         appearance,
         this.#language.of([]),
         this.#label.of([]),
-        EditorView.updateListener.of(({ docChanged }) => {
-          if (docChanged && !this.#isProgrammaticEdit) this.changed(this.text);
+        EditorView.updateListener.of(({ docChanged, selectionSet, transactions }) => {
+          const isTyped = !transactions.some((it) => it.annotation(isolateHistory));
+          if (docChanged && !this.#isProgrammaticEdit) this.changed(this.text, isTyped);
+          if (docChanged || selectionSet) this.onUpdate?.();
         }),
       ],
     });
     this.#view = new EditorView({ state, parent: root, root });
+    // An error message below a short editor would otherwise cover the line that it is about.
+    new ResizeObserver(() => this.#view.dispatch({ scrollIntoView: true })).observe(this.element);
   }
 
   get text(): string {
     return this.#view.state.doc.toString();
+  }
+
+  /** The line that the cursor is on, counted from 1. */
+  get line(): number {
+    const { doc, selection } = this.#view.state;
+    return doc.lineAt(selection.main.head).number;
+  }
+
+  /**
+   * Edits a line for the user, as one undo step, and puts the cursor after it. The editor does not
+   * take the focus, which would open a phone's keyboard. An empty result removes the line.
+   */
+  rewrite(line: number, edit: (text: string) => string): void {
+    const { from: start, to, text } = this.#view.state.doc.line(line);
+    const insert = edit(text);
+    const from = insert === '' ? Math.max(0, start - 1) : start;
+    this.#view.dispatch({
+      changes: { from, to, insert },
+      selection: { anchor: from + insert.length },
+      scrollIntoView: true,
+      annotations: isolateHistory.of('full'),
+    });
   }
 
   /** Replaces the text. The extension of `name` selects the language. */
@@ -77,6 +123,7 @@ export class Editor {
     this.#view.dispatch({
       changes: { from: 0, to: this.#view.state.doc.length, insert: text },
       selection: { anchor: 0 },
+      annotations: Transaction.addToHistory.of(false),
       scrollIntoView: true,
       effects: [
         this.#language.reconfigure(this.languageOf(name)),
@@ -128,24 +175,21 @@ export class Editor {
 }
 
 function undoKeys(undoHistory: UndoHistory): Extension {
-  const undo = (): boolean => {
-    undoHistory.undo();
+  const command = (direction: keyof UndoHistory) => (): boolean => {
+    undoHistory[direction]();
     return true;
   };
-  const redo = (): boolean => {
-    undoHistory.redo();
-    return true;
-  };
+  const [back, forward] = [command('undo'), command('redo')];
   return [
     keymap.of([
-      { key: 'Mod-z', run: undo },
-      { key: 'Mod-y', run: redo },
-      { key: 'Mod-Shift-z', run: redo },
+      { key: 'Mod-z', run: back },
+      { key: 'Mod-y', run: forward },
+      { key: 'Mod-Shift-z', run: forward },
     ]),
     // The browser's own menus send these events.
     EditorView.domEventHandlers({
       beforeinput: ({ inputType }) =>
-        (inputType === 'historyUndo' && undo()) || (inputType === 'historyRedo' && redo()),
+        (inputType === 'historyUndo' && back()) || (inputType === 'historyRedo' && forward()),
     }),
   ];
 }

@@ -1,6 +1,8 @@
 import { StreamLanguage } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
+import { hoverTooltip } from '@codemirror/view';
 import { FAILURE_SIGN } from '../lower-bound/failures/omissions.js';
+import { notationWords } from './notation-words.js';
 
 /** The token patterns for sameview's text formats, tried in order. */
 const TOKENS: readonly (readonly [RegExp, string])[] = [
@@ -24,7 +26,19 @@ const sameviewLanguage = StreamLanguage.define({
   languageData: { commentTokens: { line: '#' } },
 });
 
-/** Returns syntax highlighting for sameview's formats. Other files, such as logs, get none. */
+/** Highlighting and tooltips for sameview's formats. Other files, such as logs, get none. */
 export function languageOf(name: string): Extension {
-  return /\.(?:chain|proof|run|simplices|windows|json)$/.test(name) ? sameviewLanguage : [];
+  return /\.(?:chain|proof|run|simplices|windows|json)$/.test(name)
+    ? [sameviewLanguage, notationOnHover(name)]
+    : [];
+}
+
+function notationOnHover(name: string): Extension {
+  return hoverTooltip(({ state }, pos) => {
+    const { text, from } = state.doc.lineAt(pos);
+    const dom = document.createElement('div');
+    dom.className = 'cm-diagnostic';
+    dom.textContent = notationWords(name, text, pos - from) ?? '';
+    return dom.textContent ? { pos, create: () => ({ dom }) } : null;
+  });
 }

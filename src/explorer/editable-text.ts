@@ -1,22 +1,34 @@
 import { readableText } from '../input/bytes.js';
+import type { ChainDemands } from '../lower-bound/chain/demands.js';
 import { TextWriter } from '../lower-bound/chain/format/text-writer.js';
-import { embeddedChain } from './embedded-chain.js';
-import type { PageSubject } from './subject/subject.js';
+import { embeddedChain, rejectionOf } from './embedded-chain.js';
+import type { ChainSubject, PageSubject } from './subject/subject.js';
+
+/** What a command line says about how to read a chain. */
+export interface ChainOptions {
+  readonly demands?: ChainDemands;
+  readonly first?: number | undefined;
+}
+
+/** A chain file as its author wrote it. */
+export interface ChainSource extends ChainOptions {
+  readonly file: string;
+  readonly text: string;
+}
 
 /** The maximum number of executions that is practical to edit by hand. */
 const MAX_EXECUTIONS = 1000n;
 
-/** Whether a page's chain is short enough to edit. */
+/** Whether a page without a source holds its whole chain, and that is short enough to edit. */
 export function isEditable(subject: PageSubject): boolean {
-  if ('steps' in subject) return false;
+  if ('steps' in subject || rejectionOf(subject)) return false;
   if (subject.kind === 'given') return subject.total === subject.executions.length;
   const { first, last } = embeddedChain(subject);
   return last - first < MAX_EXECUTIONS;
 }
 
 /** A page's chain as file text, with names shortened to fit a narrow editor. */
-export function editableText(subject: PageSubject): string {
-  if ('steps' in subject) return '';
+export function editableText(subject: ChainSubject): string {
   const { model, first, last, at } = embeddedChain(subject);
   const writer = new TextWriter(subject.names?.first);
   writer.begin(model);

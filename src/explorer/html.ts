@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { properties } from '../draw/render/svg-style.js';
 import { visible } from '../text/escape.js';
-import { isEditable } from './editable-text.js';
+import { type ChainSource, isEditable } from './editable-text.js';
 import type { PageSubject } from './subject/subject.js';
 
 /** The page's built scripts and style sheet. */
@@ -34,11 +34,11 @@ interface EntryScript {
 export function explorerPage(
   subject: PageSubject | undefined,
   assets: PageAssets,
-  front?: EntryScript,
+  { front, source }: { front?: EntryScript; source?: ChainSource | undefined } = {},
 ): string {
   const own = subject ? escapedScript('steps' in subject ? assets.steps : assets.script) : '';
   const [script, deferredScript] = front ? [escapedScript(front.script), own] : [own, ''];
-  const editor = subject && isEditable(subject) ? escapedScript(assets.editor) : '';
+  const editor = source || (subject && isEditable(subject)) ? escapedScript(assets.editor) : '';
   const style = [colours(), assets.style.trim()].join('\n');
   const allowed = [
     `script-src ${hashesOf(script, editor, deferredScript)}`,
@@ -48,6 +48,7 @@ export function explorerPage(
     `<noscript>${WITHOUT_SCRIPTS}</noscript>`,
     ...inertElement('application/json', 'subject', subject && embedded(subject)),
     ...inertElement('application/json', 'front', front && embedded(front.data)),
+    ...inertElement('application/json', 'source', source && embedded(source)),
     ...inertElement('text/plain', 'editor', editor),
     ...inertElement('text/plain', 'worker', front && escapedScript(front.worker)),
     ...inertElement('text/plain', 'behind', deferredScript),

@@ -1,6 +1,6 @@
 import { unpackText } from '../editor/packed-text.js';
 import { menu, textButton, themeButton } from '../explorer/browser/controls.js';
-import { h, set } from '../explorer/browser/dom.js';
+import { fill, h, set } from '../explorer/browser/dom.js';
 import { embeddedText } from '../explorer/browser/embedded.js';
 import { commandsOf } from '../scenario/command-line.js';
 import type { PlaygroundData } from './html.js';
@@ -11,15 +11,15 @@ import {
   type Example,
   formatSession,
   isInLine,
-  isSameSession,
   mainFile,
   parseSession,
   type Session,
   withRenamed,
 } from './session.js';
+import { Documents } from './source/documents.js';
 import { textsOf } from './source/opened-files.js';
 import { SourcePanel } from './source/source-panel.js';
-import { type SessionStore, TabHistory } from './source/tab-history.js';
+import type { TabHistory } from './source/tab-history.js';
 import { EXAMPLES, TABS, type Tab, tabFor } from './tabs.js';
 
 /** Fills the page. The program and the examples are stored in separate, inert elements. */
@@ -38,28 +38,23 @@ const DELAY = { algorithm: 400, other: 150 };
 /** The parts of a tab, of which a phone shows one at a time. */
 const PANES = ['Input', 'Settings', 'Result'] as const;
 
-/** Even naming `localStorage` throws if the user has blocked it. */
-const STORE: SessionStore = {
-  getItem: (key) => localStorage.getItem(key),
-  setItem: (key, value) => localStorage.setItem(key, value),
-};
-
 /**
- * The page: tabs, each with a session (a command line and its files) and the program's output.
- * Every edit is recorded in the tab's history, and then `#show` updates the page from there.
+ * The page: tabs, each with documents (a command line and its files) and the program's output.
+ * Every edit is recorded in the document's history, and then `#show` updates the page.
  */
 class Playground {
   readonly #source = new SourcePanel({
     type: (session) => this.#onTyped(session),
-    change: (session) => this.#load(this.#tab, session),
+    change: (session) => this.#change(session),
     ask: (line) => {
-      this.#load(this.#tab, { line, files: {} });
+      this.#change({ line, files: {} });
       this.#showPane('Result');
     },
     undo: () => this.#undoOrRedo('undo'),
     redo: () => this.#undoOrRedo('redo'),
     open: (files) => void this.#open(files),
-    reset: () => this.#load(this.#tab, this.#startOf(this.#tab), 'The example'),
+    openChain: (text) => this.#load({ line: 'check mine.chain', files: { 'mine.chain': text } }),
+    discard: () => this.#discard(),
   });
   readonly #line = h('input', {
     class: 'line',
@@ -82,65 +77,80 @@ class Playground {
     { title: 'Step through this in the explorer' },
   );
   readonly #examples: ReadonlyMap<string, Example>;
-  readonly #histories: ReadonlyMap<Tab, TabHistory>;
+  readonly #documents: ReadonlyMap<Tab, Documents>;
+  readonly #documentMenu = h('span');
   readonly #options: OptionFields;
   readonly #runner: SessionRunner;
   readonly element: HTMLElement;
   #tab = TABS[0]!;
+  #shown: TabHistory | undefined;
 
   constructor({ examples, options }: PlaygroundData, python: PythonSupport | undefined) {
     this.#examples = new Map(examples.map((it) => [it.name, it]));
-    this.#histories = new Map(
-      TABS.map((tab) => [tab, new TabHistory(STORE, `sameview/${tab.id}`, this.#startOf(tab))]),
-    );
+    this.#documents = new Map(TABS.map((tab) => [tab, new Documents(tab, this.#startOf(tab))]));
     this.#options = new OptionFields(options, (line) => this.#onTyped({ ...this.#session, line }));
     this.#runner = new SessionRunner(
       python,
       (remarks) => this.#source.mark(remarks),
-      (session) => this.#load(tabFor(session), session, 'The algorithm'),
+      (session) => this.#load(session),
     );
+    this.#runner.explorer.onEdit = (text) => {
+      if (this.#source.editing.builder.element.hidden) this.#source.actions.openChain(text);
+      this.#showPane('Input');
+    };
     this.element = this.#build();
     this.#showPane('Input');
   }
 
-  /** Opens the tab that the URL names, or loads the session that it contains. */
+  /** Opens the document that the URL names, or loads the session that it contains. */
   follow(): void {
     const fragment = location.hash.slice(1);
-    const named = TABS.find(({ id }) => id === fragment);
-    const shared = named ? undefined : parseSession(fragment);
-    if (shared) this.#load(tabFor(shared), shared, 'The link');
-    else this.#show(named ?? TABS[0]!);
-    if (!shared && !named && fragment !== '')
-      this.#source.tell('The link is incomplete, so its content could not be loaded.');
+    const shared = parseSession(fragment);
+    if (shared) this.#load(shared);
+    else this.#select(fragment || TABS[0]!.id);
   }
 
-  /** Keeps this window in step with another one that has saved its work. */
+  /** Keeps this window in step with another one that has saved the same document. */
   catchUp(): void {
-    for (const [tab, versions] of this.#histories) {
-      if (!versions.catchUp() || tab !== this.#tab) continue;
-      this.#show(tab, DELAY.algorithm);
-      this.#source.tell('This tab was changed in another window. Undo takes that change back.');
-    }
+    if (!this.#history.catchUp()) return;
+    this.#show(this.#tab, DELAY.algorithm);
+    this.#source.tell('This document was changed in another window. Undo takes that change back.');
+  }
+
+  get #history(): TabHistory {
+    return this.#documents.get(this.#tab)!.history();
   }
 
   get #session(): Session {
-    return this.#histories.get(this.#tab)!.current;
+    return this.#history.current;
+  }
+
+  #select(id: string): void {
+    const owner = [...this.#documents.values()].find(({ ids }) => ids.includes(id));
+    if (owner) owner.id = id;
+    this.#show(owner?.tab ?? TABS[0]!);
+    if (!owner) this.#source.tell('The link is incomplete, or its document is in another browser.');
   }
 
   #build(): HTMLElement {
     const { status, result, explorer, saveFigure } = this.#runner;
     const prompt = h('span', { 'aria-hidden': 'true' }, 'sameview');
-    const command = h('div', { class: 'command' }, prompt, this.#line);
+    const command = h('div', { class: 'command row' }, prompt, this.#line);
     const settings = h('div', { class: 'settings' }, command, this.#options.element);
     const panes = h('span', { class: 'panes group' }, this.#paneButtons);
-    status.element.append(h('span', { class: 'actions' }, saveFigure, this.#explore), panes);
-    const answer = [settings, status.element, result.element];
+    status.element.append(h('span', { class: 'actions row' }, saveFigure, this.#explore), panes);
+    const answer = [settings, status.element, this.#source.editing.builder.element, result.element];
     return h(
       'div',
       { class: 'playground' },
       this.#header(),
       h('nav', { 'aria-label': 'What to try' }, this.#tabButtons, this.#tabMenu, this.#tools()),
-      h('main', {}, this.#source.element, h('div', { class: 'answer' }, answer)),
+      h(
+        'main',
+        { class: 'workbench' },
+        this.#source.element,
+        h('div', { class: 'answer' }, answer),
+      ),
       explorer.element,
     );
   }
@@ -149,7 +159,7 @@ class Playground {
   #header(): HTMLElement {
     return h(
       'header',
-      { class: 'own-header' },
+      { class: 'own-header row' },
       h('h1', {}, 'sameview'),
       h('p', {}, 'Checked as you type, and saved in your browser. Nothing is uploaded.'),
       textButton('Lesson', () => void this.#runner.explore(this.#session, [['lesson', '-o', '-']])),
@@ -159,13 +169,12 @@ class Playground {
 
   #tools(): HTMLElement {
     const offered = EXAMPLES.filter(({ example }) => this.#examples.has(example));
-    const choose = ({ example }: (typeof EXAMPLES)[number]): void => {
-      const session = this.#examples.get(example)!;
-      this.#load(tabFor(session), session, 'The example');
-    };
+    const choose = ({ example }: (typeof EXAMPLES)[number]): void =>
+      this.#load(this.#examples.get(example)!);
     return h(
       'span',
-      { class: 'tools' },
+      { class: 'tools row' },
+      this.#documentMenu,
       menu('Examples', 'Examples', offered, (it) => it.title, choose),
       textButton('Copy URL', () => void this.#share(), { title: 'Copy a link to your work' }),
     );
@@ -184,53 +193,67 @@ class Playground {
 
   /** Displays a tab's current session, and runs it after `delay` milliseconds. */
   #show(tab: Tab, delay = 0): void {
-    if (tab !== this.#tab) {
+    const documents = this.#documents.get(tab)!;
+    if (documents.history() !== this.#shown) {
+      this.#shown = documents.history();
+      this.#shown.catchUp();
       this.#runner.result.show(undefined);
       this.#source.mark([]);
       this.#showPane('Input');
     }
     this.#tab = tab;
     this.#tabMenu.selectedIndex = TABS.indexOf(tab);
-    if (location.hash !== `#${tab.id}`) history.replaceState(undefined, '', `#${tab.id}`);
+    const { fragment, ids, id, start } = documents;
+    if (location.hash !== `#${fragment}`) history.replaceState(undefined, '', `#${fragment}`);
+    const title = (it: string): string => `${it === id ? '✓ ' : ''}${documents.title(it)}`;
+    fill(
+      this.#documentMenu,
+      menu('Documents', 'Documents', ids, title, (it) => this.#select(it)),
+    );
+    set(this.#documentMenu, 'hidden', ids.length < 2);
     for (const [i, it] of this.#tabButtons.entries())
       set(it, 'aria-pressed', String(TABS[i] === tab));
     const { line } = this.#session;
     if (this.#line.value !== line) this.#line.value = line;
     this.#options.follow(line);
     set(this.#explore, 'hidden', exploreCommands(commandsOf(line)) === undefined);
-    this.#source.show(tab, this.#startOf(tab), this.#histories.get(tab)!);
+    this.#source.show(tab, start, this.#history);
     this.#runner.run(this.#session, delay);
   }
 
   #onTyped(session: Session): void {
-    this.#histories.get(this.#tab)!.change(session, Date.now());
+    this.#history.change(session, Date.now());
     this.#show(this.#tab, this.#tab.id === 'algorithm' ? DELAY.algorithm : DELAY.other);
   }
 
   #undoOrRedo(direction: 'undo' | 'redo'): void {
-    this.#histories.get(this.#tab)![direction]();
+    this.#history[direction]();
     this.#show(this.#tab, DELAY.other);
   }
 
-  /**
-   * Replaces a tab's session. If that overwrites the user's work, and there is an `originLabel`
-   * such as "The link", a notice says how to get the work back.
-   */
-  #load(tab: Tab, session: Session, originLabel?: string): void {
-    const versions = this.#histories.get(tab)!;
-    const losesWork = [session, this.#startOf(tab)].every(
-      (it) => !isSameSession(it, versions.current),
-    );
-    versions.change(session);
+  #change(session: Session): void {
+    this.#history.change(session);
+    this.#show(this.#tab);
+  }
+
+  /** Opens a session as a document of its own. */
+  #load(session: Session, tab = tabFor(session)): void {
+    this.#documents.get(tab)!.open(session);
     this.#show(tab);
-    if (originLabel && losesWork && versions.isSaved)
-      this.#source.tell(`${originLabel} has replaced what was in this tab. Undo brings it back.`);
+  }
+
+  #discard(): void {
+    const documents = this.#documents.get(this.#tab)!;
+    const { id, start } = documents;
+    if (id === this.#tab.id) this.#history.change(start);
+    else if (confirm(`Delete ${documents.title(id)}? This cannot be undone.`)) documents.delete();
+    this.#show(this.#tab);
   }
 
   /**
    * Opens files from the user's computer. The first file whose extension belongs to a tab selects
-   * that tab and becomes its main file, and the tab's old files are replaced. If there is no such
-   * file, all are added to the current tab.
+   * that tab and becomes the main file of a new document. If there is no such file, all are added
+   * to the current document.
    */
   async #open(chosen: readonly File[]): Promise<void> {
     const files = await textsOf(chosen);
@@ -241,22 +264,19 @@ class Playground {
         TABS.filter((it) => it.files?.test(file)).map((it) => [it, file] as const),
       )[0] ?? [];
     if (tab === undefined || name === undefined)
-      return this.#load(this.#tab, {
-        ...this.#session,
-        files: { ...this.#session.files, ...files },
-      });
-    const { current } = this.#histories.get(tab)!;
+      return this.#change({ ...this.#session, files: { ...this.#session.files, ...files } });
+    const { current } = this.#documents.get(tab)!.history();
     // A command line that names no file would give a verdict on something else.
     const base = isInLine(current, mainFile(current) ?? '') ? current : this.#startOf(tab);
     const { line } = withRenamed(base, mainFile(base)!, name);
-    this.#load(tab, { line, files }, name);
+    this.#load({ line, files }, tab);
   }
 
   async #share(): Promise<void> {
     const url = new URL(`#${formatSession(this.#session)}`, location.href).href;
     try {
       await navigator.clipboard.writeText(url);
-      this.#source.tell('Copied a link that contains this tab’s files and command line.');
+      this.#source.tell('Copied a link that contains this document’s files and command line.');
     } catch {
       window.prompt('Copy this link:', url);
     }

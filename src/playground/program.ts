@@ -1,5 +1,5 @@
 import { EXIT } from '../commands/framework/host.js';
-import type { ErrorMark } from '../editor/editor.js';
+import type { FileRemark } from '../explorer/browser/editing/source-editor.js';
 import { embeddedText } from '../explorer/browser/embedded.js';
 import type { PageAssets } from '../explorer/html.js';
 import type { PythonAssets } from '../isolation/browser/python-assets.js';
@@ -49,11 +49,6 @@ export interface CounterexampleData {
   readonly again: string;
   readonly notes: readonly string[];
   readonly trace?: readonly TracedRound[] | undefined;
-}
-
-/** A diagnostic or note about a location in a file. */
-export interface FileRemark extends ErrorMark {
-  readonly file: string;
 }
 
 /** Runs a pipeline. If the job is stopped, the promise never settles. */

@@ -2,7 +2,7 @@ import { commandsOf } from '../scenario/command-line.js';
 import { BOUNDS } from './bounds-table.js';
 import { type Example, mainFile, type Session } from './session.js';
 
-/** A tab of the playground. Each has its own files, command line and undo history. */
+/** A tab of the playground. Each has its own documents. */
 export interface Tab {
   /** The tab's URL fragment, and its key in the browser's storage. */
   readonly id: string;
@@ -25,15 +25,15 @@ export const TABS: readonly Tab[] = [
     id: 'chain',
     title: 'Chain',
     about:
-      'Write one execution per line, each after the process that cannot distinguish it from the ' +
-      'previous one. Hover over a word to see what it means.',
+      'Tap the diagram, or write one execution per line, each after the process that cannot ' +
+      'distinguish it from the previous one. Hover over a word to see what it means.',
     starts: [
       {
         example: 'slides-n3-by-hand',
         hint:
           'This chain proves that one round is not enough to tolerate a crash. Each line is an ' +
           'execution: hover over a word, or tap it, to see what it means. Delete any line that ' +
-          'ends in -p1 or -p2, and see which link breaks.',
+          'ends in -p1 or -p2, and see which link breaks. To build your own, choose Start empty.',
       },
     ],
     commands: /^check$/,

@@ -3,6 +3,8 @@ import type { Progress } from '../commands/framework/context.js';
 import { EXIT } from '../commands/framework/host.js';
 import { MemoryFiles } from '../commands/framework/memory-files.js';
 import { serveQuestion } from '../explorer/algorithm/serve-question.js';
+import type { FileRemark } from '../explorer/browser/editing/source-editor.js';
+import { missingFrom } from '../explorer/editing/status.js';
 import { readableText } from '../input/bytes.js';
 import { serveAlgorithm } from '../isolation/browser/algorithm-worker.js';
 import { preparePython } from '../isolation/browser/run-in-worker.js';
@@ -10,14 +12,8 @@ import { postToSupervisor } from '../isolation/browser/supervisor.js';
 import { workerContext } from '../isolation/browser/worker-context.js';
 import { progressText } from '../report/progress.js';
 import type { TaskDescription } from '../work.js';
-import type {
-  CounterexampleData,
-  FileRemark,
-  ProgramInput,
-  ProgramOutput,
-  ProgramScripts,
-} from './program.js';
-import { missingFrom, verdictOf } from './result/verdict.js';
+import type { CounterexampleData, ProgramInput, ProgramOutput, ProgramScripts } from './program.js';
+import { verdictOf } from './result/verdict.js';
 
 /*
  * The script for every playground worker. It checks an algorithm, runs a pipeline, or answers an
@@ -69,7 +65,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
       stderr,
       printed,
       verdict: verdictOf(result),
-      missing: missingFrom(result),
+      missing: missingFrom(result.data),
       remarks: remarksOf(result),
       counterexample:
         input.commands.at(-1)?.[0] === 'refute' ? counterexampleOf(result) : undefined,
@@ -105,12 +101,12 @@ function counterexampleOf({ data }: Captured): CounterexampleData | undefined {
 function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {
   const faults = findings.flatMap((it) => {
     if (!('diagnostic' in it)) return [];
-    const { code, at, message } = it.diagnostic;
+    const { code, at, message, hint } = it.diagnostic;
     // The error of an algorithm's own language says more than sameview's code for it.
     const words = code.startsWith('algorithm.') ? message : `${code}: ${message}`;
-    return at === undefined ? [] : [{ source: it.source, at, message: words }];
+    return at === undefined ? [] : [{ source: it.source, at, message: words, hint }];
   });
   return [...notes.map((it) => ({ ...it, message: `note: ${it.message}` })), ...faults].map(
-    ({ source, at, message }) => ({ file: source.replace(/^\.\//, ''), ...at, message }),
+    ({ source, at, ...words }) => ({ file: source.replace(/^\.\//, ''), ...at, ...words }),
   );
 }

@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { formatSession, type Session } from '../../src/playground/session.js';
 import { sharedChromium, Visit } from '../explorer/browser/chromium.js';
+import { editorText, expectProofByTapping, hasStatus, PHONE } from '../explorer/browser/tapping.js';
 import { MODULE_CASES } from '../isolation/module-cases.js';
 import { largest } from '../law.js';
 
@@ -123,28 +124,77 @@ test('a shared URL restores the files and the command line', async () => {
   expect(await remarks(visit)).toEqual([expect.stringContaining('link.witness-faulty')]);
 });
 
-const code = async ({ page }: Visit) =>
-  (await page.locator('.cm-line').allTextContents()).join('\n');
-
 const MINE = LOOPS.replace('receive(own) { for (;;); }', 'receive: (own) => own');
 const mine = (text: string) => ({ line: 'refute ./mine.js -n 3 -f 1', files: { 'mine.js': text } });
 
-test('loading an example, opening a shared URL and Reset can all be undone', async () => {
-  const visit = await open(mine(MINE));
-  const { page } = visit;
-  const replacements = [
-    () => page.getByLabel('Examples').selectOption('FloodSet in TypeScript'),
-    () => page.evaluate((to) => location.assign(to), `#${formatSession(mine('// theirs'))}`),
-    () => visit.click('Reset'),
-  ];
-  for (const replace of replacements) {
-    await replace();
-    await visit.sees('Undo brings it back');
-    expect(await code(visit)).not.toBe(MINE);
-    await visit.click('Undo');
-    expect(await code(visit)).toBe(MINE);
-    expect(await page.getByLabel('Command line').inputValue()).toBe(mine('').line);
-  }
+const UNFINISHED = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n';
+const chain = (text: string) => ({ line: 'check a.chain', files: { 'a.chain': text } });
+
+async function append(visit: Visit, text: string): Promise<void> {
+  await visit.page.locator('.cm-content').focus();
+  await visit.press('Control+End');
+  await visit.page.keyboard.insertText(text);
+}
+
+/** Another window with the same storage. */
+async function otherWindow({ page }: Visit, hash = new URL(page.url()).hash): Promise<Visit> {
+  const opened = page.waitForEvent('popup');
+  await page.evaluate((to) => void window.open(to), hash);
+  const visit = new Visit(await opened);
+  await answered(visit);
+  return visit;
+}
+
+test('a whole proof can be tapped on a phone', async () => {
+  await expectProofByTapping(await open(undefined, PHONE));
+});
+
+test('a half-typed line keeps the diagram', async () => {
+  const visit = await open(chain(UNFINISHED));
+  await append(visit, '~p2 000 p0');
+  await hasStatus(visit, 'Error');
+  expect(await visit.text('.builder dd')).toBe('000 p0@1-p2');
+  expect(await visit.page.locator('.board > svg').isVisible()).toBe(true);
+});
+
+test('editing in the explorer returns to the playground’s document', async () => {
+  const visit = await open(chain(UNFINISHED));
+  await visit.click('Explore');
+  await visit.page.frameLocator('iframe').locator('[href="#edit"]').dispatchEvent('click');
+  await visit.page.locator('dialog').waitFor({ state: 'hidden' });
+  expect(await editorText(visit)).toBe(UNFINISHED);
+});
+
+test('links and examples are separate documents, which leave other windows alone', async () => {
+  const first = await open(chain(UNFINISHED));
+  await append(first, '~p1 111');
+  const second = await otherWindow(first, `#${formatSession(chain(UNFINISHED))}`);
+  await second.page.reload();
+  await append(second, '# B');
+  await second.page.getByLabel('Examples').selectOption('Two generals cannot agree');
+  await second.page.reload();
+  await hasStatus(second, 'Accepted');
+  await hasStatus(first, 'Rejected');
+  expect(await editorText(first)).toBe(`${UNFINISHED}~p1 111`);
+  await second.page.getByLabel('Documents').selectOption({ index: 3 });
+  expect(await editorText(second)).toBe(`${UNFINISHED}# B`);
+  second.page.once('dialog', (it) => void it.accept());
+  await second.click('Delete');
+  expect(await second.page.evaluate(() => Object.values(localStorage))).toEqual([
+    expect.stringContaining('~p1 111'),
+  ]);
+  await second.page.close();
+});
+
+test('the work that release 1.3 stored opens with its undo history', async () => {
+  const first = await open();
+  const stored = JSON.stringify({ past: [chain('old')], current: chain(UNFINISHED), future: [] });
+  await first.page.evaluate((it) => localStorage.setItem('sameview/chain', it), stored);
+  const second = await otherWindow(first);
+  expect(await editorText(second)).toBe(UNFINISHED);
+  await second.click('Undo');
+  expect(await editorText(second)).toBe('old');
+  await second.page.close();
 });
 
 test.each([
@@ -260,21 +310,18 @@ test('an unfinished proof is only valid so far, and its figure can be saved', as
 });
 
 test('two windows stay in step, so that neither can erase the other’s work', async () => {
-  const first = await open(mine(MINE));
-  const opened = first.page.waitForEvent('popup');
-  await first.page.evaluate(() => void window.open(location.href));
-  const second = new Visit(await opened);
-  await second.page.locator('.cm-content').focus();
-  await second.press('Control+End');
-  await second.page.keyboard.insertText('// homework');
+  const first = await open();
+  const second = await otherWindow(first);
+  const start = await editorText(second);
+  await append(second, '# homework');
   await second.click('Reset');
   await first.sees('changed in another window');
-  await expect.poll(() => code(first)).toBe(await code(second));
+  await expect.poll(() => editorText(first)).toBe(await editorText(second));
   await first.page.locator('.cm-content').focus();
   await first.press('x');
   await second.page.reload();
   for (const _ of ['the key', 'Reset']) await second.click('Undo');
-  expect(await code(second)).toBe(`${MINE}// homework`);
+  expect(await editorText(second)).toBe(`${start}# homework`);
   await second.page.close();
 });
 
@@ -323,8 +370,8 @@ test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const
   },
 );
 
-test('is smaller than 1.35 MiB when it is compressed', () => {
-  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.35 * 2 ** 20);
+test('is smaller than 1.45 MiB when it is compressed', () => {
+  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.45 * 2 ** 20);
 });
 
 test.each(MODULE_CASES)('as in a terminal, a module can import %s', async (_, files, expected) => {

@@ -121,7 +121,7 @@ async function pageOf(
     title,
   };
   const page = (data: AlgorithmSubject, worker: string): string =>
-    explorerPage(chain, assets, { script: assets.algorithm, worker, data });
+    explorerPage(chain, assets, { front: { script: assets.algorithm, worker, data } });
   const code = pageCode(reference, context.files.directory);
   if ('modules' in code) return page({ ...subject, ...code }, assets.algorithmWorker);
   const { rounds } = model;

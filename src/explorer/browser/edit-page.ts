@@ -1,103 +1,122 @@
-import type { Editor, ErrorMark } from '../../editor/editor.js';
-import type { Diagnostic } from '../../input/diagnostic.js';
-import { rejectionOf } from '../embedded-chain.js';
-import type { ChainSubject, GivenChain } from '../subject/subject.js';
+import { capitalize } from '../../text/capitalize.js';
+import type { ChainSource } from '../editable-text.js';
+import type { ChainSubject } from '../subject/subject.js';
 import type { AddressBar } from './address-bar.js';
 import { ChainPage } from './chain-page.js';
-import { fill, h, set } from './dom.js';
-import { editorParts } from './embedded.js';
-import { type Mode, modeLink } from './page-frame.js';
+import { textButton } from './controls.js';
+import { fill, h } from './dom.js';
+import type { SourceEditor } from './editing/source-editor.js';
+import { editorParts, embeddedText } from './embedded.js';
+import type { Mode } from './page-frame.js';
 
 /** The delay between the last keystroke and checking the chain, in milliseconds. */
-const DEBOUNCE_MS = 250;
+const DEBOUNCE_MS = 150;
 
-/** Filling gaps blocks the page, so the editor allows only this part of the usual limit. */
-const FILLED_SHARE = 0.01;
-
-/** The line number of execution 0 in the text. */
-const FIRST_LINE = 4;
-
-/** An editor for the chain, next to a live page for the edited chain. */
+/**
+ * The editor at `#edit=TEXT`, and the explorer for the edited chain at `#edit=TEXT&POSITION`. Both
+ * URLs contain the text, so it survives a reload.
+ */
 export class EditPage implements Mode {
-  readonly element = h('div', { class: 'mode edit' });
+  readonly element = h('div', { class: 'mode' });
   readonly #parts = editorParts();
-  readonly #editor: Editor;
-  readonly #status = h('p', { class: 'remark', role: 'status' });
-  readonly #result = h('div', { class: 'edited' });
+  readonly #original: ChainSource;
+  readonly #editing: SourceEditor;
+  readonly #status = h('div', { class: 'row', role: 'status' });
+  readonly #leave = textButton('Explore', () =>
+    this.#go(this.#source.text === this.#original.text ? '#proof' : `${this.#hash()}&proof`),
+  );
+  readonly #form: HTMLElement;
   #page: ChainPage | undefined;
   #timer: number | undefined;
 
   /** `linkInProof` returns the link that the reader was viewing before editing. */
   constructor(
-    readonly subject: ChainSubject,
+    subject: ChainSubject,
     readonly addressBar: AddressBar,
     readonly linkInProof: () => bigint | undefined,
   ) {
-    const { Editor: Component, languageOf } = this.#parts;
-    this.#editor = new Component((text) => this.#edit(text), languageOf);
-    const source = h(
-      'section',
-      { class: 'source', 'aria-label': 'Your chain' },
-      h('p', {}, 'The chain is checked as you type.', modeLink('proof', 'Done')),
-      this.#editor.element,
-      this.#status,
+    const parts = this.#parts;
+    const source = embeddedText('source');
+    this.#original = source
+      ? JSON.parse(source)
+      : { file: 'mine.chain', text: parts.editableText(subject) };
+    this.#editing = new parts.SourceEditor(
+      new parts.Editor(() => this.#onEdit(), parts.languageOf),
+      () => this.#original,
+      (text) => this.#go(this.#hash(text)),
     );
-    this.element.append(source, this.#result);
+    this.#editing.open(this.#original.file, this.#original.text);
+    const { file, buttons, body, builder } = this.#editing;
+    const toolbar = h('div', { class: 'toolbar row' }, h('h1', {}, file), buttons, this.#leave);
+    this.#form = h(
+      'main',
+      { class: 'workbench edit' },
+      h('section', { class: 'source', 'aria-label': 'Your chain' }, toolbar, body),
+      h('div', { class: 'answer' }, this.#status, builder.element),
+    );
   }
 
   readonly follow = (): void => {
-    const packed = new URLSearchParams(this.addressBar.read().slice(1)).get('edit') ?? '';
-    const text = this.#parts.unpackText(packed) ?? this.#parts.editableText(this.subject);
-    this.#editor.open('mine.chain', text);
-    const link = this.linkInProof();
-    if (link !== undefined)
-      this.#editor.goTo({ line: FIRST_LINE + Number(link), column: 1, message: '' });
-    void this.#check(text, link);
+    const { editor } = this.#editing;
+    const [, packed = '', place] = /=([^&]*)(?:&(.*))?/.exec(this.addressBar.read()) ?? [];
+    editor.update(this.#parts.unpackText(packed) ?? editor.text);
+    // In the playground's frame, the playground edits the chain, because it also stores it.
+    if (location.protocol === 'blob:' && parent !== window) parent.postMessage(editor.text, '*');
+    else if (place === undefined) this.#showEditor();
+    else void this.#explore(place);
   };
 
-  #edit(text: string): void {
+  get #source(): ChainSource {
+    return { ...this.#original, text: this.#editing.editor.text };
+  }
+
+  #hash(text = this.#source.text): string {
+    return `#edit=${this.#parts.packText(text)}`;
+  }
+
+  #go(hash: string): void {
+    this.addressBar.push(hash);
+    this.follow();
+  }
+
+  #showEditor(): void {
+    const { builder, editor } = this.#editing;
+    const { steps = [] } = builder.draft ?? {};
+    const link = editor.text === this.#original.text ? this.linkInProof() : this.#page?.link;
+    // The explorer also counts the links inside a gap, which have no line.
+    const step = steps.some((it) => it.isGap) ? undefined : steps[Number(link)];
+    fill(this.element, this.#form);
+    if (step) editor.goTo({ ...step.at, message: '' });
+    this.#onEdit();
+  }
+
+  #onEdit(): void {
+    this.addressBar.write(this.#hash());
     window.clearTimeout(this.#timer);
-    this.#timer = window.setTimeout(() => {
-      this.addressBar.write(`#edit=${this.#parts.packText(text)}`);
-      void this.#check(text);
-    }, DEBOUNCE_MS);
+    this.#timer = window.setTimeout(() => void this.#check(), DEBOUNCE_MS);
   }
 
-  /** If the text cannot be displayed as a chain, the previous page stays in place. */
-  async #check(text: string, link = this.#page?.link): Promise<void> {
-    const result = await this.#parts.givenChainSubject(
-      [new TextEncoder().encode(text)],
-      'mine.chain',
-      {},
-      { share: FILLED_SHARE },
+  async #check(): Promise<void> {
+    const { verdict, tone, words, fault } = await this.#parts.checkSource(this.#source);
+    fill(this.#status, h('p', { class: `verdict ${tone}` }, capitalize(verdict)), words);
+    this.#leave.disabled = verdict === 'error' || verdict === 'not finished';
+    const place = { file: this.#editing.file, line: 1, column: 1, ...fault?.at };
+    this.#editing.mark(
+      fault ? [{ ...place, hint: fault.hint, message: `${fault.code}: ${fault.message}` }] : [],
     );
-    if (text !== this.#editor.text) return;
-    if (result.kind === 'invalid') this.#show(result.diagnostic);
-    else if (result.subject.kind === 'given') {
-      this.#show(rejectionOf(result.subject));
-      this.#open(result.subject, link);
-    }
   }
 
-  #show(fault: Diagnostic | undefined): void {
-    const remark = fault && errorMarkOf(fault);
-    this.#editor.mark(remark === undefined ? [] : [remark]);
-    fill(this.#status, remark === undefined ? '' : `Line ${remark.line}: ${remark.message}`);
-    set(this.#result, 'data-old', remark !== undefined && this.#page !== undefined);
+  async #explore(place: string): Promise<void> {
+    const result = await this.#parts.sourceSubject(this.#source);
+    if (result.kind === 'invalid' || result.subject.kind !== 'given') return this.#showEditor();
+    const prefix = `${this.#hash()}&`;
+    const page = new ChainPage(result.subject, {
+      read: () => `#${place}`,
+      write: (hash) => this.addressBar.write(prefix + hash.slice(1)),
+      push: (hash) => this.addressBar.push(prefix + hash.slice(1)),
+    });
+    this.#page = page;
+    fill(this.element, page.element);
+    page.follow();
   }
-
-  /** A rejected chain opens at its error. */
-  #open(subject: GivenChain, link: bigint | undefined): void {
-    const place = subject.verdict.kind !== 'rejected' ? `#link=${link ?? ''}` : '';
-    // The page next to the editor does not update the URL.
-    this.#page = new ChainPage(subject, { read: () => place, write() {}, push() {} });
-    set(this.#result, 'data-old', undefined);
-    fill(this.#result, this.#page.element);
-    this.#page.follow();
-  }
-}
-
-function errorMarkOf({ at = { line: 1, column: 1 }, code, message, hint }: Diagnostic): ErrorMark {
-  const words = `${code}: ${message}`;
-  return { ...at, message: hint === undefined ? words : `${words}. Hint: ${hint}` };
 }

@@ -2,7 +2,8 @@ import { Editor } from '../../editor/editor.js';
 import { languageOf } from '../../editor/language.js';
 import { packText, unpackText } from '../../editor/packed-text.js';
 import { editableText } from '../editable-text.js';
-import { givenChainSubject } from '../subject/given-chain.js';
+import { checkSource, sourceSubject } from '../editing/check-source.js';
+import { SourceEditor } from './editing/source-editor.js';
 
 /*
  * A separate script that the page runs only when the user edits the chain, because it is larger
@@ -15,7 +16,9 @@ const parts = {
   packText,
   unpackText,
   editableText,
-  givenChainSubject,
+  SourceEditor,
+  checkSource,
+  sourceSubject,
 };
 
 export type EditorParts = typeof parts;

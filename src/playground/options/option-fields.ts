@@ -22,7 +22,7 @@ const VALIDITY = '--validity';
 
 /** Form fields that show and edit the model and the problem in a command line's first command. */
 export class OptionFields {
-  readonly element = h('div', { class: 'options' });
+  readonly element = h('div', { class: 'options row' });
   #commands: readonly Words[] = [];
   #fields: readonly Field[] = [];
 

@@ -10,11 +10,18 @@ export class ExplorerDialog {
   readonly element: HTMLDialogElement = h(
     'dialog',
     { 'aria-label': 'Explorer', onclose: () => this.#frame.runners?.close() },
-    h('div', {}, this.#save, this.#close),
+    h('div', { class: 'row' }, this.#save, this.#close),
     this.#frame,
   );
+  /** Called with the chain's text when the reader chooses Edit in the explorer. */
+  onEdit: ((text: string) => void) | undefined;
 
   constructor() {
+    window.addEventListener('message', ({ source, data }) => {
+      if (source !== this.#frame.contentWindow || typeof data !== 'string') return;
+      this.element.close();
+      this.onEdit?.(data);
+    });
     window.addEventListener('popstate', () => this.element.close());
   }
 

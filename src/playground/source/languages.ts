@@ -9,17 +9,15 @@ import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { pythonLanguage } from '@codemirror/lang-python';
 import { indentUnit } from '@codemirror/language';
 import { EditorState, type Extension, Prec } from '@codemirror/state';
-import { hoverTooltip, keymap } from '@codemirror/view';
+import { keymap } from '@codemirror/view';
 import { languageOf } from '../../editor/language.js';
-import { h } from '../../explorer/browser/dom.js';
 import { isPython } from '../../isolation/load/modules.js';
-import { notationWords } from './notation-words.js';
 
 /** Highlighting and indentation for a file. One that is not an algorithm has a sameview format. */
 export function languageIn(name: string): Extension {
   if (isPython(name)) return [pythonLanguage, indentUnit.of('    '), wordsOfFile, completion];
   if (/\.[cm]?[jt]s$/.test(name)) return [typescriptLanguage, wordsOfFile, completion];
-  return [languageOf(name), notationOnHover(name), completion];
+  return [languageOf(name), completion];
 }
 
 const wordsOfFile: Extension = EditorState.languageData.of(() => [
@@ -41,13 +39,3 @@ const completion: Extension = [
     ]),
   ),
 ];
-
-function notationOnHover(name: string): Extension {
-  return hoverTooltip(({ state }, pos) => {
-    const { text, from } = state.doc.lineAt(pos);
-    const words = notationWords(name, text, pos - from);
-    return words
-      ? { pos, create: () => ({ dom: h('div', { class: 'cm-diagnostic' }, words) }) }
-      : null;
-  });
-}

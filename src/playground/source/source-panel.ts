@@ -1,10 +1,11 @@
 import { Editor, type UndoHistory } from '../../editor/editor.js';
 import { textButton } from '../../explorer/browser/controls.js';
-import { type Child, each, fill, h, set } from '../../explorer/browser/dom.js';
-import { save } from '../../explorer/browser/download.js';
-import type { FileRemark } from '../program.js';
+import { type Child, fill, h, set } from '../../explorer/browser/dom.js';
+import { type FileRemark, SourceEditor } from '../../explorer/browser/editing/source-editor.js';
+import type { ChainOptions } from '../../explorer/editable-text.js';
 import { type Example, mainFile, type Session, textFiles, withRenamed } from '../session.js';
 import { hintFor, type Tab } from '../tabs.js';
+import { keyOf } from './documents.js';
 import { languageIn } from './languages.js';
 import { questionButtons } from './questions.js';
 import type { TabHistory } from './tab-history.js';
@@ -21,7 +22,9 @@ export interface SourceActions extends UndoHistory {
   /** Runs one of the tab's ready-made command lines. */
   readonly ask: (line: string) => void;
   open(files: readonly File[]): void;
-  reset(): void;
+  readonly openChain: (text: string) => void;
+  /** Resets the tab's first document, or deletes another one. */
+  discard(): void;
 }
 
 /**
@@ -48,22 +51,17 @@ export class SourcePanel {
     onchange: () => this.#showFile(this.#files.value),
   });
   readonly #picker = h('input', { type: 'file', multiple: true, hidden: true });
-  readonly #download = textButton('Download', () =>
-    save(this.#file, new Blob([this.#editor.text], { type: 'application/octet-stream' })),
-  );
-  readonly #undo = textButton('Undo', () => this.actions.undo());
-  readonly #redo = textButton('Redo', () => this.actions.redo());
-  readonly #toolbar = h('div', { class: 'toolbar' });
+  readonly #discard = textButton('', () => this.actions.discard());
+  readonly #toolbar = h('div', { class: 'toolbar row' });
   readonly #questions = h('div', { class: 'questions' });
-  readonly #remarks = h('ul', { class: 'remarks' });
-  readonly #editor: Editor;
+  readonly editing: SourceEditor;
   readonly element: HTMLElement;
-  #tab: Tab | undefined;
+  #history: TabHistory | undefined;
   #session: Session = { line: '', files: {} };
-  #file = '';
 
   constructor(readonly actions: SourceActions) {
-    this.#editor = new Editor((text) => this.#type(text), languageIn, actions);
+    const editor = new Editor((text, isTyped) => this.#edit(text, isTyped), languageIn, actions);
+    this.editing = new SourceEditor(editor, () => this.#chainOptions(), actions.openChain);
     this.#picker.onchange = () => {
       actions.open([...this.#picker.files!]);
       this.#picker.value = '';
@@ -72,9 +70,8 @@ export class SourcePanel {
       this.#files,
       this.#name,
       textButton('Open', () => this.#picker.click(), { title: 'Open files from your computer' }),
-      this.#download,
-      h('span', { class: 'group' }, this.#undo, this.#redo),
-      textButton('Reset', () => actions.reset(), { title: 'Restore the example of this tab' }),
+      this.editing.buttons,
+      this.#discard,
     ];
     fill(this.#toolbar, toolbar, this.#picker);
     this.element = h(
@@ -83,9 +80,7 @@ export class SourcePanel {
       this.#hint,
       this.#toolbar,
       this.#questions,
-      this.#editor.element,
-      h('p', { class: 'keys' }, 'Tab indents. To leave the editor, press Escape and then Tab.'),
-      this.#remarks,
+      this.editing.body,
       this.#notice,
     );
   }
@@ -93,24 +88,27 @@ export class SourcePanel {
   /** `start` is the session with which the tab began. */
   show(tab: Tab, start: Example, history: TabHistory): void {
     const session = history.current;
+    const { editor, builder, download, undo, redo } = this.editing;
+    const isSameLine = session.line === this.#session.line;
     const names = textFiles(session);
-    const isSameFile = tab === this.#tab && names.includes(this.#file);
+    const isSameFile = history === this.#history && names.includes(this.editing.file);
     this.#session = session;
-    if (isSameFile) this.#editor.update(session.files[this.#file] as string);
+    if (isSameFile) editor.update(session.files[this.editing.file] as string);
     else this.#showFile(mainFile(session) ?? '');
-    if (tab !== this.#tab) fill(this.#questions, questionButtons(tab, this.actions.ask));
-    this.#tab = tab;
+    if (!isSameLine) builder.show(this.#chainOptions());
+    if (history !== this.#history) fill(this.#questions, questionButtons(tab, this.actions.ask));
+    this.#history = history;
+    fill(this.#discard, history.key === keyOf(tab.id) ? 'Reset' : 'Delete');
     fill(this.#hint, withCode(hintFor(tab, start, session)));
-    fill(this.#files, ...names.map((it) => new Option(it, it, false, it === this.#file)));
+    fill(this.#files, ...names.map((it) => new Option(it, it, false, it === this.editing.file)));
     set(this.#files, 'hidden', names.length < 2);
     set(this.#toolbar, 'hidden', names.length === 0 && !history.canUndo && !history.canRedo);
-    for (const it of [this.#name, this.#download, this.#editor.element])
-      set(it, 'hidden', names.length === 0);
+    for (const it of [this.#name, download, editor.element]) set(it, 'hidden', names.length === 0);
     set(this.#questions, 'hidden', names.length > 0);
     for (const it of this.#questions.querySelectorAll('button'))
       set(it, 'aria-pressed', String(it.value === session.line));
-    set(this.#undo, 'aria-disabled', String(!history.canUndo));
-    set(this.#redo, 'aria-disabled', String(!history.canRedo));
+    set(undo, 'aria-disabled', String(!history.canUndo));
+    set(redo, 'aria-disabled', String(!history.canRedo));
     this.tell(history.isSaved ? '' : NOT_SAVED);
   }
 
@@ -119,46 +117,40 @@ export class SourcePanel {
     fill(this.#notice, words);
   }
 
-  /** Marks the errors in the open file, and lists those of all files. */
   mark(all: readonly FileRemark[]): void {
     const remarks = all.filter(({ file }) => textFiles(this.#session).includes(file));
-    const markOpenFile = (): void =>
-      this.#editor.mark(remarks.filter(({ file }) => file === this.#file));
-    const goTo = (remark: FileRemark): void => {
-      if (remark.file !== this.#file) this.#showFile(remark.file);
-      markOpenFile();
-      this.#editor.goTo(remark);
-    };
-    markOpenFile();
-    const items = remarks.map((it) => [
-      textButton(`${it.file === this.#file ? 'Line' : `${it.file}, line`} ${it.line}`, () =>
-        goTo(it),
-      ),
-      h('span', {}, it.message),
-    ]);
-    fill(this.#remarks, each('li', items));
+    this.editing.mark(remarks, (file) => this.#showFile(file));
+  }
+
+  #chainOptions(): ChainOptions | string | undefined {
+    const { file, editor } = this.editing;
+    if (!file.endsWith('.chain') && !editor.text.startsWith('sameview/chain')) return undefined;
+    const [option] = /--(first|problem|validity|uniform|deadline)\b/.exec(this.#session.line) ?? [];
+    return option ? `To tap, remove ${option} and state it in the file’s header instead.` : {};
   }
 
   #showFile(name: string): void {
-    this.#file = name;
     this.#files.value = name;
     this.#name.value = name;
-    this.#editor.open(name, name === '' ? '' : (this.#session.files[name] as string));
+    this.editing.open(name, name === '' ? '' : (this.#session.files[name] as string));
   }
 
-  #type(text: string): void {
-    this.actions.type({ ...this.#session, files: { ...this.#session.files, [this.#file]: text } });
+  #edit(text: string, isTyped: boolean): void {
+    const files = { ...this.#session.files, [this.editing.file]: text };
+    this.actions[isTyped ? 'type' : 'change']({ ...this.#session, files });
   }
 
   /** A name without an extension keeps the old one. */
   #rename(typed: string): void {
-    const name = typed.includes('.') ? typed : typed + (/\.\w+$/.exec(this.#file)?.[0] ?? '');
-    this.#name.value = this.#file;
-    if (name === this.#file) return;
+    const name = typed.includes('.')
+      ? typed
+      : typed + (/\.\w+$/.exec(this.editing.file)?.[0] ?? '');
+    this.#name.value = this.editing.file;
+    if (name === this.editing.file) return;
     if (!/^[\p{L}\p{N}_][^#\\]*$/u.test(name))
       this.tell('A file name must start with a letter or a digit, and cannot contain # or \\.');
     else if (Object.hasOwn(this.#session.files, name)) this.tell(`${name} already exists.`);
-    else this.actions.change(withRenamed(this.#session, this.#file, name));
+    else this.actions.change(withRenamed(this.#session, this.editing.file, name));
   }
 }
 

@@ -14,12 +14,12 @@ interface Versions {
 /** Keystrokes are undone together unless there are this many milliseconds between them. */
 const TYPING_PAUSE = 1000;
 
-/** The maximum number of characters stored for a tab's history. Browsers allow five million. */
+/** The maximum number of characters stored for a history. Browsers allow five million. */
 const MAX_STORED = 500_000;
 
 /**
- * A tab's session (its command line and files) with its undo history, saved after every change.
- * Typing, renaming and loading an example are all steps of this one history.
+ * A document's session (its command line and files) with its undo history, saved after every
+ * change. Typing, tapping, renaming and resetting are all steps of this one history.
  */
 export class TabHistory {
   #versions: Versions;

@@ -1,6 +1,8 @@
 import type { BrowserContextOptions } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { unpackText } from '../../../src/editor/packed-text.js';
 import { sharedChromium, type Visit } from './chromium.js';
+import { editorText, expectProofByTapping, hasStatus, PHONE, tapLink } from './tapping.js';
 
 const chromium = sharedChromium();
 
@@ -8,32 +10,29 @@ const chromium = sharedChromium();
 async function edit(address: string, options: BrowserContextOptions = {}): Promise<Visit> {
   const visit = await chromium.visit(address, options);
   await visit.page.locator('.cm-content').waitFor();
-  await visit.page.locator('.edited h1').waitFor();
+  await visit.page.locator('.answer .verdict').waitFor();
   return visit;
 }
-
-const verdict = ({ page }: Visit, words: string) =>
-  page.locator('.edited .verdict', { hasText: words }).waitFor();
 
 test('an edit that breaks a link is rejected, and reverting it is accepted again', async () => {
   const visit = await edit(`${await chromium.write('explore -n 4 -f 1')}#edit`);
   const { page } = visit;
-  await verdict(visit, 'accepted');
+  await hasStatus(visit, 'accepted');
   await page.locator('.cm-line', { hasText: '~p1 0000 p0@1:p1' }).click();
   await visit.press('Home', 'ArrowRight', 'ArrowRight', 'Delete', '2');
-  await verdict(visit, 'link.view-differs');
+  await hasStatus(visit, 'Rejected');
   await page.locator('.cm-lintRange-error', { hasText: 'p2' }).waitFor();
-  expect(await visit.text('.remark')).toContain('Line 6: link.view-differs');
+  expect(await visit.text('.remarks')).toMatch(/^Line 6Hint: .*\nlink.view-differs/);
   await visit.press('Backspace', '1');
-  await verdict(visit, 'accepted');
-  expect(await visit.text('.remark')).toBe('');
+  await hasStatus(visit, 'accepted');
+  expect(await visit.text('.remarks')).toBe('');
   expect(await visit.violations()).toEqual([]);
 });
 
 test('the editor opens at the link where the reader was', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #link=19');
   await visit.click('Edit', 'link');
-  expect(await visit.text('.edited .link-title')).toBe('Link 19');
+  expect(await visit.text('.builder dd')).toBe('1000 p0@1');
   expect(await visit.text('.cm-activeLine')).toMatch(/^~p1 1000 p0@1 /);
 });
 
@@ -41,7 +40,7 @@ test('leaving the editor restores the browser tab’s title', async () => {
   const visit = await chromium.explore('-n 3 -f 1 #link=2');
   const title = await visit.page.title();
   await visit.click('Edit', 'link');
-  await verdict(visit, 'accepted');
+  await hasStatus(visit, 'accepted');
   await visit.page.goBack();
   await expect.poll(() => visit.page.title()).toBe(title);
 });
@@ -51,21 +50,49 @@ test('the URL stores the editor’s text, even if it is not a valid chain', asyn
   const { page } = visit;
   await page.locator('.cm-line').first().click();
   await visit.press('End', 'x');
-  await page.waitForURL(/#edit=./);
+  await page.waitForURL(
+    ({ hash }) => unpackText(hash.slice('#edit='.length))?.includes('1x') === true,
+  );
   const copy = await chromium.visit(page.url());
-  await copy.page.locator('.remark', { hasText: 'Line 1: ' }).waitFor();
+  await copy.page.locator('.remarks', { hasText: 'Line 1' }).waitFor();
   expect(await copy.text('.cm-line')).toBe('sameview/chain 1x');
 });
 
-test('on a phone, the editor leaves room for the verdict and the diagram', async () => {
-  const address = `${await chromium.write('explore -n 4 -f 2')}#edit`;
-  const visit = await edit(address, { viewport: { width: 390, height: 844 } });
-  const top = (selector: string) =>
-    visit.page
-      .locator(selector)
-      .first()
-      .evaluate((it) => it.getBoundingClientRect().top);
-  expect(await top('.edited .verdict')).toBeLessThan(500);
-  expect(await top('.edited .drawing')).toBeLessThan(844);
-  expect(await visit.overflow()).toBe(0);
+test('a whole proof can be tapped on a phone', async () => {
+  await expectProofByTapping(
+    await edit(`${await chromium.write('explore -n 3 -f 1')}#edit`, PHONE),
+  );
 });
+
+const START = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n';
+
+const editFile = async (stdin: string, options = '') =>
+  edit(`${await chromium.write(`explore -${options}`, { stdin })}#edit`, PHONE);
+
+test('new links survive exploring, reloading and a visit to the original chain', async () => {
+  const visit = await editFile(START);
+  expect(await visit.text('.verdict.open')).toBe('Valid so far');
+  await tapLink(visit, '011', 2);
+  await visit.click('Explore');
+  await visit.page.reload();
+  await visit.page.getByText('2 links').first().waitFor({ state: 'attached' });
+  await visit.page.evaluate(() => location.assign('#proof'));
+  await visit.page.getByText('1 link').first().waitFor({ state: 'attached' });
+  await visit.page.evaluate(() => location.assign('#edit'));
+  await expect.poll(() => editorText(visit)).toBe(`${START}~p2 000 p0@1\n`);
+  // The reload has requested the page again.
+  visit.requests.shift();
+});
+
+test.each([
+  ['Rejected', `${START}~p2 000 p0@1-p3\n# </script> é\n~p1 100 p0@1\n`, ''],
+  ['Sketch', `${START}≈ α^3\n`, ''],
+  ['Valid so far', '000\n~p2 000 p1@1-p3\n', ' -n 3 -f 1 --first 1'],
+])(
+  'the editor holds and saves the whole source of a chain that is "%s"',
+  async (status, text, options) => {
+    const visit = await editFile(text, options);
+    await hasStatus(visit, status);
+    expect(await visit.saved('Download')).toEqual({ name: 'mine.chain', text });
+  },
+);

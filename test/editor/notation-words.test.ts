@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { notationWords } from '../../../src/playground/source/notation-words.js';
+import { notationWords } from '../../src/editor/notation-words.js';
 
 test.each([
   ['a.chain', '~p1 100 p0@1-p2', 5, 'The inputs, in process order, are 1, 0 and 0.'],

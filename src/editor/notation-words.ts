@@ -1,4 +1,4 @@
-import { list } from '../../text/list.js';
+import { list } from '../text/list.js';
 
 type Meaning = readonly [word: RegExp, explain: (...parts: string[]) => string];
 

@@ -1,0 +1,143 @@
+import { handleName } from '../../../draw/board/board.js';
+import { minimumSize } from '../../../draw/board/board-size.js';
+import type { Editor } from '../../../editor/editor.js';
+import { readableText } from '../../../input/bytes.js';
+import { TextWriter } from '../../../lower-bound/chain/format/text-writer.js';
+import { formatNumbered } from '../../../lower-bound/chain/notation.js';
+import type { ChainOptions } from '../../editable-text.js';
+import {
+  afterTap,
+  type Draft,
+  type DraftStep,
+  failuresLeft,
+  readDraft,
+} from '../../editing/draft.js';
+import { goalOf } from '../../editing/status.js';
+import { promptFor, tappableBoard, withStep } from '../../editing/step-board.js';
+import { BoardView } from '../board-view.js';
+import { textButton } from '../controls.js';
+import { type Child, fill, h, set } from '../dom.js';
+
+/** The maximum number of processes, and of rounds, whose messages a finger can tell apart. */
+const MAX_SIZE = 8;
+
+/** The sign of a step and its witness, in the plain notation. */
+const SIGN = /^[~≈](p\d+)?(?=\s)/;
+
+const NO_START = 'To tap, begin with three lines such as “sameview/chain 1”, “n=3 f=1” and “000”.';
+const TOO_LARGE = `The diagram is limited to ${MAX_SIZE} processes and ${MAX_SIZE} rounds.`;
+const GENERAL = 'Tapping is off, because each line stands for one execution for every i.';
+
+/**
+ * The execution at the editor's cursor, as a board on which a tap writes the next line. The text is
+ * the only state, so typing, tapping and undoing cannot disagree.
+ */
+export class ChainBuilder {
+  readonly #facts = h('dl');
+  readonly #view = new BoardView((name) => this.#tap?.(name));
+  readonly #prompt = h('p', { 'aria-live': 'polite' });
+  readonly #choices = h('div', { class: 'row', role: 'group', 'aria-label': 'Witness' });
+  readonly #empty = textButton('Start empty', () => this.#startEmpty());
+  readonly element = h(
+    'section',
+    { class: 'builder', 'aria-label': 'Build the chain', hidden: true },
+    h('div', { class: 'row' }, this.#facts, this.#empty),
+    h('div', { class: 'board-scroller' }, this.#view.element),
+    this.#prompt,
+    this.#choices,
+  );
+  #tap: ((name: string | undefined) => void) | undefined;
+  /** What the draft was read from, so that moving the cursor does not read it again. */
+  #key: string | undefined;
+  draft: Draft | undefined;
+
+  /** `open` is called with the text of a new chain. */
+  constructor(
+    readonly editor: Editor,
+    readonly open: (text: string) => void,
+  ) {}
+
+  /** A string is the reason why the text cannot be tapped. Undefined means that it is no chain. */
+  show(options: ChainOptions | string | undefined): void {
+    set(this.element, 'hidden', options === undefined);
+    const key = options && JSON.stringify(options) + this.editor.text;
+    if (key !== this.#key)
+      this.draft = typeof options === 'object' ? readDraft(this.editor.text, options) : undefined;
+    this.#key = key;
+    const { draft } = this;
+    if (!draft?.steps[0]) this.#disable(typeof options === 'string' ? options : NO_START);
+    else if (Math.max(draft.model.n, draft.model.rounds) > MAX_SIZE) this.#disable(TOO_LARGE);
+    else if (draft.steps[0].at.instance !== undefined) this.#disable(GENERAL);
+    // With the cursor in the header, the index is -1, and the chain is continued at its end.
+    else
+      this.#showStep(
+        draft,
+        draft.steps.findLastIndex(({ at }) => at.line <= this.editor.line),
+      );
+  }
+
+  /** Removes the last diagram, which otherwise stays while the text cannot be read. */
+  clear(): void {
+    set(this.#view.element, 'hidden', true);
+  }
+
+  #disable(reason: string): void {
+    set(this.#view.element, 'inert', true);
+    fill(this.#prompt, reason);
+    fill(this.#facts);
+    fill(this.#choices);
+  }
+
+  #showStep(draft: Draft, index: number): void {
+    const { model, first, steps } = draft;
+    const step = steps.at(index)!;
+    const { execution, at } = step;
+    const before = steps.slice(0, index).at(-1)?.execution;
+    const facts = [
+      [`Line ${at.line}`, formatNumbered(execution, first)],
+      ['Goal', goalOf(model, formatNumbered(steps[0]!.execution, first))],
+      failuresLeft(model, execution),
+    ];
+    fill(
+      this.#facts,
+      facts.map(([name, it]) => h('div', {}, h('dt', {}, name), h('dd', {}, it))),
+    );
+    const { words, isMarked } = promptFor(draft, step, before);
+    fill(this.#prompt, words);
+    const hadFocus = this.#choices.contains(document.activeElement);
+    fill(this.#choices, before && this.#witnessButtons(step, first));
+    if (hadFocus) this.#choices.querySelector<HTMLElement>('[aria-pressed=true]')?.focus();
+    const board = tappableBoard(draft, step, isMarked ? before : undefined);
+    const { width, height } = minimumSize(board);
+    Object.assign(this.#view.element, { hidden: false, inert: false });
+    this.#view.element.style.cssText = `min-width: ${width}em; height: ${height}em`;
+    this.#view.show(board);
+    this.#tap = (name) => {
+      const handle = board.handles!.find((it) => handleName(it) === name);
+      const next = handle && afterTap(draft, execution, handle);
+      if (typeof next === 'string') {
+        fill(this.#prompt, `The model does not allow that: ${next}.`);
+        this.#view.show(board, 'shake');
+      } else if (next) this.editor.rewrite(at.line, (line) => withStep(line, draft, index, next));
+    };
+  }
+
+  #witnessButtons({ execution, at }: DraftStep, first: number): Child {
+    const line = this.editor.text.split('\n')[at.line - 1]!;
+    const [head, tail] = [line.slice(0, at.column - 1), line.slice(at.column - 1)];
+    const [written] = SIGN.exec(tail) ?? [];
+    const choice = (title: string, sign: string): HTMLElement => {
+      const write = (): void => this.editor.rewrite(at.line, () => head + tail.replace(SIGN, sign));
+      return textButton(title, write, { 'aria-pressed': String(sign === written) });
+    };
+    const names = execution.inputs.map((_, p) => `p${p + first}`);
+    return written && ['Witness', names.map((it) => choice(it, `~${it}`)), choice('≈ Gap', '≈')];
+  }
+
+  #startEmpty(): void {
+    const { model = { n: 3, f: 1, rounds: 1 }, first } = this.draft ?? {};
+    const writer = new TextWriter(first);
+    writer.begin(model);
+    this.open(`${readableText(writer.take())}${'0'.repeat(model.n)}\n`);
+  }
+}

@@ -1,0 +1,92 @@
+import type { Handle } from '../../draw/board/board.js';
+import { bytesOf } from '../../input/bytes.js';
+import type { Position } from '../../input/diagnostic.js';
+import { TextReader } from '../../input/text-reader.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import type { Step } from '../../lower-bound/chain/chain.js';
+import { knownModel } from '../../lower-bound/chain/demands.js';
+import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
+import type { ChainSink } from '../../lower-bound/chain/format/result.js';
+import { ChainGrammar } from '../../lower-bound/chain/format/text.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { withMessageToggled, withNextInput } from '../algorithm/edits.js';
+import { slotOf } from '../algorithm/run-board.js';
+import type { ChainOptions } from '../editable-text.js';
+import { applyMove } from '../lesson/move.js';
+
+/** A chain that is being written: every execution that can be read, whether it is linked or not. */
+export interface Draft {
+  readonly model: Model;
+  /** The number of the first process in the text. */
+  readonly first: number;
+  readonly steps: readonly DraftStep[];
+}
+
+export interface DraftStep extends Step {
+  /** The position of the step's ~ or ≈. */
+  readonly at: Position;
+  readonly isGap: boolean;
+}
+
+/** Undefined if the model is unknown. */
+export function readDraft(
+  text: string,
+  { demands = {}, first = 0 }: ChainOptions,
+): Draft | undefined {
+  const steps: DraftStep[] = [];
+  let model: Model | undefined;
+  let add: ((at: Position) => void) | undefined;
+  const sink: ChainSink = {
+    defaultProblem: demands.problem,
+    model(it) {
+      model = it;
+    },
+    // The reader only reports the position of a step to which the sink objects.
+    execution(execution, witness, _name, leap) {
+      add = (at) => {
+        if (new PackedExecution(model!).load(execution)) return;
+        steps.push({
+          execution,
+          witness,
+          at: leap?.isEllipsis ? leap.end : at,
+          isGap: leap !== undefined,
+        });
+      };
+      return [];
+    },
+    continueAfterError(at, unreadable) {
+      if (!unreadable) add!(at);
+      return true;
+    },
+  };
+  const grammar = new ChainGrammar(sink, knownModel(demands));
+  grammar.reading.first = first;
+  const reader = new TextReader(grammar, undefined, grammar.reading);
+  if (!reader.write(bytesOf(`${text}\n`))) reader.end();
+  return model && { model, first: grammar.reading.first, steps };
+}
+
+/** The execution after a tap, or the reason why the model does not allow it. */
+export function afterTap({ model, first }: Draft, run: Execution, tap: Handle): Execution | string {
+  if (tap.kind !== 'message') return withNextInput(run, tap.process, model);
+  const next = failuresOf(model).lossOf(true, true)
+    ? withMessageToggled(run, slotOf(tap), model)
+    : applyMove({ ...model, f: model.n }, run, tap)!;
+  const fault = new PackedExecution(model).load(next);
+  return fault ? explainExecutionFault(fault, model, first).message : next;
+}
+
+/** What is left of the adversary's budget, as a label and a value. */
+export function failuresLeft(model: Model, run: Execution): readonly [string, string] {
+  const { f, failures, rounds } = model;
+  if (failures !== 'message-loss') {
+    const kind = failuresOf(model).lossOf(true, true) ? 'Failures' : 'Crashes';
+    return [`${kind} left`, `${f - faultyIn(run).size} of ${f}`];
+  }
+  const left = new Array<number>(rounds).fill(f);
+  for (const { round, peers } of run.omissions ?? []) left[round - 1]! -= peers.length;
+  return ['Losses left by round', left.join(', ')];
+}

@@ -1,0 +1,58 @@
+import { expect } from 'vitest';
+import { sameview } from '../../cli/sameview.js';
+import type { Visit } from './chromium.js';
+
+export const PHONE = { viewport: { width: 390, height: 740 }, hasTouch: true };
+
+export const editorText = async ({ page }: Visit) =>
+  (await page.locator('.cm-line').allTextContents()).join('\n');
+
+export const hasStatus = ({ page }: Visit, words: string) =>
+  page.locator('.answer .verdict', { hasText: words }).waitFor();
+
+/** Touches the screen without scrolling, so the element must be in view. */
+async function touch({ page }: Visit, selector: string): Promise<void> {
+  const { x, y, width, height } = (await page.locator(selector).boundingBox())!;
+  await page.touchscreen.tap(x + width / 2, y + height / 2);
+}
+
+export async function tapLink(visit: Visit, handle: string, witness?: number): Promise<void> {
+  await touch(visit, `.builder [data-handle="${handle}"]`);
+  if (witness !== undefined) await touch(visit, `.builder button:text-is("p${witness}")`);
+}
+
+/** Builds the proof for n=3 with a few slips on the way, saves it, and checks the file. */
+export async function expectProofByTapping(visit: Visit): Promise<void> {
+  await visit.click('Start empty');
+  await hasStatus(visit, 'Valid so far');
+  await tapLink(visit, 'i0');
+  await visit.sees('No process is a witness');
+  await tapLink(visit, 'i0');
+  await tapLink(visit, '021', 2);
+  await hasStatus(visit, 'Rejected');
+  const hint = await visit.page.locator('.remarks strong:text("use p1")').boundingBox();
+  expect(hint!.y + hint!.height).toBeLessThan(
+    (await visit.page.locator('.answer').boundingBox())!.y,
+  );
+  expect(await visit.page.locator('.builder dd').allTextContents()).toEqual([
+    '000 p0@1-p2',
+    '111',
+    '0 of 1',
+  ]);
+  await tapLink(visit, '121');
+  await visit.sees('The model does not allow that');
+  for (const _ of ['the witness', 'the line']) await visit.click('Undo');
+  for (const p of [0, 1, 2]) {
+    const [q, r] = [(p + 1) % 3, (p + 2) % 3];
+    await tapLink(visit, `${p}${q}1`, r);
+    await tapLink(visit, `${p}${r}1`, q);
+    await tapLink(visit, `i${p}`, q);
+    await tapLink(visit, `${p}${r}1`, q);
+    await tapLink(visit, `${p}${q}1`, r);
+  }
+  await hasStatus(visit, 'Accepted');
+  const { text: stdin } = await visit.saved('Download');
+  const { stdout } = await sameview('check - --claim bound --require-witnesses', { stdin });
+  expect(stdout).toContain('accepted: a valid chain of 15 links');
+  expect(await visit.overflow()).toBeLessThanOrEqual(0);
+}
