@@ -172,8 +172,8 @@ async function filePage(context: Context, file: string, options: GivenOptions): 
       'this file is an algorithm, but explore expects a chain, a proof, a run or a log',
       'test it with "sameview refute FILE -n 4 -f 2", or step through it with --algorithm FILE',
     );
-  const subject = await fileSubject(context, file, proofOptions(options));
-  const page = explorerPage(subject, await context.pageAssets());
+  const { subject, source } = await fileSubject(context, file, proofOptions(options));
+  const page = explorerPage(subject, await context.pageAssets(), { source });
   return { outcome: 'holds', page, facts: () => pageFacts(subject) };
 }
 

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import type { ChainSource } from '../../explorer/editable-text.js';
 import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
 import { givenChainSubject } from '../../explorer/subject/given-chain.js';
 import { recoverySubject } from '../../explorer/subject/recovery.js';
@@ -35,6 +36,7 @@ import { readNamedRun } from '../recover/run-file.js';
 import { playStoryFile } from '../replicate/story.js';
 import type { SubjectOptions } from './options.js';
 import { ringSubject } from './ring-subject.js';
+import { withSource } from './source-text.js';
 
 /**
  * Reads a file as the subject of an `explore` page, which is the data that the page shows.
@@ -44,14 +46,15 @@ export async function fileSubject(
   context: Context,
   path: string,
   given: OrByzantine<SubjectOptions>,
-): Promise<PageSubject> {
+): Promise<{ subject: PageSubject; source?: ChainSource }> {
   const file = await (given.header === undefined
     ? openFor(context, path, logOptions(given) ? 'explore --log' : 'explore')
     : openFile(context, path));
   const options = optionsForFile(given, file.input.format?.name);
   const { name: format = 'chain' } = file.input.format ?? {};
   // The file's format or --failures selects the proof that Byzantine agreement needs n > 3f.
-  if (format === 'windows' || options === undefined) return ringSubject(given, file);
+  if (format === 'windows' || options === undefined)
+    return { subject: await ringSubject(given, file) };
   const isChain = format === 'chain' && !given.header && !logOptions(given);
   assertApplicable(options, 'file');
   if (!isChain) {
@@ -59,11 +62,12 @@ export async function fileSubject(
     assertApplicable(options, format === 'proof' ? 'proofFile' : 'runFile');
   }
   file.input.reading.first = options.first ?? 0;
-  const result = await subjectOf(context, file, options);
+  const { input, ...page } = isChain ? await withSource(file, options) : { input: file.input };
+  const result = await subjectOf(context, { ...file, input }, options);
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
   if (isChain && result.subject.kind === 'given')
     assertSameProblem(result.subject.model, given.question);
-  return result.subject;
+  return { ...page, subject: result.subject };
 }
 
 /**

@@ -87,7 +87,7 @@ test('new links survive exploring, reloading and a visit to the original chain',
 test.each([
   ['Rejected', `${START}~p2 000 p0@1-p3\n# </script> é\n~p1 100 p0@1\n`, ''],
   ['Sketch', `${START}≈ α^3\n`, ''],
-  ['Valid so far', '000\n~p2 000 p1@1-p3\n', ' -n 3 -f 1 --first 1'],
+  ['Valid so far', START.replace('p1 000 p0@1-p2', 'p2 000 p1@1-p3'), ' --first 1'],
 ])(
   'the editor holds and saves the whole source of a chain that is "%s"',
   async (status, text, options) => {
