@@ -17,14 +17,14 @@ export interface ChainSource extends ChainOptions {
 }
 
 /** The maximum number of executions that is practical to edit by hand. */
-const MAX_EXECUTIONS = 1000n;
+const MAX_EXECUTIONS = { generated: 1000n, given: 20_000n };
 
 /** Whether a page without a source holds its whole chain, and that is short enough to edit. */
 export function isEditable(subject: PageSubject): boolean {
   if ('steps' in subject || rejectionOf(subject)) return false;
-  if (subject.kind === 'given') return subject.total === subject.executions.length;
+  if (subject.kind === 'given' && subject.total !== subject.executions.length) return false;
   const { first, last } = embeddedChain(subject);
-  return last - first < MAX_EXECUTIONS;
+  return last - first < MAX_EXECUTIONS[subject.kind];
 }
 
 /** A page's chain as file text, with names shortened to fit a narrow editor. */

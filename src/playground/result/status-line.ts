@@ -16,7 +16,7 @@ export class StatusLine {
   readonly #badge = h('p', { class: 'verdict', role: 'status' });
   readonly #progress = h('p', { class: 'progress' });
   readonly #button = textButton('', () => this.#act?.());
-  readonly element = h('div', { class: 'status' }, this.#badge, this.#button, this.#progress);
+  readonly element = h('div', { class: 'status row' }, this.#badge, this.#button, this.#progress);
   #act: (() => void) | undefined;
 
   showWorking(words: string, stop: () => void): void {
