@@ -30,7 +30,7 @@ const PICTURES: readonly Picture[] = [
   {
     name: 'explorer-link',
     line: ['-n', '5', '-f', '3'],
-    hash: '#level=1.0.1',
+    hash: '#level=1.0.2',
     colorScheme: 'light',
     viewport: { width: 1280, height: 760 },
     complete: '.check[data-done]',

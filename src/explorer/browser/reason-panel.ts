@@ -51,7 +51,6 @@ export class ReasonPanel {
       (it) => it.first.crashes.length === it.last.crashes.length,
     );
     this.go({ level: link ?? deepest, tab: 'who-knows' });
-    document.querySelector('.spread:last-child')?.scrollIntoView({ block: 'center' });
   }
 
   #showLink(link: ShownLink): void {

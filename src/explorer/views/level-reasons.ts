@@ -21,7 +21,7 @@ export function claimAndProof(level: ProofLevel, names: Names): Readonly<Record<
 
 /** The place of a textbook claim in the induction. */
 function claimName({ claim, chain }: ProofLevel): string {
-  if ('to' in claim) return `Induction step from k=${claim.round + 1}`;
+  if ('to' in claim) return `Induction step, using the lemma for k=${claim.round + 1}`;
   if (!('round' in claim))
     return claim.kind === 'input' ? 'Claim, using the lemma for k=1' : 'Claim';
   return `Lemma for k=${claim.round}${claim.round === chain.model.rounds ? ' (base case)' : ''}`;

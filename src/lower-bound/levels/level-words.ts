@@ -63,8 +63,8 @@ export function levelPlan(level: ProofLevel, names: Names): string | undefined {
     case 'resend': {
       const q = processName(names, claim.to);
       return (
-        `${q} would tell the others in round ${claim.round + 1} that this message changed. So ` +
-        `first silence ${q}, which takes one more crash.`
+        `${q} would tell the others in round ${claim.round + 1}. So silence ${q} with one more ` +
+        `crash, change the message, and restore ${q}, which frees that crash for the next message.`
       );
     }
   }

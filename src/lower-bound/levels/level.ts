@@ -115,11 +115,11 @@ export class ProofLevel {
   get deeper(): ProofLevel {
     const { parts, starts } = this.#division();
     const gaps = [...starts.keys()].filter((i) => linksOf(parts, i) > 1n);
-    const [first, second] = gaps.slice(0, 2).map((i) => this.part(i));
-    // Validity alone decides much of the first turn, whose inputs are still equal. And silencing
-    // begins with the later rounds, for which it needs no new crash.
-    const skipsFirst = this.claim.kind === 'inputs' || first?.claim.kind === this.claim.kind;
-    return (skipsFirst ? second : undefined) ?? first ?? this.part(0);
+    const { kind } = this.claim;
+    // The first parts are untypical. Validity alone decides much of the first turn. Silencing needs
+    // no new crash for the later rounds, and its crash only reaches its round with the first drop.
+    const untypical = kind === 'silence' ? 2 : kind === 'inputs' ? 1 : 0;
+    return this.part(gaps[untypical] ?? gaps.at(-1) ?? 0);
   }
 
   /** The link at the end of the path that always opens the `deeper` part. */

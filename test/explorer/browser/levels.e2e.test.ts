@@ -29,20 +29,20 @@ test.each(Object.keys(SOURCES))(
       'decides 0, but validity requires 1: contradiction',
     ]);
     await visit.press('ArrowDown', 'ArrowDown', 'ArrowDown');
-    expect(await visit.text('.gist')).toMatch(/p1’s round-1 message to p3 is lost.*silence p3/);
-    expect(await visit.text('.reason')).toMatch(/p3 would notice.*by round 2.*With 3 rounds/);
+    expect(await visit.text('.gist')).toMatch(/p1’s round-1 message to p2 is lost.*silence p2/);
+    expect(await visit.text('.reason')).toMatch(/p2 would notice.*by round 2.*With 3 rounds/);
     await visit.press('ArrowDown', 'ArrowDown');
     expect(await pathOf(visit)).toEqual([
       'α0 ≈ α4',
       'α1 ≈ α2',
       'silence p1 from round 1 +1 crash: p1',
-      'drop p1→p3 in round 1',
-      'silence p3 from round 2 +1 crash: p3',
-      'drop p3→p2 in round 2',
+      'drop p1→p2 in round 1',
+      'silence p2 from round 2 +1 crash: p2',
+      'drop p2→p3 in round 2',
     ]);
-    expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 41', '~p0']);
+    expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 46', '~p0']);
     await visit.click('one more round');
-    expect(await visit.text('.spread:last-child')).toContain('p2 learns it from p0');
+    expect(await visit.text('.spread:last-child')).toContain('p3 learns it from p0');
   },
 );
 

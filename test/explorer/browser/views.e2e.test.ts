@@ -19,7 +19,7 @@ describe('the detail tabs of a link', () => {
     await visit.choose('One process');
     expect(await visit.count('.view-trees li.same')).toBeGreaterThan(20);
     expect(await visit.violations()).toEqual([]);
-    await visit.choose('Length');
+    await visit.choose('Map of the proof');
     await page.getByTitle('α^2 ≈ α^3: 37 links').click();
     expect(await visit.title()).toBe('α2 ≈ α3');
     expect(await visit.violations()).toEqual([]);

@@ -1,5 +1,6 @@
 import { linkCount } from '../../../draw/model/outline.js';
 import type { Execution } from '../../../kernel/model/execution.js';
+import { groupName } from '../../../lower-bound/chain/step-titles.js';
 import { textbookNameOf } from '../../../lower-bound/chain/textbook-name.js';
 import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../../lower-bound/failures/omissions.js';
@@ -143,14 +144,14 @@ export class LevelNavigator {
     const [from, to] = [Math.max(0, index - NEARBY), Math.min(parent.size, index + NEARBY + 1)];
     const parts = Array.from({ length: to - from }, (_, i) => parent.part(from + i));
     const buttons = parts.map((it) => this.#part(it));
-    const steps = parts.map((it, i) => [buttons[i], executionBox(it.last)]);
+    const steps = parts.map((it, i) => [buttons[i], executionBox(it.last, this.names)]);
     const more = (count: number, nearest: number): readonly Child[] =>
       count > 0
         ? [textButton(`${grouped(count)} more`, () => this.#showParts(parent.part(nearest)))]
         : [];
     const items = [
       ...more(from, from - 1),
-      executionBox(parts[0]!.first),
+      executionBox(parts[0]!.first, this.names),
       ...steps,
       ...more(parent.size - to, to),
     ];
@@ -175,7 +176,10 @@ export class LevelNavigator {
   }
 }
 
-function executionBox(execution: Execution): HTMLElement {
+function executionBox(execution: Execution, names: Names): HTMLElement {
   const name = execution.crashes.length === 0 ? textbookNameOf(execution) : undefined;
-  return h(name ? 'b' : 'small', {}, label(name ?? failureCount(execution)));
+  const faulty = [...faultyIn(execution)];
+  const isFew = faulty.length > 0 && faulty.length <= 3;
+  const words = isFew ? `${groupName(faulty, names)} faulty` : failureCount(execution);
+  return h(name ? 'b' : 'small', {}, label(name ?? words));
 }

@@ -32,7 +32,7 @@ export function lengthPanel(page: ChainContext): Panel | undefined {
       hidden > 1 ? [bars(levels.slice(0, TOP)), gap, bars(levels.slice(-BOTTOM))] : bars(levels),
     );
   };
-  return { name: 'length', title: 'Length', element, hasViewer: false, show };
+  return { name: 'length', title: 'Map of the proof', element, hasViewer: false, show };
 }
 
 function bar(lemma: ProofLevel, opened: number, { go, names }: ChainContext): HTMLElement {

@@ -62,6 +62,8 @@ export class WhoKnows implements Panel {
     const leak = leakOf(comparison);
     this.#shown = { ...link, leak };
     set(this.#leaking.element, 'hidden', leak === undefined);
+    // The extra round is the point of the comparison, so it must not be scrolled out of view.
+    this.#leaking.element.style.order = leak?.kind === 'longer' ? '-1' : '';
     const { rounds } = (leak?.comparison ?? comparison).model;
     const changed = firstDifference(comparison);
     this.#last = Math.min(changed + 1, rounds);
