@@ -14,14 +14,16 @@ const eigCommittee = {
   send(state) {
     if (state.p >= state.n) return undefined;
     if (state.level === state.depth) return undefined;
-    return relayed(state, state.p).map((x) => state.val[x]);
+    const paths = relayed(newest(state), state.p);
+    return paths.map((x) => state.val[x]);
   },
   receive(state, _round, inbox) {
     if (state.level === state.depth) return state;
+    const paths = newest(state);
     const val = {};
     for (let q = 0; q < state.n; q++) {
       const list = inbox.find(({ from }) => from === q)?.message;
-      for (const [i, x] of relayed(state, q).entries()) {
+      for (const [i, x] of relayed(paths, q).entries()) {
         // A missing or malformed value counts as 0.
         const v = Array.isArray(list) && list[i] === 1 ? 1 : 0;
         val[[...x, q]] = q === state.p ? state.val[x] : v;
@@ -30,6 +32,10 @@ const eigCommittee = {
     return { ...state, level: state.level + 1, val };
   },
   decide: (state) => newval(state, []),
+  supportsSize(n, f) {
+    const size = leaves(Math.min(n, 3 * f + 1), f + 1);
+    return size <= 200_000 || 'a tree of at most 200,000 leaves';
+  },
 };
 
 // A leaf keeps its value. Any other node takes the majority.
@@ -39,19 +45,30 @@ function newval(state, x) {
   return majority(below.map((child) => newval(state, child)));
 }
 
-// Process q relays the newest nodes whose paths it is not on.
-function relayed({ n, level }, q) {
+// The paths of the tree's newest level.
+function newest({ n, level }) {
   let paths = [[]];
   for (let k = 0; k < level; k++) {
     paths = paths.flatMap((x) => children(x, n));
   }
+  return paths;
+}
+
+// Process q relays the values of the paths that it is not on.
+function relayed(paths, q) {
   return paths.filter((x) => !x.includes(q));
 }
 
 function children(path, n) {
-  const all = [...Array(n).keys()];
-  const others = all.filter((q) => !path.includes(q));
-  return others.map((q) => [...path, q]);
+  const longer = [];
+  for (let q = 0; q < n; q++) {
+    if (!path.includes(q)) longer.push([...path, q]);
+  }
+  return longer;
+}
+
+function leaves(n, depth) {
+  return n > 0 && depth > 0 ? n * leaves(n - 1, depth - 1) : 1;
 }
 
 // A tie counts as 0.

@@ -30,6 +30,10 @@ const oralMessages = {
   decide(state) {
     return state.p === 0 ? state.orders[''] : obeyed(state, [0]);
   },
+  supportsSize(n, f) {
+    const size = leaves(n - 2, f);
+    return size <= 200_000 || 'a tree of at most 200,000 leaves';
+  },
 };
 
 // The majority of an order and the others' reports about it.
@@ -53,9 +57,15 @@ function relayed({ n, f }, from, to, round) {
 }
 
 function children(path, n) {
-  const all = [...Array(n).keys()];
-  const others = all.filter((q) => !path.includes(q));
-  return others.map((q) => [...path, q]);
+  const longer = [];
+  for (let q = 0; q < n; q++) {
+    if (!path.includes(q)) longer.push([...path, q]);
+  }
+  return longer;
+}
+
+function leaves(n, depth) {
+  return n > 0 && depth > 0 ? n * leaves(n - 1, depth - 1) : 1;
 }
 
 // A tie counts as 0.

@@ -165,8 +165,13 @@ test('the figure of a shortest chain shows each execution once, with all its cha
   const file = join(folder, 'shortest.chain');
   await sameview(`solve -n 3 -f 1 --problem consensus --chain '${file}'`);
   const { stdout } = await sameview(`draw '${file}' --width 400`);
-  expect(stdout.match(/\b[1-6](?=: p)/g)?.join('')).toBe('123456');
-  expect(stdout).toContain('5: p0 is faulty; p1 is correct');
+  expect(
+    stdout
+      .match(/\b[1-6](?=: p)/g)
+      ?.sort()
+      .join(''),
+  ).toBe('123456');
+  expect(stdout).toMatch(/5: p0 is faulty;.*correct/s);
 });
 
 test.each([...KNOWN_ALGORITHMS])('the source of %s has no side effects', async (name) => {

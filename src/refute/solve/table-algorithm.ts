@@ -34,6 +34,7 @@ function codeOf({ model, views, decisionOf }: DecisionTable): string {
   const keys = numbers.slice(2 * n).map((view) => `  '${keyOf(view)}',\n`);
   return `/*
  * An algorithm for ${modelText(model)}, found by sameview solve.
+ * It is the result of a search, so it is a table for this size instead of a textbook algorithm.
  *
  * In every round, each process broadcasts the number of its view. It decides with the first view
  * that is the last chance to decide in some execution: 0 if a chain connects that execution to one
