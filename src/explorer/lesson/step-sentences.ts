@@ -1,4 +1,3 @@
-import type { Execution } from '../../kernel/model/execution.js';
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
@@ -44,11 +43,6 @@ export function describeSpread(comparison: Comparison): string {
   return (
     `${event}, ${witnesses.length > 0 ? 'but can tell only' : 'and tells'} ` + `${names(informed)}.`
   );
-}
-
-/** The name α^i of an execution in a whole chain. An execution with a crash has no such name. */
-export function alphaName({ inputs, crashes }: Execution): string | undefined {
-  return crashes.length === 0 ? `α^${inputs.filter((it) => it === 1).length}` : undefined;
 }
 
 function names(processes: readonly number[]): string {

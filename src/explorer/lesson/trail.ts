@@ -1,8 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
+import { textbookNameOf } from '../../lower-bound/chain/textbook-name.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import type { Puzzle, PuzzleState } from './scene.js';
-import { alphaName } from './step-sentences.js';
 
 /**
  * One execution in a trail, which is the lesson's overview of a short chain as a row of miniatures.
@@ -22,7 +22,8 @@ export function chainTrail(chain: Chain, position: number): readonly TrailStop[]
   return steps.map(({ execution, witness }, i) => {
     const isWrong = position === steps.length && i === position - 1;
     const state = isWrong ? 'wrong' : stateAt(i, position);
-    return { run: execution, name: alphaName(execution), witness, state };
+    const name = execution.crashes.length === 0 ? textbookNameOf(execution) : undefined;
+    return { run: execution, name, witness, state };
   });
 }
 
