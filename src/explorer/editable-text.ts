@@ -27,14 +27,15 @@ export function isEditable(subject: PageSubject): boolean {
   return last - first < MAX_EXECUTIONS[subject.kind];
 }
 
-/** A page's chain as file text, with names shortened to fit a narrow editor. */
+/** A page's chain as file text, or only its start if the reader picked too large a size. */
 export function editableText(subject: ChainSubject): string {
   const { model, first, last, at } = embeddedChain(subject);
   const writer = new TextWriter(subject.names?.first);
   writer.begin(model);
-  for (let index = first; index <= last; index++) {
+  const end = isEditable(subject) ? last : first;
+  for (let index = first; index <= end; index++) {
     const { execution, witness, name } = at(index);
-    writer.execution(execution, witness, name?.split(' · ').at(-1));
+    writer.execution(execution, witness, name);
   }
   writer.end();
   return readableText(writer.take());

@@ -50,6 +50,7 @@ const FILES: Readonly<Record<FormatName, Readonly<Record<string, string>>>> = {
 const COMMANDS = [
   'check',
   'draw',
+  'draw --levels',
   'expand',
   'grade',
   'explore',

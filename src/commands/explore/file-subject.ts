@@ -7,6 +7,7 @@ import type { PageSubject, SubjectResult } from '../../explorer/subject/subject.
 import { replicationSubject, traceSubject } from '../../explorer/subject/trace.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
+import { claimOf } from '../../lower-bound/chain/demands.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
@@ -118,10 +119,11 @@ async function proofSubject(
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
   const result = await checkProof(context, name, read, proofModel(read.model, options, name));
   if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
-  const { model, cases } = result.verdict;
+  const { model, cases, start, end } = result.verdict;
   assertExpandable(model);
   const names = figureNames(options);
-  const verdict = { kind: 'accepted', words: conclusion(result.verdict, names) } as const;
+  const isProof = claimOf(model, start, end) === 'bound';
+  const verdict = { kind: 'accepted', isProof, words: conclusion(result.verdict, names) } as const;
   const lemmas = {
     proof: read.proof,
     cases: cases.map((it) => ({ ...it, links: String(it.links) })),

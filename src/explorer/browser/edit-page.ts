@@ -23,7 +23,7 @@ export class EditPage implements Mode {
   readonly #editing: SourceEditor;
   readonly #status = h('div', { class: 'row', role: 'status' });
   readonly #leave = textButton('Explore', () =>
-    this.#go(this.#source.text === this.#original.text ? '#proof' : `${this.#hash()}&proof`),
+    this.#go(this.isEdited ? `${this.#hash()}&proof` : '#proof'),
   );
   readonly #form: HTMLElement;
   #page: ChainPage | undefined;
@@ -66,6 +66,10 @@ export class EditPage implements Mode {
     else void this.#explore(place);
   };
 
+  get isEdited(): boolean {
+    return this.#source.text !== this.#original.text;
+  }
+
   get #source(): ChainSource {
     return { ...this.#original, text: this.#editing.editor.text };
   }
@@ -82,7 +86,7 @@ export class EditPage implements Mode {
   #showEditor(): void {
     const { builder, editor } = this.#editing;
     const { steps = [] } = builder.draft ?? {};
-    const link = editor.text === this.#original.text ? this.linkInProof() : this.#page?.link;
+    const link = this.isEdited ? this.#page?.link : this.linkInProof();
     // The explorer also counts the links inside a gap, which have no line.
     const step = steps.some((it) => it.isGap) ? undefined : steps[Number(link)];
     fill(this.element, this.#form);

@@ -18,6 +18,8 @@ export function openPage(): PageSubject {
 /** A part of the page that fills the window, like the lesson and the proof. */
 export interface Mode {
   readonly element: HTMLElement;
+  /** Whether it holds the reader's own work, and so must outlive a change of size. */
+  readonly isEdited?: boolean;
   /** Shows whatever the URL selects. */
   readonly follow: () => void;
 }

@@ -30,7 +30,7 @@ function open(): void {
   addressBar.follow(() => {
     if (size !== location.search) {
       [size, builders] = [location.search, modesOf(pickedSubject(embedded), addressBar)];
-      built.clear();
+      for (const [name, mode] of built) if (!mode.isEdited) built.delete(name);
     }
     const name = modeOf(addressBar.read(), Object.keys(builders), start);
     const mode = built.get(name) ?? builders[name]!();

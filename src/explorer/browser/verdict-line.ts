@@ -1,6 +1,7 @@
 import { abbreviated } from '../../text/count.js';
 import type { CheckProgress } from '../chain-check.js';
 import { checkChain } from '../chain-check.js';
+import { UNFINISHED } from '../editing/status.js';
 import { chainOf, rejectionOf } from '../embedded-chain.js';
 import type { ChainSubject, GivenChain, VerdictWords } from '../subject/subject.js';
 import { fill, h, label, set } from './dom.js';
@@ -17,7 +18,10 @@ export function verdictLine(subject: ChainSubject): HTMLElement {
     return h('div', { class: 'verdict', 'data-tone': 'bad' }, verdictOf(subject));
   // The text is present from the start, so that the layout does not shift when the check begins.
   const check = h('p', { class: 'check', role: 'status' }, 'Checking …');
-  const tone = subject.kind === 'given' && subject.verdict.kind === 'sketch' ? 'open' : 'good';
+  const isProof =
+    subject.kind === 'generated' ||
+    (subject.verdict.kind === 'accepted' && subject.verdict.isProof);
+  const tone = isProof ? 'good' : 'open';
   const line = h('div', { class: 'verdict', 'data-tone': tone }, verdictOf(subject), check);
   const show = (progress: CheckProgress): void => {
     set(check, 'data-done', progress.isDone);
@@ -50,8 +54,10 @@ function verdictOf(subject: ChainSubject): readonly HTMLElement[] {
 }
 
 function verdictParagraphs(verdict: VerdictWords): readonly HTMLElement[] {
-  if (verdict.kind !== 'rejected')
-    return [h('p', {}, h('strong', {}, `${verdict.kind}: `), label(verdict.words.join(' ')))];
+  if (verdict.kind !== 'rejected') {
+    const status = verdict.kind === 'accepted' && !verdict.isProof ? UNFINISHED : verdict.kind;
+    return [h('p', {}, h('strong', {}, `${status}: `), label(verdict.words.join(' ')))];
+  }
   const { place, code, message, hint } = verdict;
   const at = h('code', {}, `${place}: ${code}`);
   const reason = h('p', {}, h('strong', {}, 'rejected: '), at, ': ', label(message));

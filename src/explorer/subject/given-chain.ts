@@ -5,6 +5,7 @@ import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js'
 import { type Step, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { type ChainFault, ChainJudge, isUnparsed } from '../../lower-bound/chain/chain-judge.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import { claimOf } from '../../lower-bound/chain/demands.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { explainFault } from '../../lower-bound/chain/explain-fault.js';
 import { explainLinkFault, isLinkFault } from '../../lower-bound/chain/explain-rejection.js';
@@ -119,7 +120,13 @@ function acceptedPart(verdict: Accepted, { firsts, count, names }: Collector): P
     ...conclusion(verdict, names()),
     ...(verdict.model.problem ? validityRemarks(verdict, names().first) : []),
   ];
-  return { verdict: { kind: 'accepted', words }, from: 0, total: count, shown: onPage(firsts) };
+  const isProof = claimOf(verdict.model, verdict.start, verdict.end) === 'bound';
+  return {
+    verdict: { kind: 'accepted', words, isProof },
+    from: 0,
+    total: count,
+    shown: onPage(firsts),
+  };
 }
 
 const UNCHECKED = 'its gaps were filled, but they have too many links to check them all.';

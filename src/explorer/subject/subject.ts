@@ -73,7 +73,12 @@ export interface GivenChain {
 
 /** The checker's verdict on a chain, in words. */
 export type VerdictWords =
-  | { readonly kind: 'accepted' | 'sketch'; readonly words: readonly string[] }
+  | {
+      readonly kind: 'accepted' | 'sketch';
+      readonly words: readonly string[];
+      /** Whether the file proves the bound. */
+      readonly isProof?: boolean;
+    }
   | PageRejection;
 
 export interface PageRejection extends Diagnostic {

@@ -293,12 +293,13 @@ describe('the page of a chain that the user wrote', () => {
     expect(await visit.violations()).toEqual([]);
   });
 
-  test('says what an accepted chain proves', async () => {
+  test('does not show an unfinished chain as a proof', async () => {
     const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p1 000 p0@1-p2\n';
     const visit = await chromium.explore('-', { stdin });
     expect(await visit.text('.verdict')).toMatch(
-      /^accepted: 1 link, but not the lower bound \(a valid chain from 000 to 000 p0@1-p2\)/,
+      /^valid so far: 1 link, but not the lower bound \(a valid chain from 000 to 000 p0@1-p2\)/,
     );
+    expect(await visit.count('.verdict[data-tone=open]')).toBe(1);
     await visit.sees('The only link was just checked');
   });
 

@@ -12,7 +12,8 @@ const SOURCES = {
   'a generated chain': async () => '',
   'a chain file': async (size: string) => (await sameview(`generate ${size}`)).stdout,
   'a proof': async (size: string) => (await sameview(`generate ${size} --format proof`)).stdout,
-  'a sketch': async () => 'sameview/chain 3\nα^0 ≈ α^n\n',
+  'a sketch': async (size: string) =>
+    `sameview/chain 3\n${size.replace(/-(.) /g, '$1=')}\nα^0 ≈ α^n\n`,
 };
 
 async function explore(source: string, size: string) {
@@ -83,7 +84,7 @@ test('a phone steps over, into and out by touch, and keeps the path in view', as
 
 test('a part with an invalid link claims nothing', async () => {
   const visit = await chromium.explore('- -n 3 -f 1', {
-    stdin: 'sameview/chain 1\n000\n~ 000 p0@1-p2\n~ 111\n',
+    stdin: 'sameview/chain 1\nn=3 f=1\n000\n~ 000 p0@1-p2\n~ 111\n',
   });
   await visit.press('t');
   expect(await visit.text('.gist')).toContain('link 2 is invalid');
