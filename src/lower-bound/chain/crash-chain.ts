@@ -1,6 +1,5 @@
-import type { Crash, Execution } from '../../kernel/model/execution.js';
+import type { Crash } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { processName } from '../../text/names.js';
 import { allPropose } from '../failures/omissions.js';
 import type { Chain } from './chain.js';
 import {
@@ -13,7 +12,7 @@ import {
   reverse,
 } from './derivation.js';
 import { type ChainNaming, PATH_NAMES, textbookNames } from './name.js';
-import { messageTitle, silenceTitle, titled } from './step-titles.js';
+import { messageTitle, silenceTitle } from './step-titles.js';
 
 /**
  * The textbook chain from α^0 to α^n under crashes, for 0 ≤ rounds ≤ min(f, n−2). For each process
@@ -23,18 +22,6 @@ import { messageTitle, silenceTitle, titled } from './step-titles.js';
 export function crashChain(model: Model): Chain {
   const recursion = new TextbookLemmas(model.n, model.rounds);
   return chainOfTurns(model, (i) => recursion.turn(i), PATH_NAMES);
-}
-
-/**
- * Keidar and Rajsbaum's chain from α^0 to α^n: with uniform agreement and f ≥ e+2, the executions
- * with up to e crashes cannot all decide by round e+1. It is the textbook chain for e+1 rounds,
- * except where that would silence a process in round e+1 (see `TextbookLemmas.hide`).
- */
-export function earlyUniformChain(model: Model, e: number): Chain {
-  const recursion = new TextbookLemmas(model.n, e + 1, true);
-  const chain = chainOfTurns(model, (i) => recursion.turn(i), PATH_NAMES);
-  const title = `α^0 to α^n: uniform agreement needs e+2 rounds (e=${e})`;
-  return { ...chain, derivation: { ...(chain.derivation as Lemma), ...titled(() => title) } };
 }
 
 /**
@@ -67,7 +54,6 @@ export class TextbookLemmas {
   constructor(
     readonly n: number,
     readonly rounds: number,
-    readonly isUniform = false,
   ) {}
 
   /** From α^i to α^(i+1): the input of p_i can change unnoticed only while no process hears p_i. */
@@ -76,53 +62,26 @@ export class TextbookLemmas {
     const flip: Link = {
       kind: 'link',
       changes: [{ kind: 'input', process: i, from: 0, to: 1 }],
-      witness: this.#witness(i, 1, all),
+      witness: i === 0 ? 1 : 0,
     };
-    const hiding = this.rounds === 0 ? [] : [this.hide(i, 1, all)];
     return {
       kind: 'lemma',
       title: `α^${i} to α^${i + 1}`,
-      length: 1n + 2n * (this.rounds === 0 ? 0n : this.#hideLength(1, this.n)),
+      length: this.unnoticedLength(1, this.n),
       effect: flip.changes,
-      parts: () => [...hiding, flip, ...hiding.map(reverse)],
+      parts: () => this.unnoticed(flip, i, 1, all),
     };
   }
 
-  /**
-   * Leads to an execution in which no correct process learns what p knows before `round`. The
-   * textbook silences p. With uniform agreement, one link is enough if the deadline is that round:
-   * p reaches only q, which must decide and then crashes. The others must follow q's decision.
-   */
-  hide(p: number, round: number, alive: readonly number[]): Lemma {
-    if (!this.#isDeadline(round)) return this.silence(p, round, alive);
-    const q = alive.find((it) => it !== p)!;
-    const changes = [
-      crashChange(p, undefined, { process: p, round, reaches: [q] }),
-      crashChange(q, undefined, { process: q, round: round + 1, reaches: [] }),
-    ];
-    const title = titled(
-      (names) => `hide ${processName(names, p)} behind ${processName(names, q)}`,
-    );
-    const link: Link = {
-      kind: 'link',
-      changes,
-      witness: q,
-      ...titled((names) => `${processName(names, q)} decides and crashes`),
-    };
-    return { kind: 'lemma', ...title, length: 1n, effect: changes, parts: () => [link] };
+  /** Makes a change that p would report in `round`: silences p, takes the link, and restores p. */
+  protected unnoticed(link: Link, p: number, round: number, alive: readonly number[]): Parts {
+    if (round > this.rounds) return [link];
+    const silencing = this.silence(p, round, alive);
+    return [silencing, link, reverse(silencing)];
   }
 
-  #hideLength(round: number, alive: number): bigint {
-    return this.#isDeadline(round) ? 1n : this.silenceLength(round, alive);
-  }
-
-  #isDeadline(round: number): boolean {
-    return this.isUniform && round === this.rounds;
-  }
-
-  /** A process that stays correct while p is hidden from `round` on. */
-  #witness(p: number, round: number, alive: readonly number[]): number {
-    return alive.filter((it) => it !== p)[this.#isDeadline(round) ? 1 : 0] ?? 1;
+  protected unnoticedLength(round: number, alive: number): bigint {
+    return round > this.rounds ? 1n : 2n * this.silenceLength(round, alive) + 1n;
   }
 
   /**
@@ -158,7 +117,7 @@ export class TextbookLemmas {
     const removal = (i: number): Removal => ({ p, round, others, left: others.length - i });
     if (round === this.rounds) return others.map((_, i) => linkOf(removal(i), this.rounds));
     const firstPartLength = this.silenceLength(round + 1, alive.length);
-    const removalLength = 2n * this.#hideLength(round + 1, others.length) + 1n;
+    const removalLength = this.unnoticedLength(round + 1, others.length);
     return {
       length: alive.length,
       at: (i) =>
@@ -167,23 +126,18 @@ export class TextbookLemmas {
     };
   }
 
-  /** Removes the message p→q of a round while q is hidden in all later rounds. */
+  /** Removes the message p→q of a round while q is silent in all later rounds. */
   #removeMessage(removal: Removal): Lemma {
     const { p, round, others, left } = removal;
     const q = others[left - 1]!;
-    const hiding = this.hide(q, round + 1, others);
-    const link = linkOf(
-      removal,
-      this.rounds,
-      this.#isDeadline(round + 1) ? this.#witness(q, round + 1, others) : undefined,
-    );
+    const link = linkOf(removal, this.rounds);
     return {
       kind: 'lemma',
       title: messageTitle('lose', p, q, round),
       wording: (names) => messageTitle('lose', p, q, round, names),
-      length: 2n * hiding.length + 1n,
+      length: this.unnoticedLength(round + 1, others.length),
       effect: link.changes,
-      parts: () => [hiding, link, reverse(hiding)],
+      parts: () => this.unnoticed(link, q, round + 1, others),
     };
   }
 
@@ -196,7 +150,7 @@ export class TextbookLemmas {
     const key = round * (this.n + 1) + alive;
     const known = this.#lengths.get(key);
     if (known !== undefined) return known;
-    const removalLength = 2n * this.#hideLength(round + 1, alive - 1) + 1n;
+    const removalLength = this.unnoticedLength(round + 1, alive - 1);
     const answer = this.silenceLength(round + 1, alive) + BigInt(alive - 1) * removalLength;
     this.#lengths.set(key, answer);
     return answer;
@@ -214,7 +168,7 @@ interface Removal {
   readonly left: number;
 }
 
-function linkOf(removal: Removal, rounds: number, witness?: number): Link {
+function linkOf(removal: Removal, rounds: number): Link {
   const { p, round, others, left } = removal;
   const q = others[left - 1]!;
   const to = { process: p, round, reaches: others.slice(0, left - 1) };
@@ -222,7 +176,7 @@ function linkOf(removal: Removal, rounds: number, witness?: number): Link {
     kind: 'link',
     changes: [crashChange(p, crashOf(removal, rounds), to, q)],
     // Only q notices, so any other live process is a witness. One exists because rounds ≤ n−2.
-    witness: witness ?? (others[0] === q ? others[1] : others[0]) ?? q,
+    witness: (others[0] === q ? others[1] : others[0]) ?? q,
   };
 }
 
@@ -230,33 +184,4 @@ function linkOf(removal: Removal, rounds: number, witness?: number): Link {
 function crashOf({ p, round, others, left }: Removal, rounds: number): Crash | undefined {
   if (left < others.length) return { process: p, round, reaches: others.slice(0, left) };
   return round === rounds ? undefined : { process: p, round: round + 1, reaches: [] };
-}
-
-/**
- * Rewrites an execution so that no two processes crash in the same round, where possible. Other
- * processes cannot distinguish a round-k crash that reaches no process from a round-(k−1) crash
- * that reaches every process. In the textbook chain the rewrite is always possible: when a process
- * is silenced in round k or later, the other faulty processes failed in earlier rounds, except at
- * most one that failed in round k and no longer sends.
- */
-export function onePerRound(execution: Execution): Execution {
-  const { inputs, crashes } = execution;
-  const latest = crashes.reduce((round, crash) => Math.max(round, crash.round), 0);
-  let moved = crashes;
-  for (let round = latest; round > 1; round--) {
-    const here = moved.filter((crash) => crash.round === round);
-    if (here.length < 2) continue;
-    const staying = here.find(({ reaches }) => reaches.length > 0) ?? here.at(-1);
-    const earlier = (crash: Crash): Crash => ({
-      ...crash,
-      round: round - 1,
-      reaches: [...inputs.keys()].filter((q) => q !== crash.process),
-    });
-    moved = moved.map((crash) =>
-      crash.round === round && crash !== staying && crash.reaches.length === 0
-        ? earlier(crash)
-        : crash,
-    );
-  }
-  return moved === crashes ? execution : { ...execution, crashes: moved };
 }

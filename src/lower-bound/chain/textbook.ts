@@ -1,6 +1,10 @@
 import type { Model } from '../../kernel/model/model.js';
+import type { FailureKind } from '../failures/failure-kind.js';
 import { failuresOf } from '../failures/failure-kinds.js';
-import { type IterableChain, iterable } from './chain.js';
+import { type Chain, type IterableChain, iterable } from './chain.js';
+import { crashChain } from './crash-chain.js';
+import { lossChain } from './loss-chain.js';
+import { onePerRound } from './one-per-round.js';
 import { notProvable, whyNotBuildable } from './provable.js';
 
 /**
@@ -10,5 +14,11 @@ import { notProvable, whyNotBuildable } from './provable.js';
 export function textbook(model: Model): IterableChain {
   const refused = notProvable(model) ?? whyNotBuildable('textbook', model);
   if (refused) throw new RangeError(refused.message);
-  return iterable(failuresOf(model).chain(model));
+  return iterable(CONSTRUCTIONS[failuresOf(model).chain](model));
 }
+
+const CONSTRUCTIONS: Readonly<Record<FailureKind['chain'], (model: Model) => Chain>> = {
+  crashes: crashChain,
+  'one-per-round': (model) => ({ ...crashChain(model), spelling: onePerRound }),
+  losses: lossChain,
+};

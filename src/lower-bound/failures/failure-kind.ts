@@ -1,7 +1,6 @@
 import type { Execution, ExecutionFault, Value } from '../../kernel/model/execution.js';
 import type { Model, OmissionKind, Path } from '../../kernel/model/model.js';
 import type { SetAgreementModel } from '../../kernel/set-agreement/model.js';
-import type { Chain } from '../chain/chain.js';
 
 /**
  * The failure state before a round: which processes have failed, and which of those have stopped
@@ -101,8 +100,8 @@ export interface FailureKind extends FailureModel {
    */
   readonly consensus: Bound<Model>;
   readonly setAgreement: Bound<SetAgreementModel>;
-  /** The chain from α^0 to α^n. Requires that one exists and that `unbuilt` returns undefined. */
-  chain(model: Model): Chain;
+  /** The construction of the chain from α^0 to α^n, which `textbook` looks up. */
+  readonly chain: 'crashes' | 'one-per-round' | 'losses';
   /** Explains why a strategy cannot build a chain that exists. Returns undefined if it can. */
   unbuilt(strategy: 'textbook' | 'short', model: Model): string | undefined;
   /**

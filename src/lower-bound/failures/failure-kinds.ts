@@ -1,7 +1,6 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import type { Failures, OmissionKind } from '../../kernel/model/model.js';
 import { count } from '../../text/count.js';
-import { crashChain, onePerRound } from '../chain/crash-chain.js';
 import type { Adversary, AlgorithmFailures, AlgorithmModel } from './adversary.js';
 import {
   BYZANTINE,
@@ -106,7 +105,7 @@ function faultyProcesses(
     setAgreement: mayOmit
       ? OMISSIONS_IN_SET_AGREEMENT
       : withFewCrashes(CRASHES_IN_SET_AGREEMENT, mostAtOnce),
-    chain: isLimited ? (model) => ({ ...crashChain(model), spelling: onePerRound }) : crashChain,
+    chain: isLimited ? 'one-per-round' : 'crashes',
     // The short chain uses all f crashes, even if there are more crashes than rounds.
     unbuilt: (strategy, { f, rounds }) =>
       strategy === 'short' && rounds > 0 && f > mostAtOnce

@@ -3,7 +3,6 @@ import { fullSet } from '../../collections/bits.js';
 import type { Execution, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { count } from '../../text/count.js';
-import { lossChain } from '../chain/loss-chain.js';
 import { setAgreement } from './bounds.js';
 import type { FailedSoFar, FailureKind, History, RoundOutcome } from './failure-kind.js';
 import { withFailures } from './omissions.js';
@@ -35,7 +34,7 @@ export const MESSAGE_LOSS: FailureKind = {
     () => 0,
     () => 'this construction relies on crashes, and this model has none',
   ),
-  chain: lossChain,
+  chain: 'losses',
   unbuilt,
   coq: 'Failing MessageLoss',
 };

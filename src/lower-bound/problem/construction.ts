@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, type HeadingOf, WalkLevel } from '../chain/chain.js';
-import { earlyUniformChain } from '../chain/crash-chain.js';
 import { effect, type Lemma, length, partsOf } from '../chain/derivation.js';
+import { earlyUniformChain } from '../chain/early-uniform-chain.js';
 import { heading } from '../chain/heading.js';
 import { notBuilt, STRATEGIES, type Strategy } from '../chain/strategy.js';
 import { allowsAnyCrashes } from '../failures/adversary.js';

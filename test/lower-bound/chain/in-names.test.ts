@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
-import { earlyUniformChain } from '../../../src/lower-bound/chain/crash-chain.js';
+import { earlyUniformChain } from '../../../src/lower-bound/chain/early-uniform-chain.js';
 import { inNames } from '../../../src/lower-bound/chain/name.js';
 import { STRATEGIES } from '../../../src/lower-bound/chain/strategy.js';
 import { Connector } from '../../../src/lower-bound/connect/connector.js';
