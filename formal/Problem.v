@@ -1,7 +1,7 @@
 (** * Other agreement problems
 
     A problem has a validity condition, uniform or non-uniform agreement, and a deadline. These are
-    the definitions of src/lower-bound/problem/problem.ts and src/kernel/model/model.ts. *)
+    the definitions of src/model/problem/problem.ts and src/kernel/model/model.ts. *)
 
 From Coq Require Import List Arith Bool.
 From SameView Require Import Model.

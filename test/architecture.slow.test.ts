@@ -25,6 +25,18 @@ test('a module imports only from lower layers', () => {
   expect(wrong.map(({ file, target }) => `${file} imports ${target}`)).toEqual([]);
 });
 
+test('inside lower-bound, every folder has a layer, and imports only from lower ones', () => {
+  const folders = (
+    'link chain chain/format chain/check chain/generators chain/shard chain/parallel ' +
+    'similarity-graph connect sketch levels proof byzantine set-agreement index.ts'
+  ).split(' ');
+  const levelOf = (file: string) =>
+    folders.findLastIndex((it) => `${file}/`.startsWith(`lower-bound/${it}/`));
+  const own = imports.filter(({ file }) => moduleOf(file) === 'lower-bound');
+  expect(own.filter(({ file }) => levelOf(file) < 0)).toEqual([]);
+  expect(own.filter(({ file, target }) => levelOf(target) > levelOf(file))).toEqual([]);
+});
+
 describe('inside refute', () => {
   /** Lowest first, as in `src/refute/index.ts`. Its own files and `solve` are on top. */
   const FOLDERS = (

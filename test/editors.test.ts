@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { OMISSION_SIGNS } from '../src/lower-bound/failures/omissions.js';
+import { OMISSION_SIGNS } from '../src/model/failures/omissions.js';
 import { sameview } from './cli/sameview.js';
 import { ROOT } from './folder.js';
 

@@ -15,7 +15,7 @@ const PACKAGE = JSON.parse(readFileSync(join(SRC, '../package.json'), 'utf8'));
 export const LAYERS: readonly (readonly string[])[] = [
   ['kernel', 'collections', 'text', 'random', 'work'],
   ['input'],
-  ['events'],
+  ['events', 'model'],
   ['lower-bound', 'rollback-recovery', 'replication'],
   ['refute', 'draw', 'editor'],
   ['isolation'],

@@ -1,5 +1,5 @@
 import type { Execution } from '../src/kernel/model/execution.js';
-import { parseExecution } from '../src/lower-bound/chain/notation.js';
+import { parseExecution } from '../src/model/notation/notation.js';
 
 /** An execution in a line, for tests: `x('0000 p0@1-p3')`. */
 export function x(text: string): Execution {

@@ -1,5 +1,5 @@
 import type { Failures } from '../src/kernel/model/model.js';
-import { FAILURES, failuresOf } from '../src/lower-bound/failures/failure-kinds.js';
+import { FAILURES, failuresOf } from '../src/model/failures/failure-kinds.js';
 
 export type ProcessFailures = Exclude<Failures, 'message-loss'>;
 

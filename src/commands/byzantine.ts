@@ -10,8 +10,8 @@ import {
   checkWindows,
   formatWindows,
 } from '../lower-bound/byzantine/format.js';
-import type { Hints } from '../lower-bound/chain/explain-fault.js';
-import { statedProblem } from '../lower-bound/problem/question.js';
+import type { Hints } from '../lower-bound/chain/check/explain-fault.js';
+import { statedProblem } from '../model/problem/question.js';
 import type { Answer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';
 import { MAX_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';

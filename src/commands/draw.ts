@@ -2,9 +2,9 @@ import type { Option } from '@commander-js/extra-typings';
 import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
-import { withPlainCharacters } from '../lower-bound/chain/forgery-notation.js';
 import { inNames } from '../lower-bound/chain/name.js';
-import { parseTextbookName, textbookNameOf } from '../lower-bound/chain/textbook-name.js';
+import { withPlainCharacters } from '../model/notation/forgery-notation.js';
+import { parseTextbookName, textbookNameOf } from '../model/notation/textbook-name.js';
 import type { Facts } from '../report/answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {

@@ -2,7 +2,7 @@ import { explorerPage } from '../explorer/html.js';
 import { generatedChainSubject } from '../explorer/subject/generated-chain.js';
 import type { GeneratedChain } from '../explorer/subject/subject.js';
 import { commandOf } from '../isolation/load/modules.js';
-import { isAdversary } from '../lower-bound/failures/adversary.js';
+import { isAdversary } from '../model/failures/adversary.js';
 import type { Answer } from '../report/answer.js';
 import { shellWord } from '../text/shell.js';
 import { pageFacts } from './explore/facts.js';

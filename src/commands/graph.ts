@@ -1,5 +1,4 @@
 import type { Model } from '../kernel/model/model.js';
-import { isBinaryCrashModel } from '../lower-bound/chain/variant.js';
 import {
   canUseSymmetry,
   estimate,
@@ -9,6 +8,7 @@ import {
   sizesOf,
   survey,
 } from '../lower-bound/similarity-graph/survey.js';
+import { isBinaryCrashModel } from '../model/variant.js';
 import type { Answer } from '../report/answer.js';
 import { FIGURE_FORMATS } from '../report/pictures/render.js';
 import { graphJson, graphText, sizesJson, sizesText } from '../report/similarity-graph.js';

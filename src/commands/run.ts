@@ -2,7 +2,7 @@ import { replayIsolated } from '../isolation/isolate.js';
 import { isExternal } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import type { Execution } from '../kernel/model/execution.js';
-import { isByzantine } from '../lower-bound/failures/adversary.js';
+import { isByzantine } from '../model/failures/adversary.js';
 import { diagnose } from '../refute/algorithm/diagnose.js';
 import type { Replayed, ReplaySetting } from '../refute/replay.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';

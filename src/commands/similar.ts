@@ -1,8 +1,8 @@
 import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
 import { similarity } from '../kernel/chain/similarity.js';
-import { writtenModel } from '../lower-bound/chain/variant.js';
 import { isConstructive, separation } from '../lower-bound/connect/critical-round.js';
-import { statedProblem } from '../lower-bound/problem/question.js';
+import { statedProblem } from '../model/problem/question.js';
+import { writtenModel } from '../model/variant.js';
 import type { Answer } from '../report/answer.js';
 import { connectionText, renderComparisons, similarityText } from '../report/chain/similarity.js';
 import { count } from '../text/count.js';

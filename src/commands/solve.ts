@@ -1,7 +1,7 @@
 import type { Model } from '../kernel/model/model.js';
-import { isByzantine } from '../lower-bound/failures/adversary.js';
-import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
-import { statedProblem } from '../lower-bound/problem/question.js';
+import { isByzantine } from '../model/failures/adversary.js';
+import { failuresOf } from '../model/failures/failure-kinds.js';
+import { statedProblem } from '../model/problem/question.js';
 import { evidenceAsAsked } from '../refute/solve/as-asked.js';
 import { Budget } from '../refute/solve/budget.js';
 import { earliestDeadlines } from '../refute/solve/earliest.js';

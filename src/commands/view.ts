@@ -1,5 +1,5 @@
 import type { Model } from '../kernel/model/model.js';
-import { writtenModel } from '../lower-bound/chain/variant.js';
+import { writtenModel } from '../model/variant.js';
 import type { Answer } from '../report/answer.js';
 import {
   knownInputs,

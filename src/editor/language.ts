@@ -1,7 +1,7 @@
 import { StreamLanguage } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { hoverTooltip } from '@codemirror/view';
-import { FAILURE_SIGN } from '../lower-bound/failures/omissions.js';
+import { FAILURE_SIGN } from '../model/failures/omissions.js';
 import { notationWords } from './notation-words.js';
 
 /** The token patterns for sameview's text formats, tried in order. */

@@ -1,5 +1,5 @@
 import { readableText } from '../input/bytes.js';
-import type { ChainDemands } from '../lower-bound/chain/demands.js';
+import type { ChainDemands } from '../lower-bound/chain/check/demands.js';
 import { TextWriter } from '../lower-bound/chain/format/text-writer.js';
 import { embeddedChain, rejectionOf } from './embedded-chain.js';
 import type { ChainSubject, PageSubject } from './subject/subject.js';

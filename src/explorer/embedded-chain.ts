@@ -2,11 +2,11 @@ import type { Execution } from '../kernel/model/execution.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import { changesBetween } from '../lower-bound/chain/changes-between.js';
 import { type Derivation, lemmaOf } from '../lower-bound/chain/derivation.js';
-import { parseExecution } from '../lower-bound/chain/notation.js';
-import { STRATEGIES } from '../lower-bound/chain/strategy.js';
+import { STRATEGIES } from '../lower-bound/chain/generators/strategy.js';
 import { crashPathsIn } from '../lower-bound/connect/crash-path.js';
 import { groupSteps } from '../lower-bound/levels/group-steps.js';
 import { expand } from '../lower-bound/proof/expand.js';
+import { parseExecution } from '../model/notation/notation.js';
 import { type IndexedChain, indexChain } from './indexed-chain.js';
 import type {
   ChainSubject,

@@ -1,7 +1,7 @@
 import { groupBy } from '../collections/groups.js';
 import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
-import { faultyText } from '../lower-bound/chain/explain-difference.js';
 import type { Comparison } from '../lower-bound/link/comparison.js';
+import { faultyText } from '../lower-bound/link/explain-difference.js';
 import { plural } from '../text/count.js';
 
 /** Processes with the same role in a link, and a description of what they have in common. */

@@ -9,8 +9,8 @@ import { PackedExecution } from '../kernel/model/packed-execution.js';
 import type { ChainSink } from '../lower-bound/chain/format/result.js';
 import { type LineTerm, termsOf } from '../lower-bound/chain/format/terms.js';
 import { ChainGrammar } from '../lower-bound/chain/format/text.js';
-import { parseExecution } from '../lower-bound/chain/notation.js';
-import { parseTextbookName, resolveName } from '../lower-bound/chain/textbook-name.js';
+import { parseExecution } from '../model/notation/notation.js';
+import { parseTextbookName, resolveName } from '../model/notation/textbook-name.js';
 
 /** An execution in a chain, and its position. Lines and columns count from 0, as in LSP. */
 export interface WrittenExecution {

@@ -8,7 +8,7 @@ import {
   type TextEdit,
 } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
-import { faultyIn } from '../lower-bound/failures/omissions.js';
+import { faultyIn } from '../model/failures/omissions.js';
 import type { TextModel } from './chain-text.js';
 import {
   executionBefore,

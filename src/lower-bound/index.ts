@@ -13,6 +13,27 @@
 export type { Rows } from '../collections/rows.js';
 export type { Diagnostic, Invalid, Position } from '../input/diagnostic.js';
 export type { Chunks, TextSource } from '../input/input.js';
+export type {
+  Delivery,
+  FailedSoFar,
+  /** @deprecated Now called FailedSoFar. */ FailedSoFar as Situation,
+  FailureModel,
+  History,
+  RoundOutcome,
+  /** @deprecated Now called RoundOutcome. */ RoundOutcome as Ways,
+} from '../model/failures/failure-kind.js';
+export { FAILURES, failuresOf as failureModelOf } from '../model/failures/failure-kinds.js';
+export {
+  type Explanation,
+  explainExecutionFault,
+  explainModelFault,
+} from '../model/notation/explain-execution.js';
+export {
+  formatExecution,
+  type Notation,
+  type NotationFault,
+  parseExecution,
+} from '../model/notation/notation.js';
 export {
   LimitReached,
   runToEnd,
@@ -36,8 +57,10 @@ export {
   type FaultyChain,
   type Gap,
   judgeChain,
-} from './chain/chain-judge.js';
-export type { ChainDemands, DemandFault } from './chain/demands.js';
+} from './chain/check/chain-judge.js';
+export type { ChainDemands, DemandFault } from './chain/check/demands.js';
+export { explainFault, explainFaults, type Hints } from './chain/check/explain-fault.js';
+export { explainRejection } from './chain/check/explain-rejection.js';
 export {
   type Change,
   children,
@@ -51,14 +74,6 @@ export {
   reverse,
   title,
 } from './chain/derivation.js';
-export { explainStanding } from './chain/explain-difference.js';
-export {
-  type Explanation,
-  explainExecutionFault,
-  explainModelFault,
-} from './chain/explain-execution.js';
-export { explainFault, explainFaults, type Hints } from './chain/explain-fault.js';
-export { explainRejection } from './chain/explain-rejection.js';
 export { readChain } from './chain/format/read.js';
 export type { ChainSink, InvalidExecution, Leap, ReadResult } from './chain/format/result.js';
 export { chainSchema } from './chain/format/schema.js';
@@ -67,13 +82,13 @@ export {
   type ChainWriter,
   chainWriter,
 } from './chain/format/write.js';
+export { notProvable } from './chain/generators/provable.js';
 export {
-  formatExecution,
-  type Notation,
-  type NotationFault,
-  parseExecution,
-} from './chain/notation.js';
-export { notProvable } from './chain/provable.js';
+  /** @deprecated Now called shortChain. */ short,
+  short as shortChain,
+} from './chain/generators/short/short.js';
+export { notBuilt, STRATEGIES, type Strategy } from './chain/generators/strategy.js';
+export { textbook } from './chain/generators/textbook.js';
 export { formatResult } from './chain/shard/format-result.js';
 export type { FiledShard } from './chain/shard/inconsistent-shard.js';
 export {
@@ -98,24 +113,9 @@ export type {
 } from './chain/shard/shard.js';
 export { type Shard, type Stretch, stretchOf } from './chain/shard/shard.js';
 export { StretchCheck } from './chain/shard/stretch-check.js';
-export {
-  /** @deprecated Now called shortChain. */ short,
-  short as shortChain,
-} from './chain/short/short.js';
-export { notBuilt, STRATEGIES, type Strategy } from './chain/strategy.js';
-export { textbook } from './chain/textbook.js';
 export { type Connection, Connector } from './connect/connector.js';
 export type { Separation } from './connect/critical-round.js';
-export type {
-  Delivery,
-  FailedSoFar,
-  /** @deprecated Now called FailedSoFar. */ FailedSoFar as Situation,
-  FailureModel,
-  History,
-  RoundOutcome,
-  /** @deprecated Now called RoundOutcome. */ RoundOutcome as Ways,
-} from './failures/failure-kind.js';
-export { FAILURES, failuresOf as failureModelOf } from './failures/failure-kinds.js';
+export { explainStanding } from './link/explain-difference.js';
 export { expand } from './proof/expand.js';
 export { readProof } from './proof/format/read.js';
 export type { ProofResult, ReadProof } from './proof/format/result.js';

@@ -1,10 +1,10 @@
 import type { Execution, Value } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
-import { omittingText } from '../lower-bound/chain/explain-difference.js';
-import { quotedExecution, quotedNamed } from '../lower-bound/chain/notation.js';
-import { byzantineIn } from '../lower-bound/failures/adversary.js';
-import { CRASH_IS_BYZANTINE } from '../lower-bound/failures/bounds.js';
-import { faultyIn } from '../lower-bound/failures/omissions.js';
+import { omittingText } from '../lower-bound/link/explain-difference.js';
+import { byzantineIn } from '../model/failures/adversary.js';
+import { CRASH_IS_BYZANTINE } from '../model/failures/bounds.js';
+import { faultyIn } from '../model/failures/omissions.js';
+import { quotedExecution, quotedNamed } from '../model/notation/notation.js';
 import { abbreviated, grouped, groupedCount } from '../text/count.js';
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';

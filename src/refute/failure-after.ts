@@ -1,5 +1,5 @@
 import type { Execution } from '../kernel/model/execution.js';
-import { upToRound, withFailures } from '../lower-bound/failures/omissions.js';
+import { upToRound, withFailures } from '../model/failures/omissions.js';
 import { LimitReached, type Work } from '../work.js';
 import { adversaryOf } from './adversary/adversaries.js';
 import { affordableSample } from './adversary/executions/sample.js';

@@ -32,12 +32,12 @@ export type {
   AlgorithmModel,
   Forge,
   Forgery,
-} from '../lower-bound/failures/adversary.js';
-export type { MessageSlot, SentMessage } from '../lower-bound/failures/delivery.js';
+} from '../model/failures/adversary.js';
+export type { MessageSlot, SentMessage } from '../model/failures/delivery.js';
 export type {
   AlgorithmExecutionFault,
   UncleanCrash,
-} from '../lower-bound/failures/failure-kind.js';
+} from '../model/failures/failure-kind.js';
 export type { HexagonRun, HexagonWindow } from './adversary/byzantine/hexagon.js';
 export type { IllFormedMessage } from './adversary/byzantine/ill-formed.js';
 export { canonicalExecutions, countCanonical } from './adversary/executions/canonical.js';

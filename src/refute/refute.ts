@@ -1,4 +1,4 @@
-import type { AlgorithmModel } from '../lower-bound/failures/adversary.js';
+import type { AlgorithmModel } from '../model/failures/adversary.js';
 import { runToEnd, type Work } from '../work.js';
 import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
 import type { RunSetting } from './algorithm/setting.js';

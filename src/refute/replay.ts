@@ -1,8 +1,8 @@
 import type { Execution } from '../kernel/model/execution.js';
 import { isWithin, MAX_ROUNDS, type Model } from '../kernel/model/model.js';
-import type { SentMessage } from '../lower-bound/failures/delivery.js';
-import type { AlgorithmExecutionFault } from '../lower-bound/failures/failure-kind.js';
-import { namesFor } from '../lower-bound/problem/describe.js';
+import type { SentMessage } from '../model/failures/delivery.js';
+import type { AlgorithmExecutionFault } from '../model/failures/failure-kind.js';
+import { namesFor } from '../model/problem/describe.js';
 import { type Phrase, phraseText } from '../text/phrase.js';
 import { runToEnd, type Work } from '../work.js';
 import { adversaryOf } from './adversary/adversaries.js';

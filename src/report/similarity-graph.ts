@@ -1,11 +1,11 @@
 import type { Model } from '../kernel/model/model.js';
 import { length } from '../lower-bound/chain/derivation.js';
-import { notBuilt } from '../lower-bound/chain/strategy.js';
-import { textbook } from '../lower-bound/chain/textbook.js';
-import { writtenModel } from '../lower-bound/chain/variant.js';
-import { problemName } from '../lower-bound/problem/describe.js';
+import { notBuilt } from '../lower-bound/chain/generators/strategy.js';
+import { textbook } from '../lower-bound/chain/generators/textbook.js';
 import type { Extent } from '../lower-bound/similarity-graph/quotient/counts.js';
 import type { Sizes, Survey } from '../lower-bound/similarity-graph/survey.js';
+import { problemName } from '../model/problem/describe.js';
+import { writtenModel } from '../model/variant.js';
 import { grouped, groupedCount } from '../text/count.js';
 import { exactNumber, jsonDocument } from '../text/json.js';
 import { modelPhrase, shortestChainCorollaries, shortestData } from './chain/conclusion.js';

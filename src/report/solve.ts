@@ -1,7 +1,7 @@
 import type { Model } from '../kernel/model/model.js';
-import { failuresName, isByzantine } from '../lower-bound/failures/adversary.js';
-import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
-import { deadlineClause, problemName } from '../lower-bound/problem/describe.js';
+import { failuresName, isByzantine } from '../model/failures/adversary.js';
+import { failuresOf } from '../model/failures/failure-kinds.js';
+import { deadlineClause, problemName } from '../model/problem/describe.js';
 import type { Budget } from '../refute/solve/budget.js';
 import type { EarliestDeadlines } from '../refute/solve/earliest.js';
 import type { Impossibility, Possibility } from '../refute/solve/evidence.js';

@@ -1,7 +1,6 @@
 import { createRequire } from 'node:module';
 import type { Crash, Execution, Omission } from '../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../kernel/model/model.js';
-import { endOfMessage, NO_MESSAGE } from '../lower-bound/chain/forgery-notation.js';
 import {
   type AlgorithmFailures,
   type AlgorithmModel,
@@ -9,9 +8,10 @@ import {
   failureFields,
   failuresName,
   isByzantine,
-} from '../lower-bound/failures/adversary.js';
-import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
-import { withFailures } from '../lower-bound/failures/omissions.js';
+} from '../model/failures/adversary.js';
+import { failuresOf } from '../model/failures/failure-kinds.js';
+import { withFailures } from '../model/failures/omissions.js';
+import { endOfMessage, NO_MESSAGE } from '../model/notation/forgery-notation.js';
 import { quote } from '../text/json.js';
 
 // biome-ignore lint/suspicious/noTsIgnore: where fast-check is installed there is nothing to expect

@@ -7,13 +7,13 @@ import { readReference } from '../isolation/load/reference.js';
 import { performInThisThread } from '../isolation/node/in-this-thread.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { modelFault } from '../kernel/model/model.js';
-import { explainExecutionFault } from '../lower-bound/chain/explain-execution.js';
+import { FORGES, isByzantine } from '../model/failures/adversary.js';
+import { explainExecutionFault } from '../model/notation/explain-execution.js';
 import {
   formatExecution,
   parseByzantineExecution,
   parseExecution,
-} from '../lower-bound/chain/notation.js';
-import { FORGES, isByzantine } from '../lower-bound/failures/adversary.js';
+} from '../model/notation/notation.js';
 import type { AlgorithmCheck } from '../refute/algorithm/algorithm.js';
 import { type Algorithm, type AnyAlgorithm, shapeFault } from '../refute/algorithm/algorithm.js';
 import { type RunSetting, settingOf } from '../refute/algorithm/setting.js';

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ALGORITHM_FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
+import { ALGORITHM_FAILURES } from '../../src/model/failures/failure-kinds.js';
 import type { ForEachOption } from '../../src/refute/algorithm/setting.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseByzantineExecution } from '../../src/lower-bound/chain/notation.js';
+import { parseByzantineExecution } from '../../src/model/notation/notation.js';
 import { describeByzantineSends } from '../../src/report/refute/byzantine-sends.js';
 import { refutationSchema, runResultSchema } from '../../src/report/refute/refutation-schema.js';
 import { sameview } from '../cli/sameview.js';

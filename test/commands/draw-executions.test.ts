@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { namedExecution } from '../../src/commands/options/named-execution.js';
 import { Walk } from '../../src/lower-bound/chain/chain.js';
-import { crashChain } from '../../src/lower-bound/chain/crash-chain.js';
 import { findMilestone } from '../../src/lower-bound/chain/find-milestone.js';
-import { parseTextbookName } from '../../src/lower-bound/chain/textbook-name.js';
+import { crashChain } from '../../src/lower-bound/chain/generators/crash-chain.js';
+import { parseTextbookName } from '../../src/model/notation/textbook-name.js';
 import { sameview } from '../cli/sameview.js';
 
 test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).slice(2))(

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { judgeChain } from '../../src/lower-bound/chain/chain-judge.js';
+import { judgeChain } from '../../src/lower-bound/chain/check/chain-judge.js';
 import {
   checkFilled,
   judgeSketch,

@@ -4,7 +4,7 @@ import { DIFFICULTIES, type ExerciseSource } from '../../src/exercises/exercise.
 import { choicesIn } from '../../src/exercises/grading/mark-form.js';
 import { worded } from '../../src/exercises/prose.js';
 import { en } from '../../src/exercises/texts/en.js';
-import { faultyIn } from '../../src/lower-bound/failures/omissions.js';
+import { faultyIn } from '../../src/model/failures/omissions.js';
 import { Random } from '../../src/random.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';

@@ -5,7 +5,7 @@ import { worded } from '../../src/exercises/prose.js';
 import { dominoRun } from '../../src/exercises/recovery.js';
 import { EXERCISE_NAMES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
-import { textbook } from '../../src/lower-bound/chain/textbook.js';
+import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
 import { Random } from '../../src/random.js';
 import { recover } from '../../src/rollback-recovery/recovery.js';
 import { law } from '../law.js';

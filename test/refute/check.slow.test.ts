@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chooseAlgorithm } from '../../src/isolation/load/choose-algorithm.js';
-import { FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
+import { FAILURES } from '../../src/model/failures/failure-kinds.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import { problemFor } from '../../src/refute/adversary/problem.js';
 import {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Crash, Execution } from '../../src/kernel/model/execution.js';
-import type { AlgorithmModel } from '../../src/lower-bound/failures/adversary.js';
 import { survey } from '../../src/lower-bound/similarity-graph/survey.js';
+import type { AlgorithmModel } from '../../src/model/failures/adversary.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import { randomExecutions } from '../../src/refute/adversary/executions/random.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';

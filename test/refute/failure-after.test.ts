@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
-import { upToRound } from '../../src/lower-bound/failures/omissions.js';
+import { FAILURES } from '../../src/model/failures/failure-kinds.js';
+import { upToRound } from '../../src/model/failures/omissions.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import { randomExecutions } from '../../src/refute/adversary/executions/random.js';
 import { CONSENSUS } from '../../src/refute/algorithm/property.js';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Crash, Execution } from '../../src/kernel/model/execution.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { PackedExecution } from '../../src/kernel/model/packed-execution.js';
-import { formatExecution } from '../../src/lower-bound/chain/notation.js';
+import { formatExecution } from '../../src/model/notation/notation.js';
 import { randomExecutions } from '../../src/refute/adversary/executions/random.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
 import { ownValue } from '../../src/refute/bundled/own-value.js';

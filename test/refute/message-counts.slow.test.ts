@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution } from '../../src/kernel/model/execution.js';
-import { failureFields } from '../../src/lower-bound/failures/adversary.js';
-import { FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
+import { failureFields } from '../../src/model/failures/adversary.js';
+import { FAILURES } from '../../src/model/failures/failure-kinds.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { PackedExecution } from '../../src/kernel/model/packed-execution.js';
-import { formatExecution } from '../../src/lower-bound/chain/notation.js';
+import { formatExecution } from '../../src/model/notation/notation.js';
 import { randomExecutions } from '../../src/refute/adversary/executions/random.js';
 import type { Algorithm, Summary } from '../../src/refute/algorithm/algorithm.js';
 import {

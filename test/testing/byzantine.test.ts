@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution } from '../../src/kernel/model/execution.js';
-import { formatExecution } from '../../src/lower-bound/chain/notation.js';
-import { forgeriesIn } from '../../src/lower-bound/failures/adversary.js';
+import { forgeriesIn } from '../../src/model/failures/adversary.js';
+import { formatExecution } from '../../src/model/notation/notation.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { bundled } from '../../src/refute/bundled/bundled.js';
 import { replay } from '../../src/refute/replay.js';

@@ -4,8 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { processGroups } from '../../src/explorer/process-groups.js';
 import { spreadText } from '../../src/explorer/views/spread.js';
 import type { Model } from '../../src/kernel/model/model.js';
-import { explainExecutionFault } from '../../src/lower-bound/chain/explain-execution.js';
-import { notProvable } from '../../src/lower-bound/chain/provable.js';
+import { notProvable } from '../../src/lower-bound/chain/generators/provable.js';
 import { compare } from '../../src/lower-bound/link/comparison.js';
 import { executionSummary } from '../../src/lower-bound/link/execution-summary.js';
 import { linkReason } from '../../src/lower-bound/link/link-reason.js';
@@ -13,6 +12,7 @@ import {
   changeSentences,
   propagationSentences,
 } from '../../src/lower-bound/link/reason-sentences.js';
+import { explainExecutionFault } from '../../src/model/notation/explain-execution.js';
 import { impossibility } from '../../src/report/chain/conclusion.js';
 import { processNames } from '../../src/text/list.js';
 import { pairs, smallVariant } from '../arbitraries.js';

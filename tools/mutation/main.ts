@@ -18,7 +18,7 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
   'src/input': ['test/input'],
   'src/lower-bound/chain/format': [
     'test/lower-bound/chain/format',
-    'test/lower-bound/chain/chain-judge.test.ts',
+    'test/lower-bound/chain/check/chain-judge.test.ts',
     'test/rejects',
   ],
   'src/lower-bound/proof/format': ['test/lower-bound/proof/format', 'test/kernel/proof/rejects'],

@@ -2,7 +2,7 @@ import { LAYERS } from '../../test/layers.js';
 
 /** The columns of the map. Every module belongs to one subject. */
 export const SUBJECTS: Readonly<Record<string, readonly string[]>> = {
-  'The proof': ['kernel', 'lower-bound', 'language-server', 'exercises'],
+  'The proof': ['kernel', 'model', 'lower-bound', 'language-server', 'exercises'],
   Algorithms: ['refute', 'isolation', 'testing'],
   'Other lectures': ['events', 'rollback-recovery', 'replication'],
   Output: ['draw', 'editor', 'report', 'explorer'],

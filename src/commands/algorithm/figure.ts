@@ -1,5 +1,5 @@
 import { replayIsolated } from '../../isolation/isolate.js';
-import { problemName } from '../../lower-bound/problem/describe.js';
+import { problemName } from '../../model/problem/describe.js';
 import { propertyName } from '../../refute/explanation.js';
 import type { Judgement, Refuted } from '../../refute/plan/refutation.js';
 import type { Answer } from '../../report/answer.js';

@@ -1,8 +1,8 @@
 /* Signs that a verdict answers another question than the one that the user meant to ask. */
 
-import { type AlgorithmModel, isByzantine } from '../../lower-bound/failures/adversary.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { isFailureFree } from '../../lower-bound/failures/omissions.js';
+import { type AlgorithmModel, isByzantine } from '../../model/failures/adversary.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { isFailureFree } from '../../model/failures/omissions.js';
 import { CATALOGUE } from '../../refute/bundled/catalogue.js';
 import { propertyName } from '../../refute/explanation.js';
 import type { Judgement } from '../../refute/plan/refutation.js';

@@ -1,9 +1,9 @@
 import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
-import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import { describeModel } from '../../lower-bound/chain/variant.js';
-import { constructedChain } from '../../lower-bound/problem/construction.js';
+import { constructedChain } from '../../lower-bound/chain/generators/construction.js';
+import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
+import { describeModel } from '../../model/variant.js';
 import { LimitReached } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';

@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
-import { formatNamed } from '../../lower-bound/chain/notation.js';
-import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
+import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
+import { formatNamed } from '../../model/notation/notation.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
 import { modelArguments } from '../options/model.js';
 

@@ -7,12 +7,12 @@ import {
   type ChainJudgement,
   type FaultyChain,
   isUnparsed,
-} from '../../lower-bound/chain/chain-judge.js';
-import { claimOf } from '../../lower-bound/chain/demands.js';
-import { explainFaults } from '../../lower-bound/chain/explain-fault.js';
-import { briefExecution } from '../../lower-bound/chain/notation.js';
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
+} from '../../lower-bound/chain/check/chain-judge.js';
+import { claimOf } from '../../lower-bound/chain/check/demands.js';
+import { explainFaults } from '../../lower-bound/chain/check/explain-fault.js';
 import type { Sketch, SketchJudgement } from '../../lower-bound/sketch/judge-sketch.js';
+import { faultyIn } from '../../model/failures/omissions.js';
+import { briefExecution } from '../../model/notation/notation.js';
 import type { Answer } from '../../report/answer.js';
 import {
   allFaultsAnswer,

@@ -1,8 +1,8 @@
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
-import { claimOf } from '../../lower-bound/chain/demands.js';
+import { claimOf } from '../../lower-bound/chain/check/demands.js';
+import { explainRejection } from '../../lower-bound/chain/check/explain-rejection.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { explainRejection } from '../../lower-bound/chain/explain-rejection.js';
 import type { StretchTask } from '../../lower-bound/chain/parallel/task.js';
 import { formatResult } from '../../lower-bound/chain/shard/format-result.js';
 import { matchesChain } from '../../lower-bound/chain/shard/inconsistent-shard.js';

@@ -2,8 +2,8 @@ import { type DrawnStep, type Picture, single, strip } from '../../draw/model/pi
 import type { Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { quotedNamed } from '../../lower-bound/chain/notation.js';
-import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
+import { forgeriesIn } from '../../model/failures/adversary.js';
+import { quotedNamed } from '../../model/notation/notation.js';
 import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import { visible } from '../../text/escape.js';
 import { usageError } from '../framework/command-error.js';

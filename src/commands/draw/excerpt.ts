@@ -3,16 +3,12 @@ import type { Failures } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../lower-bound/chain/excerpt.js';
-import { type ChainPlace, readExcerpt } from '../../lower-bound/chain/format/read-excerpt.js';
-import { formatNamed } from '../../lower-bound/chain/notation.js';
-import { formatTextbookName } from '../../lower-bound/chain/textbook-name.js';
-import { failureFields } from '../../lower-bound/failures/adversary.js';
-import { FAILURES, failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import {
-  FAILURE_SIGN,
-  OMISSION_KINDS,
-  OMISSION_SIGNS,
-} from '../../lower-bound/failures/omissions.js';
+import { type ChainPlace, readExcerpt } from '../../lower-bound/sketch/read-excerpt.js';
+import { failureFields } from '../../model/failures/adversary.js';
+import { FAILURES, failuresOf } from '../../model/failures/failure-kinds.js';
+import { FAILURE_SIGN, OMISSION_KINDS, OMISSION_SIGNS } from '../../model/failures/omissions.js';
+import { formatNamed } from '../../model/notation/notation.js';
+import { formatTextbookName } from '../../model/notation/textbook-name.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';

@@ -1,9 +1,9 @@
 import type { ProofLevels } from '../../draw/levels/proof-levels.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { children } from '../../lower-bound/chain/derivation.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { groupSteps } from '../../lower-bound/levels/group-steps.js';
 import { ProofLevel } from '../../lower-bound/levels/level.js';
+import { formatExecution } from '../../model/notation/notation.js';
 import type { Facts } from '../../report/answer.js';
 import { levelsPicture } from '../../report/pictures/levels-picture.js';
 import { groupedCount } from '../../text/count.js';

@@ -3,14 +3,14 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { findMilestone } from '../../lower-bound/chain/find-milestone.js';
-import { type ChainPlace, isAt } from '../../lower-bound/chain/format/read-excerpt.js';
+import { type ChainPlace, isAt } from '../../lower-bound/sketch/read-excerpt.js';
+import { executionFault } from '../../model/failures/execution-fault.js';
 import {
   familyMembers,
   formatTextbookName,
   parseTextbookName,
   textbookNameOf,
-} from '../../lower-bound/chain/textbook-name.js';
-import { executionFault } from '../../lower-bound/failures/execution-fault.js';
+} from '../../model/notation/textbook-name.js';
 import { quote } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
 import { assertChainDrawable } from '../framework/drawable.js';

@@ -1,9 +1,9 @@
 import type { Failures } from '../../kernel/model/model.js';
-import type { ChainPlace } from '../../lower-bound/chain/format/read-excerpt.js';
-import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import { parseTextbookName } from '../../lower-bound/chain/textbook-name.js';
-import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
-import { namesFor } from '../../lower-bound/problem/describe.js';
+import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
+import type { ChainPlace } from '../../lower-bound/sketch/read-excerpt.js';
+import type { AlgorithmModel } from '../../model/failures/adversary.js';
+import { parseTextbookName } from '../../model/notation/textbook-name.js';
+import { namesFor } from '../../model/problem/describe.js';
 import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
 import type { PictureFormat } from '../../report/pictures/render.js';
 import type { Names } from '../../text/names.js';

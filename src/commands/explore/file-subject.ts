@@ -7,13 +7,13 @@ import type { PageSubject, SubjectResult } from '../../explorer/subject/subject.
 import { replicationSubject, traceSubject } from '../../explorer/subject/trace.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
-import { claimOf } from '../../lower-bound/chain/demands.js';
+import { claimOf } from '../../lower-bound/chain/check/demands.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
-import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import { textbookModelFor } from '../../lower-bound/problem/construction.js';
-import { problemName } from '../../lower-bound/problem/describe.js';
+import { textbookModelFor } from '../../lower-bound/chain/generators/construction.js';
+import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
+import { problemName } from '../../model/problem/describe.js';
 import { recordTrace } from '../../replication/trace/recorded-trace.js';
 import { conclusion, impossibility } from '../../report/chain/conclusion.js';
 import { capitalize } from '../../text/capitalize.js';

@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import { hasSignatures, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { hasSignatures, isByzantine } from '../../model/failures/adversary.js';
 import type { Demands } from '../../refute/algorithm/property.js';
 
 /** The bundled algorithms that are designed for n > 4f. */

@@ -1,9 +1,9 @@
 import type { Model } from '../../kernel/model/model.js';
-import { writtenModel } from '../../lower-bound/chain/variant.js';
 import {
   componentsOf,
   similarityGraph,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
+import { writtenModel } from '../../model/variant.js';
 import type { Answer } from '../../report/answer.js';
 import { graphPicture } from '../../report/pictures/graph-picture.js';
 import { grouped } from '../../text/count.js';

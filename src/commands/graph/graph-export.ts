@@ -1,5 +1,4 @@
 import type { Model } from '../../kernel/model/model.js';
-import { describeModel } from '../../lower-bound/chain/variant.js';
 import { algorithmModule } from '../../lower-bound/similarity-graph/export/algorithm.js';
 import { dimacs } from '../../lower-bound/similarity-graph/export/dimacs.js';
 import { csv, dot, graphml } from '../../lower-bound/similarity-graph/export/outline-formats.js';
@@ -9,6 +8,7 @@ import {
   type SimilarityGraph,
   similarityGraph,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
+import { describeModel } from '../../model/variant.js';
 import type { Names } from '../../text/names.js';
 import type { Work } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';

@@ -1,8 +1,8 @@
 import type { Model } from '../../kernel/model/model.js';
 import { stepsFrom } from '../../lower-bound/chain/chain.js';
 import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
-import { allPropose } from '../../lower-bound/failures/omissions.js';
-import { constructedChain } from '../../lower-bound/problem/construction.js';
+import { constructedChain } from '../../lower-bound/chain/generators/construction.js';
+import { allPropose } from '../../model/failures/omissions.js';
 import { processName } from '../../text/names.js';
 
 /** The beginning of a chain file: the model, and the first link of its proof if there is one. */

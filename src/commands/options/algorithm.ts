@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, type OptionValues } from '@commander-js/extra-typings';
 import { isExternal, programReference } from '../../isolation/load/modules.js';
-import { FORGES, type Forge, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { FORGES, type Forge, isByzantine } from '../../model/failures/adversary.js';
 import { STANDARD_PROPERTIES } from '../../refute/algorithm/property.js';
 import type { FullSetting } from '../../refute/algorithm/setting.js';
 import { bundled } from '../../refute/bundled/bundled.js';

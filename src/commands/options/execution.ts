@@ -1,17 +1,17 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
-import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
-import { FORGERY_SIGN, withPlainCharacters } from '../../lower-bound/chain/forgery-notation.js';
 import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
+import { executionFault } from '../../model/failures/execution-fault.js';
+import type { AlgorithmExecutionFault } from '../../model/failures/failure-kind.js';
+import { explainExecutionFault } from '../../model/notation/explain-execution.js';
+import { FORGERY_SIGN, withPlainCharacters } from '../../model/notation/forgery-notation.js';
 import {
   type Notation,
   type NotationFault,
   parseByzantineExecution,
   parseExecution,
-} from '../../lower-bound/chain/notation.js';
-import { executionFault } from '../../lower-bound/failures/execution-fault.js';
-import type { AlgorithmExecutionFault } from '../../lower-bound/failures/failure-kind.js';
+} from '../../model/notation/notation.js';
 import { quote } from '../../text/json.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { CommandError } from '../framework/command-error.js';

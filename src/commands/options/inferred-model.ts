@@ -1,8 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { type Failures, MAX_ROUNDS } from '../../kernel/model/model.js';
-import { failureFields } from '../../lower-bound/failures/adversary.js';
-import { FAILURES, failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { failureFields } from '../../model/failures/adversary.js';
+import { FAILURES, failuresOf } from '../../model/failures/failure-kinds.js';
+import { faultyIn } from '../../model/failures/omissions.js';
 import type { AlgorithmModelOptions } from './model.js';
 
 /** The model options of a command that takes executions, where n is the number of inputs. */

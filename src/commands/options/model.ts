@@ -7,16 +7,16 @@ import {
   modelFault,
 } from '../../kernel/model/model.js';
 import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
-import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
-import { notProvable } from '../../lower-bound/chain/provable.js';
-import { normalizeModel } from '../../lower-bound/chain/variant.js';
+import { notProvable } from '../../lower-bound/chain/generators/provable.js';
 import {
   type AlgorithmFailures,
   type AlgorithmModel,
   failureFields,
   failuresName,
-} from '../../lower-bound/failures/adversary.js';
-import { ALGORITHM_FAILURES, FAILURES } from '../../lower-bound/failures/failure-kinds.js';
+} from '../../model/failures/adversary.js';
+import { ALGORITHM_FAILURES, FAILURES } from '../../model/failures/failure-kinds.js';
+import { explainModelFault } from '../../model/notation/explain-execution.js';
+import { normalizeModel } from '../../model/variant.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { option } from '../framework/option.js';
 import { WITH_OWN_SIZE } from '../framework/subjects.js';

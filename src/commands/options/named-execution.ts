@@ -1,12 +1,12 @@
 import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { formatNumbered } from '../../lower-bound/chain/notation.js';
+import { formatNumbered } from '../../model/notation/notation.js';
 import {
   type NamedModel,
   parseTextbookName,
   resolveName,
   type TextbookName,
-} from '../../lower-bound/chain/textbook-name.js';
+} from '../../model/notation/textbook-name.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { CommandError, usageError } from '../framework/command-error.js';

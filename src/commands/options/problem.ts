@@ -5,8 +5,8 @@ import {
   modelFault,
   VALIDITIES,
 } from '../../kernel/model/model.js';
-import { problemFields } from '../../lower-bound/problem/describe.js';
-import { chainProblem } from '../../lower-bound/problem/problem.js';
+import { problemFields } from '../../model/problem/describe.js';
+import { chainProblem } from '../../model/problem/problem.js';
 import {
   contradictionIn,
   isPlainConsensus,
@@ -16,7 +16,7 @@ import {
   type QuestionFields,
   questionOf,
   statedProblem,
-} from '../../lower-bound/problem/question.js';
+} from '../../model/problem/question.js';
 import { type CommandError, usageError } from '../framework/command-error.js';
 import { option } from '../framework/option.js';
 import { itemsOf } from './list.js';

@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
-import { failuresName } from '../../lower-bound/failures/adversary.js';
-import { problemName } from '../../lower-bound/problem/describe.js';
-import { type ProblemQuestion, problemOptions } from '../../lower-bound/problem/question.js';
+import { failuresName } from '../../model/failures/adversary.js';
+import { problemName } from '../../model/problem/describe.js';
+import { type ProblemQuestion, problemOptions } from '../../model/problem/question.js';
 import type { Impossibility } from '../../refute/solve/evidence.js';
 import { modelPhrase } from '../../report/chain/conclusion.js';
 import { commandLine } from '../framework/command-line.js';

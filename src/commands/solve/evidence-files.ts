@@ -3,7 +3,7 @@ import { formatWindows } from '../../lower-bound/byzantine/format.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { excerpt } from '../../lower-bound/chain/excerpt.js';
 import { inNames } from '../../lower-bound/chain/name.js';
-import { namesFor } from '../../lower-bound/problem/describe.js';
+import { namesFor } from '../../model/problem/describe.js';
 import type { Impossibility } from '../../refute/solve/evidence.js';
 import type { RoundBounds } from '../../refute/solve/solve.js';
 import type { Answer, Content } from '../../report/answer.js';

@@ -1,4 +1,4 @@
-import { FORGERY_SIGN } from '../../lower-bound/chain/forgery-notation.js';
+import { FORGERY_SIGN } from '../../model/notation/forgery-notation.js';
 import { omissionLegend } from '../model/describe.js';
 import { type Diagram, type Emphasis, forgedWords, type Mark } from '../model/diagram.js';
 import { measure } from '../model/label.js';

@@ -1,4 +1,4 @@
-import { FAILURE_SIGN } from '../../lower-bound/failures/omissions.js';
+import { FAILURE_SIGN } from '../../model/failures/omissions.js';
 import { visible } from '../../text/escape.js';
 import { ACCENTS, LOWERED, SIGNS, withoutCommands } from './math-characters.js';
 

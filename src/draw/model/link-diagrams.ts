@@ -1,8 +1,8 @@
 import { CausalPast } from '../../lower-bound/link/causal-past.js';
 import type { Comparison } from '../../lower-bound/link/comparison.js';
+import { earlyDecision } from '../../lower-bound/link/deadline-witness.js';
 import { type LinkMarks, linkMarks } from '../../lower-bound/link/link-marks.js';
 import type { LinkReason } from '../../lower-bound/link/link-reason.js';
-import { earlyDecision } from '../../lower-bound/problem/deadline-witness.js';
 import type { Arrow, Diagram } from './diagram.js';
 import { comparedRows, type DecisionMarks, executionDiagram } from './execution-diagram.js';
 import type { Viewport } from './viewport.js';

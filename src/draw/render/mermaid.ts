@@ -1,4 +1,4 @@
-import { isFault } from '../../lower-bound/failures/omissions.js';
+import { isFault } from '../../model/failures/omissions.js';
 import type { Column } from '../layout/grid.js';
 import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
 import { decisionPhrases } from '../model/decision.js';

@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import { isFault, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
+import { isFault, OMISSION_SIGNS } from '../../model/failures/omissions.js';
 import type { Column } from '../layout/grid.js';
 import { isImplicit } from '../layout/layout.js';
 import { isBoxed } from '../layout/step-box.js';

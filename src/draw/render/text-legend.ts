@@ -1,4 +1,4 @@
-import { isFault } from '../../lower-bound/failures/omissions.js';
+import { isFault } from '../../model/failures/omissions.js';
 import { isImplicit } from '../layout/layout.js';
 import { isBoxed } from '../layout/step-box.js';
 import { omissionLegend } from '../model/describe.js';

@@ -1,9 +1,9 @@
 import { type Invalid, invalid, toInvalid } from '../../input/diagnostic.js';
 import type { Located } from '../../input/located.js';
 import { deadlineFault, modelFault, type Path } from '../../kernel/model/model.js';
-import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import type { ProblemName, ProblemQuestion } from '../../lower-bound/problem/question.js';
+import { isByzantine } from '../../model/failures/adversary.js';
+import { explainModelFault } from '../../model/notation/explain-execution.js';
+import type { ProblemName, ProblemQuestion } from '../../model/problem/question.js';
 import { isStandardProperty } from '../../refute/algorithm/selected-properties.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';
 import { modelWith } from '../../refute/algorithm/setting-model.js';

@@ -1,8 +1,8 @@
 import { CODES } from '../../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
-import { quotedNamed } from '../../lower-bound/chain/notation.js';
-import { failuresName } from '../../lower-bound/failures/adversary.js';
-import { namesFor, valueNamesOf } from '../../lower-bound/problem/describe.js';
+import { failuresName } from '../../model/failures/adversary.js';
+import { quotedNamed } from '../../model/notation/notation.js';
+import { namesFor, valueNamesOf } from '../../model/problem/describe.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
 import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';

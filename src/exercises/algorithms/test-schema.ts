@@ -1,7 +1,7 @@
 import { problemProperties } from '../../lower-bound/chain/format/schema.js';
-import { FORGES } from '../../lower-bound/failures/adversary.js';
-import { ALGORITHM_FAILURES } from '../../lower-bound/failures/failure-kinds.js';
-import { PROBLEM_NAMES } from '../../lower-bound/problem/question.js';
+import { FORGES } from '../../model/failures/adversary.js';
+import { ALGORITHM_FAILURES } from '../../model/failures/failure-kinds.js';
+import { PROBLEM_NAMES } from '../../model/problem/question.js';
 import type { Acceptable } from '../grading/assignment.js';
 
 const ACCEPTABLE: Readonly<Record<Acceptable, true>> = {

@@ -1,5 +1,5 @@
-import type { ChainDemands } from '../../lower-bound/chain/demands.js';
-import type { ProblemName } from '../../lower-bound/problem/question.js';
+import type { ChainDemands } from '../../lower-bound/chain/check/demands.js';
+import type { ProblemName } from '../../model/problem/question.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';
 import type { Method } from '../../refute/plan/request.js';

@@ -2,8 +2,8 @@ import type { Position } from '../../input/diagnostic.js';
 import { openInput } from '../../input/input.js';
 import type { Reading } from '../../input/reading.js';
 import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
-import { ChainJudge, type ChainJudgement } from '../../lower-bound/chain/chain-judge.js';
-import { type ChainDemands, claimOf } from '../../lower-bound/chain/demands.js';
+import { ChainJudge, type ChainJudgement } from '../../lower-bound/chain/check/chain-judge.js';
+import { type ChainDemands, claimOf } from '../../lower-bound/chain/check/demands.js';
 import { needsStandardValidity } from '../../report/chain/conclusion.js';
 
 /**

@@ -6,19 +6,15 @@ import { similarity } from '../../kernel/chain/similarity.js';
 import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { ChainFault, FaultyChain } from '../../lower-bound/chain/chain-judge.js';
-import type { ChainDemands } from '../../lower-bound/chain/demands.js';
-import { claimOf } from '../../lower-bound/chain/demands.js';
-import { explainFaults } from '../../lower-bound/chain/explain-fault.js';
+import type { ChainFault, FaultyChain } from '../../lower-bound/chain/check/chain-judge.js';
+import type { ChainDemands } from '../../lower-bound/chain/check/demands.js';
+import { claimOf } from '../../lower-bound/chain/check/demands.js';
+import { explainFaults } from '../../lower-bound/chain/check/explain-fault.js';
 import { plainNotation } from '../../lower-bound/chain/format/markup.js';
 import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink } from '../../lower-bound/chain/format/result.js';
-import {
-  briefExecution,
-  formatExecution,
-  parseExecution,
-} from '../../lower-bound/chain/notation.js';
-import { hasSameMessages, isSame } from '../../lower-bound/chain/same-execution.js';
+import { briefExecution, formatExecution, parseExecution } from '../../model/notation/notation.js';
+import { hasSameMessages, isSame } from '../../model/notation/same-execution.js';
 import { conclusion, ONLY_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { count } from '../../text/count.js';
 import type { Attempt } from '../submissions/attempt.js';

@@ -8,15 +8,15 @@ import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { exampleFor, unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import {
   explainExecutionFault,
   explainModelFault,
-} from '../../lower-bound/chain/explain-execution.js';
-import { exampleFor, unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
-import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';
-import { parseTextbookName, resolveName } from '../../lower-bound/chain/textbook-name.js';
-import { chainProblem, type ProblemChoice } from '../../lower-bound/problem/problem.js';
-import { type ProblemName, statedProblem } from '../../lower-bound/problem/question.js';
+} from '../../model/notation/explain-execution.js';
+import { formatExecution, parseExecution } from '../../model/notation/notation.js';
+import { parseTextbookName, resolveName } from '../../model/notation/textbook-name.js';
+import { chainProblem, type ProblemChoice } from '../../model/problem/problem.js';
+import { type ProblemName, statedProblem } from '../../model/problem/question.js';
 import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
 import { en } from '../texts/en.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';

@@ -6,7 +6,7 @@ import {
   type ProblemQuestion,
   type QuestionFields,
   questionOf,
-} from '../../lower-bound/problem/question.js';
+} from '../../model/problem/question.js';
 
 /** The question that a part or a test of an assignment asks. `path` leads to its fields. */
 export function readQuestion(

@@ -1,5 +1,5 @@
 import { plainNotation, wrapSeparator } from '../../lower-bound/chain/format/markup.js';
-import { NAME_LETTER } from '../../lower-bound/chain/textbook-name.js';
+import { NAME_LETTER } from '../../model/notation/textbook-name.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';

@@ -2,7 +2,7 @@ import type { LegendWords } from '../../draw/layout/legend.js';
 import type { Code } from '../../input/codes.js';
 import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Model } from '../../kernel/model/model.js';
-import { sideName, standingText } from '../../lower-bound/chain/explain-difference.js';
+import { sideName, standingText } from '../../lower-bound/link/explain-difference.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { type Names, processName, valueName } from '../../text/names.js';

@@ -1,9 +1,9 @@
 import type { Handle } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { formatNamed } from '../../lower-bound/chain/notation.js';
-import { failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
-import { crashRound } from '../../lower-bound/failures/delivery.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { failuresName, isByzantine } from '../../model/failures/adversary.js';
+import { crashRound } from '../../model/failures/delivery.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { formatNamed } from '../../model/notation/notation.js';
 import { settingOf } from '../../refute/algorithm/setting.js';
 import { runCommand } from '../../report/refute/reproduce.js';
 import { count } from '../../text/count.js';

@@ -1,8 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
-import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import type { MessageSlot } from '../../model/failures/delivery.js';
+import { faultyIn } from '../../model/failures/omissions.js';
+import { NO_MESSAGE } from '../../model/notation/forgery-notation.js';
 import { type Names, processName } from '../../text/names.js';
 import { shortened } from '../../text/shortened.js';
 import { textButton } from '../browser/controls.js';

@@ -1,4 +1,4 @@
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { isByzantine } from '../../model/failures/adversary.js';
 import type { NotFound, Proven } from '../../refute/plan/refutation.js';
 import { assumptionSentences } from '../../report/refute/assumptions.js';
 import {

@@ -1,16 +1,16 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../kernel/model/model.js';
-import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
-import { withCleanCrashes } from '../../lower-bound/failures/clean-crash.js';
+import { isCleanCrash } from '../../model/failures/adversary.js';
+import { withCleanCrashes } from '../../model/failures/clean-crash.js';
 import {
   crashRound,
   endsOf,
   lossAt,
   type MessageSlot,
   withDelivered,
-} from '../../lower-bound/failures/delivery.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
+} from '../../model/failures/delivery.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { faultyIn, withFailures } from '../../model/failures/omissions.js';
 
 /* What a click does to an execution. The result may have more failures than the model allows. */
 

@@ -2,7 +2,7 @@ import { diagram } from '../../draw/model/diagram.js';
 import { namedDiagram } from '../../draw/model/named-diagram.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { hasSignatures } from '../../lower-bound/failures/adversary.js';
+import { hasSignatures } from '../../model/failures/adversary.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { sentRun } from '../../report/refute/sent-run.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';

@@ -1,9 +1,9 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
-import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
-import { lossAt, type MessageSlot } from '../../lower-bound/failures/delivery.js';
-import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
+import { forgeriesIn } from '../../model/failures/adversary.js';
+import { lossAt, type MessageSlot } from '../../model/failures/delivery.js';
+import { faultyIn, withFailures } from '../../model/failures/omissions.js';
+import { NO_MESSAGE } from '../../model/notation/forgery-notation.js';
 import { forgeryTo, normalizeForgeries } from '../../refute/adversary/byzantine/forgery.js';
 
 /* What a click does to a Byzantine execution. The result may have too many Byzantine processes. */

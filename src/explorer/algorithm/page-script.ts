@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatExecution } from '../../model/notation/notation.js';
 import { AddressBar } from '../browser/address-bar.js';
 import { textButton, themeButton } from '../browser/controls.js';
 import { h } from '../browser/dom.js';

@@ -1,14 +1,14 @@
 import type { TranslatedModule } from '../../isolation/load/module-graph.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
-import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
+import { isByzantine } from '../../model/failures/adversary.js';
+import { executionFault } from '../../model/failures/execution-fault.js';
+import { explainExecutionFault } from '../../model/notation/explain-execution.js';
 import {
   formatExecution,
   parseByzantineExecution,
   parseExecution,
-} from '../../lower-bound/chain/notation.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import { executionFault } from '../../lower-bound/failures/execution-fault.js';
+} from '../../model/notation/notation.js';
 import type { Demands } from '../../refute/algorithm/property.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { ShownRun } from './shown-run.js';

@@ -1,6 +1,6 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { forgeriesIn, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { forgeriesIn, isByzantine } from '../../model/failures/adversary.js';
 import { problemFor } from '../../refute/adversary/problem.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';

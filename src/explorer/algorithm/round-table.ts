@@ -1,8 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { crashRound, lossAt, type MessageSlot } from '../../lower-bound/failures/delivery.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { crashRound, lossAt, type MessageSlot } from '../../model/failures/delivery.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { faultyIn } from '../../model/failures/omissions.js';
 import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
 import { type Names, processName } from '../../text/names.js';

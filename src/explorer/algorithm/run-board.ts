@@ -7,10 +7,10 @@ import {
 } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { isByzantine, withForgeriesDelivered } from '../../lower-bound/failures/adversary.js';
-import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import { compare } from '../../lower-bound/link/comparison.js';
+import { isByzantine, withForgeriesDelivered } from '../../model/failures/adversary.js';
+import type { MessageSlot } from '../../model/failures/delivery.js';
+import { faultyIn } from '../../model/failures/omissions.js';
 import { shortened } from '../../text/shortened.js';
 import type { ShownRun } from './shown-run.js';
 

@@ -1,5 +1,5 @@
 import type { Diagram } from '../../draw/model/diagram.js';
-import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
+import { lossAt, type SentMessage } from '../../model/failures/delivery.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import { type Counterexample, involvedProcesses } from '../../refute/algorithm/property.js';
 import { violationClause } from '../../refute/explanation.js';

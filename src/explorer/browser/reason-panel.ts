@@ -1,7 +1,7 @@
 import type { ProofLevel } from '../../lower-bound/levels/level.js';
 import { crashPerRound, levelPlan } from '../../lower-bound/levels/level-words.js';
+import { whyWitnessIn } from '../../lower-bound/link/deadline-witness.js';
 import { changeSentences, propagationSentences } from '../../lower-bound/link/reason-sentences.js';
-import { whyWitnessIn } from '../../lower-bound/problem/deadline-witness.js';
 import { processNames } from '../../text/list.js';
 import { type Names, processName } from '../../text/names.js';
 import { positionText } from '../position.js';

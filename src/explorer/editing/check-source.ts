@@ -1,10 +1,10 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { type Input, openInput } from '../../input/input.js';
 import { Reading } from '../../input/reading.js';
-import { ChainJudge, isUnparsed } from '../../lower-bound/chain/chain-judge.js';
-import { explainFault } from '../../lower-bound/chain/explain-fault.js';
-import { formatNumbered } from '../../lower-bound/chain/notation.js';
+import { ChainJudge, isUnparsed } from '../../lower-bound/chain/check/chain-judge.js';
+import { explainFault } from '../../lower-bound/chain/check/explain-fault.js';
 import { checkFilled, fillGaps } from '../../lower-bound/sketch/judge-sketch.js';
+import { formatNumbered } from '../../model/notation/notation.js';
 import { conclusion } from '../../report/chain/conclusion.js';
 import { runToEnd } from '../../work.js';
 import type { ChainSource } from '../editable-text.js';

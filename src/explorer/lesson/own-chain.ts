@@ -10,8 +10,8 @@ import {
   length,
 } from '../../lower-bound/chain/derivation.js';
 import { PATH_NAMES } from '../../lower-bound/chain/name.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { compare } from '../../lower-bound/link/comparison.js';
+import { formatExecution } from '../../model/notation/notation.js';
 import { applyMove, renamed } from './move.js';
 
 /**

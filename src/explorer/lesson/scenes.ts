@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import type { Scene, Walkthrough } from './scene.js';
 import { breakIt, enough } from './scenes/flooding.js';
 import { generals } from './scenes/generals.js';

@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
-import { textbookNameOf } from '../../lower-bound/chain/textbook-name.js';
 import { compare } from '../../lower-bound/link/comparison.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import type { Puzzle, PuzzleState } from './scene.js';
 
 /**

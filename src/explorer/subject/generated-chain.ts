@@ -2,8 +2,7 @@ import type { Decisions } from '../../draw/model/execution-diagram.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { STRATEGIES, type Strategy } from '../../lower-bound/chain/strategy.js';
+import { STRATEGIES, type Strategy } from '../../lower-bound/chain/generators/strategy.js';
 import { componentAround } from '../../lower-bound/similarity-graph/component.js';
 import { facetOf } from '../../lower-bound/similarity-graph/facet-of.js';
 import { notationOf } from '../../lower-bound/similarity-graph/outline.js';
@@ -13,6 +12,7 @@ import {
   shortestPath,
   similarityGraph,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
+import { formatExecution } from '../../model/notation/notation.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { brokenProperty, explainRefutation, violationClause } from '../../refute/explanation.js';
 import type { Refuted } from '../../refute/plan/refutation.js';

@@ -3,18 +3,22 @@ import type { Accepted, LinkFault, Rejected } from '../../kernel/chain/verdict.j
 import type { Execution } from '../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js';
 import { type Step, stepsFrom } from '../../lower-bound/chain/chain.js';
-import { type ChainFault, ChainJudge, isUnparsed } from '../../lower-bound/chain/chain-judge.js';
-import type { ChainDemands } from '../../lower-bound/chain/demands.js';
-import { claimOf } from '../../lower-bound/chain/demands.js';
+import {
+  type ChainFault,
+  ChainJudge,
+  isUnparsed,
+} from '../../lower-bound/chain/check/chain-judge.js';
+import type { ChainDemands } from '../../lower-bound/chain/check/demands.js';
+import { claimOf } from '../../lower-bound/chain/check/demands.js';
+import { explainFault } from '../../lower-bound/chain/check/explain-fault.js';
+import { explainLinkFault, isLinkFault } from '../../lower-bound/chain/check/explain-rejection.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { explainFault } from '../../lower-bound/chain/explain-fault.js';
-import { explainLinkFault, isLinkFault } from '../../lower-bound/chain/explain-rejection.js';
 import type { Leap } from '../../lower-bound/chain/format/result.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { nameOrNotation } from '../../lower-bound/chain/textbook-name.js';
 import { Connector } from '../../lower-bound/connect/connector.js';
-import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
+import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
 import { checkFilled, fillGaps, type Sketch } from '../../lower-bound/sketch/judge-sketch.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { nameOrNotation } from '../../model/notation/textbook-name.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
 import { sketchConclusion } from '../../report/chain/sketch.js';
 import { runToEnd } from '../../work.js';

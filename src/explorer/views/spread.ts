@@ -4,11 +4,11 @@ import { comparedRows, executionDiagram, lastRoundOf } from '../../draw/model/ex
 import type { Viewport } from '../../draw/model/viewport.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { standingText } from '../../lower-bound/chain/explain-difference.js';
 import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
+import { whyWitnessIn } from '../../lower-bound/link/deadline-witness.js';
+import { standingText } from '../../lower-bound/link/explain-difference.js';
 import { marksOf } from '../../lower-bound/link/link-marks.js';
 import { silenceAfter } from '../../lower-bound/link/link-reason.js';
-import { whyWitnessIn } from '../../lower-bound/problem/deadline-witness.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';

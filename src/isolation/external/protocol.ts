@@ -1,4 +1,4 @@
-import { endOfMessage, NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
+import { endOfMessage, NO_MESSAGE } from '../../model/notation/forgery-notation.js';
 import type { ProblemParameters, Received } from '../../refute/algorithm/algorithm.js';
 import { readData, writeData } from '../../refute/algorithm/data-text.js';
 import { quote } from '../../text/json.js';

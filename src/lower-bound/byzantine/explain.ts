@@ -1,9 +1,9 @@
 import type { WindowFault, WindowProof } from '../../kernel/byzantine/checker.js';
 import type { AgreementProblem } from '../../kernel/model/model.js';
+import { deadlineClause, problemName } from '../../model/problem/describe.js';
 import { count, plural, range } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import { type Names, processName } from '../../text/names.js';
-import { deadlineClause, problemName } from '../problem/describe.js';
 import type { NamedWindows } from './construction.js';
 
 /*

@@ -12,9 +12,9 @@ import type { TextLine } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
 import { type Normalizer, type TextGrammar, TextReader } from '../../input/text-reader.js';
 import { type WindowFault, windowProofFault } from '../../kernel/byzantine/checker.js';
+import { modelDiagnostic } from '../../model/notation/explain-execution.js';
 import { quote } from '../../text/json.js';
 import { lookalikeIn } from '../../text/lookalike.js';
-import { modelDiagnostic } from '../chain/explain-execution.js';
 import type { NamedWindows } from './construction.js';
 import { describeByzantine, explainWindowFault } from './explain.js';
 

@@ -1,7 +1,7 @@
 import type { Crash, Execution, Omission, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { withFailures } from '../../model/failures/omissions.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
-import { withFailures } from '../failures/omissions.js';
 import {
   type Change,
   type Derivation,

@@ -1,6 +1,6 @@
 import type { Crash, Omission, Value } from '../../kernel/model/execution.js';
+import { lostBy } from '../../model/failures/omissions.js';
 import { type Names, processName, valueName } from '../../text/names.js';
-import { lostBy } from '../failures/omissions.js';
 import { messagesName, messageTitle } from './step-titles.js';
 
 /**

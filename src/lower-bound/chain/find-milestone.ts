@@ -1,8 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import type { Chain } from './chain.js';
 import { withChange } from './changes-between.js';
 import { children, type Derivation, effect, length } from './derivation.js';
-import { textbookNameOf } from './textbook-name.js';
 
 /** α_j^i ends a part on the third level of a chain: the turn, its phase, and one message. */
 const LEVELS = 3;

@@ -1,9 +1,9 @@
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { type Chain, type HeadingOf, levelOf, type Place, type WalkLevel } from './chain.js';
 import { type Link, title, titleIn } from './derivation.js';
 import { type ChainHeading, fullName, heading } from './heading.js';
 import { silenceTitle } from './step-titles.js';
-import { textbookNameOf } from './textbook-name.js';
 
 /*
  * Names for the executions of a generated chain. α^i is the failure-free execution in which the

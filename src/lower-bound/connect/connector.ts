@@ -1,14 +1,14 @@
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { nameOrNotation } from '../../model/notation/textbook-name.js';
 import { LimitReached, type Work } from '../../work.js';
 import { type IterableChain, iterable } from '../chain/chain.js';
 import { linkTo } from '../chain/changes-between.js';
 import { type Derivation, lemmaOf } from '../chain/derivation.js';
 import { EXECUTION_NAMES } from '../chain/name.js';
 import type { TitleWording } from '../chain/step-titles.js';
-import { nameOrNotation } from '../chain/textbook-name.js';
-import { hasMoreWitnesses } from '../problem/deadline-witness.js';
+import { hasMoreWitnesses } from '../link/deadline-witness.js';
 import { searchableGraph, shortestBetween } from '../similarity-graph/between.js';
 import type { SimilarityGraph } from '../similarity-graph/similarity-graph.js';
 import { type CrashPaths, crashPathsIn } from './crash-path.js';

@@ -1,8 +1,9 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { allowsAnyCrashes } from '../../model/failures/adversary.js';
+import { faultyIn } from '../../model/failures/omissions.js';
 import { changeTitle } from '../chain/change.js';
 import { linkTo } from '../chain/changes-between.js';
-import { TextbookLemmas } from '../chain/crash-chain.js';
 import {
   type Change,
   crashChange,
@@ -17,9 +18,8 @@ import {
   titleIn,
   totalLength,
 } from '../chain/derivation.js';
+import { TextbookLemmas } from '../chain/generators/crash-chain.js';
 import { type TitleWording, titled } from '../chain/step-titles.js';
-import { allowsAnyCrashes } from '../failures/adversary.js';
-import { faultyIn } from '../failures/omissions.js';
 import { criticalRound, normalForm, silent, upTo } from './critical-round.js';
 
 /*

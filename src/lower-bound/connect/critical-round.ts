@@ -1,7 +1,7 @@
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { failuresName } from '../failures/adversary.js';
+import { failuresName } from '../../model/failures/adversary.js';
 
 /*
  * Decides A ≈ B for crash failures with n ≥ f+2 (docs/explanation/lower-bound.md). To hide a change

@@ -1,8 +1,8 @@
 import type { Model } from '../../kernel/model/model.js';
+import type { Explanation } from '../../model/notation/explain-execution.js';
+import { describeModel } from '../../model/variant.js';
 import { count } from '../../text/count.js';
-import type { Explanation } from '../chain/explain-execution.js';
-import { describeModel } from '../chain/variant.js';
-import { hasMoreWitnesses } from '../problem/deadline-witness.js';
+import { hasMoreWitnesses } from '../link/deadline-witness.js';
 import type { Connection } from './connector.js';
 import type { Separation } from './critical-round.js';
 

@@ -1,11 +1,11 @@
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Execution, Model } from '../../kernel/index.js';
+import { faultyIn } from '../../model/failures/omissions.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { count, plural } from '../../text/count.js';
 import { type Names, processName, valueName } from '../../text/names.js';
 import { titleIn } from '../chain/derivation.js';
 import { messagesName, oppositeTitle, silenceTitle } from '../chain/step-titles.js';
-import { textbookNameOf } from '../chain/textbook-name.js';
-import { faultyIn } from '../failures/omissions.js';
 import type { LevelClaim } from './claim.js';
 import type { ProofLevel } from './level.js';
 

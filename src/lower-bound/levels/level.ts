@@ -1,6 +1,7 @@
 import { BoundedCache } from '../../collections/bounded-cache.js';
 import { once } from '../../collections/lazy.js';
 import type { Execution } from '../../kernel/index.js';
+import { faultyIn, withFailures } from '../../model/failures/omissions.js';
 import { type Chain, changesSoFar } from '../chain/chain.js';
 import { withChange } from '../chain/changes-between.js';
 import {
@@ -12,7 +13,6 @@ import {
   type Parts,
   partsOf,
 } from '../chain/derivation.js';
-import { faultyIn, withFailures } from '../failures/omissions.js';
 import { claimBetween, type LevelClaim } from './claim.js';
 
 /**

@@ -4,7 +4,7 @@ import { similarity } from '../../kernel/chain/similarity.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import { lostBy, omittedBy } from '../failures/omissions.js';
+import { lostBy, omittedBy } from '../../model/failures/omissions.js';
 
 /** One execution of a comparison, with the lookups that its diagram needs. */
 export interface ComparedExecution {

@@ -1,9 +1,9 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import { faultyIn } from '../../model/failures/omissions.js';
+import { formatNamed } from '../../model/notation/notation.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import { DEFAULT_NAMES, type Names, valueName } from '../../text/names.js';
-import { formatNamed } from '../chain/notation.js';
-import { faultyIn } from '../failures/omissions.js';
 
 /** Maximum number of processes, and of characters, at which the notation is readable. */
 const [MAX_PROCESSES, MAX_CHARACTERS] = [24, 96];

@@ -1,4 +1,4 @@
-import type { MessageSlot } from '../failures/delivery.js';
+import type { MessageSlot } from '../../model/failures/delivery.js';
 import type { Comparison } from './comparison.js';
 import { type LinkReason, linkReason } from './link-reason.js';
 

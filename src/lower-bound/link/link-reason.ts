@@ -2,8 +2,8 @@ import type { ProcessComparison } from '../../kernel/chain/process-comparison.js
 import type { Crash, Value } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
 import { NEVER } from '../../kernel/model/packed-execution.js';
-import type { MessageSlot } from '../failures/delivery.js';
-import { isFault } from '../failures/omissions.js';
+import type { MessageSlot } from '../../model/failures/delivery.js';
+import { isFault } from '../../model/failures/omissions.js';
 import type { ComparedExecution, Comparison } from './comparison.js';
 
 /**

@@ -1,9 +1,9 @@
 import type { Crash } from '../../kernel/model/execution.js';
+import type { MessageSlot } from '../../model/failures/delivery.js';
+import { isFault } from '../../model/failures/omissions.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
-import type { MessageSlot } from '../failures/delivery.js';
-import { isFault } from '../failures/omissions.js';
 import type { Informed, LinkChange, LinkReason } from './link-reason.js';
 
 /** Maximum number of sentences to show. */

@@ -4,10 +4,10 @@ import type { Model, Path } from '../../kernel/model/model.js';
 import { ProofChecker } from '../../kernel/proof/checker.js';
 import type { Proof, ProofLemma } from '../../kernel/proof/proof.js';
 import type { Case, ProofFault, ProofVerdict } from '../../kernel/proof/verdict.js';
+import type { Explanation } from '../../model/notation/explain-execution.js';
 import { count, plural, range } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { repeat, type Work } from '../../work.js';
-import type { Explanation } from '../chain/explain-execution.js';
 import type { ReadProof } from './format/result.js';
 import { failures } from './format/write.js';
 

@@ -3,6 +3,7 @@ import type { Crash } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { Case, ProofAccepted } from '../../kernel/proof/verdict.js';
+import { allPropose } from '../../model/failures/omissions.js';
 import { type Names, processName } from '../../text/names.js';
 import { type IterableChain, iterable } from '../chain/chain.js';
 import { crashesBetween } from '../chain/changes-between.js';
@@ -16,7 +17,6 @@ import {
 } from '../chain/derivation.js';
 import { PROOF_NAMES } from '../chain/name.js';
 import { type TitleWording, titled } from '../chain/step-titles.js';
-import { allPropose } from '../failures/omissions.js';
 import {
   type AppliedLemma,
   Body,

@@ -6,13 +6,13 @@ import {
   type SetAgreementModelFault,
 } from '../../kernel/set-agreement/model.js';
 import type { SimplexFault, SimplicesFault, Vertex } from '../../kernel/set-agreement/verdict.js';
-import { count, grouped, plural, range } from '../../text/count.js';
-import { list } from '../../text/list.js';
 import {
   type Explanation,
   explainExecutionFault,
   explainModelFault,
-} from '../chain/explain-execution.js';
+} from '../../model/notation/explain-execution.js';
+import { count, grouped, plural, range } from '../../text/count.js';
+import { list } from '../../text/list.js';
 
 /*
  * The messages for `kernel/set-agreement/checker.ts`. A simplex consists of the views of k + 1

@@ -11,10 +11,14 @@ import {
   setAgreementModelFault,
 } from '../../kernel/set-agreement/model.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
+import {
+  formatExecution,
+  type NotationFault,
+  parseExecution,
+} from '../../model/notation/notation.js';
 import type { ReadResult } from '../chain/format/result.js';
 import { unexpected } from '../chain/format/syntax-hint.js';
 import { modelOfLine, readNormalized } from '../chain/format/text.js';
-import { formatExecution, type NotationFault, parseExecution } from '../chain/notation.js';
 import { explainSetAgreementModelFault, explainSimplicesFault } from './explain.js';
 import { setAgreementModelText } from './provable.js';
 

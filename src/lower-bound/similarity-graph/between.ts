@@ -1,9 +1,9 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { faultyIn } from '../../model/failures/omissions.js';
 import { LimitReached, type Work } from '../../work.js';
 import type { Step } from '../chain/chain.js';
-import { failuresOf } from '../failures/failure-kinds.js';
-import { faultyIn } from '../failures/omissions.js';
 import { facetOf } from './facet-of.js';
 import { executionWith } from './outline.js';
 import { facetCount } from './quotient/counts.js';

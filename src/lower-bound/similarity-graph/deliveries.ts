@@ -1,12 +1,12 @@
 import { sizeOf, subsetsOf } from '../../collections/bits.js';
 import type { Model } from '../../kernel/model/model.js';
-import { LimitReached } from '../../work.js';
 import type {
   Delivery,
   FailedSoFar,
   FailureModel,
   RoundOutcome,
-} from '../failures/failure-kind.js';
+} from '../../model/failures/failure-kind.js';
+import { LimitReached } from '../../work.js';
 
 /**
  * Caches what can happen in a round, given the bit sets of the processes that are already faulty

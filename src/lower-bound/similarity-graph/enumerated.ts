@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { LimitReached, type Work } from '../../work.js';
 import type { Step } from '../chain/chain.js';
-import { failuresOf } from '../failures/failure-kinds.js';
 import { historyOf, NONE, statesInTree } from './execution-tree.js';
 import { knownValues, ONLY_ONE, ONLY_ZERO } from './known-values.js';
 import type { PseudosphereSurvey } from './pseudospheres/survey.js';

@@ -1,8 +1,8 @@
 import { Rows } from '../../collections/rows.js';
 import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import type { Delivery, FailureModel, History } from '../../model/failures/failure-kind.js';
 import { LimitReached, type Work } from '../../work.js';
-import type { Delivery, FailureModel, History } from '../failures/failure-kind.js';
 import { Deliveries } from './deliveries.js';
 
 /*

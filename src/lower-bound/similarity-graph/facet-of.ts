@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { heard } from '../../kernel/model/view.js';
-import { faultyIn } from '../failures/omissions.js';
+import { faultyIn } from '../../model/failures/omissions.js';
 import { NONE, viewOfInput } from './execution-tree.js';
 import type { SimilarityGraph } from './similarity-graph.js';
 

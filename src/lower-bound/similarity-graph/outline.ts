@@ -1,8 +1,8 @@
 import { UnionFind } from '../../collections/union-find.js';
 import type { Execution } from '../../kernel/model/execution.js';
+import { formatNamed } from '../../model/notation/notation.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { LimitReached, type Work } from '../../work.js';
-import { formatNamed } from '../chain/notation.js';
 import { type ExecutionTree, historyOf, NONE, viewOfInput } from './execution-tree.js';
 import {
   componentsOf,

@@ -1,7 +1,7 @@
 import { membersOf } from '../../collections/bits.js';
 import type { UnionFind } from '../../collections/union-find.js';
 import type { Value } from '../../kernel/model/execution.js';
-import { requiredValue, withoutFailure } from '../problem/problem.js';
+import { requiredValue, withoutFailure } from '../../model/problem/problem.js';
 import { knownValues } from './known-values.js';
 import { componentsOf, type SimilarityGraph, seenIn } from './similarity-graph.js';
 

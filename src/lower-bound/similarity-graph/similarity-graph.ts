@@ -2,9 +2,9 @@ import { sparseRows } from '../../collections/sparse-rows.js';
 import { UnionFind } from '../../collections/union-find.js';
 import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import type { FailureModel } from '../../model/failures/failure-kind.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import type { Work } from '../../work.js';
-import type { FailureModel } from '../failures/failure-kind.js';
-import { failuresOf } from '../failures/failure-kinds.js';
 import { type ExecutionTree, executionTree, NONE, unanimousViews } from './execution-tree.js';
 
 /**

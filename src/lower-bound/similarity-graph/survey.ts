@@ -1,11 +1,11 @@
 import { binomial } from '../../collections/binomial.js';
 import type { Model } from '../../kernel/model/model.js';
+import { failuresName } from '../../model/failures/adversary.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { allPropose } from '../../model/failures/omissions.js';
+import { isBinaryCrashModel } from '../../model/variant.js';
 import { LimitReached, scaleProgress, type Work } from '../../work.js';
 import type { Step } from '../chain/chain.js';
-import { isBinaryCrashModel } from '../chain/variant.js';
-import { failuresName } from '../failures/adversary.js';
-import { failuresOf } from '../failures/failure-kinds.js';
-import { allPropose } from '../failures/omissions.js';
 import { estimateEnumerated, shortestEnumerated, surveyEnumerated } from './enumerated.js';
 import { estimate as estimatePseudospheres } from './pseudospheres/pseudospheres.js';
 import { shortestByPseudospheres, surveyPseudospheres } from './pseudospheres/survey.js';

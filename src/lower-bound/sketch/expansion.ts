@@ -1,15 +1,15 @@
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Path } from '../../kernel/model/model.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { LimitReached } from '../../work.js';
 import type { Chain, Step } from '../chain/chain.js';
-import { ChainJudge } from '../chain/chain-judge.js';
 import { changesBetween, linkTo } from '../chain/changes-between.js';
-import type { ChainDemands } from '../chain/demands.js';
+import { ChainJudge } from '../chain/check/chain-judge.js';
+import type { ChainDemands } from '../chain/check/demands.js';
 import { type Derivation, type Lemma, length } from '../chain/derivation.js';
 import type { Leap } from '../chain/format/result.js';
 import { EXECUTION_NAMES, endsFrom } from '../chain/name.js';
-import { textbookNameOf } from '../chain/textbook-name.js';
 import type { FilledGap } from './judge-sketch.js';
 
 /** The maximum number of executions that a file may spell out. They take about a gigabyte. */

@@ -13,8 +13,8 @@ import {
   type FaultyChain,
   type Gap,
   MAX_KEPT,
-} from '../chain/chain-judge.js';
-import type { ChainDemands } from '../chain/demands.js';
+} from '../chain/check/chain-judge.js';
+import type { ChainDemands } from '../chain/check/demands.js';
 import { length } from '../chain/derivation.js';
 import { Connector } from '../connect/connector.js';
 import { explainNoChain } from '../connect/explain.js';

@@ -9,8 +9,8 @@ import { WorkerRunner } from '../../explorer/algorithm/worker-runner.js';
 import type { PyodideSetup } from '../../isolation/browser/pyodide.js';
 import { pythonWorker } from '../../isolation/browser/python-assets.js';
 import { WorkerSupervisor } from '../../isolation/browser/supervisor.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { isByzantine } from '../../model/failures/adversary.js';
+import { formatExecution } from '../../model/notation/notation.js';
 
 /** A question, with what a worker needs to run the algorithm in Python. */
 export interface PythonRequest extends RunnerRequest {

@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { type AlgorithmFailures, failuresName } from '../../lower-bound/failures/adversary.js';
+import { type AlgorithmFailures, failuresName } from '../../model/failures/adversary.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { byzantineAdversary } from './byzantine/adversary.js';
 import { cleanCrashAdversary, crashAdversary, limitedCrashAdversary } from './crashes.js';

@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
-import { executionFault } from '../../lower-bound/failures/execution-fault.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { executionFault } from '../../model/failures/execution-fault.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { continuations, countExecutions, everyExecution } from './executions/every-execution.js';
 import { randomExecutions } from './executions/random.js';
 import type { Fates } from './fate.js';

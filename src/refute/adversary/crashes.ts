@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
-import { crashesAtMost } from '../../lower-bound/failures/bounds.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { crashesAtMost } from '../../model/failures/bounds.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { benignAdversary, RELIABLE } from './benign.js';
 import { canonicalExecutions, countCanonical } from './executions/canonical.js';
 import { CRASHES_MIDWAY, type ProcessFate, STAYS_CORRECT } from './fate.js';

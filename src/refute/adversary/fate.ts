@@ -1,7 +1,7 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { withFailures } from '../../lower-bound/failures/omissions.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { withFailures } from '../../model/failures/omissions.js';
 import { forgeryTo } from './byzantine/forgery.js';
 
 /** Whether a process has failed, and how. A faulty process never becomes correct again. */

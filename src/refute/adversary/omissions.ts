@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { count } from '../../text/count.js';
 import { benignAdversary, NEVER_CORRUPTED, RELIABLE } from './benign.js';
 import { CRASHES_MIDWAY, type ProcessFate, STAYS_CORRECT } from './fate.js';

@@ -1,4 +1,4 @@
-import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
+import type { AlgorithmModel } from '../../model/failures/adversary.js';
 import type { Predicate } from '../algorithm/algorithm.js';
 import { allowsAnyData } from '../algorithm/decided-value.js';
 import { AlgorithmFaultError, evaluateProperty } from '../algorithm/fault.js';

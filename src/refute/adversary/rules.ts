@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Forge } from '../../lower-bound/failures/adversary.js';
-import type { AlgorithmExecutionFault } from '../../lower-bound/failures/failure-kind.js';
+import type { Forge } from '../../model/failures/adversary.js';
+import type { AlgorithmExecutionFault } from '../../model/failures/failure-kind.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import type { Counterexample, Problem, Validity } from '../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';

@@ -1,5 +1,5 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
-import type { Validity } from '../../lower-bound/problem/problem.js';
+import type { Validity } from '../../model/problem/problem.js';
 
 /** A delivered message. It is frozen, so the receiver can read it but not modify it. */
 export interface Received<Message> {

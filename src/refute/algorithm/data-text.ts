@@ -1,8 +1,4 @@
-import {
-  NO_MESSAGE,
-  QUOTED,
-  withPlainCharacters,
-} from '../../lower-bound/chain/forgery-notation.js';
+import { NO_MESSAGE, QUOTED, withPlainCharacters } from '../../model/notation/forgery-notation.js';
 import { quote } from '../../text/json.js';
 import { MAX_DEPTH } from './message.js';
 

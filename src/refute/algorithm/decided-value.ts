@@ -1,6 +1,6 @@
 import type { Value } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
-import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
+import type { AlgorithmModel } from '../../model/failures/adversary.js';
 import { writeData } from './data-text.js';
 import { describe, ForeignValue, safeSnippet } from './describe.js';
 import { copyMessage, NotPlainData } from './message.js';

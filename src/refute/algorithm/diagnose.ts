@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { quotedExecution } from '../../model/notation/notation.js';
 import { closest } from '../../text/closest.js';
 import { groupedCount } from '../../text/count.js';
 import { visible } from '../../text/escape.js';

@@ -1,8 +1,8 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import { isWithin } from '../../kernel/model/model.js';
-import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
-import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
-import { allows, type Validity } from '../../lower-bound/problem/problem.js';
+import type { AlgorithmModel } from '../../model/failures/adversary.js';
+import { faultyIn, isFault } from '../../model/failures/omissions.js';
+import { allows, type Validity } from '../../model/problem/problem.js';
 import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
 import { writeData } from './data-text.js';
 import type { Outcome } from './outcome.js';

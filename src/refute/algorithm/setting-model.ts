@@ -7,7 +7,6 @@ import {
   type ModelFault,
   modelFault,
 } from '../../kernel/model/model.js';
-import { normalizeModel } from '../../lower-bound/chain/variant.js';
 import {
   type AlgorithmFailures,
   type AlgorithmModel,
@@ -15,9 +14,10 @@ import {
   failureFields,
   failuresName,
   isByzantine,
-} from '../../lower-bound/failures/adversary.js';
-import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
-import { questionOf, statedProblem } from '../../lower-bound/problem/question.js';
+} from '../../model/failures/adversary.js';
+import type { ProblemChoice } from '../../model/problem/problem.js';
+import { questionOf, statedProblem } from '../../model/problem/question.js';
+import { normalizeModel } from '../../model/variant.js';
 import type { Algorithm } from './algorithm.js';
 import { describe, ReturnedPromise, safeSnippet } from './describe.js';
 import { type AlgorithmFault, AlgorithmFaultError, type Unjudged } from './fault.js';

@@ -1,4 +1,4 @@
-import { type AlgorithmModel, failuresName } from '../../lower-bound/failures/adversary.js';
+import { type AlgorithmModel, failuresName } from '../../model/failures/adversary.js';
 import type { Demands } from './property.js';
 import type { Setting } from './setting-model.js';
 

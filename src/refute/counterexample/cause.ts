@@ -1,12 +1,12 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { byzantineIn, forgeriesIn } from '../../lower-bound/failures/adversary.js';
+import { byzantineIn, forgeriesIn } from '../../model/failures/adversary.js';
 import {
   crashRound,
   lossAt,
   type MessageSlot,
   withDelivered,
-} from '../../lower-bound/failures/delivery.js';
-import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
+} from '../../model/failures/delivery.js';
+import { faultyIn, isFault } from '../../model/failures/omissions.js';
 import { joinPhrases, type Phrase, phrase } from '../../text/phrase.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { valueText } from '../algorithm/decided-value.js';

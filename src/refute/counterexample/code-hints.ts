@@ -1,6 +1,6 @@
 import { MAX_ROUNDS } from '../../kernel/model/model.js';
-import { byzantineOf } from '../../lower-bound/failures/adversary.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { byzantineOf } from '../../model/failures/adversary.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { type Phrase, phrase } from '../../text/phrase.js';
 import { AlgorithmFaultError } from '../algorithm/fault.js';
 import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';

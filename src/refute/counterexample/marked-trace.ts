@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
+import { forgeriesIn } from '../../model/failures/adversary.js';
 import { type Counterexample, involvedProcesses, type Problem } from '../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import {

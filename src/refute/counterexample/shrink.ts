@@ -1,6 +1,6 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
-import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
-import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
+import { forgeriesIn } from '../../model/failures/adversary.js';
+import { faultyIn, withFailures } from '../../model/failures/omissions.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import {
   affordableRuns,

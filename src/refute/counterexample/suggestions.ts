@@ -1,6 +1,6 @@
-import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
-import type { SentMessage } from '../../lower-bound/failures/delivery.js';
-import { allPropose, isFailureFree } from '../../lower-bound/failures/omissions.js';
+import { forgeriesIn } from '../../model/failures/adversary.js';
+import type { SentMessage } from '../../model/failures/delivery.js';
+import { allPropose, isFailureFree } from '../../model/failures/omissions.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { copyMessage } from '../algorithm/message.js';
 import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';

@@ -1,5 +1,5 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
-import { byzantineOf } from '../../lower-bound/failures/adversary.js';
+import { byzantineOf } from '../../model/failures/adversary.js';
 import { sampledExecutions } from '../adversary/adversaries.js';
 import { decidedValue, valueKey } from '../algorithm/decided-value.js';
 import type { Decision, Outcome } from '../algorithm/outcome.js';

@@ -4,8 +4,8 @@
  */
 
 import type { Execution } from '../../kernel/model/execution.js';
-import { quotedExecution } from '../../lower-bound/chain/notation.js';
-import { byzantineOf } from '../../lower-bound/failures/adversary.js';
+import { byzantineOf } from '../../model/failures/adversary.js';
+import { quotedExecution } from '../../model/notation/notation.js';
 import { describe, safeSnippet } from '../algorithm/describe.js';
 import { AlgorithmFaultError, nondeterminism, type PlainDifference } from '../algorithm/fault.js';
 import { copyMessage, sameData } from '../algorithm/message.js';

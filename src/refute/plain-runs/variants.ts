@@ -1,5 +1,5 @@
 import { once } from '../../collections/lazy.js';
-import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { quotedExecution } from '../../model/notation/notation.js';
 import type { Work } from '../../work.js';
 import type { Assumption } from '../algorithm/assumption.js';
 import type { Outcome } from '../algorithm/outcome.js';

@@ -11,7 +11,7 @@
  * means "no decision" if the algorithm also returns it when nothing fails.
  */
 
-import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
+import type { AlgorithmModel } from '../../model/failures/adversary.js';
 import type { Work } from '../../work.js';
 import { allInputs } from '../adversary/executions/canonical.js';
 import { COINS } from '../algorithm/coin.js';

@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { SentMessage } from '../../model/failures/delivery.js';
 import type { Phrase } from '../../text/phrase.js';
 import type { NotApplicable } from '../adversary/not-applicable.js';
 import type { NamedProblem } from '../adversary/problem.js';

@@ -12,7 +12,7 @@
  * A proof is conditional if `assumptionsIn` or `forgery-verdict.ts` lists anything.
  */
 
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { executionsIn } from '../adversary/adversaries.js';
 import type { Reachability } from '../algorithm/algorithm.js';
 import type { Assumption } from '../algorithm/assumption.js';

@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import { hasSignatures } from '../../lower-bound/failures/adversary.js';
+import { hasSignatures } from '../../model/failures/adversary.js';
 import { phraseText } from '../../text/phrase.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { readData, writeData } from '../algorithm/data-text.js';

@@ -1,8 +1,8 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { type Forgery, isByzantine } from '../../lower-bound/failures/adversary.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { OMISSION_KINDS, withFailures } from '../../lower-bound/failures/omissions.js';
+import { type Forgery, isByzantine } from '../../model/failures/adversary.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { OMISSION_KINDS, withFailures } from '../../model/failures/omissions.js';
 import type { Call } from '../algorithm/fault.js';
 import type { SearchProgress } from '../algorithm/limits.js';
 

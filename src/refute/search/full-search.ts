@@ -1,4 +1,4 @@
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { faultyIn } from '../../model/failures/omissions.js';
 import { LimitReached, type Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { describe } from '../algorithm/describe.js';

@@ -2,7 +2,7 @@ import { IntList } from '../../collections/int-list.js';
 import { Rows } from '../../collections/rows.js';
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { deadlineWith, requiredValue } from '../../lower-bound/problem/problem.js';
+import { deadlineWith, requiredValue } from '../../model/problem/problem.js';
 import { LimitReached, type Work } from '../../work.js';
 import { withRound } from '../adversary/fate.js';
 import { type FailureState, type RoundStep, RoundSteps } from './round-steps.js';

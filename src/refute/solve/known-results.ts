@@ -6,17 +6,17 @@
 import type { AgreementProblem, Model } from '../../kernel/model/model.js';
 import { lyingProof, type NamedWindows } from '../../lower-bound/byzantine/construction.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
-import { provableRounds } from '../../lower-bound/chain/provable.js';
-import {
-  type AlgorithmFailures,
-  type AlgorithmModel,
-  failuresName,
-} from '../../lower-bound/failures/adversary.js';
 import {
   constructedChain,
   hasTwoHalves,
   textbookModelFor,
-} from '../../lower-bound/problem/construction.js';
+} from '../../lower-bound/chain/generators/construction.js';
+import { provableRounds } from '../../lower-bound/chain/generators/provable.js';
+import {
+  type AlgorithmFailures,
+  type AlgorithmModel,
+  failuresName,
+} from '../../model/failures/adversary.js';
 import { bundled } from '../bundled/bundled.js';
 import { followP0 } from '../bundled/follow-p0.js';
 

@@ -1,8 +1,8 @@
 import type { Rows } from '../../collections/rows.js';
 import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { modelText } from '../../lower-bound/chain/variant.js';
-import { problemName } from '../../lower-bound/problem/describe.js';
+import { problemName } from '../../model/problem/describe.js';
+import { modelText } from '../../model/variant.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { NO_VIEW } from './execution-table.js';
 

@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { namesFor } from '../../lower-bound/problem/describe.js';
+import { namesFor } from '../../model/problem/describe.js';
 import { phraseText } from '../../text/phrase.js';
 import type { Work } from '../../work.js';
 import { requireNoFault } from '../algorithm/fault.js';

@@ -1,7 +1,7 @@
 /* The results of the stages that run after the verdict (`../plan/follow-up.ts`). */
 
 import type { Execution } from '../../kernel/model/execution.js';
-import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { SentMessage } from '../../model/failures/delivery.js';
 import type { MisbehaviourFault } from '../algorithm/fault.js';
 import type { Counterexample } from '../algorithm/property.js';
 

@@ -4,7 +4,7 @@
  * whole and damaged messages, and mixtures.
  */
 
-import { briefExecution } from '../../lower-bound/chain/notation.js';
+import { briefExecution } from '../../model/notation/notation.js';
 import { diagnose } from '../algorithm/diagnose.js';
 import type { ThrownFault } from '../algorithm/fault.js';
 import { nameOfProperty } from '../algorithm/property.js';

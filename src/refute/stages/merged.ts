@@ -17,7 +17,7 @@
  * search can refute the algorithm, but adds nothing to a proof.
  */
 
-import { allPropose } from '../../lower-bound/failures/omissions.js';
+import { allPropose } from '../../model/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { describe, ThrownByAlgorithm } from '../algorithm/describe.js';
 import { counterexample } from '../algorithm/property.js';

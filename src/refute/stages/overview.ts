@@ -1,8 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import type { MessageSlot } from '../../model/failures/delivery.js';
+import { faultyIn } from '../../model/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { outcomeOf } from '../algorithm/fault.js';

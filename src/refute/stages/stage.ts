@@ -11,7 +11,7 @@
  * for one round (`../search/forgeries/repertoire.ts`).
  */
 
-import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { SentMessage } from '../../model/failures/delivery.js';
 import type { Phrase } from '../../text/phrase.js';
 import type { HexagonRun } from '../adversary/byzantine/hexagon.js';
 import type { NamedProblem } from '../adversary/problem.js';

@@ -1,7 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import { at, type Chain, Walk } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { isValue } from '../algorithm/decided-value.js';
 import { AlgorithmFaultError, nondeterminism, outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';

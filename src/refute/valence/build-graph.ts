@@ -1,4 +1,4 @@
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { faultyIn } from '../../model/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { sampledExecutions } from '../adversary/adversaries.js';
 import { AlgorithmFaultError, outcomeOf } from '../algorithm/fault.js';

@@ -3,23 +3,23 @@ import type { Accepted } from '../../kernel/chain/verdict.js';
 import { isUnanimous } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { claimOf, provesBoundUnder } from '../../lower-bound/chain/demands.js';
-import { describeWrongEnd } from '../../lower-bound/chain/explain-rejection.js';
-import { briefExecution } from '../../lower-bound/chain/notation.js';
+import { claimOf, provesBoundUnder } from '../../lower-bound/chain/check/demands.js';
+import { describeWrongEnd } from '../../lower-bound/chain/check/explain-rejection.js';
 import type { AcceptedLong, Merged } from '../../lower-bound/chain/shard/merge.js';
 import { formatShard, type Shard } from '../../lower-bound/chain/shard/shard.js';
-import { failureFields } from '../../lower-bound/failures/adversary.js';
-import { CRASH_IS_BYZANTINE } from '../../lower-bound/failures/bounds.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
+import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
+import { failureFields } from '../../model/failures/adversary.js';
+import { CRASH_IS_BYZANTINE } from '../../model/failures/bounds.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { briefExecution } from '../../model/notation/notation.js';
 import {
   deadlineClause,
   deadlineText,
   namesFor,
   problemName,
   whyForced,
-} from '../../lower-bound/problem/describe.js';
-import { type ProblemQuestion, statedProblem } from '../../lower-bound/problem/question.js';
+} from '../../model/problem/describe.js';
+import { type ProblemQuestion, statedProblem } from '../../model/problem/question.js';
 import { capitalize } from '../../text/capitalize.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';

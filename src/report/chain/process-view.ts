@@ -2,7 +2,7 @@ import type { Crash, Execution, Omission, Value } from '../../kernel/model/execu
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { heard } from '../../kernel/model/view.js';
-import { isFault } from '../../lower-bound/failures/omissions.js';
+import { isFault } from '../../model/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { columns } from '../table.js';
 

@@ -2,17 +2,17 @@ import type { ProcessComparison } from '../../kernel/chain/process-comparison.js
 import type { Similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { explainStanding, faultyText } from '../../lower-bound/chain/explain-difference.js';
-import { briefExecution } from '../../lower-bound/chain/notation.js';
-import { describeModel } from '../../lower-bound/chain/variant.js';
 import type { Separation } from '../../lower-bound/connect/critical-round.js';
 import { whySeparate } from '../../lower-bound/connect/explain.js';
 import {
   hasMoreWitnesses,
   whyNoWitness,
   whyWitness,
-} from '../../lower-bound/problem/deadline-witness.js';
-import { problemSentence } from '../../lower-bound/problem/describe.js';
+} from '../../lower-bound/link/deadline-witness.js';
+import { explainStanding, faultyText } from '../../lower-bound/link/explain-difference.js';
+import { briefExecution } from '../../model/notation/notation.js';
+import { problemSentence } from '../../model/problem/describe.js';
+import { describeModel } from '../../model/variant.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';

@@ -1,8 +1,8 @@
 import { groupBy } from '../../collections/groups.js';
-import { claimOf } from '../../lower-bound/chain/demands.js';
+import { claimOf } from '../../lower-bound/chain/check/demands.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
 import type { FilledGap, Sketch } from '../../lower-bound/sketch/judge-sketch.js';
+import { briefExecution, formatExecution } from '../../model/notation/notation.js';
 import { count, groupedCount } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
 import type { Answer } from '../answer.js';

@@ -1,12 +1,8 @@
 import type { Position } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { termsOf } from '../../lower-bound/chain/format/terms.js';
-import {
-  briefExecution,
-  formatExecution,
-  parseExecution,
-} from '../../lower-bound/chain/notation.js';
-import { parseTextbookName, textbookNameOf } from '../../lower-bound/chain/textbook-name.js';
+import { briefExecution, formatExecution, parseExecution } from '../../model/notation/notation.js';
+import { parseTextbookName, textbookNameOf } from '../../model/notation/textbook-name.js';
 
 /** Maximum number of lines, counting comments and blank ones, that a link is looked for in. */
 const MAX_LINES = 20;

@@ -2,12 +2,7 @@ import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
 import { DecisionTracker, type ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
-import {
-  deadlineText,
-  namesFor,
-  problemName,
-  whyForced,
-} from '../../lower-bound/problem/describe.js';
+import { deadlineText, namesFor, problemName, whyForced } from '../../model/problem/describe.js';
 import { count } from '../../text/count.js';
 import { type Names, valueName } from '../../text/names.js';
 import { impossibility } from '../chain/conclusion.js';

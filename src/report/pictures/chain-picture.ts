@@ -26,14 +26,14 @@ import type { Model } from '../../kernel/model/model.js';
 import { children, type Derivation, length, titleIn } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { compare } from '../../lower-bound/link/comparison.js';
-import { executionSummary } from '../../lower-bound/link/execution-summary.js';
-import { linkReason } from '../../lower-bound/link/link-reason.js';
-import { changeSentences, propagationSentences } from '../../lower-bound/link/reason-sentences.js';
 import {
   earlyDecision,
   hasMoreWitnesses,
   whyWitnessIn,
-} from '../../lower-bound/problem/deadline-witness.js';
+} from '../../lower-bound/link/deadline-witness.js';
+import { executionSummary } from '../../lower-bound/link/execution-summary.js';
+import { linkReason } from '../../lower-bound/link/link-reason.js';
+import { changeSentences, propagationSentences } from '../../lower-bound/link/reason-sentences.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { Work } from '../../work.js';
 import { impossibility } from '../chain/conclusion.js';

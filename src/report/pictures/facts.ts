@@ -1,8 +1,8 @@
 import type { Ring } from '../../draw/layout/ring.js';
 import { symbolOf } from '../../draw/model/picture.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { writtenModel } from '../../lower-bound/chain/variant.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { writtenModel } from '../../model/variant.js';
 import type { Facts } from '../answer.js';
 import { linkTo } from './chain-picture.js';
 import { MAX_NAME_LENGTH } from './step-titles.js';

@@ -8,8 +8,6 @@ import {
 } from '../../draw/model/picture.js';
 import { unfold } from '../../events/unfold.js';
 import type { Execution } from '../../kernel/index.js';
-import { formatNamed } from '../../lower-bound/chain/notation.js';
-import { textbookNameOf } from '../../lower-bound/chain/textbook-name.js';
 import type { ProofLevel } from '../../lower-bound/levels/level.js';
 import {
   contradictionAt,
@@ -19,6 +17,8 @@ import {
   levelPlan,
   levelTitle,
 } from '../../lower-bound/levels/level-words.js';
+import { formatNamed } from '../../model/notation/notation.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { type DecisionOptions, supposition } from './chain-decisions.js';
 

@@ -2,7 +2,7 @@ import { type Picture, type PictureOptions, single } from '../../draw/model/pict
 import type { Message, Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Model } from '../../kernel/model/model.js';
-import { hasSignatures } from '../../lower-bound/failures/adversary.js';
+import { hasSignatures } from '../../model/failures/adversary.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';

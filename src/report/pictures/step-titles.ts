@@ -1,9 +1,9 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
-import { textbookNameOf } from '../../lower-bound/chain/textbook-name.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { shortNotation } from '../../lower-bound/link/execution-summary.js';
 import { type LinkChange, linkReason } from '../../lower-bound/link/link-reason.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { type Names, processName, valueName } from '../../text/names.js';
 
 /** A longer name, such as a path through the lemmas, is not used as a title. */

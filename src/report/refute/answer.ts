@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { quotedExecution, quotedNamed } from '../../lower-bound/chain/notation.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import { namesFor, valueNamesOf } from '../../lower-bound/problem/describe.js';
+import { isByzantine } from '../../model/failures/adversary.js';
+import { quotedExecution, quotedNamed } from '../../model/notation/notation.js';
+import { namesFor, valueNamesOf } from '../../model/problem/describe.js';
 import { nameOfProperty } from '../../refute/algorithm/property.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';
 import { brokenProperty, explainUncounted, violationClause } from '../../refute/explanation.js';

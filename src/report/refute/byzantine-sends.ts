@@ -1,7 +1,7 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { byzantineIn, type Forgery, forgeriesIn } from '../../lower-bound/failures/adversary.js';
-import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import { byzantineIn, type Forgery, forgeriesIn } from '../../model/failures/adversary.js';
+import type { SentMessage } from '../../model/failures/delivery.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list, processRanges } from '../../text/list.js';

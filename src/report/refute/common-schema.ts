@@ -3,7 +3,7 @@ import {
   modelSchema,
   problemProperties,
 } from '../../lower-bound/chain/format/schema.js';
-import { ALGORITHM_FAILURES } from '../../lower-bound/failures/failure-kinds.js';
+import { ALGORITHM_FAILURES } from '../../model/failures/failure-kinds.js';
 import { VALIDITIES } from '../../refute/algorithm/property.js';
 
 /** Definitions shared by the JSON Schemas for `sameview/refutation` and `sameview/run-result`. */

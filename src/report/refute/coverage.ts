@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
-import { briefExecution } from '../../lower-bound/chain/notation.js';
-import { failuresName, isCleanCrash } from '../../lower-bound/failures/adversary.js';
+import { failuresName, isCleanCrash } from '../../model/failures/adversary.js';
+import { briefExecution } from '../../model/notation/notation.js';
 import type { Reachability } from '../../refute/algorithm/algorithm.js';
 import { propertyName } from '../../refute/explanation.js';
 import type { Judgement, Proven } from '../../refute/plan/refutation.js';

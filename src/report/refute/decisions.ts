@@ -1,11 +1,11 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { omittingText } from '../../lower-bound/chain/explain-difference.js';
-import { briefExecution } from '../../lower-bound/chain/notation.js';
-import { byzantineIn } from '../../lower-bound/failures/adversary.js';
-import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
-import { isFault } from '../../lower-bound/failures/omissions.js';
-import { namesFor } from '../../lower-bound/problem/describe.js';
+import { omittingText } from '../../lower-bound/link/explain-difference.js';
+import { byzantineIn } from '../../model/failures/adversary.js';
+import { lossAt, type SentMessage } from '../../model/failures/delivery.js';
+import { isFault } from '../../model/failures/omissions.js';
+import { briefExecution } from '../../model/notation/notation.js';
+import { namesFor } from '../../model/problem/describe.js';
 import { describeDecision, type Outcome } from '../../refute/algorithm/outcome.js';
 import {
   type Counterexample,

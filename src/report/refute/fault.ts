@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { isFailureFree } from '../../lower-bound/failures/omissions.js';
+import { isFailureFree } from '../../model/failures/omissions.js';
 import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import { type RunSetting, settingOf } from '../../refute/algorithm/setting.js';

@@ -1,9 +1,9 @@
 import type { Diagram } from '../../draw/model/diagram.js';
 import type { Picture } from '../../draw/model/picture.js';
-import { quotedNamed } from '../../lower-bound/chain/notation.js';
-import { forgeriesIn, hasSignatures } from '../../lower-bound/failures/adversary.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { namesFor } from '../../lower-bound/problem/describe.js';
+import { forgeriesIn, hasSignatures } from '../../model/failures/adversary.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { quotedNamed } from '../../model/notation/notation.js';
+import { namesFor } from '../../model/problem/describe.js';
 import { namedValueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { Violation } from '../../refute/algorithm/property.js';

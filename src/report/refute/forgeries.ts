@@ -1,7 +1,7 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Model } from '../../kernel/model/model.js';
-import { quotedNamed } from '../../lower-bound/chain/notation.js';
-import { type Forge, forgeOf } from '../../lower-bound/failures/adversary.js';
+import { type Forge, forgeOf } from '../../model/failures/adversary.js';
+import { quotedNamed } from '../../model/notation/notation.js';
 import type { IllFormedMessage } from '../../refute/adversary/byzantine/ill-formed.js';
 import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import type { OptionSuggestion } from '../../refute/counterexample/suggestions.js';

@@ -1,4 +1,4 @@
-import { FORGES } from '../../lower-bound/failures/adversary.js';
+import { FORGES } from '../../model/failures/adversary.js';
 import { number, object, outcome, text, violation } from './common-schema.js';
 
 /* The parts of `sameview/refutation` that say which forged messages a search covers. */

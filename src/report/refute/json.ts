@@ -1,5 +1,5 @@
-import { formatExecution } from '../../lower-bound/chain/notation.js';
-import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
+import type { AlgorithmModel } from '../../model/failures/adversary.js';
+import { formatExecution } from '../../model/notation/notation.js';
 import type { HexagonRun } from '../../refute/adversary/byzantine/hexagon.js';
 import { diagnose } from '../../refute/algorithm/diagnose.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';

@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { namesFor, problemSentence } from '../../lower-bound/problem/describe.js';
+import type { AlgorithmModel } from '../../model/failures/adversary.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { namesFor, problemSentence } from '../../model/problem/describe.js';
 import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import type { Caveats } from '../../refute/adversary/rules.js';
 import { nameOfProperty, type Violation } from '../../refute/algorithm/property.js';

@@ -3,7 +3,7 @@ import type { Arrow, Diagram, Mark, ViolationLegend } from '../../draw/model/dia
 import type { Picture } from '../../draw/model/picture.js';
 import type { Message, Run } from '../../events/run.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { SentMessage } from '../../model/failures/delivery.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { involvedProcesses, type Violation } from '../../refute/algorithm/property.js';
 import type { TracedRound, TraceMarks } from '../../refute/runtime/simulator/trace.js';

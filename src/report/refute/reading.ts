@@ -1,4 +1,4 @@
-import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
+import type { AlgorithmModel } from '../../model/failures/adversary.js';
 import type { Judgement } from '../../refute/plan/refutation.js';
 
 const BOOLEANS = 'No process was seen to decide a number, so true and false count as 1 and 0.';

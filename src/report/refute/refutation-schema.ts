@@ -1,4 +1,4 @@
-import { FORGES } from '../../lower-bound/failures/adversary.js';
+import { FORGES } from '../../model/failures/adversary.js';
 import type { ForEachOption } from '../../refute/algorithm/setting.js';
 import { plainRuns, verdictBasisFields } from './assumption-schema.js';
 import {

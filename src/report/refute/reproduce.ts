@@ -1,8 +1,8 @@
 import { commandOf } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
-import { type AlgorithmModel, isByzantine } from '../../lower-bound/failures/adversary.js';
-import { type ProblemQuestion, problemOptions } from '../../lower-bound/problem/question.js';
+import { type AlgorithmModel, isByzantine } from '../../model/failures/adversary.js';
+import { formatExecution, formatNumbered } from '../../model/notation/notation.js';
+import { type ProblemQuestion, problemOptions } from '../../model/problem/question.js';
 import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
 import {
   type ForEachOption,

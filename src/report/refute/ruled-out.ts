@@ -1,5 +1,5 @@
-import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
-import { problemName } from '../../lower-bound/problem/describe.js';
+import type { AlgorithmModel } from '../../model/failures/adversary.js';
+import { problemName } from '../../model/problem/describe.js';
 import { CONSENSUS } from '../../refute/algorithm/property.js';
 import type { Refuted } from '../../refute/plan/refutation.js';
 import { knownChain, knownTheorem } from '../../refute/solve/known-results.js';

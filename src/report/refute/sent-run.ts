@@ -2,7 +2,7 @@ import type { Picture } from '../../draw/model/picture.js';
 import type { Event, Message, Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { SentMessage } from '../../model/failures/delivery.js';
 
 /** With more processes or longer text, Byzantine messages are drawn without their content. */
 const MAX_LABELLED = { n: 10, characters: 12 };

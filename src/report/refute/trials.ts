@@ -1,6 +1,6 @@
 import type { Figure, Item } from '../../draw/layout/figure.js';
 import { line, text } from '../../draw/layout/items.js';
-import { briefExecution } from '../../lower-bound/chain/notation.js';
+import { briefExecution } from '../../model/notation/notation.js';
 import type { ChainTrials, Trials } from '../../refute/stages/follow-up-results.js';
 import { grouped, groupedCount } from '../../text/count.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';

@@ -4,9 +4,9 @@
  * chain at which the algorithm's decision changes.
  */
 
-import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
-import { byzantineIn } from '../../lower-bound/failures/adversary.js';
-import { faultyIn, isFailureFree } from '../../lower-bound/failures/omissions.js';
+import { byzantineIn } from '../../model/failures/adversary.js';
+import { faultyIn, isFailureFree } from '../../model/failures/omissions.js';
+import { briefExecution, formatExecution } from '../../model/notation/notation.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { type Counterexample, correctProcesses } from '../../refute/algorithm/property.js';

@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatExecution } from '../../model/notation/notation.js';
 import { assumptionsOf } from '../../refute/runtime/side-effects.js';
 import type { RoundConfiguration } from '../../refute/valence/graph.js';
 import type { Valences } from '../../refute/valence/valence.js';

@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { formatNamed } from '../../lower-bound/chain/notation.js';
+import { formatNamed } from '../../model/notation/notation.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { correctProcesses } from '../../refute/algorithm/property.js';
 import { brokenProperty, violationClause } from '../../refute/explanation.js';

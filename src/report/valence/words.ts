@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { compareOmissions, formatNamed } from '../../lower-bound/chain/notation.js';
+import { compareOmissions, formatNamed } from '../../model/notation/notation.js';
 import { nameOfProperty } from '../../refute/algorithm/property.js';
 import { isBivalent, type RoundConfiguration } from '../../refute/valence/graph.js';
 import type { Valences } from '../../refute/valence/valence.js';

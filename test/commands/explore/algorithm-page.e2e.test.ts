@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { tooFewProcesses } from '../../../src/commands/explore/too-few-processes.js';
 import type { AlgorithmSubject } from '../../../src/explorer/algorithm/place.js';
-import { failureFields } from '../../../src/lower-bound/failures/adversary.js';
+import { failureFields } from '../../../src/model/failures/adversary.js';
 import { sameview } from '../../cli/sameview.js';
 import { sharedFolder } from '../../folder.js';
 import { minimumProgram } from '../../isolation/minimum.js';

@@ -10,7 +10,7 @@ import { titleBlock } from '../../../src/draw/layout/title.js';
 import { readRun } from '../../../src/explorer/algorithm/place.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { failureFields } from '../../../src/lower-bound/failures/adversary.js';
+import { failureFields } from '../../../src/model/failures/adversary.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
 import { type ReplaySetting, replay } from '../../../src/refute/replay.js';
 import { executionFigure } from '../../../src/report/refute/figure.js';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { withMessageToggled } from '../../../src/explorer/algorithm/edits.js';
 import { hashOf, placeAt } from '../../../src/explorer/algorithm/place.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
-import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { FAILURES } from '../../../src/model/failures/failure-kinds.js';
 
 test.each(FAILURES)(
   'with %s, a click drops a message, the URL preserves that, and a second click restores it',

@@ -10,8 +10,8 @@ import {
 import { honestMessages, knownMessages } from '../../../src/explorer/algorithm/messages.js';
 import { hashOf, inModel, placeAt, readRun } from '../../../src/explorer/algorithm/place.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
-import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
-import { failureFields } from '../../../src/lower-bound/failures/adversary.js';
+import { failureFields } from '../../../src/model/failures/adversary.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
 import { writeData } from '../../../src/refute/algorithm/data-text.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
 import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';

@@ -7,7 +7,7 @@ import { type AlgorithmSubject, readRun } from '../../../src/explorer/algorithm/
 import { QUESTIONS } from '../../../src/explorer/algorithm/questions.js';
 import { runBoard } from '../../../src/explorer/algorithm/run-board.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
-import { type AlgorithmModel, failureFields } from '../../../src/lower-bound/failures/adversary.js';
+import { type AlgorithmModel, failureFields } from '../../../src/model/failures/adversary.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
 import { type Replayed, replay } from '../../../src/refute/replay.js';
 import { guarded } from '../../../src/refute/runtime/guarded.js';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { afterTap, readDraft } from '../../../src/explorer/editing/draft.js';
 import { tappableBoard, withStep } from '../../../src/explorer/editing/step-board.js';
-import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
-import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { FAILURES } from '../../../src/model/failures/failure-kinds.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
 
 test.each(FAILURES.flatMap((failures) => [0, 1].map((first) => [failures, first] as const)))(
   'with %s failures and first=%i, every tap is refused or writes a line that reads back',

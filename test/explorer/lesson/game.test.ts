@@ -22,7 +22,7 @@ import { BONUS, SCENES, sceneNamed } from '../../../src/explorer/lesson/scenes.j
 import { ownTrail } from '../../../src/explorer/lesson/trail.js';
 import { ChainWalkthrough } from '../../../src/explorer/lesson/walkthrough.js';
 import { currentFragment } from '../../../src/explorer/url-fragment.js';
-import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
 import { sameview } from '../../cli/sameview.js';
 import { IN_CI, law } from '../../law.js';
 import { disagreements } from '../../text/agreement.js';

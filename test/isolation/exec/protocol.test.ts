@@ -7,7 +7,7 @@ import {
   parseGreeting,
   roundCommand,
 } from '../../../src/isolation/external/protocol.js';
-import { endOfMessage } from '../../../src/lower-bound/chain/forgery-notation.js';
+import { endOfMessage } from '../../../src/model/notation/forgery-notation.js';
 import { law } from '../../law.js';
 
 const N = 4;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Difference } from '../../../src/kernel/chain/difference.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
-import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
 import { tried } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { allProcesses } from '../../oracle/similar.js';

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt } from '../../../src/lower-bound/chain/excerpt.js';
-import { readExcerpt } from '../../../src/lower-bound/chain/format/read-excerpt.js';
-import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { readExcerpt } from '../../../src/lower-bound/sketch/read-excerpt.js';
 import { law } from '../../law.js';
 import { written } from './format/reading.js';
 

@@ -5,14 +5,14 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { at, type IterableChain, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { children, length, title } from '../../../src/lower-bound/chain/derivation.js';
-import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
-import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
 import { type Connection, Connector } from '../../../src/lower-bound/connect/connector.js';
 import { facetOf } from '../../../src/lower-bound/similarity-graph/facet-of.js';
 import {
   componentsOf,
   similarityGraph,
 } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
 import { runToEnd } from '../../../src/work.js';
 import { anExecution, pairs, smallVariant } from '../../arbitraries.js';
 import { check } from '../../kernel/chain/judged.js';

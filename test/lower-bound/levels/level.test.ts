@@ -3,8 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type Chain, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { chainFromSteps } from '../../../src/lower-bound/chain/changes-between.js';
 import { children } from '../../../src/lower-bound/chain/derivation.js';
-import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
-import { STRATEGIES } from '../../../src/lower-bound/chain/strategy.js';
+import { STRATEGIES } from '../../../src/lower-bound/chain/generators/strategy.js';
 import { groupSteps } from '../../../src/lower-bound/levels/group-steps.js';
 import { ProofLevel } from '../../../src/lower-bound/levels/level.js';
 import {
@@ -13,6 +12,7 @@ import {
   levelTitle,
 } from '../../../src/lower-bound/levels/level-words.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
 import { anExecution, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
 

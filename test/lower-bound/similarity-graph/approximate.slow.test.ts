@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { crashRound, lossAt } from '../../../src/lower-bound/failures/delivery.js';
-import { faultyIn } from '../../../src/lower-bound/failures/omissions.js';
 import { survey } from '../../../src/lower-bound/similarity-graph/survey.js';
+import { crashRound, lossAt } from '../../../src/model/failures/delivery.js';
+import { faultyIn } from '../../../src/model/failures/omissions.js';
 import { adversaryOf } from '../../../src/refute/adversary/adversaries.js';
 import { runToEnd } from '../../../src/work.js';
 

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
-import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
-import { notProvable } from '../../../src/lower-bound/chain/provable.js';
-import { failuresOf } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { notProvable } from '../../../src/lower-bound/chain/generators/provable.js';
 import { facetOf } from '../../../src/lower-bound/similarity-graph/facet-of.js';
 import { executionWith } from '../../../src/lower-bound/similarity-graph/outline.js';
 import { ruleOf } from '../../../src/lower-bound/similarity-graph/rule.js';
 import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import { shortest, survey } from '../../../src/lower-bound/similarity-graph/survey.js';
+import { failuresOf } from '../../../src/model/failures/failure-kinds.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
 import { sharedFolder } from '../../folder.js';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { type AlgorithmModel, failureFields } from '../../../src/lower-bound/failures/adversary.js';
-import { ALGORITHM_FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { type AlgorithmModel, failureFields } from '../../../src/model/failures/adversary.js';
+import { ALGORITHM_FAILURES } from '../../../src/model/failures/failure-kinds.js';
 import { adversaryOf } from '../../../src/refute/adversary/adversaries.js';
 import type { Algorithm, Summary } from '../../../src/refute/algorithm/algorithm.js';
 import { outcomeOf } from '../../../src/refute/algorithm/fault.js';

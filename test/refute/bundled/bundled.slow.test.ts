@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
 import { countCanonical } from '../../../src/refute/adversary/executions/canonical.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS, STANDARD_PROPERTIES } from '../../../src/refute/algorithm/property.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseByzantineExecution } from '../../../src/lower-bound/chain/notation.js';
+import { parseByzantineExecution } from '../../../src/model/notation/notation.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
 import { type ReplaySetting, replay } from '../../../src/refute/replay.js';

@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { failureFields } from '../../../src/lower-bound/failures/adversary.js';
+import { failureFields } from '../../../src/model/failures/adversary.js';
 import { randomExecutions } from '../../../src/refute/adversary/executions/random.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
 import { isTextbookSource, textbookSource } from '../../../src/refute/bundled/textbook-source.js';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Crash, Execution } from '../../../src/kernel/model/execution.js';
-import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS, counterexample } from '../../../src/refute/algorithm/property.js';
 import { floodset } from '../../../src/refute/bundled/floodset.js';

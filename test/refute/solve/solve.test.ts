@@ -1,10 +1,7 @@
 import { expect, test } from 'vitest';
 import type { AgreementProblem, Model } from '../../../src/kernel/model/model.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
-import {
-  type AlgorithmFailures,
-  failureFields,
-} from '../../../src/lower-bound/failures/adversary.js';
+import { type AlgorithmFailures, failureFields } from '../../../src/model/failures/adversary.js';
 import { Budget } from '../../../src/refute/solve/budget.js';
 import { earliestDeadlines } from '../../../src/refute/solve/earliest.js';
 import { checkedChain, provenTable } from '../../../src/refute/solve/evidence.js';

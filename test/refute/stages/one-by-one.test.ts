@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
-import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { FAILURES } from '../../../src/model/failures/failure-kinds.js';
 import { adversaryOf } from '../../../src/refute/adversary/adversaries.js';
 import { randomExecutions } from '../../../src/refute/adversary/executions/random.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
-import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { FAILURES } from '../../../src/model/failures/failure-kinds.js';
 import { randomExecutions } from '../../../src/refute/adversary/executions/random.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { replay } from '../../../src/refute/replay.js';

@@ -1,5 +1,5 @@
 import type { Execution } from '../../../src/kernel/model/execution.js';
-import type { AlgorithmFailures } from '../../../src/lower-bound/failures/adversary.js';
+import type { AlgorithmFailures } from '../../../src/model/failures/adversary.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 
 export interface OracleModel {

@@ -6,9 +6,9 @@ import { stagesOf, strip } from '../../../src/draw/model/picture.js';
 import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { excerpt } from '../../../src/lower-bound/chain/excerpt.js';
-import { readExcerpt } from '../../../src/lower-bound/chain/format/read-excerpt.js';
-import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
-import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { readExcerpt } from '../../../src/lower-bound/sketch/read-excerpt.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
 import {
   type ChainPictureOptions,
   chainPicture,

@@ -3,7 +3,7 @@ import { minimumSize } from '../../../draw/board/board-size.js';
 import type { Editor } from '../../../editor/editor.js';
 import { readableText } from '../../../input/bytes.js';
 import { TextWriter } from '../../../lower-bound/chain/format/text-writer.js';
-import { formatNumbered } from '../../../lower-bound/chain/notation.js';
+import { formatNumbered } from '../../../model/notation/notation.js';
 import type { ChainOptions } from '../../editable-text.js';
 import {
   afterTap,

@@ -1,7 +1,7 @@
 import { boardMessages } from '../../../draw/board/board.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { formatExecution } from '../../../lower-bound/chain/notation.js';
+import { formatExecution } from '../../../model/notation/notation.js';
 import { chainBoard } from '../../lesson/pair.js';
 import type { TrailStop } from '../../lesson/trail.js';
 import { fill, h, label, path, set, svgElement } from '../dom.js';

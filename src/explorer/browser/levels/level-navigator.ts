@@ -1,11 +1,11 @@
 import { linkCount } from '../../../draw/model/outline.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { groupName } from '../../../lower-bound/chain/step-titles.js';
-import { textbookNameOf } from '../../../lower-bound/chain/textbook-name.js';
-import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
-import { faultyIn } from '../../../lower-bound/failures/omissions.js';
 import type { ProofLevel } from '../../../lower-bound/levels/level.js';
 import { failureCount, levelAction, levelTitle } from '../../../lower-bound/levels/level-words.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
+import { faultyIn } from '../../../model/failures/omissions.js';
+import { textbookNameOf } from '../../../model/notation/textbook-name.js';
 import { grouped, plural } from '../../../text/count.js';
 import { processNames } from '../../../text/list.js';
 import type { Names } from '../../../text/names.js';

@@ -5,7 +5,7 @@ import { distance, moved } from '../../../draw/layout/plane.js';
 import { disc } from '../../../draw/layout/symbols.js';
 import { linkCount } from '../../../draw/model/outline.js';
 import { elements } from '../../../draw/render/svg.js';
-import { formatNamed } from '../../../lower-bound/chain/notation.js';
+import { formatNamed } from '../../../model/notation/notation.js';
 import { grouped } from '../../../text/count.js';
 import { embeddedExecution } from '../../embedded-chain.js';
 import type { ExecutionGraph } from '../../subject/subject.js';

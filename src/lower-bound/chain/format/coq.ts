@@ -1,7 +1,7 @@
 import type { Crash, Execution, Omission } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { failuresOf } from '../../failures/failure-kinds.js';
-import { isFault } from '../../failures/omissions.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
+import { isFault } from '../../../model/failures/omissions.js';
 import { ByteWriter } from './byte-writer.js';
 
 const HEADER = `(* "sameview generate --format coq" wrote this. Coq checks the chain. *)

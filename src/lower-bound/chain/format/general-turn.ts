@@ -1,6 +1,6 @@
 import { invalid } from '../../../input/diagnostic.js';
+import { indexValue } from '../../../model/notation/index-expression.js';
 import { grouped } from '../../../text/count.js';
-import { indexValue } from '../index-expression.js';
 import type { ParsedTerm } from './parse-line.js';
 import type { ReadStop } from './result.js';
 import type { StepFeeder } from './step-feeder.js';

@@ -14,8 +14,8 @@ import { parseQuickly } from '../../../input/quick-json.js';
 import { validator } from '../../../input/validate.js';
 import type { Crash, Execution, Omission } from '../../../kernel/model/execution.js';
 import type { Model, Path } from '../../../kernel/model/model.js';
-import { withFailures } from '../../failures/omissions.js';
-import { modelDiagnostic } from '../explain-execution.js';
+import { withFailures } from '../../../model/failures/omissions.js';
+import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
 import { closed, DocumentSplitter, type HeaderText, type Unclosed } from './document-splitter.js';
 import {
   type ChainReader,

@@ -1,6 +1,6 @@
+import { FAILURE_SIGN } from '../../../model/failures/omissions.js';
+import { NAME_LETTER, SUBSCRIPTS, SUPERSCRIPTS } from '../../../model/notation/textbook-name.js';
 import { normalizeLine } from '../../../text/lookalike.js';
-import { FAILURE_SIGN } from '../../failures/omissions.js';
-import { NAME_LETTER, SUBSCRIPTS, SUPERSCRIPTS } from '../textbook-name.js';
 
 /** Reports that text at an offset in the line was reinterpreted. */
 type Note = (offset: number, message: string) => void;

@@ -1,10 +1,14 @@
 import { type Invalid, invalid, toInvalid } from '../../../input/diagnostic.js';
 import type { TextLine } from '../../../input/lines.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { explainExecution } from '../../../model/notation/explain-execution.js';
+import {
+  type Notation,
+  type NotationFault,
+  parseExecution,
+} from '../../../model/notation/notation.js';
+import { parseTextbookName, type TextbookName } from '../../../model/notation/textbook-name.js';
 import { quote } from '../../../text/json.js';
-import { explainExecution } from '../explain-execution.js';
-import { type Notation, type NotationFault, parseExecution } from '../notation.js';
-import { parseTextbookName, type TextbookName } from '../textbook-name.js';
 import type { Unreadable } from './result.js';
 import { exampleFor, notALink, unexpected } from './syntax-hint.js';
 import { isEllipsis, type LineTerm, termsOf } from './terms.js';

@@ -2,7 +2,7 @@ import type { Diagnostic, Invalid, Position } from '../../../input/diagnostic.js
 import type { Reader } from '../../../input/reader.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../../kernel/model/model.js';
-import { chainProblem } from '../../problem/problem.js';
+import { chainProblem } from '../../../model/problem/problem.js';
 
 /** Receives a chain while it is read. */
 export interface ChainSink {

@@ -4,11 +4,19 @@ import type { Reading } from '../../../input/reading.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model, Path } from '../../../kernel/model/model.js';
 import { PackedExecution } from '../../../kernel/model/packed-execution.js';
-import { type Explanation, explainExecution } from '../explain-execution.js';
-import { type IndexValues, indexValue, unknownVariable } from '../index-expression.js';
-import { briefExecution, FROM_ONE } from '../notation.js';
-import { isSame } from '../same-execution.js';
-import { askForNumber, formatTextbookName, resolveName } from '../textbook-name.js';
+import { type Explanation, explainExecution } from '../../../model/notation/explain-execution.js';
+import {
+  type IndexValues,
+  indexValue,
+  unknownVariable,
+} from '../../../model/notation/index-expression.js';
+import { briefExecution, FROM_ONE } from '../../../model/notation/notation.js';
+import { isSame } from '../../../model/notation/same-execution.js';
+import {
+  askForNumber,
+  formatTextbookName,
+  resolveName,
+} from '../../../model/notation/textbook-name.js';
 import { OutlineReader } from './outline.js';
 import type { ParsedTerm } from './parse-line.js';
 import { type ChainSink, continuesAfterError, type Leap, type ReadStop } from './result.js';

@@ -1,10 +1,10 @@
 import { type Diagnostic, diagnosticOf, type Position } from '../../../input/diagnostic.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { FAILURE_SIGN as SIGN } from '../../../model/failures/omissions.js';
+import { FROM_ONE, type NotationFault, parseExecution } from '../../../model/notation/notation.js';
+import { NAME_LETTER, parseTextbookName } from '../../../model/notation/textbook-name.js';
 import { quote } from '../../../text/json.js';
 import { lookalikeIn, withoutLookalikes } from '../../../text/lookalike.js';
-import { FAILURE_SIGN as SIGN } from '../../failures/omissions.js';
-import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
-import { NAME_LETTER, parseTextbookName } from '../textbook-name.js';
 
 /*
  * Hints for mistyped lines of a chain. A valid link is `~p1 0000 p0@1-p2,p3`: the witness, the

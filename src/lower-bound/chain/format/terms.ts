@@ -1,4 +1,4 @@
-import { INDEX } from '../index-expression.js';
+import { INDEX } from '../../../model/notation/index-expression.js';
 
 /**
  * One step of a line such as `α^0 ≈ α_2^0 ~p1 100 p0@1`: a sign, perhaps a witness, and the text up

@@ -1,6 +1,6 @@
 import type { Crash, Execution, Omission, Value } from '../../../kernel/model/execution.js';
 import type { OmissionKind } from '../../../kernel/model/model.js';
-import { OMISSION_KINDS, OMISSION_SIGNS } from '../../failures/omissions.js';
+import { OMISSION_KINDS, OMISSION_SIGNS } from '../../../model/failures/omissions.js';
 import { viewOf } from './literals.js';
 
 const LINE_FEED = 0x0a;

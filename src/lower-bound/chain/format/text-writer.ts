@@ -1,9 +1,9 @@
 import type { Crash, Execution, Omission } from '../../../kernel/model/execution.js';
 import { isWithin, MAX_PROCESSES, type Model } from '../../../kernel/model/model.js';
-import { OMISSION_SIGNS } from '../../failures/omissions.js';
+import { OMISSION_SIGNS } from '../../../model/failures/omissions.js';
+import { compareOmissions, formatCrash, formatOmission } from '../../../model/notation/notation.js';
+import { modelText } from '../../../model/variant.js';
 import { type ChainHeading, heading } from '../heading.js';
-import { compareOmissions, formatCrash, formatOmission } from '../notation.js';
-import { modelText } from '../variant.js';
 import { ByteWriter, type Written } from './byte-writer.js';
 import { literal } from './literals.js';
 import { OUTLINE_INDENT } from './outline.js';

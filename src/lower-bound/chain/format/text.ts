@@ -5,9 +5,9 @@ import { LINE_FEED, type TextLine, textLine, unwrapped } from '../../../input/li
 import { Reading } from '../../../input/reading.js';
 import type { FastPath, Normalizer, TextGrammar } from '../../../input/text-reader.js';
 import type { Failures, Model } from '../../../kernel/model/model.js';
-import type { Validity } from '../../problem/problem.js';
-import { questionOf, statedProblem } from '../../problem/question.js';
-import { modelDiagnostic } from '../explain-execution.js';
+import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
+import type { Validity } from '../../../model/problem/problem.js';
+import { questionOf, statedProblem } from '../../../model/problem/question.js';
 import { GeneralTurn } from './general-turn.js';
 import { plainNotation, wrapSeparator } from './markup.js';
 import { type ParsedTerm, parseLine } from './parse-line.js';

@@ -1,6 +1,6 @@
 import type { Crash, Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { normalizeModel } from '../variant.js';
+import { normalizeModel } from '../../../model/variant.js';
 import { ByteWriter, type Written } from './byte-writer.js';
 import { CoqWriter } from './coq.js';
 import { CRASHES, INPUTS, literal, NAME, PROCESS, REACHES, ROUND, WITNESS } from './literals.js';

@@ -1,5 +1,5 @@
 import type { Input } from '../../../input/input.js';
-import type { ChainJudge, ChainJudgement } from '../chain-judge.js';
+import type { ChainJudge, ChainJudgement } from '../check/chain-judge.js';
 import { chainReader } from '../format/read.js';
 import type { ChainReader, LinkSyntax, ReadResult } from '../format/result.js';
 import type { CheckedBlock } from './check-block.js';

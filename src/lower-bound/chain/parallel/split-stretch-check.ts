@@ -1,5 +1,5 @@
 import type { Rejected } from '../../../kernel/chain/verdict.js';
-import { isSame } from '../same-execution.js';
+import { isSame } from '../../../model/notation/same-execution.js';
 import type { Similar } from '../shard/shard.js';
 import type { CheckPool, StretchTask } from './task.js';
 

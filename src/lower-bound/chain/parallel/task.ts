@@ -1,10 +1,10 @@
 import type { Rejected } from '../../../kernel/chain/verdict.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { modelText } from '../../../model/variant.js';
 import type { Chain } from '../chain.js';
+import { STRATEGIES, type Strategy } from '../generators/strategy.js';
 import type { Similar, Stretch } from '../shard/shard.js';
 import { StretchCheck } from '../shard/stretch-check.js';
-import { STRATEGIES, type Strategy } from '../strategy.js';
-import { modelText } from '../variant.js';
 import { type BlockTask, type CheckedBlock, checkBlock } from './check-block.js';
 
 /*

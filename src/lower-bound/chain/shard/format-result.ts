@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
+import { formatExecution } from '../../../model/notation/notation.js';
+import { normalizeModel } from '../../../model/variant.js';
 import { jsonDocument } from '../../../text/json.js';
-import { formatExecution } from '../notation.js';
-import { normalizeModel } from '../variant.js';
 import { formatShard, type ShardOutcome, type ShardResult } from './shard.js';
 
 /**

@@ -1,10 +1,10 @@
 import type { Diagnostic } from '../../../input/diagnostic.js';
 import type { Execution } from '../../../kernel/model/execution.js';
+import { briefExecution, formatExecution } from '../../../model/notation/notation.js';
+import { describeModel } from '../../../model/variant.js';
 import { at, type Chain } from '../chain.js';
 import { length } from '../derivation.js';
-import { briefExecution, formatExecution } from '../notation.js';
-import { notBuilt, STRATEGIES, type Strategy } from '../strategy.js';
-import { describeModel } from '../variant.js';
+import { notBuilt, STRATEGIES, type Strategy } from '../generators/strategy.js';
 import type { ReadShard } from './read.js';
 import { formatShard, type Generated, type Similar } from './shard.js';
 

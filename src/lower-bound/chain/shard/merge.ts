@@ -3,11 +3,11 @@ import { type Diagnostic, diagnosticOf } from '../../../input/diagnostic.js';
 import type { Accepted, Claim } from '../../../kernel/chain/verdict.js';
 import { isUnanimous } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { claimOf } from '../demands.js';
-import type { Explanation } from '../explain-execution.js';
-import { explainClaimFault } from '../explain-rejection.js';
-import { briefExecution, formatExecution } from '../notation.js';
-import { notProvable } from '../provable.js';
+import type { Explanation } from '../../../model/notation/explain-execution.js';
+import { briefExecution, formatExecution } from '../../../model/notation/notation.js';
+import { claimOf } from '../check/demands.js';
+import { explainClaimFault } from '../check/explain-rejection.js';
+import { notProvable } from '../generators/provable.js';
 import { type FiledShard, findInconsistentShard } from './inconsistent-shard.js';
 import {
   formatRanges,

@@ -14,8 +14,11 @@ import { read, WholeReader } from '../../../input/reader.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { PackedExecution } from '../../../kernel/model/packed-execution.js';
-import { explainExecutionFault, modelDiagnostic } from '../explain-execution.js';
-import { parseExecution } from '../notation.js';
+import {
+  explainExecutionFault,
+  modelDiagnostic,
+} from '../../../model/notation/explain-execution.js';
+import { parseExecution } from '../../../model/notation/notation.js';
 import { digestOf } from './format-result.js';
 import { shardSchema } from './schema.js';
 import { type Generated, parseShard, type ShardOutcome, type ShardResult } from './shard.js';

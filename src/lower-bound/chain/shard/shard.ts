@@ -1,6 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { describeModel } from '../variant.js';
+import { describeModel } from '../../../model/variant.js';
 
 /**
  * Part `index` (from 1) of a chain that is split into `of` parts. Shards can be checked separately,

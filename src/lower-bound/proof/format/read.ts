@@ -5,7 +5,7 @@ import type { TextLine } from '../../../input/lines.js';
 import { read, WholeReader } from '../../../input/reader.js';
 import { type Normalizer, type TextGrammar, TextReader } from '../../../input/text-reader.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { modelDiagnostic } from '../../chain/explain-execution.js';
+import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
 import { parse } from './parse.js';
 import { type ProofResult, resolved } from './result.js';
 import { type Line, tokenize } from './tokens.js';

@@ -1,6 +1,6 @@
+import { failuresName } from '../../../model/failures/adversary.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { count } from '../../../text/count.js';
-import { failuresName } from '../../failures/adversary.js';
-import { failuresOf } from '../../failures/failure-kinds.js';
 import { NONE } from '../execution-tree.js';
 import type { SimilarityGraph } from '../similarity-graph.js';
 

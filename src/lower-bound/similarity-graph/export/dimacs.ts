@@ -1,7 +1,7 @@
 import type { Value } from '../../../kernel/model/execution.js';
+import { requiredValue, withoutFailure } from '../../../model/problem/problem.js';
+import { modelText } from '../../../model/variant.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../../text/names.js';
-import { modelText } from '../../chain/variant.js';
-import { requiredValue, withoutFailure } from '../../problem/problem.js';
 import { notationOf } from '../outline.js';
 import { type SimilarityGraph, seenIn, unanimous } from '../similarity-graph.js';
 

@@ -1,5 +1,5 @@
 import type { Model } from '../../../kernel/model/model.js';
-import { modelText } from '../../chain/variant.js';
+import { modelText } from '../../../model/variant.js';
 import type { Outline } from '../outline.js';
 
 /* Export formats for an `Outline`, which is the similarity graph as lists of nodes and edges. */

@@ -2,9 +2,9 @@ import { fullSet, membersOf, sizeOf, subsetsOf } from '../../../collections/bits
 import { IntList } from '../../../collections/int-list.js';
 import { Rows } from '../../../collections/rows.js';
 import type { Model } from '../../../kernel/model/model.js';
+import type { RoundOutcome } from '../../../model/failures/failure-kind.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { LimitReached, scaleProgress, type Work } from '../../../work.js';
-import type { RoundOutcome } from '../../failures/failure-kind.js';
-import { failuresOf } from '../../failures/failure-kinds.js';
 import { Deliveries, deliveryCount } from '../deliveries.js';
 import { NONE, type StateTree, situationOf, stateTree } from '../execution-tree.js';
 

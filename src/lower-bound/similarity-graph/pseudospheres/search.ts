@@ -1,9 +1,9 @@
 import { fullSet, membersOf } from '../../../collections/bits.js';
 import { RowOffsets } from '../../../collections/sparse-rows.js';
 import type { Execution, Value } from '../../../kernel/model/execution.js';
+import { allPropose, withFailures } from '../../../model/failures/omissions.js';
 import { scaleProgress, type Work } from '../../../work.js';
 import type { Step } from '../../chain/chain.js';
-import { allPropose, withFailures } from '../../failures/omissions.js';
 import { NONE, pastOf, situationOf, unanimousViews } from '../execution-tree.js';
 import { knownFrom, knownValues, ONLY_ONE, ONLY_ZERO } from '../known-values.js';
 import type { Pseudospheres } from './pseudospheres.js';

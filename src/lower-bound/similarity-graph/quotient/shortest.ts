@@ -1,7 +1,7 @@
 import { fullSet, membersOf } from '../../../collections/bits.js';
 import type { Crash, Execution, Value } from '../../../kernel/model/execution.js';
+import { allPropose } from '../../../model/failures/omissions.js';
 import type { Step } from '../../chain/chain.js';
-import { allPropose } from '../../failures/omissions.js';
 import { forgetAll, originOf, rootOfPositions, rootsUnder, survivorsOf } from './naming.js';
 import { identity } from './renamings.js';
 import { placeIn } from './round-codes.js';

@@ -1,6 +1,6 @@
 import type { Model } from '../../../kernel/model/model.js';
-import { type Forge, forgeOf, hasSignatures } from '../../../lower-bound/failures/adversary.js';
-import { executionFault } from '../../../lower-bound/failures/execution-fault.js';
+import { type Forge, forgeOf, hasSignatures } from '../../../model/failures/adversary.js';
+import { executionFault } from '../../../model/failures/execution-fault.js';
 import { NO_FAILURES, RELIABLE } from '../benign.js';
 import { type ProcessFate, STAYS_CORRECT } from '../fate.js';
 import type { AdversaryRules, Caveats } from '../rules.js';

@@ -1,6 +1,6 @@
 import type { Execution, Value } from '../../../kernel/model/execution.js';
-import { hasSignatures } from '../../../lower-bound/failures/adversary.js';
-import { withFailures } from '../../../lower-bound/failures/omissions.js';
+import { hasSignatures } from '../../../model/failures/adversary.js';
+import { withFailures } from '../../../model/failures/omissions.js';
 import type { Algorithm, Received } from '../../algorithm/algorithm.js';
 import { copyMessage } from '../../algorithm/message.js';
 import { type SigningPower, unforgeableIn } from '../../messages/signatures.js';

@@ -6,7 +6,7 @@
 
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { type Forgery, forgeriesIn } from '../../../lower-bound/failures/adversary.js';
+import { type Forgery, forgeriesIn } from '../../../model/failures/adversary.js';
 
 /** The forgery in which each of `peers` gets the message with the given text, or none. */
 export function forgeryTo(

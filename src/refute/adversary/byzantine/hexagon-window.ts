@@ -6,8 +6,8 @@
 
 import type { Double, WindowProof } from '../../../kernel/byzantine/checker.js';
 import type { Execution } from '../../../kernel/model/execution.js';
-import type { Forgery } from '../../../lower-bound/failures/adversary.js';
-import { withFailures } from '../../../lower-bound/failures/omissions.js';
+import type { Forgery } from '../../../model/failures/adversary.js';
+import { withFailures } from '../../../model/failures/omissions.js';
 import type { Received } from '../../algorithm/algorithm.js';
 import type { Outcome } from '../../algorithm/outcome.js';
 import { writeMessage } from '../../runtime/message-text.js';

@@ -5,7 +5,7 @@
 
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { forgeOf, forgeriesIn } from '../../../lower-bound/failures/adversary.js';
+import { forgeOf, forgeriesIn } from '../../../model/failures/adversary.js';
 import type { Work } from '../../../work.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import type { RunSetting } from '../../algorithm/setting.js';

@@ -1,6 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import { forgeOf } from '../../../lower-bound/failures/adversary.js';
-import { allPropose, faultyIn } from '../../../lower-bound/failures/omissions.js';
+import { forgeOf } from '../../../model/failures/adversary.js';
+import { allPropose, faultyIn } from '../../../model/failures/omissions.js';
 import { copyMessage } from '../../algorithm/message.js';
 import { writeMessage } from '../../runtime/message-text.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';

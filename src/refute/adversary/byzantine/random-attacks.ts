@@ -5,7 +5,7 @@
 
 import type { Execution, Value } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { type Forge, forgeOf, hasSignatures } from '../../../lower-bound/failures/adversary.js';
+import { type Forge, forgeOf, hasSignatures } from '../../../model/failures/adversary.js';
 import { Random } from '../../../random.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import { type AttackRun, runAttack, type Script } from './attack-run.js';

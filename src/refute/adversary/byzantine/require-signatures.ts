@@ -1,4 +1,4 @@
-import { hasSignatures } from '../../../lower-bound/failures/adversary.js';
+import { hasSignatures } from '../../../model/failures/adversary.js';
 import { AlgorithmFaultError, requireNoFault } from '../../algorithm/fault.js';
 import { languageOf } from '../../runtime/language.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';

@@ -4,7 +4,7 @@
  * in a few places or damage them (`forms.ts`, `edits.ts` and `damage.ts` in `../../messages/`).
  */
 
-import { type Forge, hasSignatures } from '../../../lower-bound/failures/adversary.js';
+import { type Forge, hasSignatures } from '../../../model/failures/adversary.js';
 import type { Random } from '../../../random.js';
 import { copyMessage } from '../../algorithm/message.js';
 import { damagedForms, MessageEdits } from '../../messages/edits.js';

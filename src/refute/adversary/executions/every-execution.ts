@@ -1,7 +1,7 @@
 import { binomial } from '../../../collections/binomial.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import {
   type Fates,
   fatesOf,

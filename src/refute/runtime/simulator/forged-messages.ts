@@ -1,5 +1,5 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import { forgeriesIn } from '../../../lower-bound/failures/adversary.js';
+import { forgeriesIn } from '../../../model/failures/adversary.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { safeSnippet } from '../../algorithm/describe.js';
 import { AlgorithmFaultError } from '../../algorithm/fault.js';

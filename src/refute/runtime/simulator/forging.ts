@@ -1,6 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import { forgeriesIn } from '../../../lower-bound/failures/adversary.js';
-import { faultyIn } from '../../../lower-bound/failures/omissions.js';
+import { forgeriesIn } from '../../../model/failures/adversary.js';
+import { faultyIn } from '../../../model/failures/omissions.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { Misbehaviour } from '../../algorithm/misbehaviour.js';
 import { readMessage } from '../message-text.js';

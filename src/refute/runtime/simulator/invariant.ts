@@ -1,6 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import { byzantineOf } from '../../../lower-bound/failures/adversary.js';
-import { upToRound } from '../../../lower-bound/failures/omissions.js';
+import { byzantineOf } from '../../../model/failures/adversary.js';
+import { upToRound } from '../../../model/failures/omissions.js';
 import type { Algorithm, AlgorithmCheck, RoundSnapshot } from '../../algorithm/algorithm.js';
 import { AlgorithmFaultError, evaluateProperty } from '../../algorithm/fault.js';
 import {

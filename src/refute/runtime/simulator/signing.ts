@@ -1,7 +1,7 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Path } from '../../../kernel/model/model.js';
-import { forgeriesIn } from '../../../lower-bound/failures/adversary.js';
-import { faultyIn } from '../../../lower-bound/failures/omissions.js';
+import { forgeriesIn } from '../../../model/failures/adversary.js';
+import { faultyIn } from '../../../model/failures/omissions.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import type { ImpossibleForgeryFault } from '../../algorithm/fault.js';
 import { Misbehaviour } from '../../algorithm/misbehaviour.js';

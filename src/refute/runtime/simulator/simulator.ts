@@ -6,8 +6,8 @@ import {
   byzantineOf,
   hasSignatures,
   withForgeriesDelivered,
-} from '../../../lower-bound/failures/adversary.js';
-import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
+} from '../../../model/failures/adversary.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { withCoin } from '../../algorithm/coin.js';
 import { allowsAnyData, checkedDecision, isValue } from '../../algorithm/decided-value.js';

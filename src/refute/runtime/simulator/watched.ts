@@ -1,6 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import { byzantineIn } from '../../../lower-bound/failures/adversary.js';
-import type { SentMessage } from '../../../lower-bound/failures/delivery.js';
+import { byzantineIn } from '../../../model/failures/adversary.js';
+import type { SentMessage } from '../../../model/failures/delivery.js';
 import type { Algorithm, Received } from '../../algorithm/algorithm.js';
 import { shownMessage } from '../message-text.js';
 import type { Simulator, Trial } from './simulator.js';

@@ -3,7 +3,7 @@
  * `repertoire.ts` defines own, whole, edited and damaged messages, and mixtures.
  */
 
-import type { Forge } from '../../../lower-bound/failures/adversary.js';
+import type { Forge } from '../../../model/failures/adversary.js';
 import { adversaryOf } from '../../adversary/adversaries.js';
 import type { ThrownFault } from '../../algorithm/fault.js';
 import { damagedForms } from '../../messages/edits.js';

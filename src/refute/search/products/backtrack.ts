@@ -6,7 +6,7 @@
 
 import type { IntList } from '../../../collections/int-list.js';
 import type { Execution } from '../../../kernel/model/execution.js';
-import { withFailures } from '../../../lower-bound/failures/omissions.js';
+import { withFailures } from '../../../model/failures/omissions.js';
 import type { Work } from '../../../work.js';
 import { normalizeForgeries } from '../../adversary/byzantine/forgery.js';
 import { type RoundEvents, withRound } from '../../adversary/fate.js';

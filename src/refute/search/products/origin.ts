@@ -1,5 +1,5 @@
 import type { Execution, Value } from '../../../kernel/model/execution.js';
-import { faultyIn, withFailures } from '../../../lower-bound/failures/omissions.js';
+import { faultyIn, withFailures } from '../../../model/failures/omissions.js';
 import { forgeryTo } from '../../adversary/byzantine/forgery.js';
 import { statusesIn } from '../../adversary/fate.js';
 import { summaryOf } from '../../algorithm/property.js';

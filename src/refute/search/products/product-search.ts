@@ -25,7 +25,7 @@
 
 import { IntList } from '../../../collections/int-list.js';
 import type { Execution } from '../../../kernel/model/execution.js';
-import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { LimitReached, type Work } from '../../../work.js';
 import { catchMisbehaviour, type Misbehaviour } from '../../algorithm/misbehaviour.js';
 import { COST } from '../../runtime/work-meter.js';

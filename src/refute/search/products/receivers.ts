@@ -1,6 +1,6 @@
 import { IntList } from '../../../collections/int-list.js';
 import { Rows, sortDescending } from '../../../collections/rows.js';
-import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { isRunning } from '../../adversary/fate.js';
 import { Misbehaviour } from '../../algorithm/misbehaviour.js';
 import { COST } from '../../runtime/work-meter.js';

@@ -6,7 +6,7 @@
  * Byzantine processes choose from (`../forgeries/menus.ts`).
  */
 
-import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { isRunning, type RoundEvents } from '../../adversary/fate.js';
 import { writeMessage } from '../../runtime/message-text.js';
 import { COST } from '../../runtime/work-meter.js';

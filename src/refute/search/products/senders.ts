@@ -6,7 +6,7 @@
  */
 
 import { Rows } from '../../../collections/rows.js';
-import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { fatesOf, isRunning, type ProcessFate } from '../../adversary/fate.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { Menus } from '../forgeries/menus.js';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { readChain } from '../../../../src/lower-bound/chain/format/read.js';
-import { formatExecution } from '../../../../src/lower-bound/chain/notation.js';
 import { judgeSketch } from '../../../../src/lower-bound/sketch/judge-sketch.js';
+import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { law } from '../../../law.js';
 
 const MODEL = { n: 4, f: 1, rounds: 1 };

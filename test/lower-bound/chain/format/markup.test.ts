@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf } from '../../../../src/input/bytes.js';
-import { judgeChain } from '../../../../src/lower-bound/chain/chain-judge.js';
+import { judgeChain } from '../../../../src/lower-bound/chain/check/chain-judge.js';
 import { sameview } from '../../../cli/sameview.js';
 import { law } from '../../../law.js';
 import { knownSpelling, spelled } from '../../../spellings.js';

@@ -6,7 +6,7 @@ import {
   executionSchema,
   headerSchema,
 } from '../../../../src/lower-bound/chain/format/schema.js';
-import { normalizeModel } from '../../../../src/lower-bound/chain/variant.js';
+import { normalizeModel } from '../../../../src/model/variant.js';
 import { anyVariant, randomWalks } from '../../../arbitraries.js';
 import { law } from '../../../law.js';
 import type { Step } from '../../../oracle/judge.js';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { unexpected } from '../../../../src/lower-bound/chain/format/syntax-hint.js';
-import { formatExecution, parseExecution } from '../../../../src/lower-bound/chain/notation.js';
-import { OMISSION_SIGNS } from '../../../../src/lower-bound/failures/omissions.js';
+import { OMISSION_SIGNS } from '../../../../src/model/failures/omissions.js';
+import { formatExecution, parseExecution } from '../../../../src/model/notation/notation.js';
 import { anExecution } from '../../../arbitraries.js';
 import { sameview } from '../../../cli/sameview.js';
 import { law } from '../../../law.js';

@@ -5,9 +5,9 @@ import {
   ChainJudge,
   type ChainJudgement,
   judgeChain,
-} from '../../../../src/lower-bound/chain/chain-judge.js';
-import type { ChainDemands } from '../../../../src/lower-bound/chain/demands.js';
-import { explainFaults } from '../../../../src/lower-bound/chain/explain-fault.js';
+} from '../../../../src/lower-bound/chain/check/chain-judge.js';
+import type { ChainDemands } from '../../../../src/lower-bound/chain/check/demands.js';
+import { explainFaults } from '../../../../src/lower-bound/chain/check/explain-fault.js';
 import { judgeInBlocks } from '../../../../src/lower-bound/chain/parallel/judge-in-blocks.js';
 import { sameview } from '../../../cli/sameview.js';
 import { law } from '../../../law.js';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { textbook } from '../../../../src/lower-bound/chain/generators/textbook.js';
 import { SplitStretchCheck } from '../../../../src/lower-bound/chain/parallel/split-stretch-check.js';
 import type { StretchTask } from '../../../../src/lower-bound/chain/parallel/task.js';
 import { StretchCheck } from '../../../../src/lower-bound/chain/shard/stretch-check.js';
-import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
 import { law } from '../../../law.js';
 import { localPool } from './pool.js';
 

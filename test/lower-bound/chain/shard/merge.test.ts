@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stepsFrom } from '../../../../src/lower-bound/chain/chain.js';
+import { textbook } from '../../../../src/lower-bound/chain/generators/textbook.js';
 import { formatResult } from '../../../../src/lower-bound/chain/shard/format-result.js';
 import { merge } from '../../../../src/lower-bound/chain/shard/merge.js';
 import { parseShardResult, readShardResult } from '../../../../src/lower-bound/chain/shard/read.js';
 import type { ShardResult } from '../../../../src/lower-bound/chain/shard/shard.js';
-import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
-import { normalizeModel } from '../../../../src/lower-bound/chain/variant.js';
+import { normalizeModel } from '../../../../src/model/variant.js';
 import { check } from '../../../kernel/chain/judged.js';
 import { law } from '../../../law.js';
 import { PROCESS_FAILURES } from '../../../process-failures.js';

@@ -1,11 +1,11 @@
 import type { Model } from '../../../../src/kernel/model/model.js';
 import { length } from '../../../../src/lower-bound/chain/derivation.js';
+import { textbook } from '../../../../src/lower-bound/chain/generators/textbook.js';
 import { digestOf, formatResult } from '../../../../src/lower-bound/chain/shard/format-result.js';
 import type { FiledShard } from '../../../../src/lower-bound/chain/shard/inconsistent-shard.js';
 import { readShardResult } from '../../../../src/lower-bound/chain/shard/read.js';
 import { type ShardResult, stretchOf } from '../../../../src/lower-bound/chain/shard/shard.js';
 import { StretchCheck } from '../../../../src/lower-bound/chain/shard/stretch-check.js';
-import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
 
 export const TOOL = '1.2.3';
 

@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Chain } from '../../../../src/lower-bound/chain/chain.js';
 import { children, length } from '../../../../src/lower-bound/chain/derivation.js';
+import { textbook } from '../../../../src/lower-bound/chain/generators/textbook.js';
 import {
   formatShard,
   parseShard,
   stretchOf,
 } from '../../../../src/lower-bound/chain/shard/shard.js';
 import { StretchCheck } from '../../../../src/lower-bound/chain/shard/stretch-check.js';
-import { textbook } from '../../../../src/lower-bound/chain/textbook.js';
 import { law } from '../../../law.js';
 import { provable } from '../sizes.js';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   formatExecution,
   parseByzantineExecution,
-} from '../../../../src/lower-bound/chain/notation.js';
+} from '../../../../src/model/notation/notation.js';
 import { problemFor } from '../../../../src/refute/adversary/problem.js';
 import type { Algorithm, Summary } from '../../../../src/refute/algorithm/algorithm.js';
 import { outcomeOf } from '../../../../src/refute/algorithm/fault.js';

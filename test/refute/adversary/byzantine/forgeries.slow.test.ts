@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   formatExecution,
   parseByzantineExecution,
-} from '../../../../src/lower-bound/chain/notation.js';
+} from '../../../../src/model/notation/notation.js';
 import { randomAttacks } from '../../../../src/refute/adversary/byzantine/random-attacks.js';
 import { problemFor } from '../../../../src/refute/adversary/problem.js';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';

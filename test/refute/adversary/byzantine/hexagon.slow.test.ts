@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { loadAlgorithm } from '../../../../src/isolation/load/load.js';
+import { forgeriesIn } from '../../../../src/model/failures/adversary.js';
 import {
   formatExecution,
   parseByzantineExecution,
-} from '../../../../src/lower-bound/chain/notation.js';
-import { forgeriesIn } from '../../../../src/lower-bound/failures/adversary.js';
+} from '../../../../src/model/notation/notation.js';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { bundled } from '../../../../src/refute/bundled/bundled.js';
 import { phaseKing3 } from '../../../../src/refute/bundled/phase-king-3.js';

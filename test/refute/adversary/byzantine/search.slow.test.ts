@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Execution } from '../../../../src/kernel/model/execution.js';
+import { forgeriesIn } from '../../../../src/model/failures/adversary.js';
+import { faultyIn, upToRound } from '../../../../src/model/failures/omissions.js';
 import {
   formatExecution,
   parseByzantineExecution,
-} from '../../../../src/lower-bound/chain/notation.js';
-import { forgeriesIn } from '../../../../src/lower-bound/failures/adversary.js';
-import { faultyIn, upToRound } from '../../../../src/lower-bound/failures/omissions.js';
+} from '../../../../src/model/notation/notation.js';
 import { randomAttacks } from '../../../../src/refute/adversary/byzantine/random-attacks.js';
 import { problemFor } from '../../../../src/refute/adversary/problem.js';
 import {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution } from '../../../../src/kernel/model/execution.js';
-import { formatExecution } from '../../../../src/lower-bound/chain/notation.js';
+import { formatExecution } from '../../../../src/model/notation/notation.js';
 import {
   canonicalExecutions,
   countCanonical,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { failureFields } from '../../../../src/lower-bound/failures/adversary.js';
-import { faultyIn } from '../../../../src/lower-bound/failures/omissions.js';
+import { failureFields } from '../../../../src/model/failures/adversary.js';
+import { faultyIn } from '../../../../src/model/failures/omissions.js';
 import { adversaryOf } from '../../../../src/refute/adversary/adversaries.js';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { refute } from '../../../../src/refute/refute.js';

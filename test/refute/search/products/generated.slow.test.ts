@@ -1,12 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution } from '../../../../src/kernel/model/execution.js';
-import { formatExecution, parseExecution } from '../../../../src/lower-bound/chain/notation.js';
-import {
-  type AlgorithmModel,
-  failureFields,
-} from '../../../../src/lower-bound/failures/adversary.js';
-import { ALGORITHM_FAILURES } from '../../../../src/lower-bound/failures/failure-kinds.js';
+import { type AlgorithmModel, failureFields } from '../../../../src/model/failures/adversary.js';
+import { ALGORITHM_FAILURES } from '../../../../src/model/failures/failure-kinds.js';
+import { formatExecution, parseExecution } from '../../../../src/model/notation/notation.js';
 import type { Algorithm, RoundSnapshot } from '../../../../src/refute/algorithm/algorithm.js';
 import {
   type OwnProperty,
