@@ -1,7 +1,7 @@
 import type { Option } from '@commander-js/extra-typings';
 import { groupBy } from '../collections/groups.js';
 import { fileNames } from '../exercises/class/student.js';
-import type { SheetStyle } from '../exercises/sheet-text.js';
+import type { SheetStyle } from '../exercises/print/sheet-text.js';
 import {
   coversSubject,
   EXERCISE_NAMES,

@@ -1,16 +1,16 @@
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import { Random } from '../random.js';
-import { bivalent } from './bivalent.js';
-import { brokenRule } from './broken-rule.js';
 import type { Student } from './class/student.js';
 import type { Difficulty, Disguise, Exercise, MakeExercise } from './exercise.js';
-import { fillInWitness } from './fill-in-witness.js';
-import { lastLinks } from './last-links.js';
-import { missingExecution } from './missing-execution.js';
-import { legacyChosen, legacyProposals, mayBeChosen, proposals } from './multi-paxos.js';
-import { nextExecution } from './next-execution.js';
-import { noWitnessExercise } from './no-witness.js';
+import { bivalent } from './kinds/bivalent.js';
+import { brokenRule } from './kinds/broken-rule.js';
+import { fillInWitness } from './kinds/fill-in-witness.js';
+import { lastLinks } from './kinds/last-links.js';
+import { missingExecution } from './kinds/missing-execution.js';
+import { legacyChosen, legacyProposals, mayBeChosen, proposals } from './kinds/multi-paxos.js';
+import { nextExecution } from './kinds/next-execution.js';
+import { noWitnessExercise } from './kinds/no-witness.js';
 import {
   dominoExercise,
   legacyDominoes,
@@ -18,12 +18,12 @@ import {
   orphansExercise,
   recoveryLine,
   uselessExercise,
-} from './recovery.js';
+} from './kinds/recovery.js';
+import { shorterChain } from './kinds/shorter-chain.js';
+import { viewExercise } from './kinds/view-exercise.js';
+import { wrongStep } from './kinds/wrong-step.js';
 import { saltedSeed } from './salted-seed.js';
-import { shorterChain } from './shorter-chain.js';
 import { en, type SheetTexts } from './texts/en.js';
-import { viewExercise } from './view-exercise.js';
-import { wrongStep } from './wrong-step.js';
 
 /** All exercises, by command-line name. The subject determines the title and preface. */
 export const EXERCISES = {

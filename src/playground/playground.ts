@@ -1,7 +1,7 @@
 import { unpackText } from '../editor/packed-text.js';
-import { menu, textButton, themeButton } from '../explorer/browser/controls.js';
 import { fill, h, set } from '../explorer/browser/dom.js';
-import { embeddedText } from '../explorer/browser/embedded.js';
+import { embeddedText } from '../explorer/browser/frame/embedded.js';
+import { menu, textButton, themeButton } from '../explorer/browser/widgets/controls.js';
 import { commandsOf } from '../scenario/command-line.js';
 import type { PlaygroundData } from './html.js';
 import { OptionFields } from './options/option-fields.js';

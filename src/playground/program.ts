@@ -1,6 +1,6 @@
 import { EXIT } from '../commands/framework/host.js';
 import type { FileRemark } from '../explorer/browser/editing/source-editor.js';
-import { embeddedText } from '../explorer/browser/embedded.js';
+import { embeddedText } from '../explorer/browser/frame/embedded.js';
 import type { PageAssets } from '../explorer/html.js';
 import type { PythonAssets } from '../isolation/browser/python-assets.js';
 import { WorkerSupervisor } from '../isolation/browser/supervisor.js';

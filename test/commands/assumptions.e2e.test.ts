@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { floodset } from '../../src/refute/bundled/floodset.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import type { TracedRound } from '../../src/refute/runtime/simulator/trace.js';
 import { expectCorrect } from '../../src/testing/expect-correct.js';
 import { sameview } from '../cli/sameview.js';

@@ -1,10 +1,10 @@
 import { decodeHTML } from 'entities';
 import { describe, expect, test } from 'vitest';
-import { html } from '../../src/exercises/html.js';
-import { latex } from '../../src/exercises/latex.js';
-import { markdown } from '../../src/exercises/markdown.js';
-import { moodle } from '../../src/exercises/moodle.js';
-import type { SheetStyle } from '../../src/exercises/sheet-text.js';
+import { html } from '../../src/exercises/print/html.js';
+import { latex } from '../../src/exercises/print/latex.js';
+import { markdown } from '../../src/exercises/print/markdown.js';
+import { moodle } from '../../src/exercises/print/moodle.js';
+import type { SheetStyle } from '../../src/exercises/print/sheet-text.js';
 import { LANGUAGES } from '../../src/exercises/texts/languages.js';
 import { EXERCISE_NAMES, type Worksheet, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DIFFICULTIES, type Difficulty } from '../../src/exercises/exercise.js';
+import { dominoRun } from '../../src/exercises/kinds/recovery.js';
 import { worded } from '../../src/exercises/prose.js';
-import { dominoRun } from '../../src/exercises/recovery.js';
 import { EXERCISE_NAMES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';

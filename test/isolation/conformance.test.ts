@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_OPTIONS } from '../../src/isolation/external/options.js';
 import { loadWith } from '../../src/isolation/load/load.js';
-import { floodset } from '../../src/refute/bundled/floodset.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { adapted } from '../../src/refute/runtime/guarded.js';
 import { languageOf } from '../../src/refute/runtime/language.js';
 import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';

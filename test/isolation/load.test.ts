@@ -7,7 +7,7 @@ import { chooseAlgorithm } from '../../src/isolation/load/choose-algorithm.js';
 import { loadAlgorithm } from '../../src/isolation/load/load.js';
 import { inStrictMode } from '../../src/isolation/node/import-module.js';
 import { shapeFault } from '../../src/refute/algorithm/algorithm.js';
-import { floodset } from '../../src/refute/bundled/floodset.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { sharedFolder } from '../folder.js';
 
 const MODULES = fileURLToPath(new URL('modules', import.meta.url));

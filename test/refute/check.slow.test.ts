@@ -9,7 +9,7 @@ import {
   always,
   sometimes,
 } from '../../src/refute/algorithm/algorithm.js';
-import { floodset } from '../../src/refute/bundled/floodset.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { refute } from '../../src/refute/refute.js';
 import { withChecks } from '../../src/refute/runtime/guarded.js';
 import { observeRounds } from '../../src/refute/runtime/simulator/invariant.js';

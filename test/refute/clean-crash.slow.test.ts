@@ -6,7 +6,7 @@ import type { AlgorithmModel } from '../../src/model/failures/adversary.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import { randomExecutions } from '../../src/refute/adversary/executions/random.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { floodset } from '../../src/refute/bundled/floodset.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
 import { runToEnd } from '../../src/work.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { floodset } from '../../src/refute/bundled/floodset.js';
-import { randomThreshold } from '../../src/refute/bundled/random-threshold.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
+import { randomThreshold } from '../../src/refute/bundled/lost-messages/random-threshold.js';
 import type { Refuted } from '../../src/refute/plan/refutation.js';
 import { refute } from '../../src/refute/refute.js';
 import { type Replayed, replay } from '../../src/refute/replay.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { floodmin } from '../../src/refute/bundled/floodmin.js';
+import { floodmin } from '../../src/refute/bundled/crash/floodmin.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
 import { x } from '../notation.js';

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { floodset } from '../../src/refute/bundled/floodset.js';
-import { phaseKing } from '../../src/refute/bundled/phase-king.js';
+import { phaseKing } from '../../src/refute/bundled/byzantine/phase-king.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { refute } from '../../src/refute/refute.js';
 import { Recorder } from '../../src/refute/runtime/recorder.js';
 import { StateTables } from '../../src/refute/search/tables/state-tables.js';

@@ -5,7 +5,7 @@ import { failureFields } from '../../src/model/failures/adversary.js';
 import { FAILURES } from '../../src/model/failures/failure-kinds.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { floodset } from '../../src/refute/bundled/floodset.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { replay } from '../../src/refute/replay.js';
 import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
 import { limitsFor } from '../../src/refute/search/extent.js';

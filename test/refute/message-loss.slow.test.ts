@@ -12,8 +12,8 @@ import {
   STANDARD_PROPERTIES,
   VALIDITIES,
 } from '../../src/refute/algorithm/property.js';
-import { floodset } from '../../src/refute/bundled/floodset.js';
-import { handshake } from '../../src/refute/bundled/handshake.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
+import { handshake } from '../../src/refute/bundled/lost-messages/handshake.js';
 import { refute } from '../../src/refute/refute.js';
 import { executions } from '../../src/testing/executions.js';
 import { largest, law } from '../law.js';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { floodset } from '../../src/refute/bundled/floodset.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { explainViolation } from '../../src/refute/explanation.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';

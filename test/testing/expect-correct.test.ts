@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { eig } from '../../src/refute/bundled/eig.js';
-import { floodset } from '../../src/refute/bundled/floodset.js';
+import { eig } from '../../src/refute/bundled/crash/eig.js';
+import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { always, expectCorrect, NotCorrect, sometimes } from '../../src/testing/index.js';
 import { shellOf, shellWord } from '../../src/text/shell.js';
 import { slowTest } from '../law.js';

@@ -1,9 +1,9 @@
 import { InvalidArgumentError, type Option } from '@commander-js/extra-typings';
-import { MAX_BIVALENT_PROCESSES } from '../../exercises/bivalent.js';
 import type { Roster } from '../../exercises/class/roster.js';
 import { MAX_STUDENTS } from '../../exercises/class/table.js';
 import { type SheetVariants, variantsOf } from '../../exercises/class/variants.js';
 import { DIFFICULTIES, type Difficulty } from '../../exercises/exercise.js';
+import { MAX_BIVALENT_PROCESSES } from '../../exercises/kinds/bivalent.js';
 import { LANGUAGES } from '../../exercises/texts/languages.js';
 import {
   DEFAULT_EXERCISES,

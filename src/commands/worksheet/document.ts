@@ -1,10 +1,10 @@
 import { basename, dirname, extname, join } from 'node:path';
-import { html } from '../../exercises/html.js';
-import { latex } from '../../exercises/latex.js';
-import { fenced, markdown } from '../../exercises/markdown.js';
-import { moodle } from '../../exercises/moodle.js';
-import { unpagedSvg } from '../../exercises/sheet-figure.js';
-import { type SheetStyle, wholeForm } from '../../exercises/sheet-text.js';
+import { html } from '../../exercises/print/html.js';
+import { latex } from '../../exercises/print/latex.js';
+import { fenced, markdown } from '../../exercises/print/markdown.js';
+import { moodle } from '../../exercises/print/moodle.js';
+import { unpagedSvg } from '../../exercises/print/sheet-figure.js';
+import { type SheetStyle, wholeForm } from '../../exercises/print/sheet-text.js';
 import type { Worksheet } from '../../exercises/worksheet.js';
 import { render } from '../../report/pictures/render.js';
 import type { Reply } from '../framework/declaration.js';

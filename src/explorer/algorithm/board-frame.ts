@@ -2,8 +2,8 @@ import { type Board, earlyDecisionRound, type Handle, handleName } from '../../d
 import { EARLY_DECISION_SIZE } from '../../draw/board/board-labels.js';
 import type { BoardLayout } from '../../draw/board/board-layout.js';
 import { minimumSize } from '../../draw/board/board-size.js';
-import { BoardView } from '../browser/board-view.js';
 import { h, set } from '../browser/dom.js';
+import { BoardView } from '../browser/widgets/board-view.js';
 import { pinnedColumn } from './pinned-column.js';
 
 /** The width of the pinned decisions with their margin, in the board's units. */

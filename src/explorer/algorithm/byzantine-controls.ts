@@ -5,8 +5,8 @@ import { faultyIn } from '../../model/failures/omissions.js';
 import { NO_MESSAGE } from '../../model/notation/forgery-notation.js';
 import { type Names, processName } from '../../text/names.js';
 import { shortened } from '../../text/shortened.js';
-import { textButton } from '../browser/controls.js';
 import { h, set } from '../browser/dom.js';
+import { textButton } from '../browser/widgets/controls.js';
 import {
   choiceAt,
   choicesFor,

@@ -1,10 +1,10 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution } from '../../model/notation/notation.js';
-import { AddressBar } from '../browser/address-bar.js';
-import { textButton, themeButton } from '../browser/controls.js';
 import { h } from '../browser/dom.js';
-import { save } from '../browser/download.js';
-import { embeddedText } from '../browser/embedded.js';
+import { AddressBar } from '../browser/frame/address-bar.js';
+import { embeddedText } from '../browser/frame/embedded.js';
+import { textButton, themeButton } from '../browser/widgets/controls.js';
+import { save } from '../browser/widgets/download.js';
 import { AlgorithmPage } from './algorithm-page.js';
 import { type AlgorithmSubject, hashOf, placeAt, type RunPlace, readRun } from './place.js';
 import type { AnswerSource, OfferingFrame } from './runner.js';

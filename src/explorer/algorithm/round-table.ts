@@ -7,8 +7,8 @@ import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/
 import { messageTexts } from '../../report/refute/trace.js';
 import { type Names, processName } from '../../text/names.js';
 import { shortened } from '../../text/shortened.js';
-import { textButton } from '../browser/controls.js';
 import { type Child, fill, h, headerRow } from '../browser/dom.js';
+import { textButton } from '../browser/widgets/controls.js';
 import type { ByzantineControls } from './byzantine-controls.js';
 import { withCrash, withMessageToggled, withNextInput, withRevived } from './edits.js';
 

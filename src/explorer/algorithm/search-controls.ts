@@ -1,5 +1,5 @@
 import { groupedCount } from '../../text/count.js';
-import { textButton } from '../browser/controls.js';
+import { textButton } from '../browser/widgets/controls.js';
 import type { RunPlace } from './place.js';
 import type { AlgorithmRunner } from './runner.js';
 

@@ -2,13 +2,13 @@ import { refutedIn } from '../embedded-chain.js';
 import { hasLesson, LARGER } from '../lesson/scenes.js';
 import type { ChainSubject } from '../subject/subject.js';
 import { currentFragment, modeOf } from '../url-fragment.js';
-import { AddressBar } from './address-bar.js';
-import { ChainPage } from './chain-page.js';
-import { EditPage } from './edit-page.js';
+import { EditPage } from './editing/edit-page.js';
+import { AddressBar } from './frame/address-bar.js';
+import { hasEditor, type Mode, modeLink, openPage } from './frame/page-frame.js';
 import { LessonPage, stored } from './lesson/lesson-page.js';
-import { hasEditor, type Mode, modeLink, openPage } from './page-frame.js';
-import { pickedSubject, textbookSubject } from './size-picker.js';
-import { serve } from './verdict-line.js';
+import { ChainPage } from './proof/chain-page.js';
+import { pickedSubject, textbookSubject } from './proof/size-picker.js';
+import { serve } from './proof/verdict-line.js';
 
 /* The script for a chain page. It also runs in the worker, which has no document. */
 

@@ -1,14 +1,14 @@
 import { clamp } from '../position.js';
 import type { SteppedSubject } from '../subject/subject.js';
 import { formatFragment, parseFragment } from '../url-fragment.js';
-import { AddressBar, type HistoryMode } from './address-bar.js';
-import { textButton } from './controls.js';
 import { each, fill, h, label, set } from './dom.js';
+import { AddressBar, type HistoryMode } from './frame/address-bar.js';
+import { header, mainPane, openPage } from './frame/page-frame.js';
 import { listenTo } from './keys.js';
-import { header, mainPane, openPage } from './page-frame.js';
-import { PositionBar } from './position-bar.js';
-import { ringView, runView, type StepView } from './step-views.js';
+import { ringView, runView, type StepView } from './steps/step-views.js';
 import { explained } from './views/glossary-panel.js';
+import { textButton } from './widgets/controls.js';
+import { PositionBar } from './widgets/position-bar.js';
 
 /*
  * The script for a page that steps through a run (a recovery or a replicated log), or through the

@@ -34,12 +34,12 @@ export function generatedChainSubject(
 ): GeneratedChain {
   return {
     kind: 'generated',
-    names,
     strategy,
     model,
     theorem: capitalize(impossibility(model)),
     algorithm: refuted && refutedAlgorithm(refuted, names),
     graph: executionGraph(STRATEGIES[strategy](model)),
+    names,
   };
 }
 

@@ -62,7 +62,7 @@ export async function givenChainSubject(
   const { model } = judge.checker;
   return {
     kind: 'subject',
-    subject: { kind: 'given', file, model, names, ...part, executions, witnesses },
+    subject: { kind: 'given', file, model, ...part, executions, witnesses, names },
   };
 }
 

@@ -1,6 +1,6 @@
 import type { OfferingFrame, RunnerOffer } from '../../explorer/algorithm/runner.js';
-import { button } from '../../explorer/browser/controls.js';
 import { h } from '../../explorer/browser/dom.js';
+import { button } from '../../explorer/browser/widgets/controls.js';
 
 /** Shows an explorer page in a modal dialog. The page can be saved as a standalone file. */
 export class ExplorerDialog {

@@ -1,6 +1,6 @@
 import { properties } from '../../draw/render/svg-style.js';
-import { textButton } from '../../explorer/browser/controls.js';
 import { type Child, fill, h, set } from '../../explorer/browser/dom.js';
+import { textButton } from '../../explorer/browser/widgets/controls.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import type { Session } from '../session.js';
 import type { Evaluation } from './evaluate.js';

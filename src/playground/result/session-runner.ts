@@ -1,9 +1,9 @@
 import { EXIT } from '../../commands/framework/host.js';
 import type { RunnerOffer } from '../../explorer/algorithm/runner.js';
-import { textButton } from '../../explorer/browser/controls.js';
 import { set } from '../../explorer/browser/dom.js';
-import { save, svgBlob } from '../../explorer/browser/download.js';
 import type { FileRemark } from '../../explorer/browser/editing/source-editor.js';
+import { textButton } from '../../explorer/browser/widgets/controls.js';
+import { save, svgBlob } from '../../explorer/browser/widgets/download.js';
 import type { PythonAssets } from '../../isolation/browser/python-assets.js';
 import { isPython } from '../../isolation/load/modules.js';
 import { commandLineFault, commandsOf } from '../../scenario/command-line.js';

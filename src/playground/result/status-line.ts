@@ -1,6 +1,6 @@
 import { EXIT } from '../../commands/framework/host.js';
-import { textButton } from '../../explorer/browser/controls.js';
 import { fill, h, set } from '../../explorer/browser/dom.js';
+import { textButton } from '../../explorer/browser/widgets/controls.js';
 import { capitalize } from '../../text/capitalize.js';
 import type { ProgramOutput } from '../program.js';
 

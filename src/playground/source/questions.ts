@@ -1,5 +1,5 @@
-import { textButton } from '../../explorer/browser/controls.js';
 import { type Child, each, h } from '../../explorer/browser/dom.js';
+import { textButton } from '../../explorer/browser/widgets/controls.js';
 import { BOUNDS, PROBLEMS } from '../bounds-table.js';
 import type { Tab } from '../tabs.js';
 

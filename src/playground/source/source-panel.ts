@@ -1,7 +1,7 @@
 import { Editor, type UndoHistory } from '../../editor/editor.js';
-import { textButton } from '../../explorer/browser/controls.js';
 import { type Child, fill, h, set } from '../../explorer/browser/dom.js';
 import { type FileRemark, SourceEditor } from '../../explorer/browser/editing/source-editor.js';
+import { textButton } from '../../explorer/browser/widgets/controls.js';
 import type { ChainOptions } from '../../explorer/editable-text.js';
 import { type Example, mainFile, type Session, textFiles, withRenamed } from '../session.js';
 import { hintFor, type Tab } from '../tabs.js';

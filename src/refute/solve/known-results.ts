@@ -18,7 +18,7 @@ import {
   failuresName,
 } from '../../model/failures/adversary.js';
 import { bundled } from '../bundled/bundled.js';
-import { followP0 } from '../bundled/follow-p0.js';
+import { followP0 } from '../bundled/lost-messages/follow-p0.js';
 
 /** Why one construction rules out every number of rounds. */
 export type KnownTheorem = 'message-loss' | 'byzantine' | 'two-halves';

@@ -6,7 +6,7 @@ import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
 import { overview } from '../../../src/draw/layout/overview.js';
 import { outlineSlides, pictureSlides } from '../../../src/draw/layout/slides.js';
 import { tikz } from '../../../src/draw/render/tikz.js';
-import { latex } from '../../../src/exercises/latex.js';
+import { latex } from '../../../src/exercises/print/latex.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../../src/exercises/worksheet.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
 import { render } from '../../../src/report/pictures/render.js';

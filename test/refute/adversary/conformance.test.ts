@@ -7,7 +7,7 @@ import { adversaryOf } from '../../../src/refute/adversary/adversaries.js';
 import type { Algorithm, Summary } from '../../../src/refute/algorithm/algorithm.js';
 import { outcomeOf } from '../../../src/refute/algorithm/fault.js';
 import { CONSENSUS, summaryOf } from '../../../src/refute/algorithm/property.js';
-import { floodset } from '../../../src/refute/bundled/floodset.js';
+import { floodset } from '../../../src/refute/bundled/crash/floodset.js';
 import { refute } from '../../../src/refute/refute.js';
 import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
 import { slowCases } from '../../law.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { floodset } from '../../../src/refute/bundled/floodset.js';
+import { floodset } from '../../../src/refute/bundled/crash/floodset.js';
 import { refute } from '../../../src/refute/refute.js';
 
 const holds = () => true;

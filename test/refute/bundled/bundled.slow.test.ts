@@ -4,7 +4,7 @@ import { countCanonical } from '../../../src/refute/adversary/executions/canonic
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS, STANDARD_PROPERTIES } from '../../../src/refute/algorithm/property.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
-import { floodmin } from '../../../src/refute/bundled/floodmin.js';
+import { floodmin } from '../../../src/refute/bundled/crash/floodmin.js';
 import type { Refutation } from '../../../src/refute/plan/refutation.js';
 import type { Request } from '../../../src/refute/plan/request.js';
 import { refute } from '../../../src/refute/refute.js';

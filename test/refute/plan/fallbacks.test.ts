@@ -1,8 +1,8 @@
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import type { Algorithm, Received } from '../../../src/refute/algorithm/algorithm.js';
-import { floodset } from '../../../src/refute/bundled/floodset.js';
-import { ownValue } from '../../../src/refute/bundled/own-value.js';
+import { floodset } from '../../../src/refute/bundled/crash/floodset.js';
+import { ownValue } from '../../../src/refute/bundled/incorrect/own-value.js';
 import { refute } from '../../../src/refute/refute.js';
 import { slowTest } from '../../law.js';
 import { byProof, exhaustive } from '../request.js';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
-import { earlyFloodset } from '../../../src/refute/bundled/early-floodset.js';
-import { eig } from '../../../src/refute/bundled/eig.js';
-import { floodset } from '../../../src/refute/bundled/floodset.js';
-import { rotatingCoordinator } from '../../../src/refute/bundled/rotating-coordinator.js';
+import { earlyFloodset } from '../../../src/refute/bundled/crash/early-floodset.js';
+import { eig } from '../../../src/refute/bundled/crash/eig.js';
+import { floodset } from '../../../src/refute/bundled/crash/floodset.js';
+import { rotatingCoordinator } from '../../../src/refute/bundled/crash/rotating-coordinator.js';
 import type { NotFound, Refutation, SystemSize } from '../../../src/refute/plan/refutation.js';
 import { provableSize } from '../../../src/refute/plan/smaller-size.js';
 import { refute } from '../../../src/refute/refute.js';

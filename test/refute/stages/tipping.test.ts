@@ -5,7 +5,7 @@ import { at } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
 import { CONSENSUS, type Counterexample } from '../../../src/refute/algorithm/property.js';
-import { floodset } from '../../../src/refute/bundled/floodset.js';
+import { floodset } from '../../../src/refute/bundled/crash/floodset.js';
 import type { Refutation, Refuted } from '../../../src/refute/plan/refutation.js';
 import { refute } from '../../../src/refute/refute.js';
 import { law } from '../../law.js';

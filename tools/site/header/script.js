@@ -1,5 +1,5 @@
-import { themeButton } from '../../../src/explorer/browser/controls.ts';
-import { currentTheme, followTheme } from '../../../src/explorer/browser/theme.ts';
+import { currentTheme, followTheme } from '../../../src/explorer/browser/frame/theme.ts';
+import { themeButton } from '../../../src/explorer/browser/widgets/controls.ts';
 
 /* Runs in the head of every page of the site, so that the theme applies before anything is drawn. */
 

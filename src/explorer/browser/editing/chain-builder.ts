@@ -14,9 +14,9 @@ import {
 } from '../../editing/draft.js';
 import { goalOf } from '../../editing/status.js';
 import { promptFor, tappableBoard, withStep } from '../../editing/step-board.js';
-import { BoardView } from '../board-view.js';
-import { textButton } from '../controls.js';
 import { type Child, fill, h, set } from '../dom.js';
+import { BoardView } from '../widgets/board-view.js';
+import { textButton } from '../widgets/controls.js';
 
 /** The maximum number of processes, and of rounds, whose messages a finger can tell apart. */
 const MAX_SIZE = 8;

@@ -1,8 +1,8 @@
 import type { Editor, ErrorMark } from '../../../editor/editor.js';
 import type { ChainOptions } from '../../editable-text.js';
-import { textButton } from '../controls.js';
 import { type Child, each, fill, h } from '../dom.js';
-import { save } from '../download.js';
+import { textButton } from '../widgets/controls.js';
+import { save } from '../widgets/download.js';
 import { ChainBuilder } from './chain-builder.js';
 
 /** A diagnostic or note about a location in a file. */

@@ -2,9 +2,9 @@ import type { BoardLayout } from '../../../draw/board/board-layout.js';
 import { grouped } from '../../../text/count.js';
 import type { BoardPair } from '../../lesson/pair.js';
 import type { ViewsRow, ViewsTable } from '../../lesson/views.js';
-import { BoardView } from '../board-view.js';
-import { textButton } from '../controls.js';
 import { type Child, each, fill, h, set } from '../dom.js';
+import { BoardView } from '../widgets/board-view.js';
+import { textButton } from '../widgets/controls.js';
 import { emphasised } from './emphasised.js';
 
 const VERDICTS = { '': '', '=': 'witness', '≠': 'notices' } as const;

@@ -1,9 +1,9 @@
 import type { Game } from '../../lesson/game.js';
 import type { PuzzleState } from '../../lesson/scene.js';
 import { ownTrail } from '../../lesson/trail.js';
-import type { BoardView } from '../board-view.js';
-import { textButton } from '../controls.js';
 import { set } from '../dom.js';
+import type { BoardView } from '../widgets/board-view.js';
+import { textButton } from '../widgets/controls.js';
 import { PairView } from './pair-view.js';
 import type { LessonStage, SceneView } from './stage.js';
 import { TrailView } from './trail-view.js';

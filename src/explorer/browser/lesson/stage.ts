@@ -1,6 +1,6 @@
 import { type ChainStrip, STRIP_KEY, stripSvg } from '../../../draw/board/strip-svg.js';
-import { sizeOf } from '../board-view.js';
 import { h } from '../dom.js';
+import { sizeOf } from '../widgets/board-view.js';
 
 /**
  * What a scene, which is one screen of the lesson, puts on the page, and what the keys do in it.

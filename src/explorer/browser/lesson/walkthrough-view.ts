@@ -1,8 +1,8 @@
 import { grouped } from '../../../text/count.js';
 import { chainTrail } from '../../lesson/trail.js';
 import type { ChainWalkthrough } from '../../lesson/walkthrough.js';
-import { button, textButton } from '../controls.js';
 import { h, set } from '../dom.js';
+import { button, textButton } from '../widgets/controls.js';
 import { PairView } from './pair-view.js';
 import { type LessonStage, type SceneView, StripView } from './stage.js';
 import { TrailView } from './trail-view.js';

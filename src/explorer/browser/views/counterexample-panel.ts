@@ -8,8 +8,8 @@ import { formatNamed } from '../../../model/notation/notation.js';
 import { embeddedExecution } from '../../embedded-chain.js';
 import type { RefutedAlgorithm } from '../../subject/subject.js';
 import { h, label } from '../dom.js';
-import { Drawing } from '../drawing.js';
-import type { ChainContext, Panel } from '../panel.js';
+import type { ChainContext, Panel } from '../proof/panel.js';
+import { Drawing } from '../widgets/drawing.js';
 
 /** The execution in which an algorithm fails, with all decisions, and how it was found. */
 export function counterexamplePanel(algorithm: RefutedAlgorithm, page: ChainContext): Panel {

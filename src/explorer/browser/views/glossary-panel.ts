@@ -1,9 +1,9 @@
 import source from '../../../../docs/explanation/glossary.md';
 import { once } from '../../../collections/lazy.js';
 import { Explainer, parseGlossary, type Term } from '../../views/glossary.js';
-import { button, textButton } from '../controls.js';
 import { h, label } from '../dom.js';
 import { onKeys } from '../keys.js';
+import { button, textButton } from '../widgets/controls.js';
 
 const GROUPS = parseGlossary(source);
 

@@ -10,8 +10,8 @@ import { grouped } from '../../../text/count.js';
 import { embeddedExecution } from '../../embedded-chain.js';
 import type { ExecutionGraph } from '../../subject/subject.js';
 import { fill, h, label, path, pointIn, set, svgElement } from '../dom.js';
-import { pathLegend } from '../drawing.js';
-import type { Panel, ShownLink } from '../panel.js';
+import type { Panel, ShownLink } from '../proof/panel.js';
+import { pathLegend } from '../widgets/drawing.js';
 
 const GRAPH_SIZE = { width: 700, height: 400 } as const;
 

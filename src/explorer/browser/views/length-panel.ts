@@ -3,9 +3,9 @@ import type { ProofLevel } from '../../../lower-bound/levels/level.js';
 import { levelTitle } from '../../../lower-bound/levels/level-words.js';
 import { abbreviated, count, grouped } from '../../../text/count.js';
 import { shareBefore } from '../../position.js';
-import { textButton } from '../controls.js';
 import { fill, h, label } from '../dom.js';
-import type { ChainContext, Panel, ShownLink } from '../panel.js';
+import type { ChainContext, Panel, ShownLink } from '../proof/panel.js';
+import { textButton } from '../widgets/controls.js';
 import { explained } from './glossary-panel.js';
 
 /** The number of levels shown at the top and at the bottom when there are many. */

@@ -2,9 +2,9 @@ import type { Figure } from '../../../draw/layout/figure.js';
 import { changeSentences } from '../../../lower-bound/link/reason-sentences.js';
 import { processName } from '../../../text/names.js';
 import { algorithmDecisions, forcedDecisions, type ShownDecisions } from '../../views/decisions.js';
-import { BoardView } from '../board-view.js';
 import { each, h } from '../dom.js';
-import type { ChainContext, Panel, ShownLink } from '../panel.js';
+import type { ChainContext, Panel, ShownLink } from '../proof/panel.js';
+import { BoardView } from '../widgets/board-view.js';
 
 /** The largest model whose board is still readable. */
 const MAX_DRAWN = { n: 8, rounds: 5 } as const;

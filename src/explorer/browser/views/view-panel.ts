@@ -4,9 +4,9 @@ import { processNames } from '../../../text/list.js';
 import { type Names, processName } from '../../../text/names.js';
 import { type HeardProcess, inputDiffers, type ViewRow, viewRows } from '../../views/view-table.js';
 import { type ViewNode, viewTree } from '../../views/view-tree.js';
-import { menu, textButton } from '../controls.js';
 import { type Child, each, fill, h, headerRow, label } from '../dom.js';
-import type { Panel, ShownLink } from '../panel.js';
+import type { Panel, ShownLink } from '../proof/panel.js';
+import { menu, textButton } from '../widgets/controls.js';
 
 /**
  * The maximum number of senders that each get a button. Beyond that, only senders whose messages

@@ -15,9 +15,9 @@ import {
   spreadText,
 } from '../../views/spread.js';
 import { fill, h, label, set } from '../dom.js';
-import { Drawing, MAX_SCALE, MIN_SCALE } from '../drawing.js';
-import type { Panel, ShownLink } from '../panel.js';
-import { Player } from '../player.js';
+import type { Panel, ShownLink } from '../proof/panel.js';
+import { Drawing, MAX_SCALE, MIN_SCALE } from '../widgets/drawing.js';
+import { Player } from '../widgets/player.js';
 
 /**
  * Shows which processes can distinguish a link's two executions, round by round. One diagram shows

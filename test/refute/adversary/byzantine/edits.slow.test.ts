@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
-import { dolevStrong } from '../../../../src/refute/bundled/dolev-strong.js';
+import { dolevStrong } from '../../../../src/refute/bundled/byzantine/dolev-strong.js';
 import type { Request } from '../../../../src/refute/plan/request.js';
 import { refute } from '../../../../src/refute/refute.js';
 

@@ -8,7 +8,7 @@ import type { Algorithm, Summary } from '../../../../src/refute/algorithm/algori
 import { outcomeOf } from '../../../../src/refute/algorithm/fault.js';
 import { counterexample } from '../../../../src/refute/algorithm/property.js';
 import { modelWith, type Setting } from '../../../../src/refute/algorithm/setting-model.js';
-import { dolevStrong } from '../../../../src/refute/bundled/dolev-strong.js';
+import { dolevStrong } from '../../../../src/refute/bundled/byzantine/dolev-strong.js';
 import { shrink } from '../../../../src/refute/counterexample/shrink.js';
 import { refute } from '../../../../src/refute/refute.js';
 import { guarded } from '../../../../src/refute/runtime/guarded.js';

@@ -10,7 +10,7 @@ import {
 } from '../../../../src/model/notation/notation.js';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { bundled } from '../../../../src/refute/bundled/bundled.js';
-import { phaseKing3 } from '../../../../src/refute/bundled/phase-king-3.js';
+import { phaseKing3 } from '../../../../src/refute/bundled/byzantine/phase-king-3.js';
 import type { Refuted } from '../../../../src/refute/plan/refutation.js';
 import type { Request } from '../../../../src/refute/plan/request.js';
 import { refute } from '../../../../src/refute/refute.js';

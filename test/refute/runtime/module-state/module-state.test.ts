@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { always } from '../../../../src/refute/algorithm/algorithm.js';
 import { bundled } from '../../../../src/refute/bundled/bundled.js';
-import { floodset } from '../../../../src/refute/bundled/floodset.js';
+import { floodset } from '../../../../src/refute/bundled/crash/floodset.js';
 import { refute } from '../../../../src/refute/refute.js';
 import { replay } from '../../../../src/refute/replay.js';
 import { guarded } from '../../../../src/refute/runtime/guarded.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { modelWith } from '../../../../src/refute/algorithm/setting-model.js';
-import { eigMajority } from '../../../../src/refute/bundled/eig-majority.js';
+import { eigMajority } from '../../../../src/refute/bundled/byzantine/eig-majority.js';
 import { adapted } from '../../../../src/refute/runtime/guarded.js';
 import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
 import { limitsFor } from '../../../../src/refute/search/extent.js';

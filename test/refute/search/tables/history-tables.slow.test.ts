@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../../../src/refute/algorithm/property.js';
-import { eig } from '../../../../src/refute/bundled/eig.js';
+import { eig } from '../../../../src/refute/bundled/crash/eig.js';
 import { Recorder } from '../../../../src/refute/runtime/recorder.js';
 import { FullSearch } from '../../../../src/refute/search/full-search.js';
 import { HistoryTables } from '../../../../src/refute/search/tables/history-tables.js';

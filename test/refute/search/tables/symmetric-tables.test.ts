@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { canonicalExecutions } from '../../../../src/refute/adversary/executions/canonical.js';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../../../src/refute/algorithm/property.js';
-import { floodset } from '../../../../src/refute/bundled/floodset.js';
+import { floodset } from '../../../../src/refute/bundled/crash/floodset.js';
 import { law } from '../../../law.js';
 import { isBroken, run } from '../../../oracle/run.js';
 import { exhaust } from '../by-tables.js';

@@ -5,7 +5,7 @@ import { type Failures, OMISSIONS } from '../../../../src/kernel/model/model.js'
 import { PackedExecution } from '../../../../src/kernel/model/packed-execution.js';
 import { randomExecutions } from '../../../../src/refute/adversary/executions/random.js';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
-import { floodset } from '../../../../src/refute/bundled/floodset.js';
+import { floodset } from '../../../../src/refute/bundled/crash/floodset.js';
 import { refute } from '../../../../src/refute/refute.js';
 import { Recorder } from '../../../../src/refute/runtime/recorder.js';
 import { TableRunner } from '../../../../src/refute/search/tables/table-runner.js';

@@ -1,0 +1,43 @@
+import { type MakeExercise, sizeFor } from '../exercise.js';
+import {
+  chainFile,
+  executionsOf,
+  formWithoutWitnesses,
+  questionSteps,
+  randomSegment,
+  renameSteps,
+  sameEnds,
+  witnessQuestion,
+} from './chain-steps.js';
+
+/** Shows consecutive executions of the chain, and asks for the witness of each link. */
+export const fillInWitness: MakeExercise = (source) => {
+  const { model, difficulty, texts } = source;
+  const links = sizeFor(difficulty, [2, 3, 5]);
+  const steps = renameSteps(randomSegment(source, links));
+  const solution = chainFile(source, steps);
+  const { title, task, link } = texts.witness;
+  const questions = steps
+    .slice(1)
+    .map((step, i) => witnessQuestion(link(i + 1), model, steps[i]!.execution, step.execution));
+  return {
+    given: executionsOf(steps),
+    title,
+    task,
+    picture: questionSteps(model, steps),
+    questions,
+    // No lines to write on are needed, because the figure has a blank for each answer.
+    room: 0,
+    chain: {
+      form: formWithoutWitnesses(source, steps),
+      solution,
+      isDivisible: true,
+      // The submitted chain must consist of exactly these executions.
+      demands: {
+        ...sameEnds(model, steps),
+        executions: steps.map((it) => it.execution),
+        mostLinks: links,
+      },
+    },
+  };
+};

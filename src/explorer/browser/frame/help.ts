@@ -1,0 +1,70 @@
+import { each, h, label } from '../dom.js';
+import { listenTo } from '../keys.js';
+import { button, textButton } from '../widgets/controls.js';
+
+type KeyRow = readonly [keys: string, meaning: string];
+
+const CHAIN_KEYS: readonly KeyRow[] = [
+  ['↓ ↑', 'step into the highlighted part, step out'],
+  ['→ ←', 'step over to the next part, step back'],
+  ['t', 'return to the theorem'],
+  [', .', 'previous link, next link'],
+  ['⇧← ⇧→', 'previous α^i, next α^i'],
+  ['Home End', 'first link, last link'],
+  ['space', 'play, pause'],
+  ['/', 'jump to a link number, α^2 or 50%'],
+  ['w', 'show the witness’s view'],
+  ['v', 'switch between both executions and one process’s view'],
+  ['p', 'presentation mode'],
+];
+
+const RUN_KEYS: readonly KeyRow[] = [
+  ['← →', 'previous step, next step'],
+  ['⇧← ⇧→', 'skip back or forward by 5%'],
+  ['Home End', 'first step, last step'],
+  ['space', 'play, pause'],
+  ['/', 'jump to a step number or 50%'],
+];
+
+const LESSON_KEYS: readonly KeyRow[] = [
+  ['Tab Enter', 'select an input or a message, change it'],
+  ['← →', 'previous scene, next scene'],
+  ['PageDown', 'show a move, then the next scene (also → when presenting)'],
+  ['s u r', 'show a move, undo, restart the scene'],
+  ['p', 'presentation mode'],
+  ['b', 'hide or show the diagram'],
+];
+
+const ON_EVERY_PAGE: readonly KeyRow[] = [
+  ['g', 'glossary'],
+  ['?', 'this help'],
+];
+
+const KEYS = { chain: CHAIN_KEYS, run: RUN_KEYS, lesson: LESSON_KEYS } as const;
+
+/** The pages that have their own keyboard shortcuts. */
+export type HelpPage = keyof typeof KEYS;
+
+/** The button that lists a page's keyboard shortcuts. Pressing ? also opens the list. */
+export function helpButton(page: HelpPage): HTMLElement {
+  const it = button('?', 'Keyboard shortcuts (?)', () => openHelp(page));
+  listenTo(it, { '?': () => openHelp(page) });
+  return it;
+}
+
+function openHelp(page: HelpPage): void {
+  const onclose = (): void => dialog.remove();
+  const dialog = h('dialog', { class: 'help', 'aria-label': 'Keyboard shortcuts', onclose });
+  dialog.append(
+    h('h2', {}, 'Keyboard shortcuts'),
+    h('dl', {}, [...KEYS[page], ...ON_EVERY_PAGE].map(keyRow)),
+    h('p', { class: 'minor' }, 'The URL always records your position.'),
+    textButton('Close', () => dialog.close()),
+  );
+  document.body.append(dialog);
+  dialog.showModal();
+}
+
+function keyRow([keys, meaning]: KeyRow): HTMLElement {
+  return h('div', {}, h('dt', {}, each('kbd', keys.split(' '))), h('dd', {}, label(meaning)));
+}

@@ -1,0 +1,61 @@
+import type { Figure } from '../../../draw/layout/figure.js';
+import type { Decisions } from '../../../draw/model/execution-diagram.js';
+import type { NumberedStep } from '../../../lower-bound/chain/excerpt.js';
+import type { ForcedDecision } from '../../../lower-bound/chain/forced-decision.js';
+import type { ProofLevel } from '../../../lower-bound/levels/level.js';
+import type { Comparison } from '../../../lower-bound/link/comparison.js';
+import type { LinkReason } from '../../../lower-bound/link/link-reason.js';
+import type { Names } from '../../../text/names.js';
+import type { IndexedChain } from '../../indexed-chain.js';
+import type { ChainSubject } from '../../subject/subject.js';
+import type { PageFragment } from '../../url-fragment.js';
+import type { HistoryMode } from '../frame/address-bar.js';
+
+/** A view on the chain page, showing one aspect of the current link or ≈. */
+export interface Panel {
+  /** The view's name in the URL. */
+  readonly name: string;
+  /** Its entry in the menu. */
+  readonly title: string;
+  readonly element: HTMLElement;
+  /** Whether the panel highlights the view of one process, which the reader can select. */
+  readonly hasViewer: boolean;
+  show(link: ShownLink): void;
+  /** The figure to download. Defaults to both executions. */
+  figure?(): Figure;
+}
+
+/** The two ends of a link or of a ≈, and the kernel's comparison of them. */
+export interface ShownLink {
+  readonly level: ProofLevel;
+  readonly before: NumberedStep;
+  readonly after: NumberedStep;
+  readonly comparison: Comparison;
+  readonly reason: LinkReason;
+  /** Why the checker rejects this link, or a link within this ≈. */
+  readonly fault: string | undefined;
+  /** What any correct algorithm would have to decide at each end, if the chain shows that. */
+  readonly forced: readonly (ForcedDecision<string> | undefined)[];
+  readonly names: Names;
+  readonly witness: number | undefined;
+  /** The process whose view is highlighted, if it is not the witness. */
+  readonly process: number | undefined;
+  /** What an algorithm decides in both executions, if that is known. */
+  readonly decisions: { readonly before: Decisions; readonly after: Decisions } | undefined;
+}
+
+/** The parts of the page that a panel can access. */
+export interface ChainContext {
+  readonly subject: ChainSubject;
+  readonly chain: IndexedChain;
+  readonly names: Names;
+  /**
+   * Navigates to a position, keeping omitted fields unchanged. Back undoes a jump (the default).
+   */
+  readonly go: (to: Partial<ChainPosition>, how?: HistoryMode) => void;
+}
+
+/** The selected level, the process whose view is shown, and the name of the panel. */
+export interface ChainPosition extends Pick<PageFragment, 'process' | 'tab'> {
+  readonly level: ProofLevel;
+}

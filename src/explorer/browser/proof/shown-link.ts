@@ -1,0 +1,55 @@
+import { forcedValue } from '../../../kernel/chain/problem.js';
+import type { NumberedStep } from '../../../lower-bound/chain/excerpt.js';
+import type { ForcedDecision } from '../../../lower-bound/chain/forced-decision.js';
+import type { ProofLevel } from '../../../lower-bound/levels/level.js';
+import { compare } from '../../../lower-bound/link/comparison.js';
+import { linkReason } from '../../../lower-bound/link/link-reason.js';
+import { valueName } from '../../../text/names.js';
+import { refutedIn, rejectionOf } from '../../embedded-chain.js';
+import { endsOf } from '../../indexed-chain.js';
+import type { ChainSubject } from '../../subject/subject.js';
+import type { ChainContext, ShownLink } from './panel.js';
+
+/** Compares the ends of a level, and adds what the page knows about them. */
+export function shownLink(page: ChainContext, level: ProofLevel): ShownLink {
+  const { subject, chain, names } = page;
+  const [before, after] = endsOf(level);
+  const comparison = compare(chain.model, before.execution, after.execution);
+  const tipping = level.isLink ? refutedIn(subject)?.tipping : undefined;
+  return {
+    level,
+    before,
+    after,
+    comparison,
+    names,
+    reason: linkReason(comparison),
+    fault: faultIn(level, subject),
+    forced: [before, after].map((it) => forcedAt(it, page)),
+    witness: level.isLink ? (after.witness ?? comparison.witnesses[0]) : undefined,
+    process: undefined,
+    decisions: tipping?.link === String(after.index) ? tipping : undefined,
+  };
+}
+
+/** Why the checker rejects a level. A rejected chain ends at its invalid link. */
+export function faultIn(level: ProofLevel, subject: ChainSubject): string | undefined {
+  const { link, reason, hint } = rejectionOf(subject) ?? {};
+  if (link !== Number(level.to)) return undefined;
+  if (!level.isLink) return `This part proves nothing, because link ${link} is invalid.`;
+  return hint === undefined ? `${reason}.` : `${reason}. Hint: ${hint}.`;
+}
+
+/** A page about an algorithm shows that algorithm's own decisions instead. */
+function forcedAt(
+  { index, execution }: NumberedStep,
+  { subject, chain: { model, whole }, names }: ChainContext,
+): ForcedDecision<string> | undefined {
+  const [carried, valid] = [whole.first, execution].map((it) => forcedValue(model, it));
+  if (carried === undefined || refutedIn(subject) || rejectionOf(subject)?.link === Number(index))
+    return undefined;
+  return {
+    value: valueName(names, carried),
+    reason: index === whole.from ? 'validity' : 'link',
+    required: valid === undefined || valid === carried ? undefined : valueName(names, valid),
+  };
+}

@@ -1,0 +1,78 @@
+import type { Block } from '../../../draw/layout/figure.js';
+import { layOut } from '../../../draw/layout/layout.js';
+import {
+  KEY_SIZE,
+  type LegendEntry,
+  type LegendWords,
+  legendOf,
+} from '../../../draw/layout/legend.js';
+import { METRICS } from '../../../draw/layout/metrics.js';
+import type { Diagram } from '../../../draw/model/diagram.js';
+import { elements } from '../../../draw/render/svg.js';
+import { type DomAttributes, fill, h, path, svgElement } from '../dom.js';
+
+/** How much a diagram may be scaled to fit into the page. */
+export const [MIN_SCALE, MAX_SCALE] = [0.92, 1.4];
+
+/** Legend labels that also suit a run in progress, as shown on a page. */
+const LEGEND_LABELS: LegendWords = { kept: 'not rolled back', cut: 'current states' };
+
+/** A diagram with its legend. It is redrawn whenever the available space changes. */
+export class Drawing {
+  readonly #panels = h('div', { class: 'drawing' });
+  readonly #legend = legendList();
+  readonly element = h('div', {}, this.#panels, this.#legend);
+  #redraw: (() => void) | undefined;
+
+  /** A diagram that would have to shrink below `MIN_SCALE` is split into several panels. */
+  constructor() {
+    new ResizeObserver(() => requestAnimationFrame(() => this.#redraw?.())).observe(this.element);
+  }
+
+  /** `description` is the text alternative for screen readers. `room` is the width in pixels. */
+  show(diagram: Diagram, description: string, room?: number): void {
+    this.#redraw = room ? undefined : () => this.show(diagram, description);
+    const width = room ?? this.element.clientWidth;
+    if (width === 0) return;
+    const panels = layOut(diagram, METRICS.full, width / MIN_SCALE);
+    const fitScale = width / Math.max(...panels.map((it) => it.width));
+    const scale = Math.min(MAX_SCALE, Math.max(MIN_SCALE, fitScale));
+    fill(this.#panels, panelElements(panels, description, scale));
+    fill(this.#legend, legendOf([diagram], LEGEND_LABELS).map(legendItem));
+  }
+}
+
+export function panelElements(panels: readonly Block[], words: string, scale: number): Node[] {
+  return panels.map((panel, i) => {
+    const part = panels.length === 1 ? '' : ` (part ${i + 1} of ${panels.length})`;
+    return blockElement(panel, scale, { role: 'img', 'aria-label': words + part });
+  });
+}
+
+export function legendList(...items: readonly HTMLElement[]): HTMLElement {
+  return h('ul', { class: 'board-legend', 'aria-label': 'Legend' }, items);
+}
+
+export function legendItem({ items, words }: LegendEntry): HTMLElement {
+  const symbol = blockElement({ ...KEY_SIZE, items }, 1, { 'aria-hidden': 'true' });
+  return h('li', {}, items.length === 0 ? undefined : symbol, words);
+}
+
+/** A legend for a diagram of CSS-styled paths. `words` maps each class to its label. */
+export function pathLegend(shape: string, words: Readonly<Record<string, string>>): HTMLElement {
+  const items = Object.entries(words).map(([kind, meaning]) => {
+    const symbol = svgElement(
+      'svg',
+      { viewBox: '0 0 24 16', 'aria-hidden': 'true' },
+      path(kind, shape),
+    );
+    return h('li', {}, symbol, meaning);
+  });
+  return legendList(...items);
+}
+
+/** Renders a block as an SVG element. */
+export function blockElement({ width, height, items }: Block, scale: number, more: DomAttributes) {
+  const size = { width: width * scale, height: height * scale, viewBox: `0 0 ${width} ${height}` };
+  return Object.assign(svgElement('svg', { ...size, ...more }), { innerHTML: elements(items) });
+}
