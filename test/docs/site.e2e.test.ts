@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { parseSession } from '../../src/playground/session.js';
+import { MOVED } from '../../tools/site/redirects.js';
 import { DIST, fileOf } from '../../tools/site/server.js';
 import { Chromium } from '../explorer/browser/chromium.js';
 import { servedSite } from './served-site.js';
@@ -47,15 +48,13 @@ function leadsSomewhere(link: string, page: string): boolean {
 }
 
 test('every section that has moved to another page is there, and not on its old page', () => {
-  const moved: Record<string, Record<string, string>> = JSON.parse(
-    readFileSync(`${DIST}../moved-sections.json`, 'utf8'),
-  );
-  const moves = Object.entries(moved).flatMap(([page, sections]) =>
+  const moves = Object.entries(MOVED).flatMap(([page, sections]) =>
     Object.entries(sections).map(([anchor, place]) => [`${page}#${anchor}`, place] as const),
   );
   const exists = (place: string) => leadsSomewhere(`/docs/${place}`, 'index.html');
   expect(moves.length).toBeGreaterThan(40);
-  expect(moves.filter(([from, to]) => exists(from) || !exists(to))).toEqual([]);
+  const remains = (place: string) => !place.endsWith('#') && exists(place);
+  expect(moves.filter(([from, to]) => remains(from) || !exists(to))).toEqual([]);
 });
 
 test('an old link to a moved section opens its new page', async (context) => {
@@ -63,6 +62,16 @@ test('an old link to a moved section opens its new page', async (context) => {
   const visit = await chromium.visit(`${site.home}docs/how-to/logs.html#parallel-writes`);
   await visit.page.waitForURL('**/docs/reference/raft-events.html#parallel-writes');
   expect(await visit.text('h1')).toContain('Raft events');
+});
+
+test('an old link to a removed page opens its new place', async (context) => {
+  await chromium.start(context);
+  const { page } = await chromium.visit(site.home);
+  for (const [old, moves] of Object.entries(MOVED).filter(([, moves]) => '' in moves))
+    for (const [anchor, place] of Object.entries(moves).slice(0, 2)) {
+      await page.goto(`${site.home}docs/${old}.html#${anchor}`, { waitUntil: 'commit' });
+      await page.waitForURL(`**/docs/${place.replace(/(?=#)|$/, '.html')}`);
+    }
 });
 
 test('subscripts and superscripts are typeset, but identifiers keep their underscores', () => {
