@@ -27,7 +27,7 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
 };
 
 const [SECTION] = /^## What each verdict .*?^## /ms.exec(readFileSync(PAGE, 'utf8'))!;
-const CHAIN_CODE = pathsIn(/_chain code_.*?\.\s/s.exec(SECTION)![0]);
+const MODEL_CODE = pathsIn(/_model code_.*?\.\s/s.exec(SECTION)![0]);
 const UTILITIES = pathsIn(/_utilities_.*?\.\s/s.exec(SECTION)![0]);
 
 /** The trusted code of each verdict, which is the first sentence of its item. */
@@ -36,7 +36,7 @@ const ROWS = new Map(
     verdict!,
     [
       ...pathsIn(code!),
-      ...(/the\s+chain\s+code/.test(code!) ? CHAIN_CODE : []),
+      ...(/the\s+model\s+code/.test(code!) ? MODEL_CODE : []),
       ...(/the\s+utilities/.test(code!) ? UTILITIES : []),
     ],
   ]),
