@@ -64,3 +64,7 @@ test.each([
     expect.stringContaining(message),
   ]);
 });
+
+test('the ASCII form needs no escapes', async () => {
+  expect(await levels('-n 4 -f 2 --format ascii')).toMatch(/^(?!.*<U\+).*change p1's input/s);
+});

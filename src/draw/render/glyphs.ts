@@ -88,6 +88,7 @@ const SPELLED: Readonly<Record<string, string>> = {
   '⋯': '...',
   '…': '...',
   '≈': '~~',
+  '’': "'",
   '∼': '~',
   '≁': '!~',
   '≤': '<=',

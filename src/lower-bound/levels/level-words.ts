@@ -132,7 +132,7 @@ export function crashPerRound(link: ProofLevel, names: Names): string | undefine
   return (
     'Each round takes one crash, because whoever ' +
     'knows of a change must be silenced before it can ' +
-    `tell the others: first ${examples}. With ${f + 1} ` +
+    `tell the others (here ${examples}). With ${f + 1} ` +
     `rounds, this would take ${f + 1} crashes in one ` +
     `execution, but only ${f} ${plural(f, 'is', 'are')} allowed.`
   );

@@ -7,7 +7,7 @@ import {
   stripCell,
 } from '../../draw/model/picture.js';
 import { unfold } from '../../events/unfold.js';
-import type { Execution } from '../../kernel/index.js';
+import type { Execution, Model } from '../../kernel/index.js';
 import type { ProofLevel } from '../../lower-bound/levels/level.js';
 import {
   contradictionAt,
@@ -17,6 +17,7 @@ import {
   levelPlan,
   levelTitle,
 } from '../../lower-bound/levels/level-words.js';
+import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
 import { formatNamed } from '../../model/notation/notation.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
@@ -47,13 +48,24 @@ export function levelsPicture(
     };
   });
   const caption = crashPerRound(link, names);
-  return { title: `${levelTitle(whole, names)}, level by level`, rows, lead: READING, caption };
+  return {
+    title: `${levelTitle(whole, names)}, level by level`,
+    rows,
+    lead: readingOf(whole.chain.model),
+    caption,
+  };
 }
 
-const READING =
-  'In a link ∼, the process named there is correct and has the same view (input and received ' +
-  'messages) on both sides. So it decides the same value, and the others must agree. A ≈ is a ' +
-  'chain of links, and each level opens the marked ≈ of the level above.';
+function readingOf(model: Model): string {
+  const witness = hasMoreWitnesses(model)
+    ? 'has the same view on both sides until it decides'
+    : 'is correct and has the same view (input and received messages) on both sides';
+  return (
+    `In a link ∼, the process named there ${witness}. ` +
+    `So it decides the same value, and the others ` +
+    'must agree. A ≈ is a chain of links, and each level opens the marked ≈ of the level above.'
+  );
+}
 
 /** The proof by contradiction, if validity forces different decisions at the ends. */
 export function theoremText(whole: ProofLevel, names: Names): string | undefined {
