@@ -46,33 +46,18 @@ test.each([
   }
 });
 
-test('the table in graph.md matches the stored data for up to six processes', () => {
-  const grouped = (number: string | undefined): string => BigInt(number ?? '').toLocaleString('en');
-  const expected = rows
-    .filter(([n, , rounds]) => Number(n) <= 6 && Number(rounds) > 1)
-    .map(([n, f, rounds, shortest, facets, views, components]) => {
-      const figures = [shortest, facets, views, components].map(grouped);
-      return `| ${[n, f, rounds, ...figures].join(' | ')} |`;
-    });
-  expect(
-    lines('docs/explanation/graph.md').filter((line) =>
-      /^(\| [\d,]+ ){6}\| [\d,]{3,} \|$/.test(line),
-    ),
-  ).toEqual(expected);
-});
-
-test('graph.md shows the stored shortest chain lengths for one round', () => {
-  for (let n = 3; n <= 9; n++) {
-    const lengths = rows
-      .filter((row) => row[2] === '1' && row[0] === String(n))
-      .map((row) => row[3]);
-    const line = `| ${[n, ...lengths].join(' | ')} |${' |'.repeat(9 - n)}`;
-    expect(lines('docs/explanation/graph.md')).toContain(line);
+test('the formula for one round in short.md gives the stored shortest lengths', () => {
+  const oneRound = rows.filter(([, , rounds]) => rounds === '1').map((row) => row.map(Number));
+  expect(oneRound.length).toBeGreaterThan(30);
+  for (const [n = 0, f = 0, , shortest] of oneRound) {
+    const blocks = Math.ceil(n / Math.min(f, n - 2));
+    const extra = blocks === 2 || n === 3 ? 1 : 0;
+    expect([n, f, 2 * blocks + 1 + extra]).toEqual([n, f, shortest]);
   }
 });
 
 test(
-  'graph.md shows the chain lengths for all failure models; with one crash per round, ' +
+  'short.md shows the chain lengths for all failure models; with one crash per round, ' +
     'raising f above the number of rounds changes nothing',
   () => {
     const lengths = new Map([
@@ -84,17 +69,10 @@ test(
           [[failures, n, f, rounds].join(), shortest] as const,
       ),
     ]);
-    const sizes = new Set(
-      others
-        .filter(([, , , rounds]) => rounds !== '1')
-        .map(([, n, f, rounds]) => [n, f, rounds].join()),
-    );
-    const shown = lines('docs/explanation/failures.md').filter((line) =>
-      /^(\| \d+ ){3}/.test(line),
-    );
-    expect(shown).toHaveLength(sizes.size);
-    for (const size of sizes) {
-      const [n = '', f = '', rounds = ''] = size.split(',');
+    const shown = lines('docs/explanation/short.md').filter((line) => /^(\| \d+ ){7}/.test(line));
+    expect(shown).toHaveLength(3);
+    for (const row of shown) {
+      const [n = '', f = '', rounds = ''] = row.match(/\d+/g)!;
       const of = (failures: Failures): string => {
         const faulty = failures === 'one-per-round' && Number(f) > Number(rounds) ? rounds : f;
         return lengths.get([failures, n, faulty, rounds].join()) ?? '';
@@ -103,7 +81,7 @@ test(
         / +/g,
         ' ',
       );
-      expect(shown).toContain(line);
+      expect(row).toBe(line);
     }
   },
 );

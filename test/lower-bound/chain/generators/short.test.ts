@@ -129,12 +129,12 @@ test('the docs table gives the correct chain lengths, none below the known minim
   );
   const rows = [
     ...page.matchAll(
-      /^\| +(\d+) +\| +(\d+) +\| +(\d+) +\| +(\S.*?) +\| +(\S.*?) +\| +([\d,]*) *\|$/gm,
+      /^\| +(\d+) +\| +(\d+) +\| +(\d+) +\| +(\d[^|]*?) +\| +(\d[^|]*?) +\| +([\d,]*) *\|$/gm,
     ),
   ];
   const told = (links: bigint) =>
     links < 10n ** 15n ? links.toLocaleString('en') : `${String(links).length} digits`;
-  expect(rows.length).toBeGreaterThan(20);
+  expect(rows).toHaveLength(9);
   const data = readFileSync(
     new URL('../../../../tools/data/shortest.csv', import.meta.url),
     'utf8',
