@@ -12,8 +12,8 @@ if (existsSync(main)) {
 } else {
   const root = fileURLToPath(new URL('..', import.meta.url));
   console.error(`sameview: this copy has not been built, or its build is out of date: ${root}
-  hint: in a clone of the repository, run "npm ci"
-  hint: if your package manager skipped the build, run "npm ci" and "npm pack" in a clone, and
+  hint: in a clone of the repository, run "npm ci" and then "npm run build"
+  hint: if your package manager skipped the build, also run "npm pack" in that clone, and
     install the .tgz file instead`);
   process.exitCode = 2;
 }

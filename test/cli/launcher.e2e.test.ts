@@ -35,7 +35,9 @@ const ACCEPTED = {
 
 const NOT_BUILT = {
   status: 2,
-  stderr: expect.stringMatching(/^sameview: this copy has not been built.*\n.*"npm ci"/),
+  stderr: expect.stringMatching(
+    /^sameview: this copy has not been built.*\n.*"npm ci".*"npm run build"/,
+  ),
 };
 
 test('the launcher uses Node’s compile cache if there is one', () => {
