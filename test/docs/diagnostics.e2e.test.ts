@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { CODES } from '../../src/input/codes.js';
+import { sideOf } from '../../tools/site/diff-block.js';
 import { tool } from '../tool.js';
-import { isOfTraces, refresh, sideOf } from './refresh.js';
+import { isOfTraces, refresh } from './refresh.js';
 
 const FOLDER = new URL('../../docs/reference/diagnostics/', import.meta.url);
 const PAGES = readdirSync(FOLDER).filter((file) => file !== 'README.md');

@@ -10,6 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { INPUT_FAULTS, isRule } from '../../src/replication/trace/rule.js';
+import { applyDiff } from '../../tools/site/diff-block.js';
 import { PROGRAM, ROOT } from '../folder.js';
 import { printed } from './shell.js';
 
@@ -58,16 +59,8 @@ async function refreshed(piece: string, folder: string): Promise<string> {
   const path = join(folder, name);
   mkdirSync(dirname(path), { recursive: true });
   if (kind !== 'diff') writeFileSync(path, body);
-  else if (existsSync(path)) {
-    const edited = readFileSync(path, 'utf8').replace(sideOf(body, '-'), () => sideOf(body, '+'));
-    writeFileSync(path, edited);
-  }
+  else if (existsSync(path)) writeFileSync(path, applyDiff(readFileSync(path, 'utf8'), body));
   return piece;
-}
-
-/** The text before (-) or after (+) a diff. */
-export function sideOf(diff: string, side: '-' | '+'): string {
-  return diff.replace(side === '-' ? /^\+.*\n/gm : /^-.*\n/gm, '').replace(/^./gm, '');
 }
 
 /** The commands of a block, each followed by what it prints today, standard error included. */

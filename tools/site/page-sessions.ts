@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Session } from '../../src/playground/session.js';
 import { commandLineFault, commandsOf } from '../../src/scenario/command-line.js';
 import { commandsIn } from './console-block.js';
+import { applyDiff } from './diff-block.js';
 
 /** What the playground cannot do, and what shows nothing there. */
 const NOT_OFFERED =
@@ -18,8 +19,14 @@ export class PageSessions {
   /** `info` is what stands after the opening fence, as in `text mine.chain`. */
   of(info: string, content: string): readonly Session[] {
     const [language, name] = info.split(' ');
-    if (name !== undefined) this.#files.set(name, content);
+    if (name !== undefined) this.#store(name, language, content);
     return language === 'console' ? commandsIn(content).flatMap((it) => this.#session(it)) : [];
+  }
+
+  #store(name: string, language: string | undefined, content: string): void {
+    const earlier = this.#files.get(name);
+    if (language !== 'diff') this.#files.set(name, content);
+    else if (earlier !== undefined) this.#files.set(name, applyDiff(earlier, content));
   }
 
   #session(command: string): readonly Session[] {
