@@ -48,10 +48,8 @@ describe.each(PAGES)('the page %s', (page) => {
   });
 });
 
-test('the README’s one-line examples of draw and solve do what it says', async () => {
+test('the README’s one-line example of solve does what it says', async () => {
   const readme = textOf('README.md');
-  const [, draw] = /`npx sameview (draw .*?) -o chain\.svg`/.exec(readme)!;
-  expect((await sameview(`${draw} --format svg`)).stdout).toMatch(/^<svg/);
   const [, solve, rounds] = /`npx sameview (solve .*?)` finds that broadcast needs (\d+)/.exec(
     readme,
   )!;

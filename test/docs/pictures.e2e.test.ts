@@ -10,12 +10,12 @@ const PICTURES = fileURLToPath(new URL('../../docs/pictures/', import.meta.url))
 const GALLERY = Array.from(
   readFileSync(`${PICTURES}../how-to/pictures.md`, 'utf8')
     .replace(/\\\n */g, '')
-    .matchAll(/^sameview (.*) -o (\S+\.svg)\n```\n\n!\[.*\/\2\)$/gm),
+    .matchAll(/^sameview (.*) -o (\S+\.svg)\n```\n\n!?\[.*\/\2\)$/gm),
   ([, line, name]) => [name!, `${line} --format svg`],
 );
 
 test('the gallery has the figures of the lecture', () => {
-  expect(GALLERY).toHaveLength(11);
+  expect(GALLERY).toHaveLength(9);
 });
 
 test.each([
@@ -33,6 +33,8 @@ test.each([
   ['two-halves.svg', 'draw -n 2 -f 1 --failures general-omission --uniform --format svg'],
   ['three-generals.svg', 'draw -n 3 -f 1 --failures byzantine --problem broadcast --format svg'],
   ['liars.svg', 'draw -n 3 -f 1 --failures lying --format svg'],
+  ['domino.svg', 'recover scenarios/recover-domino/domino.run --format svg'],
+  ['slots.svg', 'replicate scenarios/replicate-slides/slides.json --slots --format svg'],
   ['new-leader.svg', 'replicate scenarios/replicate-slides/slides.json --format svg'],
   ['backoff.svg', 'replicate simulate --trials 500 --format svg'],
   ['policies.svg', 'recover simulate --processes 8 --messages 1000 --seed 1 --format svg'],

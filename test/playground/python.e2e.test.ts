@@ -1,9 +1,12 @@
-import { readFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { formatSession, type Session } from '../../src/playground/session.js';
 import { TABS } from '../../src/playground/tabs.js';
 import { servedSite } from '../docs/served-site.js';
+import { printed } from '../docs/shell.js';
 import { Chromium, type Visit } from '../explorer/browser/chromium.js';
+import { sharedFolder } from '../folder.js';
+import { tool } from '../tool.js';
 
 /** Every run starts several interpreters, which is slow on a busy machine. */
 const TIMEOUT = 300_000;
@@ -14,7 +17,7 @@ beforeEach((context) => chromium.start(context));
 afterEach(() => Promise.all(chromium.visits.splice(0).map((it) => it.page.close())));
 afterAll(() => chromium.close());
 
-const README = readFileSync('README.md', 'utf8');
+const folder = sharedFolder();
 const { hint } = TABS.find(({ id }) => id === 'algorithm')!.starts![0]!;
 
 async function open(session?: Session): Promise<Visit> {
@@ -40,10 +43,10 @@ const code = async ({ page }: Visit) =>
 
 const downloads = ({ requests }: Visit) => requests.filter((url) => !/^(blob|data):/.test(url));
 
-/** The README's output for a command, with its wrapped lines joined. */
-function transcript(command: string): string {
-  const printed = README.split(`sameview ${command}\n`)[1]!.split('```')[0]!;
-  return printed.replace(/(?<=^.{80,})\n {4}(?=\S)/gm, ' ');
+/** What a command prints in a terminal if early.py has this source. */
+function transcript(command: string, source: string): Promise<string> {
+  writeFileSync(`${folder}/early.py`, source);
+  return printed(`sameview ${command}`, folder);
 }
 
 /** FloodSet, with some methods replaced. */
@@ -72,7 +75,8 @@ const HOMEWORK = [
 ];
 
 describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
-  test('a user can refute the README’s early.py, explore the bug, and prove the fix', async () => {
+  test('a user can refute the example, explore the bug, and prove the fix', async (context) => {
+    tool('Python', context);
     const visit = await open();
     const { page } = visit;
     await output(visit);
@@ -81,7 +85,7 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
     const example = await code(visit);
     await page.getByLabel('File name').fill('early');
     await visit.press('Enter');
-    const [verdict, diagram] = transcript('refute early.py -n 3 -f 1').split(
+    const [verdict, diagram] = (await transcript('refute early.py -n 3 -f 1', example)).split(
       /(?=\n\n {13}round)|(?<=decision\n)/,
     );
     expect(await output(visit)).toContain(verdict! + diagram!);
@@ -105,10 +109,11 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
 
     const [wrong, right] = Array.from(hint.matchAll(/“(.*?)”/g), ([, it]) => it!);
     const fixed = example.replace(wrong!, right!);
-    expect(fixed).toContain(/^\+( +self.*)/m.exec(README)![1]);
+    const proof = await transcript('refute early.py -n 4 -f 2', fixed);
+    expect(proof).toMatch(/^proven/);
     await paste(visit, fixed);
     await page.getByLabel('Command line').fill('refute early.py -n 4 -f 2');
-    expect(await output(visit)).toContain(transcript('refute early.py -n 4 -f 2'));
+    expect(await output(visit)).toContain(proof);
     expect(visit.complaints).toEqual([]);
     expect(downloads(visit).filter((url) => !url.startsWith(site.home))).toEqual([]);
     expect(new Set(downloads(visit)).size).toBe(downloads(visit).length);
