@@ -16,9 +16,33 @@ interface Section {
   readonly text: string;
 }
 
+/** The sections of a page, completed with the files and the command that its introduction gives. */
 function sectionsOf(page: string): readonly Section[] {
-  const [, ...sections] = readFileSync(new URL(page, FOLDER), 'utf8').split(/^## /m);
-  return sections.map((text) => ({ code: /`(.*)`/.exec(text)![1]!, text }));
+  const [intro = '', ...sections] = readFileSync(new URL(page, FOLDER), 'utf8').split(/^## /m);
+  const command = /`(sameview \w+ FILE.*?)`/.exec(intro)?.[1];
+  const shared = new Map(Array.from(intro.matchAll(FILE), ([, , name, body]) => [name!, body!]));
+  return sections.map((section) => {
+    const names = Array.from(section.matchAll(FILE), ([, , name]) => name!);
+    let text = section.replace(FILE, (whole, kind: string, name: string, body: string) =>
+      shared.has(name) ? block(`${kind} ${name}`, wholeDiff(body, shared.get(name)!)) : whole,
+    );
+    for (const [name, body] of shared)
+      if (!names.includes(name)) text += block(`text ${name}`, body);
+    if (command && names[0] && commandsOf(text).length === 0)
+      text += block('sh', `${command.replace('FILE', names[0])}\n`);
+    return { code: /`(.*)`/.exec(text)![1]!, text };
+  });
+}
+
+/** Surrounds a diff with the rest of the file, in which its fixed side must occur exactly once. */
+function wholeDiff(excerpt: string, file: string): string {
+  const around = file.split(sideOf(excerpt, '+'));
+  if (around.length !== 2) throw new Error(`not an excerpt from the page's file:\n${excerpt}`);
+  return around.map((lines) => lines.replace(/^(?=.)/gm, ' ')).join(excerpt);
+}
+
+function block(info: string, body: string): string {
+  return `\`\`\`${info}\n${body}\`\`\`\n`;
 }
 
 const SECTIONS = PAGES.flatMap(sectionsOf);
@@ -98,12 +122,12 @@ async function outputsOf(
   const runnable = sections.map(({ text }) => {
     const files = Array.from(text.matchAll(FILE), ([, kind, name, body = '']) => {
       const content = kind === 'diff' ? sideOf(body, side) : body;
-      return content === '' ? '' : `\`\`\`text ${name}\n${content}\`\`\`\n`;
+      return content === '' ? '' : block(`text ${name}`, content);
     });
     const commands = (commandsIn(text) ?? '').replace(/^.+$/gm, (line) =>
       line.startsWith('sameview') ? `$ ${line}` : `$ ${line} || true`,
     );
-    return `${files.join('')}\`\`\`console\n${commands}\`\`\`\n`;
+    return files.join('') + block('console', commands);
   });
   const outputs = [...(await refresh(runnable.join(''))).matchAll(/^```console\n(.*?)^```$/gms)];
   return sections.map(({ code }, i) => ({ code, text: outputs[i]![1]!.replace(/^\$ .*\n/gm, '') }));
