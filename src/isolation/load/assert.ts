@@ -1,4 +1,4 @@
-import isDeepEqual from 'fast-deep-equal/es6/index.js';
+import { type Comparison, deepEquality, isLooselyEqual } from './equality.js';
 
 type Reason = string | Error;
 
@@ -9,11 +9,13 @@ function ok(value: unknown, reason: Reason = 'assertion failed'): void {
     : Object.assign(new Error(reason), { name: 'AssertionError' });
 }
 
-function comparing(holds: (a: unknown, b: unknown) => boolean) {
+function comparing(holds: Comparison) {
   return (a: unknown, b: unknown, reason?: Reason) => ok(holds(a, b), reason);
 }
 
-function asserting(isEqual: (a: unknown, b: unknown) => boolean) {
+const isDeepStrictEqual = deepEquality('strict');
+
+function asserting(isEqual: Comparison, isDeepEqual: Comparison) {
   return Object.assign(ok.bind(undefined), {
     ok,
     fail: (reason?: Reason) => ok(false, reason),
@@ -22,14 +24,14 @@ function asserting(isEqual: (a: unknown, b: unknown) => boolean) {
     strictEqual: comparing(Object.is),
     notStrictEqual: comparing((a, b) => !Object.is(a, b)),
     deepEqual: comparing(isDeepEqual),
-    deepStrictEqual: comparing(isDeepEqual),
+    notDeepEqual: comparing((a, b) => !isDeepEqual(a, b)),
+    deepStrictEqual: comparing(isDeepStrictEqual),
+    notDeepStrictEqual: comparing((a, b) => !isDeepStrictEqual(a, b)),
   });
 }
 
-const strict = asserting(Object.is);
-// biome-ignore lint/suspicious/noDoubleEquals: this is what assert.equal means
-const isLooselyEqual = (a: unknown, b: unknown) => a == b;
-const loose = Object.assign(asserting(isLooselyEqual), { strict });
+const strict = asserting(Object.is, isDeepStrictEqual);
+const loose = Object.assign(asserting(isLooselyEqual, deepEquality('loose')), { strict });
 
 /** A common subset of `node:assert` for algorithms in a page. Undefined for other modules. */
 export function assertModule(name: string): object | undefined {

@@ -1,5 +1,8 @@
-export { default as isDeepStrictEqual } from 'fast-deep-equal';
+import { deepEquality } from '../../isolation/load/equality.js';
+
 export { type InspectOptions, inspect } from 'node-inspect-extracted';
+
+export const isDeepStrictEqual = deepEquality('strict');
 
 const proxies = new WeakSet();
 
