@@ -1,4 +1,3 @@
-import type { MessagePort } from 'node:worker_threads';
 import type { Execution } from '../../kernel/model/execution.js';
 import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
 import type { FormCheck } from '../../refute/adversary/byzantine/ill-formed.js';
@@ -11,7 +10,6 @@ import type { Request } from '../../refute/plan/request.js';
 import type { Replay, ReplaySetting } from '../../refute/replay.js';
 import type { CurrentCall, Recorder } from '../../refute/runtime/recorder.js';
 import type { ValenceRequest, ValenceResult } from '../../refute/valence/valence.js';
-import type { Translations } from '../load/modules.js';
 
 /** A job for the algorithm that `reference` names, resolved from `directory`. */
 export interface Task {
@@ -55,24 +53,6 @@ export interface ModuleContents {
 
 /** `bug` is an exception in sameview rather than in the algorithm. */
 export type TaskResult = JobResult | { readonly kind: 'bug'; readonly error: string };
-
-/**
- * The thread's start-up data. `cells` is the recorder's shared memory. The thread reports through
- * `port`, which it hides before loading the module.
- */
-export interface WorkerInput {
-  readonly task: Task;
-  readonly limits: Pick<Limits, 'timeout' | 'memory'>;
-  readonly cells: Int32Array;
-  readonly port: MessagePort;
-  readonly translations: Translations;
-}
-
-/** A message from the thread. `written` means that the module's output has been flushed. */
-export type ThreadMessage =
-  | { readonly kind: 'translated'; readonly translations: Translations }
-  | { readonly kind: 'answer'; readonly answer: TaskResult }
-  | { readonly kind: 'written' };
 
 /** The fault for an algorithm that was stopped or exited, located at its last known call. */
 export function stoppedFault(

@@ -10,7 +10,7 @@ import { describe } from '../../refute/algorithm/describe.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import { type CurrentCall, Recorder } from '../../refute/runtime/recorder.js';
 import { performConfirmed } from '../job/confirm.js';
-import type { Task, TaskResult, ThreadMessage, WorkerInput } from '../job/task.js';
+import type { Task, TaskResult } from '../job/task.js';
 import { largestModel, stoppedFault, withSearchProgress } from '../job/task.js';
 import type { Translations } from '../load/modules.js';
 import { Stopwatch } from '../stopwatch.js';
@@ -22,6 +22,7 @@ import {
   readHostLine,
 } from './host-report.js';
 import { killGroup, killMarked, MARKER_VARIABLE } from './kill-processes.js';
+import type { ThreadMessage, WorkerInput } from './worker-messages.js';
 
 /*
  * The watchdog: the main thread of the child process that run-in-process.ts starts. The algorithm

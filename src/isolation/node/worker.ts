@@ -1,8 +1,8 @@
 import { workerData } from 'node:worker_threads';
 import { Recorder } from '../../refute/runtime/recorder.js';
 import { runJob, watchBuiltIns } from '../job/run-job.js';
-import type { ThreadMessage, WorkerInput } from '../job/task.js';
 import { loadTask } from '../load/load-task.js';
+import type { ThreadMessage, WorkerInput } from './worker-messages.js';
 
 /*
  * The worker thread that runs user code. It performs one task and replies once. See host.ts.
