@@ -20,6 +20,10 @@ const OPTIMISE_LESS = process.version.startsWith('v20.')
   ? ['--no-turbo-inlining', '--interrupt-budget=1500000']
   : [];
 
+const FULL_SUITE_HINT = {
+  onTestRunEnd: () => console.log('This was the quick suite. `npm run test:all` runs all tests.'),
+};
+
 export default defineConfig(({ mode }) => ({
   test: {
     experimental: { viteModuleRunner: !NATIVE.includes(mode), nodeLoader: false },
@@ -46,9 +50,14 @@ export default defineConfig(({ mode }) => ({
     ],
     // Tests start Node hundreds of times and open no TLS connection. Where this is set, each start
     // parses all certificates, which triples its time.
-    env: { NODE_EXTRA_CA_CERTS: '', SUITE: mode, ...(mode === 'docs' && { UPDATE_DOCS: '1' }) },
+    env: {
+      NODE_EXTRA_CA_CERTS: '',
+      SUITE: mode,
+      ...(mode === 'quick' && { SEED: process.env['SEED'] ?? '1' }),
+      ...(mode === 'docs' && { UPDATE_DOCS: '1' }),
+    },
     sequence: { sequencer: SlowFilesFirst },
-    reporters: ['minimal', new SkippedTests()],
+    reporters: ['minimal', new SkippedTests(), ...(mode === 'quick' ? [FULL_SUITE_HINT] : [])],
     coverage: {
       reporter: 'text',
       include: ['src/kernel/**/*.ts'],

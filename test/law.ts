@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { test } from 'vitest';
+import { type TestFunction, test } from 'vitest';
 
 /** The default number of random inputs for a property test. */
 const USUAL = 100;
@@ -16,15 +16,21 @@ export const IS_THOROUGH = process.env['THOROUGH'] === 'true' && !IS_QUICK;
 /** A sample has one case in this many. The seed selects them, so each commit tries others. */
 const ONE_IN = IS_QUICK ? 16 : 4;
 
-/** The number of random inputs to use, out of the `count` that a release uses. */
+/** The number of inputs for a costly property, out of the `count` that a release uses. */
 export function draws(count: number): number {
   return IS_THOROUGH ? count : Math.ceil(count / ONE_IN);
 }
 
-/** A test that takes about a quarter of a second or more, which the quick suite skips. */
-export const slowTest = test.skipIf(IS_QUICK);
+const ignore = (): void => undefined;
 
-/** Slow rows of a table, which the quick suite skips. */
+/** A test that takes about a quarter of a second or more, which the quick suite leaves out. */
+export const slowTest: SlowTest = IS_QUICK ? Object.assign(ignore, { each: () => ignore }) : test;
+
+interface SlowTest extends Pick<typeof test, 'each'> {
+  (title: string, run: TestFunction, timeout?: number): void;
+}
+
+/** Slow rows of a table, which the quick suite leaves out. */
 export function slowCases<const Cases extends readonly unknown[]>(
   ...cases: Cases
 ): readonly Cases[number][] {
@@ -62,17 +68,50 @@ export function largest<const Case>(...cases: readonly Case[]): readonly Case[] 
   return IN_CI ? cases.filter((_, i) => i % ONE_IN === seed() % ONE_IN) : [];
 }
 
-/** Declares a property test. A failure reports the counterexample and the seed. */
+/** How many of a law's inputs must meet its premise. */
+const ENOUGH = draws(20);
+
+/** Whether the current input meets the law's premise. Laws run one at a time. */
+let isPremiseMet: boolean | undefined;
+
+/**
+ * Marks the condition that makes an input of a `law` interesting, and returns it. The law draws
+ * extra inputs until enough of them have met it, and fails if they are too rare. Unlike `fc.pre`,
+ * this lets the law check the other inputs too. In a loop, it is enough that one call meets it.
+ */
+export function premise(isMet: boolean): boolean {
+  isPremiseMet ||= isMet;
+  return isMet;
+}
+
+type Arbitraries<Values> = { readonly [I in keyof Values]: fc.Arbitrary<Values[I]> };
+
+/**
+ * Declares a property test. A failure reports the counterexample and the seed. A law that takes
+ * more than about a tenth of a second should sample its inputs, with `{ numRuns: draws(100) }`.
+ */
 export function law<Values extends [unknown, ...unknown[]]>(
-  arbitraries: { readonly [I in keyof Values]: fc.Arbitrary<Values[I]> },
+  arbitraries: Arbitraries<Values>,
   parameters: fc.Parameters<Values> = {},
 ) {
   return (title: string, holds: (...values: Values) => unknown, timeout?: number): void => {
-    const property = fc.asyncProperty<Values>(
-      ...arbitraries,
-      async (...values) => (await holds(...values)) !== false,
-    );
-    const numRuns = draws(parameters.numRuns ?? USUAL);
-    test(title, () => fc.assert(property, { ...parameters, numRuns }), timeout);
+    test(title, () => assertLaw(arbitraries, holds, parameters), timeout);
   };
+}
+
+/** Runs a law inside a test. */
+export function assertLaw<Values extends [unknown, ...unknown[]]>(
+  arbitraries: Arbitraries<Values>,
+  holds: (...values: Values) => unknown,
+  { numRuns = USUAL, ...parameters }: fc.Parameters<Values> = {},
+): Promise<void> {
+  let misses = 0;
+  const property = fc.asyncProperty<Values>(...arbitraries, async (...values) => {
+    isPremiseMet = undefined;
+    if ((await holds(...values)) === false) return false;
+    // The last runs are reserved for inputs that meet the premise.
+    if (isPremiseMet === false) fc.pre(++misses <= numRuns - ENOUGH);
+    return true;
+  });
+  return fc.assert(property, { ...parameters, numRuns });
 }

@@ -25,10 +25,10 @@ const TOOLS = {
 
 /**
  * The path of a tool. Without the tool the test is skipped, and the end of the report says how to
- * get it; in CI the test fails. The quick suite needs only Node, so it always skips the test.
+ * get it; in CI the test fails. The quick suite needs only Node, so it must leave the test out.
  */
 export function tool(name: keyof typeof TOOLS, context: TestContext): string {
-  if (IS_QUICK) return context.skip();
+  if (IS_QUICK) throw new Error(`this test needs ${name}, so declare it with slowTest`);
   const { commands, packages } = TOOLS[name];
   const path = commands.flatMap(pathsOf).find(isExecutable);
   if (path !== undefined) return path;
@@ -44,7 +44,6 @@ export function recentPython(context: TestContext): string {
 
 /** PowerShell 7, which Debian does not have. `.ci/run` installs it with micromamba. */
 export function powerShell(context: TestContext): string {
-  if (IS_QUICK) return context.skip();
   const path = process.env['POWERSHELL'] || pathsOf('pwsh').find(isExecutable);
   return path ?? missing('PowerShell is not installed (or set POWERSHELL to its path)', context);
 }

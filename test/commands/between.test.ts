@@ -13,7 +13,7 @@ import { runToEnd } from '../../src/work.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
 import { check } from '../kernel/chain/judged.js';
-import { law } from '../law.js';
+import { draws, law, premise } from '../law.js';
 import { everyExecution } from '../oracle/enumerate.js';
 
 const write = writerIn(sharedFolder());
@@ -45,14 +45,18 @@ const aQuestion = fc
     return fc.record({ model: fc.constant(model), from: one, to: one });
   });
 
-law([aQuestion])('a chain between two executions is valid and shortest', ({ model, from, to }) => {
-  const steps = shortestBetween(runToEnd(searchableGraph(model)), from, to);
-  expect(steps && steps.length - 1).toBe(naiveDistance(model, from, to));
-  if (steps === undefined) return;
-  expect(check(model, steps).kind).toBe('accepted');
-  const ends = [steps[0]!, steps.at(-1)!].map((it) => formatExecution(it.execution));
-  expect(ends).toEqual([from, to].map((it) => formatExecution(it)));
-});
+law([aQuestion], { numRuns: draws(100) })(
+  'a chain between two executions is valid and shortest',
+  ({ model, from, to }) => {
+    const steps = shortestBetween(runToEnd(searchableGraph(model)), from, to);
+    expect(steps && steps.length - 1).toBe(naiveDistance(model, from, to));
+    premise(steps !== undefined);
+    if (steps === undefined) return;
+    expect(check(model, steps).kind).toBe('accepted');
+    const ends = [steps[0]!, steps.at(-1)!].map((it) => formatExecution(it.execution));
+    expect(ends).toEqual([from, to].map((it) => formatExecution(it)));
+  },
+);
 
 test.each([
   ['n=4 f=1', '0000', '1000 p0@1'],

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../../src/cli/index.js';
-import { law, slowTest } from '../law.js';
+import { draws, law, premise, slowTest } from '../law.js';
 
 const IN_MEMORY = { files: {} };
 const textOf = (bytes: Uint8Array | undefined) => Buffer.from(bytes ?? []).toString();
@@ -39,12 +39,12 @@ const VERDICTS = [
   'similar 000 100 -f 1 -r 0',
 ];
 
-law([fc.constantFrom(...VERDICTS), problem, deadline, failures], { numRuns: 300 })(
+law([fc.constantFrom(...VERDICTS), problem, deadline, failures], { numRuns: draws(300) })(
   'a question is either refused, or named in the first lines of the verdict',
   async (command, [options, usual, byzantine = usual], by, kind) => {
     const line = `${command} --failures ${kind} ${options}${by}`;
     const { exit, stdout, stderr } = await sameview(line);
-    if (exit === 2) return void expect(stderr, line).toMatch(/^sameview: |: [\w.-]+: /);
+    if (!premise(exit !== 2)) return void expect(stderr, line).toMatch(/^sameview: |: [\w.-]+: /);
     const opening = stdout.split('\n').slice(0, 2).join(' ');
     const name = kind === 'byzantine' ? byzantine : usual;
     const named = kind === 'message-loss' ? name.replace('non-uniform ', '') : name;
@@ -63,24 +63,25 @@ const anyProblem = fc.oneof(
 );
 const strategy = fc.constantFrom('textbook', 'short', 'shortest');
 
-law([sizes, fc.nat(1), anyProblem, deadline, failures, strategy], { numRuns: 300 })(
+law([sizes, fc.nat(1), anyProblem, deadline, failures, strategy], { numRuns: draws(300) })(
   'check accepts what generate writes, with the same options',
   async (size, rounds, options, by, kind, how) => {
     const question = `${size} -r ${rounds} --failures ${kind} ${options}${by}`;
     const { exit, stdout } = await sameview(`generate ${question} --strategy ${how}`);
-    if (exit !== 0) return void expect(exit, question).toBe(2);
+    if (!premise(exit === 0)) return void expect(exit, question).toBe(2);
     const checked = await sameview(`check a ${question} --claim bound`, { files: { a: stdout } });
     expect(checked.data, question).toMatchObject({ verdict: 'accepted', claim: 'bound' });
   },
 );
 
 law([sizes, fc.nat(2), anyProblem, deadline, failures, fc.constantFrom('a.chain', 'a.json')], {
-  numRuns: 200,
+  numRuns: draws(200),
 })(
   'check accepts what solve writes, with the printed command and with the same options',
   async (size, rounds, options, by, kind, file) => {
     const question = `${size} -r ${rounds} --failures ${kind} ${options}${by}`;
     const solved = await sameview(`solve ${question} --chain ${file} --limit 20000`, IN_MEMORY);
+    premise(file in solved.written);
     if (solved.written[file] === undefined) return void expect(solved.exit, question).not.toBe(1);
     const files = { [file]: textOf(solved.written[file]) };
     const [, printed] = /^Verify the lower bound: sameview (.*)/m.exec(solved.stdout)!;

@@ -10,7 +10,7 @@ import { svg } from '../../src/draw/render/svg.js';
 import { tex } from '../../src/draw/render/tex.js';
 import { text } from '../../src/draw/render/text.js';
 import { unicodeText } from '../any-text.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 
 import { HOSTILE, run } from './examples.js';
 
@@ -64,7 +64,7 @@ function elements(element: XmlElement): readonly XmlElement[] {
   ];
 }
 
-law([anyName])(
+law([anyName], { numRuns: draws(100) })(
   'a user-supplied name appears as text in an SVG, and cannot inject an element',
   (name) => {
     const root = parseXml(svg(layOutPicture(named(name)))).root!;
@@ -120,12 +120,15 @@ law([anyName])(
   },
 );
 
-law([anyName])('in a terminal, a name does not move the cursor or reorder the text', (name) => {
-  expect(text(named(name))).not.toMatch(
-    /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/,
-  );
-  expect(text(named(name), { ascii: true })).toMatch(/^[\n -~]*$/);
-});
+law([anyName], { numRuns: draws(100) })(
+  'in a terminal, a name does not move the cursor or reorder the text',
+  (name) => {
+    expect(text(named(name))).not.toMatch(
+      /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/,
+    );
+    expect(text(named(name), { ascii: true })).toMatch(/^[\n -~]*$/);
+  },
+);
 
 test('textbook names such as α_1^0 and p2 are typeset as mathematics', () => {
   expect(labelParts('α_1^0 ~p2 β^12')).toEqual([

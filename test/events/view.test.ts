@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { unfold } from '../../src/events/unfold.js';
 import { sameView, view } from '../../src/events/view.js';
 import { anExecution, pairs, smallVariant } from '../arbitraries.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { x } from '../notation.js';
 import { allProcesses, viewsOfBoth } from '../oracle/similar.js';
 import { runIn } from './format/run-in.js';
 
-law([pairs(smallVariant)], { numRuns: 500 })(
+law([pairs(smallVariant)], { numRuns: draws(500) })(
   'views computed from events are equal exactly if the full-information views are equal',
   (pair) => {
     const { model, a, b } = pair;
@@ -19,11 +19,14 @@ law([pairs(smallVariant)], { numRuns: 500 })(
   },
 );
 
-law([
-  smallVariant.chain((model) =>
-    anExecution(model).map((execution) => unfold(execution, model.rounds)),
-  ),
-])('every process has the same view in a run and in a copy of that run', (run) => {
+law(
+  [
+    smallVariant.chain((model) =>
+      anExecution(model).map((execution) => unfold(execution, model.rounds)),
+    ),
+  ],
+  { numRuns: draws(100) },
+)('every process has the same view in a run and in a copy of that run', (run) => {
   for (const p of run.events.keys()) expect(sameView(run, structuredClone(run), p)).toBe(true);
 });
 

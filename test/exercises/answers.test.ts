@@ -10,7 +10,7 @@ import type { Model } from '../../src/kernel/model/model.js';
 import { judgeChain } from '../../src/lower-bound/chain/check/chain-judge.js';
 import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
 import { formatExecution } from '../../src/model/notation/notation.js';
-import { IN_CI, law, tried } from '../law.js';
+import { draws, IN_CI, law, tried } from '../law.js';
 import { x } from '../notation.js';
 import { everyExecution } from '../oracle/enumerate.js';
 import { witnessesOf } from '../oracle/similar.js';
@@ -69,7 +69,9 @@ function fileOf(model: Model, steps: readonly Execution[]): string {
   return `sameview/chain 1\nn=${n} f=${f} rounds=${rounds}\n\n${lines.join('\n')}\n`;
 }
 
-law([anySeed, anyChain, fc.constantFrom(...ON_FILE), fc.constantFrom(...DIFFICULTIES)])(
+law([anySeed, anyChain, fc.constantFrom(...ON_FILE), fc.constantFrom(...DIFFICULTIES)], {
+  numRuns: draws(100),
+})(
   'the solution is accepted, and the unchanged answer form is rejected',
   async (seed, chain, name, size) => {
     const exercise = exerciseOf(name, seed, chain, size);
@@ -85,7 +87,7 @@ law([anySeed, anyChain, fc.constantFrom(...ON_FILE), fc.constantFrom(...DIFFICUL
   },
 );
 
-law([anySeed, fc.constantFrom(...DIFFICULTIES)])(
+law([anySeed, fc.constantFrom(...DIFFICULTIES)], { numRuns: draws(100) })(
   'the "shorter" exercise rejects a chain that exceeds the allowed number of links',
   async (seed, size) => {
     const exercise = exerciseOf('shorter', seed, textbook(SMALL), size)!;
@@ -98,7 +100,7 @@ law([anySeed, fc.constantFrom(...DIFFICULTIES)])(
   },
 );
 
-law([anySeed], { numRuns: IN_CI ? 40 : 12 })(
+law([anySeed], { numRuns: draws(IN_CI ? 40 : 12) })(
   'the "missing" exercise accepts exactly the executions that are similar to both neighbours',
   async (seed) => {
     const { solution, isRightChain, model } = exerciseOf('missing', seed)!;
@@ -139,7 +141,7 @@ function isLostIn({ crashes }: Execution, from: number, to: number, round: numbe
   return round > crash.round || !crash.reaches.includes(to);
 }
 
-law([anySeed], { numRuns: IN_CI ? 60 : 16 })(
+law([anySeed], { numRuns: draws(IN_CI ? 60 : 16) })(
   'the "next" exercise accepts exactly the executions that fit its task and form a valid link',
   async (seed) => {
     const { task, solution, isRightChain, model } = exerciseOf('next', seed)!;
@@ -152,7 +154,7 @@ law([anySeed], { numRuns: IN_CI ? 60 : 16 })(
   },
 );
 
-law([anySeed, fc.nat(), fc.nat()])(
+law([anySeed, fc.nat(), fc.nat()], { numRuns: draws(100) })(
   'the "witness" exercise accepts any valid witness, and rejects a chain that skips a link',
   async (seed, at, choice) => {
     const { solution, isRight, isRightChain, model } = exerciseOf('witness', seed)!;

@@ -9,7 +9,7 @@ import { de } from '../../src/exercises/texts/de.js';
 import { worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
 import { runToEnd } from '../../src/work.js';
-import { law } from '../law.js';
+import { draws, law, premise } from '../law.js';
 import { graded, ONE, SHEET } from './graded.js';
 
 async function roster(text: string, encoding: BufferEncoding = 'utf8', variants?: number) {
@@ -44,14 +44,14 @@ test.each([
   });
 });
 
-law([fc.string({ unit: fc.constantFrom(...'ab1é=,;"\n\t '), maxLength: 30 })], { numRuns: 400 })(
-  'any accepted roster is unchanged after being written and read back',
-  async (rows) => {
-    const first = await roster(`name;number\n${rows}`);
-    if (first.kind === 'roster')
-      expect(await roster(rosterFile(first, de))).toEqual({ ...first, isSettled: true });
-  },
-);
+law([fc.string({ unit: fc.constantFrom(...'ab1é=,;"\n\t '), maxLength: 30 })], {
+  numRuns: draws(400),
+})('any accepted roster is unchanged after being written and read back', async (rows) => {
+  const first = await roster(`name;number\n${rows}`);
+  premise(first.kind === 'roster');
+  if (first.kind === 'roster')
+    expect(await roster(rosterFile(first, de))).toEqual({ ...first, isSettled: true });
+});
 
 test('variants are assigned round-robin, and a student added later gets a new one', async () => {
   const having = (...variants: number[]) => ({

@@ -10,7 +10,7 @@ import { gradeClass } from '../../src/exercises/grading/grade-class.js';
 import { en } from '../../src/exercises/texts/en.js';
 import { bytesOf, readableText } from '../../src/input/bytes.js';
 import { Reading } from '../../src/input/reading.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 
 const POINTS = 6;
 const ASSIGNMENT = {
@@ -125,7 +125,7 @@ async function grade(entries: [string, string][], days: number[], isSingle: bool
 const days = fc.array(fc.integer({ min: 1, max: 28 }), { minLength: 1 });
 const layouts = fc.constantFrom(...Object.keys(LAYOUTS));
 
-law([layouts, fc.array(student, { minLength: 2, maxLength: 3 }), days], { numRuns: 600 })(
+law([layouts, fc.array(student, { minLength: 2, maxLength: 3 }), days], { numRuns: draws(600) })(
   'with any folder layout and extra files, only a correct answer earns the points',
   async (layout, all, times) => {
     const students = layout === 'single' ? all.slice(0, 1) : all;
@@ -140,7 +140,7 @@ law([layouts, fc.array(student, { minLength: 2, maxLength: 3 }), days], { numRun
   },
 );
 
-law([student, days], { numRuns: 300 })(
+law([student, days], { numRuns: draws(300) })(
   "one student's folder never totals more than the maximum, even if it is read as a class",
   async (its, times) => {
     const book = await grade(filesOf('single', 1, its), times, false);

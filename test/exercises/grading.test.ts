@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { DIFFICULTIES, isCorrectAnswer, listQuestion } from '../../src/exercises/exercise.js';
 import { choicesIn } from '../../src/exercises/grading/mark-form.js';
 import { EXERCISE_NAMES } from '../../src/exercises/worksheet.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { type FileTree, graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 const CLASS = { 'class.csv': 'name\nada\nbob\n' };
 
 law([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 'de -f 2')], {
-  numRuns: 12,
+  numRuns: draws(12),
 })(
   'for every exercise, the solution earns all points and the blank form earns none',
   async (seed, level, more) => {

@@ -7,7 +7,7 @@ import { DIFFICULTIES } from '../../src/exercises/exercise.js';
 import { worded } from '../../src/exercises/prose.js';
 import { EXERCISE_NAMES, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 
 /** Everything in a picture that draws the eye: emphasised items, bands, halos, = and ≠. */
 function highlights(picture: Picture): readonly Item[] {
@@ -39,12 +39,15 @@ function expectNoHints(picture: Picture, name: string): void {
   if (name !== 'mistake' && name !== 'shorter') expect(kinds, name).not.toContain('similar');
 }
 
-law([
-  fc.constantFrom(...QUICK),
-  fc.constantFrom(...MODELS),
-  fc.constantFrom(...DIFFICULTIES),
-  fc.nat(),
-])('no question highlights or describes its answer', (name, model, difficulty, seed) => {
+law(
+  [
+    fc.constantFrom(...QUICK),
+    fc.constantFrom(...MODELS),
+    fc.constantFrom(...DIFFICULTIES),
+    fc.nat(),
+  ],
+  { numRuns: draws(100) },
+)('no question highlights or describes its answer', (name, model, difficulty, seed) => {
   const { exercises } = worksheet(textbook(model), seed, { names: [name], difficulty });
   for (const { picture } of exercises) if (picture) expectNoHints(picture(false), name);
 });

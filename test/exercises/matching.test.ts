@@ -5,7 +5,7 @@ import { seatsOf } from '../../src/exercises/class/seats.js';
 import { readTable, type SavedTable } from '../../src/exercises/class/table.js';
 import { PartNames } from '../../src/exercises/submissions/sections.js';
 import { bytesOf } from '../../src/input/bytes.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { graded, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 interface Person {
@@ -109,7 +109,9 @@ async function seatsIn(
 
 const submitted = fc.array(fc.boolean(), { minLength: 8, maxLength: 8 });
 
-law([fc.constantFrom(...Object.keys(PATHS)), classes, submitted, fc.boolean()], { numRuns: 1500 })(
+law([fc.constantFrom(...Object.keys(PATHS)), classes, submitted, fc.boolean()], {
+  numRuns: draws(1500),
+})(
   'no work is credited to the wrong student, and no author of unmatched work counts as absent',
   async (platform, all, hasSubmitted, hasIds) => {
     const authors = all.filter((_, i) => hasSubmitted[i]);
@@ -126,7 +128,7 @@ law([fc.constantFrom(...Object.keys(PATHS)), classes, submitted, fc.boolean()], 
 );
 
 law([fc.constantFrom('moodle', 'canvas', 'canvas quiz', 'gradescope', 'blackboard'), classes], {
-  numRuns: 200,
+  numRuns: draws(200),
 })(
   "a platform's identifiers match every student, however similar the names are",
   async (platform, all) => {

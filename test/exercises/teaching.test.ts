@@ -8,11 +8,11 @@ import type { Execution } from '../../src/kernel/model/execution.js';
 import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
 import { Random } from '../../src/random.js';
 import { recover } from '../../src/rollback-recovery/recovery.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { x } from '../notation.js';
 
 const chain = textbook({ n: 4, f: 2, rounds: 2 });
-const always = law([fc.nat(), fc.constantFrom(...DIFFICULTIES)]);
+const always = law([fc.nat(), fc.constantFrom(...DIFFICULTIES)], { numRuns: draws(100) });
 
 function exercise(name: ExerciseName, seed: number, difficulty: Difficulty) {
   return worksheet(chain, seed, { names: [name], difficulty }).exercises[0]!;

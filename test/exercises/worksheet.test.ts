@@ -6,7 +6,7 @@ import { worksheet } from '../../src/exercises/worksheet.js';
 import { Checker } from '../../src/kernel/chain/checker.js';
 import type { Verdict } from '../../src/kernel/chain/verdict.js';
 import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { x } from '../notation.js';
 import { graded } from './graded.js';
 
@@ -31,13 +31,16 @@ function judged(file: string, model: (typeof SIZES)[number]): Verdict {
   return checker.verdict();
 }
 
-law([anySheet])('the checker accepts every solution', ({ model, exercises }) => {
-  for (const { chain } of exercises)
-    if (chain !== undefined)
-      expect(judged(chain.solution, model).kind, chain.solution).toBe('accepted');
-});
+law([anySheet], { numRuns: draws(100) })(
+  'the checker accepts every solution',
+  ({ model, exercises }) => {
+    for (const { chain } of exercises)
+      if (chain !== undefined)
+        expect(judged(chain.solution, model).kind, chain.solution).toBe('accepted');
+  },
+);
 
-law([anySheet])(
+law([anySheet], { numRuns: draws(100) })(
   'the "mistake" exercise has exactly one invalid link, and the solution names that link',
   ({ model, exercises }) => {
     const { chain, answer } = exercises[2]!;
@@ -55,7 +58,7 @@ law([anySheet])(
   },
 );
 
-law([anySheet])(
+law([anySheet], { numRuns: draws(100) })(
   'the neighbours of the missing execution are not similar to each other',
   ({ model, exercises }) => {
     const { form } = exercises[1]!.chain!;
@@ -65,17 +68,20 @@ law([anySheet])(
   },
 );
 
-law([anySheet])('neither the form nor the diagram reveals an answer', ({ exercises }) => {
-  for (const [i, { picture, chain }] of exercises.entries()) {
-    if (i === 2) continue;
-    expect(chain!.form).not.toMatch(/~p\d/);
-    expect(picture!(false).cells.some((cell) => cell.relation?.kind === 'similar')).toBe(false);
-  }
-  for (const { picture } of [exercises[1]!, exercises[3]!]) {
-    const { arrows, marks, rows } = picture!(false).cells[1]!.diagram;
-    expect([arrows, marks, rows.filter((row) => row.value !== '')]).toEqual([[], [], []]);
-  }
-});
+law([anySheet], { numRuns: draws(100) })(
+  'neither the form nor the diagram reveals an answer',
+  ({ exercises }) => {
+    for (const [i, { picture, chain }] of exercises.entries()) {
+      if (i === 2) continue;
+      expect(chain!.form).not.toMatch(/~p\d/);
+      expect(picture!(false).cells.some((cell) => cell.relation?.kind === 'similar')).toBe(false);
+    }
+    for (const { picture } of [exercises[1]!, exercises[3]!]) {
+      const { arrows, marks, rows } = picture!(false).cells[1]!.diagram;
+      expect([arrows, marks, rows.filter((row) => row.value !== '')]).toEqual([[], [], []]);
+    }
+  },
+);
 
 const OPTIONS = '--salt tea -n 4 -f 2 --exercises recovery,paxos,views,chain';
 

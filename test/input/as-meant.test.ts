@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 
 /** A chain whose last link is wrong, so that a place is told, too. */
 const CHAIN = `sameview/chain 1
@@ -197,7 +197,7 @@ test('the argument “000 P0@1–p2” is read as the execution 000 p0@1-p2', as
   expect(written).toEqual(meant);
 });
 
-law([fc.shuffledSubarray(Object.keys(CHANGES).slice(7), { minLength: 2 })], { numRuns: 60 })(
+law([fc.shuffledSubarray(Object.keys(CHANGES).slice(7), { minLength: 2 })], { numRuns: draws(60) })(
   'a chain with several typographic variations at once gets the same verdict',
   async (names) => {
     const stdin = names.reduce((text, name) => String(CHANGES[name]!(text)), CHAIN);

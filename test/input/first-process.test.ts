@@ -6,7 +6,7 @@ import { sameview } from '../../src/cli/index.js';
 import { choicesIn } from '../../src/exercises/grading/mark-form.js';
 import { hover } from '../../src/language-server/hover.js';
 import { completeWitness } from '../../src/language-server/witness-edits.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 
 const up = (text: string) => text.replace(/\bp(\d)/g, (_, digit) => `p${Number(digit) + 1}`);
 const HEAD = 'sameview/chain 1\nn=3 f=1 rounds=1';
@@ -31,7 +31,9 @@ test('a chain numbered from p1 gets a command that numbers its links from p1', a
   expect(withoutFirst(numbered)).toBe(usual);
 });
 
-law([fc.array(link, { maxLength: 3 }), fc.constantFrom('check -', 'check - --all', 'draw -')])(
+law([fc.array(link, { maxLength: 3 }), fc.constantFrom('check -', 'check - --all', 'draw -')], {
+  numRuns: draws(100),
+})(
   'a chain numbered from p1 gets the same output, with the processes numbered from p1',
   async (links, line) => {
     const body = `\n000\n${links.join('')}`;

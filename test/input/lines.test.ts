@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { readableText } from '../../src/input/bytes.js';
 import { LINE_FEED, LineSplitter, MAX_LINE_BYTES } from '../../src/input/lines.js';
-import { law, slowTest } from '../law.js';
+import { law, premise, slowTest } from '../law.js';
 
 /** The lines of the chunks, up to one that is `stop`, each with its number, and the result. */
 function cut(chunks: readonly Buffer[], { stop, first }: { stop?: string; first?: number } = {}) {
@@ -63,7 +63,7 @@ law([chunks])('no more lines are read once the callback returns a result', (all)
   const index = texts.indexOf('a');
   const { lines, result } = cut(all, { stop: 'a' });
   expect(result).toBe(index < 0 ? undefined : 'stopped');
-  if (index >= 0) expect(lines.map(([, text]) => text)).toEqual(texts.slice(0, index + 1));
+  if (premise(index >= 0)) expect(lines.map(([, text]) => text)).toEqual(texts.slice(0, index + 1));
 });
 
 const pieces = (length: number) => [

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { locateJson } from '../../src/input/located.js';
 import { parseQuickly } from '../../src/input/quick-json.js';
-import { law } from '../law.js';
+import { draws, law, premise } from '../law.js';
 
 const LIMIT = 1 << 16;
 const quickly = (text: string) => parseQuickly(Buffer.from(text), LIMIT);
@@ -27,9 +27,9 @@ const damaged = fc
     ),
   );
 
-law([damaged], { numRuns: 3000 })('the fast parser agrees with the full parser', (text) => {
+law([damaged], { numRuns: draws(3000) })('the fast parser agrees with the full parser', (text) => {
   const value = quickly(text);
-  if (value !== undefined) expect(value).toEqual(located(text));
+  if (premise(value !== undefined)) expect(value).toEqual(located(text));
 });
 
 const keys = fc.constantFrom('a', 'b', 'a:b', '\\u0061', '\\"', '\\\\');
@@ -44,7 +44,7 @@ const json: fc.Arbitrary<string> = fc.letrec<{ value: string }>((tie) => ({
   ),
 })).value;
 
-law([json], { numRuns: 2000 })(
+law([json], { numRuns: draws(2000) })(
   'the fast parser gives up only on duplicate or escaped keys',
   (text) => {
     const value = quickly(text);

@@ -38,8 +38,8 @@ const WAYS = [
   ['an object', () => undefined, 'watched', 'objects'],
   ['a module', () => `${EXAMPLE}.ts`, 'watched', 'objects'],
   ['a module per process', () => `${EXAMPLE}.ts`, 'separate', 'objects'],
-  ['Python', () => `${EXAMPLE}.py`, 'watched', 'numbers'],
   ...slowCases(
+    ['Python', () => `${EXAMPLE}.py`, 'watched', 'numbers'],
     ['Python without copies', pythonKeeping('keys', 'inbox.keys()'), 'separate', 'histories'],
     [
       'Python with a generator',

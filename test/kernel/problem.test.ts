@@ -10,7 +10,7 @@ import { requiredValue } from '../../src/model/problem/problem.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import { searchShortest } from '../../src/refute/solve/search.js';
 import { runToEnd } from '../../src/work.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { x } from '../notation.js';
 
 /** An execution with its views written out in full, round by round. */
@@ -85,7 +85,7 @@ const mutations = fc.array(fc.tuple(fc.nat(5), fc.nat(), fc.nat()), {
   maxLength: 30,
 });
 
-law([models, problems, mutations], { numRuns: 200 })(
+law([models, problems, mutations], { numRuns: draws(200) })(
   'the kernel agrees with a naive checker on mutated chains, and on chains for another problem',
   (model, otherProblem, changes) => {
     const found = runToEnd(searchShortest(model, 1e6));
@@ -113,11 +113,14 @@ law([models, problems, mutations], { numRuns: 200 })(
   },
 );
 
-law([models])('the kernel and refute agree on which decision validity forces', (model) => {
-  const oneRound = { ...model, rounds: 1 };
-  for (const execution of adversaryOf(oneRound).all!.list())
-    expect(forcedValue(oneRound, execution)).toBe(spelledOut(oneRound, execution).forced);
-});
+law([models], { numRuns: draws(100) })(
+  'the kernel and refute agree on which decision validity forces',
+  (model) => {
+    const oneRound = { ...model, rounds: 1 };
+    for (const execution of adversaryOf(oneRound).all!.list())
+      expect(forcedValue(oneRound, execution)).toBe(spelledOut(oneRound, execution).forced);
+  },
+);
 
 test('a process that crashes in the round by which it must decide cannot be a witness', () => {
   const problem = { validity: 'proposed', uniform: true, deadline: [1] } as const;

@@ -10,7 +10,7 @@ import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
 import { runToEnd } from '../../src/work.js';
-import { law } from '../law.js';
+import { draws, law, premise } from '../law.js';
 import { listed, plain } from '../lower-bound/similarity-graph/graphs.js';
 import { x } from '../notation.js';
 import { simulate } from '../oracle/simulator.js';
@@ -44,7 +44,7 @@ function cleanExecutions({ n, f, rounds }: AlgorithmModel): readonly Execution[]
 const isClean = ({ inputs, crashes }: Execution) =>
   crashes.every(({ reaches }) => [0, inputs.length - 1].includes(reaches.length));
 
-law([aModel, fc.array(fc.nat(1), { minLength: 32, maxLength: 32 })], { numRuns: 40 })(
+law([aModel, fc.array(fc.nat(1), { minLength: 32, maxLength: 32 })], { numRuns: draws(40) })(
   'the merged search finds every combination of decisions that clean crashes allow, and no other',
   (model, wanted) => {
     const { rounds } = model;
@@ -74,7 +74,7 @@ law([aModel, fc.array(fc.nat(1), { minLength: 32, maxLength: 32 })], { numRuns: 
   },
 );
 
-law([aModel, aDraw], { numRuns: 100 })(
+law([aModel, aDraw], { numRuns: draws(100) })(
   'the verdict under clean crashes matches the naive simulator’s',
   (model, draw) => {
     const { n, f, rounds } = model;
@@ -87,26 +87,33 @@ law([aModel, aDraw], { numRuns: 100 })(
     const properties = ['agreement'];
     const result = refute(asModule(drawn(draw), rounds), { n, f, failures, properties });
     expect(result.kind).toBe(cleanExecutions(model).some(disagrees) ? 'refuted' : 'proven');
+    premise(result.kind === 'refuted');
     if (result.kind !== 'refuted') return;
     for (const { execution } of [result.counterexample, result.shrunk.counterexample])
       expect([isClean(execution), disagrees(execution)]).toEqual([true, true]);
   },
 );
 
-law([aModel], { numRuns: 30 })('listed and random executions have only clean crashes', (model) => {
-  const all = [...adversaryOf(model).all!.list()];
-  const random = randomExecutions(model, 1);
-  const some = Array.from({ length: 50 }, () => random.next().value);
-  expect([...all, ...some].every(isClean)).toBe(true);
-  expect(adversaryOf(model).all!.count()).toBe(BigInt(all.length));
-  if (model.f < model.n) expect(all).toHaveLength(cleanExecutions(model).length);
-});
+law([aModel], { numRuns: draws(30) })(
+  'listed and random executions have only clean crashes',
+  (model) => {
+    const all = [...adversaryOf(model).all!.list()];
+    const random = randomExecutions(model, 1);
+    const some = Array.from({ length: 50 }, () => random.next().value);
+    expect([...all, ...some].every(isClean)).toBe(true);
+    expect(adversaryOf(model).all!.count()).toBe(BigInt(all.length));
+    if (model.f < model.n) expect(all).toHaveLength(cleanExecutions(model).length);
+  },
+);
 
-law([aModel], { numRuns: 20 })('with clean crashes, no chain connects 0…0 to 1…1', (model) => {
-  const found = runToEnd(survey(model, { eccentricity: true }));
-  expect(plain(found)).toEqual(plain(listed(model)));
-  expect(found.shortest).toBeUndefined();
-});
+law([aModel], { numRuns: draws(20) })(
+  'with clean crashes, no chain connects 0…0 to 1…1',
+  (model) => {
+    const found = runToEnd(survey(model, { eccentricity: true }));
+    expect(plain(found)).toEqual(plain(listed(model)));
+    expect(found.shortest).toBeUndefined();
+  },
+);
 
 test('FloodSet needs exactly one round with clean crashes', () => {
   const verdict = (rounds: number) => refute(floodset, { n: 6, f: 4, rounds, failures }).kind;

@@ -13,7 +13,7 @@ import { replay } from '../../src/refute/replay.js';
 import { Recorder } from '../../src/refute/runtime/recorder.js';
 import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
 import { anExecution } from '../arbitraries.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { x } from '../notation.js';
 import { floodSet } from '../oracle/algorithms.js';
 import { faultsOf } from '../oracle/faults.js';
@@ -31,7 +31,7 @@ const aRun = aVariant.chain((model) =>
   fc.record({ model: fc.constant(model), execution: anExecution(model) }),
 );
 
-law([fc.record({ draw: aDraw, run: aRun })], { numRuns: 300 })(
+law([fc.record({ draw: aDraw, run: aRun })], { numRuns: draws(300) })(
   'decisions match the naive simulator in every failure model',
   ({ draw, run: { model, execution } }) => {
     const trial = new Simulator(asModule(drawn(draw), model.rounds), model).run(execution);
@@ -42,7 +42,7 @@ law([fc.record({ draw: aDraw, run: aRun })], { numRuns: 300 })(
   },
 );
 
-law([fc.record({ draw: aDraw, model: aVariant })], { numRuns: 200 })(
+law([fc.record({ draw: aDraw, model: aVariant })], { numRuns: draws(200) })(
   'in every failure model, an algorithm with too few rounds gets a valid counterexample',
   ({ draw, model }) => {
     const { n, f, failures } = model;

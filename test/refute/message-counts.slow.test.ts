@@ -11,14 +11,14 @@ import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
 import { limitsFor } from '../../src/refute/search/extent.js';
 import { searchEach } from '../../src/refute/stages/one-by-one.js';
 import { runToEnd } from '../../src/work.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { x } from '../notation.js';
 import { exhausting } from './search/by-tables.js';
 
 const aTable = fc.array(fc.nat(2), { minLength: 27, maxLength: 27 });
 const aFailures = fc.constantFrom(...FAILURES, 'clean-crash' as const);
 
-law([aTable, aFailures, fc.boolean(), fc.boolean()], { numRuns: 25 })(
+law([aTable, aFailures, fc.boolean(), fc.boolean()], { numRuns: draws(25) })(
   'a run counts the messages that send returns, and a search reports the maximum count',
   (table, failures, isBroadcast, isMerged) => {
     let returned = 0;

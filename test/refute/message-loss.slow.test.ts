@@ -16,7 +16,7 @@ import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { handshake } from '../../src/refute/bundled/lost-messages/handshake.js';
 import { refute } from '../../src/refute/refute.js';
 import { executions } from '../../src/testing/executions.js';
-import { largest, law } from '../law.js';
+import { draws, largest, law, premise } from '../law.js';
 import { everyLoss } from '../oracle/every-loss.js';
 import { isBroken, run } from '../oracle/run.js';
 import { exhaust } from './search/by-tables.js';
@@ -55,19 +55,20 @@ const aProblem = fc.record({
   validity: fc.constantFrom(...VALIDITIES),
 });
 
-law([aDraw, aModel, aProblem], { numRuns: 300 })(
+law([aDraw, aModel, aProblem], { numRuns: draws(300) })(
   'with message loss, the merged search gives the same verdict as running every execution',
   (draw, model, problem) => {
     const algorithm = inStyle(draw, model.rounds);
     const merged = exhaust(algorithm, model, problem);
     const isWrong = everyLoss(model).some((it) => isBroken(it, run(algorithm, it, model), problem));
     expect(merged.kind).toBe(isWrong ? 'violated' : 'passed');
+    premise(merged.kind !== 'violated');
     if (merged.kind === 'violated')
       expectCounterexample(algorithm, merged.counterexample.execution, model, problem);
   },
 );
 
-law([aDraw, aModel], { numRuns: 100 })(
+law([aDraw, aModel], { numRuns: draws(100) })(
   'the search reaches the same inputs and decisions as running every pattern of losses',
   (draw, model) => {
     const algorithm = inStyle(draw, model.rounds);
@@ -89,7 +90,7 @@ law(
     fc.constantFrom('2 1 5', '2 2 3', '3 2 3', '4 3 2').map(lossy),
     fc.constantFrom(...VALIDITIES),
   ],
-  { numRuns: 100 },
+  { numRuns: draws(100) },
 )(
   'with f ≥ n−1 the chain refutes every algorithm, and random counterexamples are valid',
   (draw, model, validity) => {

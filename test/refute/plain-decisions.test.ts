@@ -6,7 +6,7 @@ import { explainViolation } from '../../src/refute/explanation.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
 import { reproductionOf, runCommand } from '../../src/report/refute/reproduce.js';
-import { law } from '../law.js';
+import { draws, law, premise } from '../law.js';
 import { x } from '../notation.js';
 
 /** FloodSet, but it decides `names[v]()` instead of v. */
@@ -21,7 +21,7 @@ const properties = ['agreement', 'uniform', 'termination', 'anything'];
 const VALUES = [0, '0', 2, 0.5, null, 'null', Number.NaN, false, '', [], {}, [null], [undefined]];
 const anIndex = fc.nat(VALUES.length - 1);
 
-law([anIndex, anIndex, fc.constantFrom(1, 2)], { numRuns: 100 })(
+law([anIndex, anIndex, fc.constantFrom(1, 2)], { numRuns: draws(100) })(
   'replacing the decisions 0 and 1 with any two distinct values leaves the verdict unchanged',
   (i, j, rounds) => {
     const [zero, one] = [VALUES[i], VALUES[j]];
@@ -31,6 +31,7 @@ law([anIndex, anIndex, fc.constantFrom(1, 2)], { numRuns: 100 })(
     );
     const result = refute(algorithm, { n: 3, f: 1, rounds, properties, assumeStateless: true });
     expect(result.kind).toBe(rounds === 1 && i !== j ? 'refuted' : 'proven');
+    premise(result.kind === 'proven');
     if (result.kind === 'proven') expect(result.coverage.kind).toBe('merged');
   },
 );

@@ -8,7 +8,7 @@ import { waitsForAll } from '../../src/refute/bundled/incorrect/waits-for-all.js
 import type { Request } from '../../src/refute/plan/request.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
-import { IN_CI, largest, law, slowTest } from '../law.js';
+import { draws, IN_CI, largest, law, slowTest } from '../law.js';
 import { x } from '../notation.js';
 import { aDraw, asModule, drawn } from './drawn.js';
 
@@ -29,7 +29,7 @@ const aRequest: fc.Arbitrary<Request> = fc
     ),
   );
 
-law([aRequest, aDraw], { numRuns: 60 })(
+law([aRequest, aDraw], { numRuns: draws(60) })(
   'the default method gives the same verdict as the exhaustive search',
   (request, draw) => {
     for (const algorithm of [ownValue, floodset, asModule(drawn(draw), request.rounds!)]) {

@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
 import { consistencyOf, crossing } from '../../src/rollback-recovery/cut.js';
 import { patternOf } from '../../src/rollback-recovery/pattern.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { combinations, isLeft } from './oracle.js';
 import { aCase } from './runs.js';
 
-law([aCase], { numRuns: 300 })(
+law([aCase], { numRuns: draws(300) })(
   'the messages that cross a cut are those only sent, or only received, before the cut',
   ({ run, earlier }) => {
     // Some messages are not sent yet.

@@ -11,7 +11,7 @@ import { recover } from '../../src/rollback-recovery/recovery.js';
 import { lastInterval, rollbackGraph } from '../../src/rollback-recovery/rollback-graph.js';
 import { simulate } from '../../src/rollback-recovery/simulate.js';
 import { workload } from '../../src/rollback-recovery/workload.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { aCase, always } from './runs.js';
 
 always('a checkpoint is garbage exactly if no crash now would restore it', ({ run }) => {
@@ -98,7 +98,7 @@ function expectReached(run: Run): void {
   expect(undone).toEqual(reached);
 }
 
-law([aCase], { numRuns: 1000 })(
+law([aCase], { numRuns: draws(1000) })(
   'a crash undoes the checkpoint intervals reachable from the crashed process’s last interval',
   ({ run }) => expectReached(run),
 );

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { buildGraph, components, markReachable } from '../../src/rollback-recovery/graph.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 
 const aGraph = fc
   .tuple(
@@ -10,7 +10,7 @@ const aGraph = fc
   )
   .map(([nodes, edges]) => ({ nodes, edges: edges.map(([a, b]) => [a % nodes, b % nodes]) }));
 
-law([aGraph], { numRuns: 1000 })(
+law([aGraph], { numRuns: draws(1000) })(
   'strongly connected components are correct and numbered in reverse topological order',
   ({ nodes, edges }) => {
     const graph = buildGraph(nodes, (edge) => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import type { Event, Message, Run } from '../../src/events/run.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 
 /**
  * One thing that may happen next: a process sends to another one, receives what is on its way to
@@ -81,4 +81,4 @@ export const aCase: fc.Arbitrary<Case> = fc
   });
 
 /** States a law about all of these runs. */
-export const always = law([aCase], { numRuns: 1500 });
+export const always = law([aCase], { numRuns: draws(1500) });

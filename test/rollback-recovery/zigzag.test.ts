@@ -6,14 +6,14 @@ import { type Checkpoint, patternOf } from '../../src/rollback-recovery/pattern.
 import { findZigzagPaths, zigzagPaths } from '../../src/rollback-recovery/zigzag.js';
 import { runToEnd } from '../../src/work.js';
 import { runIn } from '../events/format/run-in.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { consistentCuts, received } from './oracle.js';
 import { aCase, always } from './runs.js';
 
 /** Runs of which all paths can be listed. */
 const aSmallRun = aCase.map(({ run }) => run).filter((run) => received(run).length < 7);
 
-law([aSmallRun], { numRuns: 500 })(
+law([aSmallRun], { numRuns: draws(500) })(
   'the zigzag paths found match the definition, without duplicates and shortest first',
   (run) => {
     for (const from of checkpointsOf(run))
@@ -40,7 +40,7 @@ law([aSmallRun], { numRuns: 200 })(
   },
 );
 
-law([aCase], { numRuns: 400 })(
+law([aCase], { numRuns: draws(400) })(
   'two checkpoints are in a consistent cut together exactly if no zigzag path leads ' +
     'from, or to, either of them',
   ({ run }) => {

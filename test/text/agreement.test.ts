@@ -16,7 +16,7 @@ import { explainExecutionFault } from '../../src/model/notation/explain-executio
 import { impossibility } from '../../src/report/chain/conclusion.js';
 import { processNames } from '../../src/text/list.js';
 import { pairs, smallVariant } from '../arbitraries.js';
-import { law } from '../law.js';
+import { draws, law } from '../law.js';
 import { disagreements } from './agreement.js';
 
 test.each([
@@ -32,7 +32,7 @@ test.each([
 });
 
 describe('verbs and nouns agree with their number', () => {
-  law([pairs(smallVariant), fc.nat(4)], { numRuns: 1000 })(
+  law([pairs(smallVariant), fc.nat(4)], { numRuns: draws(1000) })(
     'in sentences that compare two executions',
     ({ model, a, b }, asked) => {
       const comparison = compare(model, a, b);

@@ -14,7 +14,7 @@ import { UNICODE } from '../../../src/draw/render/glyphs.js';
 import { TextDiagram } from '../../../src/draw/render/text-diagram.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { anyDiagram, flattened } from '../any-diagram.js';
 import { run, stretch } from '../examples.js';
 
@@ -55,7 +55,9 @@ function expectLossesAtReceivers(geometry: Geometry): void {
   expect(bars).toHaveLength(new Set(lost.map(({ to }) => `${to.row} ${to.column}`)).size);
 }
 
-law([anyDiagram, fc.constantFrom(METRICS.full, METRICS.compact), room, fc.boolean()])(
+law([anyDiagram, fc.constantFrom(METRICS.full, METRICS.compact), room, fc.boolean()], {
+  numRuns: draws(100),
+})(
   'a lost message’s arrow ends in a bar on its receiver’s line, and nothing hides the bar',
   (any, base, space, isStretched) => {
     const column = [any.columns[0]?.kind === 'event' ? 12 : 60, 220] as const;
@@ -64,7 +66,7 @@ law([anyDiagram, fc.constantFrom(METRICS.full, METRICS.compact), room, fc.boolea
   },
 );
 
-law([pairs(smallVariant), room])(
+law([pairs(smallVariant), room], { numRuns: draws(100) })(
   'in an interactive diagram, a lost message runs through its button to its receiver’s line',
   ({ model, a, b }, { width, height }) => {
     const shown: Board = { comparison: compare(model, a, b), marks: 'step', decisions: [] };
@@ -79,17 +81,20 @@ law([pairs(smallVariant), room])(
   },
 );
 
-law([anyDiagram])('in text, a lost message ends on its receiver’s line', (any) => {
-  const lines = new TextDiagram({ ...any, labels: true }, UNICODE, Number.POSITIVE_INFINITY)
-    .panels()[0]!
-    .canvas.lines()
-    .filter((line) => /^[p…]/.test(line));
-  expect(lines.map((line) => line.replace(/^\S+/, '').match(/[ø!?]/g)?.length ?? 0)).toEqual(
-    any.rows.map(
-      (_, row) => any.arrows.filter((it) => it.fate === 'lost' && it.to.row === row).length,
-    ),
-  );
-});
+law([anyDiagram], { numRuns: draws(100) })(
+  'in text, a lost message ends on its receiver’s line',
+  (any) => {
+    const lines = new TextDiagram({ ...any, labels: true }, UNICODE, Number.POSITIVE_INFINITY)
+      .panels()[0]!
+      .canvas.lines()
+      .filter((line) => /^[p…]/.test(line));
+    expect(lines.map((line) => line.replace(/^\S+/, '').match(/[ø!?]/g)?.length ?? 0)).toEqual(
+      any.rows.map(
+        (_, row) => any.arrows.filter((it) => it.fate === 'lost' && it.to.row === row).length,
+      ),
+    );
+  },
+);
 
 test('in each execution of a chain, only the change is emphasised, also across panels', () => {
   for (const { diagram: cell } of strip(stretch(4, 2, 40)).cells.slice(1)) {

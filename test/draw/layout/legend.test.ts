@@ -13,7 +13,7 @@ import { textLegend } from '../../../src/draw/render/text-legend.js';
 import { linkPicture } from '../../../src/report/pictures/chain-picture.js';
 import { render } from '../../../src/report/pictures/render.js';
 import { type Pair, pairs, smallVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { firstDifferences } from '../../oracle/similar.js';
 import { anyDiagram, flattened } from '../any-diagram.js';
 import { OUTLINES, PICTURES } from '../examples.js';
@@ -35,30 +35,36 @@ const DRAWN_AS = {
   notices: /<path class="sv sign changed"/,
 };
 
-law([pairs(smallVariant)])('a legend lists exactly the symbols that are drawn', (pair) => {
-  const diagrams = diagramsOf(pair);
-  const panels = diagrams.flatMap((it) => layOut(it, METRICS.full, 300));
-  const drawn = elements(panels.flatMap((it) => it.items));
-  const explained = legendOf(diagrams).filter(({ items }) => items.length > 0);
-  expect(explained.map((it) => it.words)).toEqual(
-    Object.entries(DRAWN_AS).flatMap(([words, sign]) => (sign.test(drawn) ? [words] : [])),
-  );
-});
+law([pairs(smallVariant)], { numRuns: draws(100) })(
+  'a legend lists exactly the symbols that are drawn',
+  (pair) => {
+    const diagrams = diagramsOf(pair);
+    const panels = diagrams.flatMap((it) => layOut(it, METRICS.full, 300));
+    const drawn = elements(panels.flatMap((it) => it.items));
+    const explained = legendOf(diagrams).filter(({ items }) => items.length > 0);
+    expect(explained.map((it) => it.words)).toEqual(
+      Object.entries(DRAWN_AS).flatMap(([words, sign]) => (sign.test(drawn) ? [words] : [])),
+    );
+  },
+);
 
 /** Lines, round boundaries and values above 1 are labelled in place. `paper` is behind labels. */
 const SELF_EXPLANATORY = ['process', 'boundary', 'paper', 'two', 'tint1', 'blank'];
 
-law([anyDiagram])('every symbol in a diagram is in its legend', (diagram) => {
-  const symbols = (items: readonly SimpleItem[]) =>
-    items
-      .filter((it) => it.kind !== 'text' && !SELF_EXPLANATORY.includes(it.role))
-      .map((it) => `${it.kind} ${it.role}`);
-  const drawn = flattened(layOut(diagram, METRICS.full, Number.POSITIVE_INFINITY)[0]!.items);
-  const keys = flattened(legendOf([diagram]).flatMap((it) => it.items));
-  expect(symbols(keys)).toEqual(expect.arrayContaining([...new Set(symbols(drawn))]));
-});
+law([anyDiagram], { numRuns: draws(100) })(
+  'every symbol in a diagram is in its legend',
+  (diagram) => {
+    const symbols = (items: readonly SimpleItem[]) =>
+      items
+        .filter((it) => it.kind !== 'text' && !SELF_EXPLANATORY.includes(it.role))
+        .map((it) => `${it.kind} ${it.role}`);
+    const drawn = flattened(layOut(diagram, METRICS.full, Number.POSITIVE_INFINITY)[0]!.items);
+    const keys = flattened(legendOf([diagram]).flatMap((it) => it.items));
+    expect(symbols(keys)).toEqual(expect.arrayContaining([...new Set(symbols(drawn))]));
+  },
+);
 
-law([anyDiagram, fc.constantFrom(UNICODE, ASCII)])(
+law([anyDiagram, fc.constantFrom(UNICODE, ASCII)], { numRuns: draws(100) })(
   'every symbol in a text diagram is in its legend',
   (diagram, glyphs) => {
     const wordless = {
@@ -93,7 +99,7 @@ test('the legend of a proof’s overview figure lists every kind of bar that is 
   expect(roles(true)).toEqual(roles(false));
 });
 
-law([pairs(smallVariant)])(
+law([pairs(smallVariant)], { numRuns: draws(100) })(
   'the signs = and ≠ show whether a process has the same view in both executions',
   (pair) => {
     const differences = firstDifferences(pair.model, pair.a, pair.b);

@@ -13,7 +13,7 @@ import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { linkMarks } from '../../../src/lower-bound/link/link-marks.js';
 import { linkReason } from '../../../src/lower-bound/link/link-reason.js';
 import { type Pair, pairs, smallVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 
 /**
  * Leaves out message numbers, which differ but are not drawn, and why a change stays hidden, which
@@ -64,7 +64,7 @@ const OMITS_AFTER_CRASH: [Pair, number] = [
 ];
 
 describe('the diagram of an execution on the page', () => {
-  law([pairs(smallVariant), fc.nat(100)], { examples: [OMITS_AFTER_CRASH] })(
+  law([pairs(smallVariant), fc.nat(100)], { numRuns: draws(100), examples: [OMITS_AFTER_CRASH] })(
     'equals the static diagram, with the same differences and causal past highlighted',
     ({ model, a: one, b: two }, p) => {
       // A run ends when no process is left; the page goes on, so that two executions line up.

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { runFault } from '../../../src/events/fault.js';
 import { readRun } from '../../../src/events/format/read.js';
 import { formatRun, runToJson } from '../../../src/events/format/write.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { aCase } from '../../rollback-recovery/runs.js';
 import { readIn, runIn } from './run-in.js';
 
@@ -126,7 +126,7 @@ test('in JSON, process names are optional', async () => {
   });
 });
 
-law([aCase, fc.integer({ min: 7, max: 500 })], { numRuns: 500 })(
+law([aCase, fc.integer({ min: 7, max: 500 })], { numRuns: draws(500) })(
   'a run survives being written and read, as text and as JSON, in chunks of any size',
   async ({ run }, size) => {
     const text = formatRun(run);
@@ -145,7 +145,7 @@ law([aCase])('renaming p0, p1, … to Pi, Pj, … changes no parsed event', asyn
 });
 
 law([fc.string({ unit: 'grapheme', maxLength: 60 }), fc.constantFrom('p0: ', 'p0: a! ', '')], {
-  numRuns: 1000,
+  numRuns: draws(1000),
 })('any text gives a valid run or a diagnostic positioned in the text', async (text, head) => {
   const result = await readRun([Buffer.from(head + text)]);
   if (result.kind === 'run') expect(runFault(result.run)).toBeUndefined();

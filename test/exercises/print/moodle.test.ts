@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { moodle } from '../../../src/exercises/print/moodle.js';
 import { EXERCISE_NAMES, EXERCISES, worksheet } from '../../../src/exercises/worksheet.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { graded } from '../graded.js';
 
 const chain = textbook({ n: 4, f: 1, rounds: 1 });
@@ -60,13 +60,16 @@ test('each exercise becomes a self-contained Moodle question with the right fiel
   }
 });
 
-law([
-  fc.string({
-    unit: fc.constantFrom(...'~#{}\\=%&<"a5', '{1:SA:', ']]>'),
-    minLength: 1,
-    maxLength: 4,
-  }),
-])('special characters in a process name are escaped in a cloze field', (name) => {
+law(
+  [
+    fc.string({
+      unit: fc.constantFrom(...'~#{}\\=%&<"a5', '{1:SA:', ']]>'),
+      minLength: 1,
+      maxLength: 4,
+    }),
+  ],
+  { numRuns: draws(100) },
+)('special characters in a process name are escaped in a cloze field', (name) => {
   const sheet = worksheet(chain, 1, { names: ['too-big'], difficulty: 'hard' });
   const fields = fieldsIn(
     questionsIn(moodle(sheet, { ...PAPER, naming: { processes: [name] } }))[1]!,

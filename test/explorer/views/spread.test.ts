@@ -14,13 +14,13 @@ import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law, premise } from '../../law.js';
 import { x } from '../../notation.js';
 import { firstDifferences, witnessesOf } from '../../oracle/similar.js';
 import { isUp, nestedView } from '../../oracle/views.js';
 
 describe('the way a link’s change propagates from process to process', () => {
-  law([pairs(smallVariant), fc.nat(4)])(
+  law([pairs(smallVariant), fc.nat(4)], { numRuns: draws(100) })(
     'is drawn by marking exactly the messages and timelines whose process has a different view',
     ({ model, a, b }, asked) => {
       const round = asked % (model.rounds + 1);
@@ -46,7 +46,7 @@ describe('the way a link’s change propagates from process to process', () => {
       const round = asked % (model.rounds + 1);
       const words = spreadText(compare(model, a, b), round);
       const later = firstDifferences(model, a, b).filter((it) => (it ?? 0) > round);
-      if (words.includes('no other process finds out')) expect(later).toEqual([]);
+      if (premise(words.includes('no other process finds out'))) expect(later).toEqual([]);
     },
   );
 

@@ -13,7 +13,7 @@ import {
 } from '../../../src/explorer/views/step-diagram.js';
 import { playStory } from '../../../src/replication/story/play-story.js';
 import { readStory } from '../../../src/replication/story/read-story.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 
 const DOMINO = 'scenarios/recover-domino/domino.run';
 
@@ -78,7 +78,7 @@ async function pageOf(requests: number) {
   return page.subject;
 }
 
-law([fc.integer({ min: 1, max: 20 }), fc.nat(), fc.nat()], { numRuns: 100 })(
+law([fc.integer({ min: 1, max: 20 }), fc.nat(), fc.nat()], { numRuns: draws(100) })(
   'an excerpt of a run has all events between two steps and both ends of each message',
   async (requests, one, other) => {
     const { run, steps } = await pageOf(requests);

@@ -3,11 +3,11 @@ import { describe, expect } from 'vitest';
 import { type ViewNode, viewTree } from '../../../src/explorer/views/view-tree.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law, premise } from '../../law.js';
 import { isCorrect, nestedView } from '../../oracle/views.js';
 
 describe('the views of a process as trees', () => {
-  law([pairs(smallVariant), fc.nat(5)])(
+  law([pairs(smallVariant), fc.nat(5)], { numRuns: draws(100) })(
     'are the full-information views of both executions, if there is room for them',
     ({ model, a, b }, seed) => {
       const process = seed % model.n;
@@ -18,7 +18,7 @@ describe('the views of a process as trees', () => {
     },
   );
 
-  law([pairs(smallVariant), fc.nat(5), fc.integer({ min: 1, max: 40 })])(
+  law([pairs(smallVariant), fc.nat(5), fc.integer({ min: 1, max: 40 })], { numRuns: draws(100) })(
     'stay within the leaf limit, and show any difference that is not collapsed',
     ({ model, a, b }, seed, room) => {
       const process = seed % model.n;
@@ -28,7 +28,7 @@ describe('the views of a process as trees', () => {
       const isDifferent =
         nestedView(a, process, model.rounds) !== nestedView(b, process, model.rounds);
       expect(tree.differs).toBe(isDifferent);
-      if (isDifferent)
+      if (premise(isDifferent))
         expect(leaves(tree).some((leaf) => leaf.differs || leaf.side !== 'both')).toBe(true);
     },
   );

@@ -8,7 +8,7 @@ import {
   roundCommand,
 } from '../../../src/isolation/external/protocol.js';
 import { endOfMessage } from '../../../src/model/notation/forgery-notation.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 
 const N = 4;
 const text = fc.string({ unit: 'binary' }).map((it) => it.replace(/[\r\n]/g, ' '));
@@ -25,7 +25,7 @@ function turnOf(lines: readonly string[]): ProgramTurn {
   return turn;
 }
 
-law([fc.array(anyLine, { maxLength: 3 })], { numRuns: 4000 })(
+law([fc.array(anyLine, { maxLength: 3 })], { numRuns: draws(4000) })(
   'any program output is either a valid reply, or a protocol error that is safe to print',
   (lines) => {
     let turn: ProgramTurn;

@@ -6,7 +6,7 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
 import { anyVariant, randomWalks, smallVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { judge, type Step } from '../../oracle/judge.js';
 import { check, isTrue } from './judged.js';
@@ -27,7 +27,7 @@ const VALID: readonly (readonly [Model, readonly Step[]])[] = [
 
 describe.each(CLAIMS)('the chain checker, in the mode --claim %s,', (claim) => {
   law([fc.constantFrom(...VALID), fc.array(aMutation, { minLength: 1, maxLength: 2 })], {
-    numRuns: 1500,
+    numRuns: draws(1500),
   })(
     'agrees with the reference checker, including the error position, on a valid chain ' +
       'with one or two mutations',
@@ -42,7 +42,7 @@ describe.each(CLAIMS)('the chain checker, in the mode --claim %s,', (claim) => {
     },
   );
 
-  law([fc.oneof(randomWalks(smallVariant), randomWalks(anyVariant))], { numRuns: 400 })(
+  law([fc.oneof(randomWalks(smallVariant), randomWalks(anyVariant))], { numRuns: draws(400) })(
     'agrees with the reference checker on random chains that make one change per link',
     ({ model, steps }) => {
       expect(check(model, steps, claim)).toSatisfy((verdict) =>
@@ -58,7 +58,7 @@ const someWalk = fc.oneof(
   randomWalks(anyVariant),
 );
 
-law([someWalk, fc.array(aMutation, { maxLength: 1 })], { numRuns: 400 })(
+law([someWalk, fc.array(aMutation, { maxLength: 1 })], { numRuns: draws(400) })(
   'the checker’s result for each link does not depend on earlier links: it matches a fresh ' +
     'checker’s result on a copy of that link',
   ({ model, steps }, mutations) => {

@@ -4,7 +4,7 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { anyVariant, pairs } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { witnessesOf } from '../../oracle/similar.js';
 
@@ -19,7 +19,7 @@ function lowestWitness(model: Model, a: Execution, b: Execution): number | undef
   return difference.witness(first, second);
 }
 
-law([pairs(anyVariant)], { numRuns: 500 })(
+law([pairs(anyVariant)], { numRuns: draws(500) })(
   'the checker finds the lowest-numbered witness that the definition of similarity allows',
   ({ model, a, b }) => {
     expect(lowestWitness(model, a, b)).toBe(witnessesOf(model, a, b)[0]);

@@ -15,7 +15,7 @@ import {
   smallVariant,
   strangers,
 } from '../../arbitraries.js';
-import { law, slowTest } from '../../law.js';
+import { draws, law, premise, slowTest } from '../../law.js';
 import { randomAlgorithm } from '../../oracle/algorithms.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { allProcesses, firstDifferences, viewsOfBoth, witnessesOf } from '../../oracle/similar.js';
@@ -33,7 +33,7 @@ function witnesses(model: Model, a: Execution, b: Execution): readonly number[] 
   return answer.kind === 'compared' ? answer.witnesses : [];
 }
 
-law([pairs(anyVariant)], { numRuns: 300 })('similarity is symmetric', ({ model, a, b }) => {
+law([pairs(anyVariant)], { numRuns: draws(300) })('similarity is symmetric', ({ model, a, b }) => {
   expect(witnesses(model, b, a)).toEqual(witnesses(model, a, b));
 });
 
@@ -47,21 +47,21 @@ law([anyVariant.chain((model) => anExecution(model).map((a) => ({ model, a })))]
   },
 );
 
-law([strangers(anyVariant)], { numRuns: 300 })(
+law([strangers(anyVariant)], { numRuns: draws(300) })(
   'on random pairs of executions, the witnesses match the definition of similarity',
   ({ model, a, b }) => {
     expect(witnesses(model, a, b)).toEqual(witnessesOf(model, a, b));
   },
 );
 
-law([neighbours(anyVariant)], { numRuns: 2000 })(
+law([neighbours(anyVariant)], { numRuns: draws(2000) })(
   'on nearly equal executions, the witnesses match the definition of similarity',
   (pair) => {
     expect(witnesses(pair.model, pair.a, pair.b)).toEqual(witnessesOf(pair.model, pair.a, pair.b));
   },
 );
 
-law([pairs(smallVariant)], { numRuns: 1000 })(
+law([pairs(smallVariant)], { numRuns: draws(1000) })(
   'the witnesses are the correct processes with the same sequence of events in both executions',
   (pair) => {
     const { model, a, b } = pair;
@@ -96,7 +96,7 @@ slowTest(
  */
 const RANGES = [1, 2, 5, 2 ** 53];
 
-law([pairs(smallVariant), fc.nat()], { numRuns: 500 })(
+law([pairs(smallVariant), fc.nat()], { numRuns: draws(500) })(
   'a witness decides the same value in both executions under any deterministic algorithm',
   (pair, seed) => {
     const seen = witnesses(pair.model, pair.a, pair.b);
@@ -105,7 +105,7 @@ law([pairs(smallVariant), fc.nat()], { numRuns: 500 })(
   },
 );
 
-law([pairs(smallVariant), fc.nat()], { numRuns: 500 })(
+law([pairs(smallVariant), fc.nat()], { numRuns: draws(500) })(
   'under a full-information algorithm, a correct process decides the same value in both ' +
     'executions exactly if it is a witness',
   (pair, seed) => {
@@ -113,6 +113,7 @@ law([pairs(smallVariant), fc.nat()], { numRuns: 500 })(
       (p) => isCorrect(pair.a, p) && isCorrect(pair.b, p),
     );
     const alike = correct.filter((p) => decidesAlike(pair, p, seed, 2 ** 53));
+    premise(alike.length > 0);
     expect(witnesses(pair.model, pair.a, pair.b)).toEqual(alike);
   },
 );
@@ -124,7 +125,7 @@ function decidesAlike({ model, a, b }: Pair, p: number, seed: number, range: num
   return decisions[0] !== undefined && decisions[0] === decisions[1];
 }
 
-law([pairs(anyVariant)], { numRuns: 1000 })(
+law([pairs(anyVariant)], { numRuns: draws(1000) })(
   'the reported difference is the first round in which a process’s two views differ',
   ({ model, a, b }) => {
     expect(standings(model, a, b).map(({ difference }) => difference?.round)).toEqual(
@@ -133,7 +134,7 @@ law([pairs(anyVariant)], { numRuns: 1000 })(
   },
 );
 
-law([pairs(anyVariant)], { numRuns: 1000 })(
+law([pairs(anyVariant)], { numRuns: draws(1000) })(
   'a process is marked faulty in each execution in which it crashes or omits, and is a ' +
     'witness if it is correct in both and sees no difference',
   (pair) => {
@@ -146,7 +147,7 @@ law([pairs(anyVariant)], { numRuns: 1000 })(
   },
 );
 
-law([pairs(anyVariant)], { numRuns: 1000 })(
+law([pairs(anyVariant)], { numRuns: draws(1000) })(
   'the reported cause of a view difference is true, and is a missing message if there is one',
   (pair) => {
     const all = standings(pair.model, pair.a, pair.b);

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { heard } from '../../../src/kernel/model/view.js';
 import { anExecution, anyVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { allProcesses } from '../../oracle/similar.js';
 import { isUp, sendersTo } from '../../oracle/views.js';
 
 law([anyVariant.chain((model) => anExecution(model).map((execution) => ({ model, execution })))], {
-  numRuns: 300,
+  numRuns: draws(300),
 })(
   'a process hears exactly the senders whose messages are delivered to it, and no sender ' +
     'after it crashes',

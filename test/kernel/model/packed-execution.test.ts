@@ -3,7 +3,7 @@ import { type Execution, isUnanimous } from '../../../src/kernel/model/execution
 import type { Path } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { anExecution, anyVariant, pairs } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { faultsOf } from '../../oracle/faults.js';
 import { allProcesses } from '../../oracle/similar.js';
@@ -135,7 +135,7 @@ const several = pairs(anyVariant).chain(({ model, a, b }) =>
   })),
 );
 
-law([several], { numRuns: 300 })(
+law([several], { numRuns: draws(300) })(
   'a packed execution reflects only the execution that was loaded last',
   ({ model, executions }) => {
     const pattern = new PackedExecution(model);

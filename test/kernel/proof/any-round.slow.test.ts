@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
 import type { Proof, Statement } from '../../../src/kernel/proof/proof.js';
 import type { ProofVerdict } from '../../../src/kernel/proof/verdict.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { mutants } from '../../lower-bound/proof/mutants.js';
 import { check, proofOf, resolvedOf, shipped } from '../../lower-bound/proof/read.js';
 import { unroll } from '../../oracle/unroll.js';
@@ -88,7 +88,7 @@ function gist(verdict: ProofVerdict): readonly unknown[] {
   return [code, at.lemma?.name, at.round, at.alive, processes, found];
 }
 
-law([aMutantOf(written), fc.constantFrom(...MODELS)], { numRuns: 4000 })(
+law([aMutantOf(written), fc.constantFrom(...MODELS)], { numRuns: draws(4000) })(
   'checking a lemma once for all rounds gives the same verdict as checking each round',
   (proof, model) => {
     const [one, each] = [resolvedOf(proof), resolvedOf(withRounds(proof))];
@@ -111,7 +111,7 @@ const silence = await proofOf(
   `${BEGINNING}theorem:\n  let p be the lowest other\n  silence(p) from round 1\n`,
 );
 
-law([aMutantOf([silence.written])], { numRuns: 40 })(
+law([aMutantOf([silence.written])], { numRuns: draws(40) })(
   'the verdict on a mutated four-round proof matches the verdict on its expanded chain',
   (proof) => {
     const [resolved, model] = [resolvedOf(proof), { n: 6, f: 4, rounds: 4 }];

@@ -8,7 +8,7 @@ import { evaluate, holds, type Proof } from '../../../src/kernel/proof/proof.js'
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
 import { textbookProof } from '../../../src/lower-bound/proof/textbook.js';
-import { largest, law, slowTest } from '../../law.js';
+import { draws, largest, law, slowTest } from '../../law.js';
 import { provable } from '../../lower-bound/chain/sizes.js';
 import { mutants } from '../../lower-bound/proof/mutants.js';
 import { check, proofOf, resolvedOf, shipped } from '../../lower-bound/proof/read.js';
@@ -127,7 +127,7 @@ describe(
       }),
     );
 
-    law([aMutant, fc.constantFrom(...MODELS)], { numRuns: 300 })(
+    law([aMutant, fc.constantFrom(...MODELS)], { numRuns: draws(300) })(
       'for proofs with several random mistakes',
       (proof, model) => {
         agree(proof, model);

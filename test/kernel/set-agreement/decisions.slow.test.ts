@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { SetAgreementModel } from '../../../src/kernel/set-agreement/model.js';
 import type { Simplex } from '../../../src/kernel/set-agreement/verdict.js';
-import { IN_CI, largest, law, tried } from '../../law.js';
+import { draws, IN_CI, largest, law, premise, tried } from '../../law.js';
 import { isCorrect } from '../../oracle/views.js';
 import { tool } from '../../tool.js';
 import { decisionFormula, hasNoDecision } from './no-decision.js';
@@ -85,35 +85,35 @@ const PROOFS = [
 }));
 
 /**
- * How many simplices decide k + 1 values, if each view decides one that it knows of; `draws` say
+ * How many simplices decide k + 1 values, if each view decides one that it knows of; `choices` say
  * which.
  */
 function tornApart(
   simplices: readonly Simplex[],
   { rounds, agreement }: SetAgreementModel,
-  draws: Iterator<number>,
+  choices: Iterator<number>,
 ): number {
   const { simplices: faces, knows } = spelled(simplices, rounds);
   const decided = new Map(
-    [...knows].map(([view, values]) => [view, values[draws.next().value! % values.length]!]),
+    [...knows].map(([view, values]) => [view, values[choices.next().value! % values.length]!]),
   );
   return faces.filter(
     (face) => new Set(face.map((view) => decided.get(view))).size === agreement + 1,
   ).length;
 }
 
-law([fc.constantFrom(...PROOFS), fc.infiniteStream(fc.nat(9))], { numRuns: 100 })(
+law([fc.constantFrom(...PROOFS), fc.infiniteStream(fc.nat(9))], { numRuns: draws(100) })(
   'whatever each view decides, an odd number of simplices decide k+1 values (Sperner’s lemma)',
-  ({ model, simplices }, draws) => {
-    expect(tornApart(simplices, model, draws) % 2).toBe(1);
+  ({ model, simplices }, choices) => {
+    expect(tornApart(simplices, model, choices) % 2).toBe(1);
   },
 );
 
 for (const model of largest({ n: 7, f: 4, rounds: 2, agreement: 2 }))
-  law([fc.infiniteStream(fc.nat(9))], { numRuns: 3 })(
+  law([fc.infiniteStream(fc.nat(9))], { numRuns: draws(3) })(
     'in a two-round proof, an odd number of simplices decide k+1 values (Sperner’s lemma)',
-    (draws) => {
-      expect(tornApart(simplicesOf(model), model, draws) % 2).toBe(1);
+    (choices) => {
+      expect(tornApart(simplicesOf(model), model, choices) % 2).toBe(1);
     },
   );
 
@@ -121,12 +121,12 @@ const PROOF_AND_CHANGED = fc
   .constantFrom(...PROOFS)
   .chain(({ model, simplices }) => fc.tuple(fc.constant(model), tampered(simplices, model)));
 
-law([PROOF_AND_CHANGED, fc.infiniteStream(fc.nat(9))], { numRuns: 400 })(
+law([PROOF_AND_CHANGED, fc.infiniteStream(fc.nat(9))], { numRuns: draws(400) })(
   'in every mutated proof that is accepted, an odd number of simplices decide all k+1 ' +
     'values, however the views decide',
-  ([model, simplices], draws) => {
-    if (verdictOn(model, simplices).kind === 'accepted')
-      expect(tornApart(simplices, model, draws) % 2).toBe(1);
+  ([model, simplices], choices) => {
+    if (premise(verdictOn(model, simplices).kind === 'accepted'))
+      expect(tornApart(simplices, model, choices) % 2).toBe(1);
   },
 );
 
@@ -136,7 +136,7 @@ law(
       fc.tuple(fc.constant(simplices), shuffled(simplices)),
     ),
   ],
-  { numRuns: 100 },
+  { numRuns: draws(100) },
 )(
   'the verdict does not depend on the order of the simplices or of their processes',
   ([simplices, others]) => {

@@ -5,7 +5,7 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { Views } from '../../../src/kernel/set-agreement/views.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law, premise } from '../../law.js';
 import { allProcesses } from '../../oracle/similar.js';
 import { isCorrect, isUp } from '../../oracle/views.js';
 import { spelled } from './spelled.js';
@@ -21,7 +21,7 @@ function numbered(model: Model, executions: readonly Execution[]) {
   return { views, numbers };
 }
 
-law([pairs(smallVariant)], { numRuns: 1000 })(
+law([pairs(smallVariant)], { numRuns: draws(1000) })(
   'a process that is correct in two executions has the same view number in both exactly if ' +
     'it cannot distinguish them',
   ({ model, a, b }) => {
@@ -30,11 +30,12 @@ law([pairs(smallVariant)], { numRuns: 1000 })(
     const same = allProcesses(model).filter(
       (p) => isCorrect(a, p) && isCorrect(b, p) && numbers[0]![p] === numbers[1]![p],
     );
+    premise(same.length > 0);
     expect(compared).toMatchObject({ kind: 'compared', witnesses: same });
   },
 );
 
-law([pairs(smallVariant)], { numRuns: 500 })(
+law([pairs(smallVariant)], { numRuns: draws(500) })(
   'a view records its process and the inputs it has heard of; a crashed process has no view',
   ({ model, a, b }) => {
     const { views, numbers } = numbered(model, [a, b]);

@@ -4,7 +4,7 @@ import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt } from '../../../src/lower-bound/chain/excerpt.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
 import { readExcerpt } from '../../../src/lower-bound/sketch/read-excerpt.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { written } from './format/reading.js';
 
 const CHAIN = textbook({ n: 4, f: 2, rounds: 2 });
@@ -19,17 +19,23 @@ const range = fc
 const stepsOf = ({ steps }: Excerpt) =>
   steps.map(({ index, execution, witness }, i) => [index, execution, i === 0 ? 0 : witness]);
 
-law([range])('an excerpt equals the same slice of the whole chain', ([from, to]) => {
-  const { steps } = excerpt(CHAIN, BigInt(from), BigInt(to));
-  const part = { ...WHOLE, steps: WHOLE.steps.slice(from, to + 1) };
-  expect(stepsOf({ ...WHOLE, steps })).toEqual(stepsOf(part));
-  expect(steps.map(({ name }) => name)).toEqual(part.steps.map(({ name }) => name));
-});
+law([range], { numRuns: draws(100) })(
+  'an excerpt equals the same slice of the whole chain',
+  ([from, to]) => {
+    const { steps } = excerpt(CHAIN, BigInt(from), BigInt(to));
+    const part = { ...WHOLE, steps: WHOLE.steps.slice(from, to + 1) };
+    expect(stepsOf({ ...WHOLE, steps })).toEqual(stepsOf(part));
+    expect(steps.map(({ name }) => name)).toEqual(part.steps.map(({ name }) => name));
+  },
+);
 
 const FILE = written('chain', WHOLE);
 
-law([range])('a range of a chain is identical whether read or generated', async ([from, to]) => {
-  const read = await readExcerpt([FILE], BigInt(from), BigInt(to), 1000);
-  if (read.kind !== 'excerpt') throw new Error(read.kind);
-  expect(stepsOf(read.excerpt)).toEqual(stepsOf(excerpt(CHAIN, BigInt(from), BigInt(to))));
-});
+law([range], { numRuns: draws(100) })(
+  'a range of a chain is identical whether read or generated',
+  async ([from, to]) => {
+    const read = await readExcerpt([FILE], BigInt(from), BigInt(to), 1000);
+    if (read.kind !== 'excerpt') throw new Error(read.kind);
+    expect(stepsOf(read.excerpt)).toEqual(stepsOf(excerpt(CHAIN, BigInt(from), BigInt(to))));
+  },
+);

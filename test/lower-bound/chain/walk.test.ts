@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { at, stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
-import { law, tried } from '../../law.js';
+import { draws, law, tried } from '../../law.js';
 import { provable } from './sizes.js';
 
 const long = textbook({ n: 7, f: 5, rounds: 5 });
 
-law([fc.bigInt(0n, length(long.derivation) - 50n)], { numRuns: 100 })(
+law([fc.bigInt(0n, length(long.derivation) - 50n)], { numRuns: draws(100) })(
   'a walk started at any index matches a walk that reaches that index step by step',
   (i) => {
     const walk = new Walk(long, i);

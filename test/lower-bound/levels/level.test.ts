@@ -14,7 +14,7 @@ import {
 import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { anExecution, smallVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 
 const { textbook, short } = STRATEGIES;
 const whole = new ProofLevel(textbook({ n: 5, f: 3, rounds: 3 }));
@@ -112,7 +112,7 @@ describe('the levels of a flat chain', () => {
     ),
   );
 
-  law([lists])('cover any list of executions exactly once', (chain) => {
+  law([lists], { numRuns: draws(100) })('cover any list of executions exactly once', (chain) => {
     expectSameAsWalk(chain, new ProofLevel(regrouped(chain)));
   });
 });

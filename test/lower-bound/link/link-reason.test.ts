@@ -4,12 +4,12 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { type Informed, linkReason } from '../../../src/lower-bound/link/link-reason.js';
 import { type Pair, pairs, smallVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { allProcesses, firstDifferences } from '../../oracle/similar.js';
 import { isDelivered, isOmitted, isUp } from '../../oracle/views.js';
 
 describe('the explanation of a link agrees with the views', () => {
-  law([pairs(smallVariant)], { numRuns: 500 })(
+  law([pairs(smallVariant)], { numRuns: draws(500) })(
     'each process that sees a difference is listed once, with the round and how it learns of it',
     ({ model, a, b }) => {
       const { informed, news } = linkReason(compare(model, a, b));
@@ -37,7 +37,7 @@ describe('the explanation of a link agrees with the views', () => {
     },
   );
 
-  law([pairs(smallVariant)], { numRuns: 500 })(
+  law([pairs(smallVariant)], { numRuns: draws(500) })(
     'the messages that change are those that a process receives in only one execution',
     ({ model, a, b }) => {
       const { changes } = linkReason(compare(model, a, b));

@@ -4,7 +4,7 @@ import { facetOf } from '../../../src/lower-bound/similarity-graph/facet-of.js';
 import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import { runToEnd } from '../../../src/work.js';
 import { anExecution } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { law, premise } from '../../law.js';
 
 const MODEL = { n: 3, f: 2, rounds: 2 };
 const graph = runToEnd(similarityGraph(MODEL));
@@ -17,6 +17,7 @@ law([anExecution(MODEL), anExecution(MODEL)])(
       graph.views.subarray(facetOf(graph, execution) * 3, (facetOf(graph, execution) + 1) * 3),
     );
     const shared = [0, 1, 2].filter((p) => rows[0]![p] !== -1 && rows[0]![p] === rows[1]![p]);
+    premise(shared.length > 0);
     const result = similarity(MODEL, a, b);
     expect(result.kind === 'compared' && result.witnesses).toEqual(shared);
   },

@@ -10,7 +10,7 @@ import { LimitReached, runToEnd } from '../../../src/work.js';
 import { sameview } from '../../cli/sameview.js';
 import { check } from '../../kernel/chain/judged.js';
 import { Editor } from '../../language-server/editor.js';
-import { IS_THOROUGH, law } from '../../law.js';
+import { draws, IS_THOROUGH, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { judgeLosses, searchLosses } from '../../oracle/message-loss.js';
 import { lossMutants, lossy } from './loss-mutants.js';
@@ -86,7 +86,7 @@ test.each([
   expect(steps.map((_, i) => at(chain, BigInt(i)))).toEqual(steps);
 });
 
-law([fc.constantFrom(2, 3, 6, 33), fc.bigInt(0n, 10n ** 80n)])(
+law([fc.constantFrom(2, 3, 6, 33), fc.bigInt(0n, 10n ** 80n)], { numRuns: draws(100) })(
   'randomly chosen links of a 40-round chain are valid',
   (n, place) => {
     const chain = textbook(lossy(n, n - 1, 40));

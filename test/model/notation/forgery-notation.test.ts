@@ -5,7 +5,7 @@ import { formatNumbered, parseByzantineExecution } from '../../../src/model/nota
 import { readData, writeData } from '../../../src/refute/algorithm/data-text.js';
 import { Recorder } from '../../../src/refute/runtime/recorder.js';
 import { unicodeText } from '../../any-text.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 
 const PIECES = [
   ...'01p*=:,[]{}()\'"\\ -@!%“’\n\ud800',
@@ -55,7 +55,7 @@ function parsed(text: string, first = 0) {
   return { ...rest, omissions: omissions.map((it) => ({ ...it, peers: it.peers.toSorted() })) };
 }
 
-law([data], { numRuns: 2000 })('a message round-trips through its text form', (message) => {
+law([data], { numRuns: draws(2000) })('a message round-trips through its text form', (message) => {
   expect(readData(writeData(message))).toEqual(message);
 });
 
@@ -63,7 +63,7 @@ law([data], { numRuns: 500 })('message text has no characters special to Windows
   expect(writeData(it)).toMatch(/^[^"%“”„\p{C}]+$/u);
 });
 
-law([anExecution, fc.nat(1)], { numRuns: 400 })(
+law([anExecution, fc.nat(1)], { numRuns: draws(400) })(
   'an execution with forged messages reads back unchanged from its notation',
   (execution, first) => {
     expect(parsed(formatNumbered(execution, first), first)).toEqual(execution);

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution, parseExecution } from '../../../src/model/notation/notation.js';
 import { anExecution, anyModel } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { inOrder } from '../../lower-bound/chain/format/reading.js';
 import { x } from '../../notation.js';
 
 const executions = anyModel.chain(anExecution);
 
-law([executions], { numRuns: 500 })(
+law([executions], { numRuns: draws(500) })(
   'what is printed reads back as the same execution',
   (execution) => {
     expect(x(formatExecution(execution))).toEqual(inOrder(execution));

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { hasSameMessages, isSame } from '../../../src/model/notation/same-execution.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 
@@ -34,7 +34,7 @@ const faultyIn = ({ crashes }: Execution) =>
     .sort()
     .join();
 
-law([fc.constantFrom(...PATTERNS)])(
+law([fc.constantFrom(...PATTERNS)], { numRuns: draws(100) })(
   'executions are the same if the same processes are faulty and the same messages are lost',
   (one) => {
     const [lost, faulty] = [lostIn(one), faultyIn(one)];

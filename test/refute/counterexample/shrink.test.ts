@@ -9,7 +9,7 @@ import { ownValue } from '../../../src/refute/bundled/incorrect/own-value.js';
 import { shrink } from '../../../src/refute/counterexample/shrink.js';
 import { refute } from '../../../src/refute/refute.js';
 import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
-import { law, slowTest } from '../../law.js';
+import { draws, law, slowTest } from '../../law.js';
 import { x } from '../../notation.js';
 import { floodSet } from '../../oracle/algorithms.js';
 import { simulate } from '../../oracle/simulator.js';
@@ -62,7 +62,7 @@ test('a shrunk counterexample needs each of its crashes, rounds and lost message
   expect(simpler.filter((it) => disagree(it, 4))).toEqual([]);
 });
 
-law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 100 })(
+law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: draws(100) })(
   'shrinking never adds crashes or moves them later',
   ({ draw, model }) => {
     const refutation = refute(asModule(drawn(draw), model.rounds), byProof(model.n, model.f));

@@ -7,7 +7,7 @@ import { mixturesOf, randomMixture } from '../../../src/refute/messages/mixtures
 import { PLAIN_DATA } from '../../../src/refute/messages/structure.js';
 import { MessageTerm } from '../../../src/refute/messages/term.js';
 import { formsText, signedText } from '../../../src/refute/messages/texts.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { naiveMixtures } from '../adversary/byzantine/forgery-oracle.js';
 
 const termOf = (message: unknown) => MessageTerm.of(PLAIN_DATA, message);
@@ -24,7 +24,9 @@ const around = (part: fc.Arbitrary<unknown>) =>
 const aMessage = around(around(aLeaf));
 const textsOf = (all: readonly unknown[]) => all.map((it) => JSON.stringify(it)).sort();
 
-law([fc.array(aMessage, { minLength: 1, maxLength: 5 }), aMessage, fc.nat()], { numRuns: 400 })(
+law([fc.array(aMessage, { minLength: 1, maxLength: 5 }), aMessage, fc.nat()], {
+  numRuns: draws(400),
+})(
   'forgeries that combine parts of real messages are listed, counted, ' +
     'recognised and sampled correctly',
   (messages, other, seed) => {

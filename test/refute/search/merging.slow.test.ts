@@ -11,7 +11,7 @@ import {
   VALIDITIES,
 } from '../../../src/refute/algorithm/property.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
-import { law, tried } from '../../law.js';
+import { draws, law, tried } from '../../law.js';
 import { everyFailing, toldTo } from '../../oracle/failures.js';
 import { faultsOf } from '../../oracle/faults.js';
 import { type Decisions, isBroken, run } from '../../oracle/run.js';
@@ -109,7 +109,7 @@ law(
     }),
     aProblem,
   ],
-  { numRuns: 60 },
+  { numRuns: draws(60) },
 )('symmetry reduction changes no result for 4 or 5 processes', (draw, size, problem) => {
   const model = size.failures.endsWith('omission') ? { ...size, n: 4, rounds: 1 } : size;
   const algorithm = inStyle(draw, model.rounds);

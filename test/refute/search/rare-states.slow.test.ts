@@ -6,7 +6,7 @@ import type { Algorithm, Received } from '../../../src/refute/algorithm/algorith
 import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
 import { refute } from '../../../src/refute/refute.js';
 import { Opaque } from '../../../src/refute/search/values/kind.js';
-import { IS_THOROUGH, law, tried } from '../../law.js';
+import { draws, IS_THOROUGH, law, tried } from '../../law.js';
 import { isBroken, run } from '../../oracle/run.js';
 import { exhaustive } from '../request.js';
 import { exhaust, searchBy } from './by-tables.js';
@@ -272,7 +272,7 @@ law(
       seen: fc.integer({ min: 1, max: 3 }),
     }),
   ],
-  { numRuns: IS_THOROUGH ? 1000 : 200 },
+  { numRuns: draws(IS_THOROUGH ? 1000 : 200) },
 )(
   'an algorithm that misbehaves in a rare state gets the same verdict as in a naive enumeration',
   (name, when) => {
@@ -312,7 +312,7 @@ law(
     ),
     fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 5 }),
   ],
-  { numRuns: 12 },
+  { numRuns: draws(12) },
 )(
   'the merged search finds a bug that occurs in about 100 of 4,553,632 executions',
   (name, order) => {

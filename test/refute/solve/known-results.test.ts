@@ -15,7 +15,7 @@ import {
 } from '../../../src/refute/solve/known-results.js';
 import { DEFAULT_SEARCH_LIMIT, searchShortest } from '../../../src/refute/solve/search.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
-import { law, slowTest } from '../../law.js';
+import { draws, law, slowTest } from '../../law.js';
 
 const FAILURES = [
   ...['crash', 'one-per-round', 'clean-crash', 'message-loss'],
@@ -41,7 +41,7 @@ const models = (maxN: number, maxRounds: number) =>
 
 const isNew = (model: Model) => !textbookModelFor(model) && knownChain(model) !== undefined;
 
-law([models(6, 5).filter(isNew)], { numRuns: 200 })(
+law([models(6, 5).filter(isNew)], { numRuns: draws(200) })(
   'the kernel accepts each chain for uniform agreement, and any execution can be sought in it',
   (model) => {
     const chain = knownChain(model)!;
@@ -62,15 +62,18 @@ function searched(model: Model): 'chain' | 'table' | undefined {
   }
 }
 
-law([models(4, 3)], { numRuns: 400 })('each known result agrees with the search', (model) => {
-  const found = searched(model);
-  fc.pre(found !== undefined);
-  const hasAlgorithm = knownAlgorithms(model).some(({ rounds }) => rounds <= model.rounds);
-  if (knownChain(model)) expect(found).toBe('chain');
-  if (hasAlgorithm) expect(found).toBe('table');
-});
+law([models(4, 3)], { numRuns: draws(400) })(
+  'each known result agrees with the search',
+  (model) => {
+    const found = searched(model);
+    fc.pre(found !== undefined);
+    const hasAlgorithm = knownAlgorithms(model).some(({ rounds }) => rounds <= model.rounds);
+    if (knownChain(model)) expect(found).toBe('chain');
+    if (hasAlgorithm) expect(found).toBe('table');
+  },
+);
 
-law([models(4, 0)], { numRuns: 200 })(
+law([models(4, 0)], { numRuns: draws(200) })(
   'each algorithm is proven wherever its row applies',
   (model) => {
     for (const { name, rounds } of knownAlgorithms(model))

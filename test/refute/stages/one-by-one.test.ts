@@ -12,7 +12,7 @@ import { hastyFloodset } from '../../../src/refute/bundled/incorrect/hasty-flood
 import { refute } from '../../../src/refute/refute.js';
 import { DecisionsByView } from '../../../src/refute/stages/decisions-by-view.js';
 import { anExecution } from '../../arbitraries.js';
-import { largest, law, slowTest } from '../../law.js';
+import { draws, largest, law, premise, slowTest } from '../../law.js';
 import { Names, viewsOf } from '../../oracle/views.js';
 import { aProvableModel } from '../drawn.js';
 import { random } from '../request.js';
@@ -68,7 +68,7 @@ const someExecutions = aProvableModel.chain((model) =>
   }),
 );
 
-law([someExecutions], { numRuns: 300 })(
+law([someExecutions], { numRuns: draws(300) })(
   'DecisionsByView flags exactly the processes that decide differently on the same view',
   ({ model, executions, odd }) => {
     const [ledger, names] = [new DecisionsByView(model), new Names()];
@@ -87,7 +87,7 @@ law([someExecutions], { numRuns: 300 })(
       );
       const fault = ledger.record({ execution, decisions });
       expect(fault !== undefined).toBe(isOdd);
-      if (isOdd) return;
+      if (premise(isOdd)) return;
       for (const [p, view] of views.entries())
         if (view !== undefined) seen.set(view, decisions[p]!.value);
     }

@@ -8,7 +8,7 @@ import { CONSENSUS, type Counterexample } from '../../../src/refute/algorithm/pr
 import { floodset } from '../../../src/refute/bundled/crash/floodset.js';
 import type { Refutation, Refuted } from '../../../src/refute/plan/refutation.js';
 import { refute } from '../../../src/refute/refute.js';
-import { law } from '../../law.js';
+import { draws, law, premise } from '../../law.js';
 import { simulate } from '../../oracle/simulator.js';
 import { aDraw, aProvableModel, asModule, type Drawn, drawn } from '../drawn.js';
 import { byProof } from '../request.js';
@@ -40,7 +40,7 @@ function naively(
   }
 }
 
-law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 300 })(
+law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: draws(300) })(
   'every deterministic algorithm that takes at most min(f, n−2) rounds is refuted, and ' +
     'an independent simulator confirms the counterexample',
   ({ draw, model }) => {
@@ -54,7 +54,7 @@ law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 300 })(
   },
 );
 
-law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 100 })(
+law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: draws(100) })(
   'binary search along the chain ends at a link across which some correct process ' +
     'keeps its view and decision',
   ({ draw, model }) => {
@@ -64,6 +64,7 @@ law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 100 })(
       refute(asModule(drawn(draw), model.rounds), byProof(model.n, model.f)),
     );
     expect(runs).toBeLessThanOrEqual(Math.ceil(Math.log2(Number(links))) + 2);
+    premise(found.method === 'proof' && found.tipping !== undefined);
     if (found.method !== 'proof' || found.tipping === undefined) return;
     const { index, before, after, witness } = found.tipping;
     expect(found.tipping.links).toBe(links);

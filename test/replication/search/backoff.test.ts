@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BACK_OFFS, contest } from '../../../src/replication/search/backoff.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { CLUSTER } from '../setup.js';
 
 const HORIZON = 50;
@@ -19,7 +19,7 @@ describe('leaders that pre-empt each other', () => {
     },
   );
 
-  law([fc.constantFrom(...BACK_OFFS), fc.nat()])(
+  law([fc.constantFrom(...BACK_OFFS), fc.nat()], { numRuns: draws(100) })(
     'need at least two phases to decide, and behave the same for the same seed',
     (backOff, seed) => {
       const options = { cluster: CLUSTER, backOff, seed, horizon: HORIZON };

@@ -9,12 +9,12 @@ import {
 } from '../../../src/replication/search/schedule.js';
 import { formatTrace, traceOf } from '../../../src/replication/trace/trace-of.js';
 import { runToEnd } from '../../../src/work.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { anyCluster, CLUSTER } from '../setup.js';
 import { outcome } from '../trace/log.js';
 
 describe('a random schedule', () => {
-  law([anyCluster, fc.integer()], { numRuns: 200 })(
+  law([anyCluster, fc.integer()], { numRuns: draws(200) })(
     'violates no safety rule under any faults, and its log is accepted by the log checker',
     async (cluster, seed) => {
       const { violation, run, events } = randomSchedule({ ...EVERY_FAULT, cluster, seed });

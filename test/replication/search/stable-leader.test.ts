@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Instance } from '../../../src/replication/protocol/instance.js';
 import { onCycle, stableLeader } from '../../../src/replication/search/stable-leader.js';
 import { runToEnd } from '../../../src/work.js';
-import { largest, law } from '../../law.js';
+import { largest, law, premise } from '../../law.js';
 
 const CLUSTER = { servers: 3, leaders: 2, slots: 1, fill: 'no-op', broken: undefined } as const;
 const INSTANCE: Instance = { cluster: CLUSTER, ballots: 2, crashes: 0, commands: 1 };
@@ -58,6 +58,7 @@ describe('a cycle in the state graph', () => {
         reached({ arrows, inside }, node).has(node) ? [node] : [],
       );
       expect(found !== undefined).toBe(cyclic.length > 0);
+      premise(found !== undefined);
       if (found === undefined) return;
       const isBehind = cyclic.some(
         (node) => node === found || reached({ arrows, inside }, node).has(found),

@@ -5,7 +5,7 @@ import { atSlot, type Server } from '../../../src/replication/protocol/server.js
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
 import { outcomesOf } from '../../../src/replication/story/outcomes.js';
 import { playStory } from '../../../src/replication/story/play-story.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { CLUSTER } from '../setup.js';
 
 const OWN: Command = { client: 'z', request: 1, operation: { kind: 'get', key: 'z' } };
@@ -34,7 +34,7 @@ function chosenBy(servers: readonly Server[], leader: number, quorum: readonly n
 }
 
 law([fc.nat(1e6), fc.integer({ min: 1, max: 5 }), fc.integer({ min: 5, max: 60 })], {
-  numRuns: 150,
+  numRuns: draws(150),
 })(
   'a value is listed as possible for a slot exactly if some next leader would choose it',
   (seed, count, steps) => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { formatValue } from '../../../src/replication/protocol/command.js';
 import type { Server } from '../../../src/replication/protocol/server.js';
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
-import { largest, law, tried } from '../../law.js';
+import { draws, largest, law, tried } from '../../law.js';
 import { type AcceptorState, type Corner, keyOf, reachable } from '../../oracle/paxos-votes.js';
 import { readFields } from '../setup.js';
 
@@ -32,7 +32,7 @@ law(
     fc.integer({ min: 1, max: 5 }),
     fc.integer({ min: 1, max: 90 }),
   ],
-  { numRuns: 150 },
+  { numRuns: draws(150) },
 )(
   'any state that a simulation reaches is accepted as a Paxos script’s initial state',
   async (seed, servers, steps) => {

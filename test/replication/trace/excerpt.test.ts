@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { verifyTrace } from '../../../src/replication/trace/check.js';
 import type { RaftEvent, TraceHeader } from '../../../src/replication/trace/event.js';
 import { sameview } from '../../cli/sameview.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { ndjson } from './log.js';
 import * as cluster from './raft/cluster.js';
 
@@ -39,7 +39,7 @@ const aPart = fc.noBias(fc.tuple(fc.nat(199), fc.nat(), fc.nat())).map(([seed, s
   return { header, events: run.slice(from, from + 1 + (size % (run.length - from))) };
 });
 
-law([aPart], { numRuns: 2000 })(
+law([aPart], { numRuns: draws(2000) })(
   'no part of a healthy log is rejected',
   async ({ header, events }) => {
     expect(await check(events, header)).toMatchObject({ kind: 'accepted' });
@@ -59,7 +59,7 @@ const PLANTS: Readonly<Record<string, (it: RaftEvent) => object | false>> = {
 };
 
 for (const [kind, plant] of Object.entries(PLANTS))
-  law([aPart, fc.nat(), fc.nat()], { numRuns: 400 })(
+  law([aPart, fc.nat(), fc.nat()], { numRuns: draws(400) })(
     `a planted ${kind} is found in every part that has its events`,
     async ({ header, events }, which, distance) => {
       const usable = events.flatMap((it, i) => (plant(it) ? i : []));

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TraceChecker } from '../../../src/replication/trace/paxos/checker.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { chosenValues } from '../../oracle/replication-trace.js';
 import { BUGS, runInstances } from './instances.js';
 import { firstFault, outcome, paxos } from './log.js';
@@ -12,11 +12,14 @@ const choosesTwo = (run: Recorded): boolean =>
   [1, 2, 3].some((slot) => chosenValues(run, slot).length > 1);
 const seed = fc.noBias(fc.nat());
 
-law([seed], { numRuns: 1000 })('a correct run of per-slot Paxos instances is accepted', (seed) => {
-  expect(faultIn(runInstances(seed))).toBeUndefined();
-});
+law([seed], { numRuns: draws(1000) })(
+  'a correct run of per-slot Paxos instances is accepted',
+  (seed) => {
+    expect(faultIn(runInstances(seed))).toBeUndefined();
+  },
+);
 
-law([seed, fc.constantFrom(...BUGS)], { numRuns: 1000 })(
+law([seed, fc.constantFrom(...BUGS)], { numRuns: draws(1000) })(
   'a planted bug is caught no later than at the vote that chooses a second value',
   (seed, bug) => {
     const run = runInstances(seed, bug);

@@ -5,7 +5,7 @@ import type { TraceHeader } from '../../../src/replication/trace/event.js';
 import { withExactIntegers } from '../../../src/replication/trace/large-integers.js';
 import { TraceChecker } from '../../../src/replication/trace/paxos/checker.js';
 import { traceSlots } from '../../../src/report/replication/trace-slots.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { ndjson, outcome, paxos, recording } from './log.js';
 import { mutated } from './mutated.js';
 
@@ -18,7 +18,7 @@ const large = fc
   .chain((it) => fc.constantFrom(it, -it));
 const fraction = fc.double({ min: -1e15, max: 1e15, noNaN: true });
 
-law([digitsInText, large, fraction, fc.maxSafeInteger()])(
+law([digitsInText, large, fraction, fc.maxSafeInteger()], { numRuns: draws(100) })(
   'parsing JSON keeps large integers exact as strings, and leaves other values unchanged',
   (text, integer, ...numbers) => {
     const [key, others] = [JSON.stringify(text), JSON.stringify([...numbers, 1.2345678912345e300])];
@@ -35,7 +35,7 @@ law(
     fc.constantFrom<Partial<TraceHeader>>({}, { order: 'servers' }, { order: 'received' }),
     fc.boolean(),
   ],
-  { numRuns: 300 },
+  { numRuns: draws(300) },
 )(
   'adding a large number to every ballot changes no verdict',
   async (trace, shift, more, isMapped) => {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../src/replication/trace/event.js';
 import { TraceChecker } from '../../../src/replication/trace/paxos/checker.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { brokenBy, chosenValues, firstBroken } from '../../oracle/replication-trace.js';
 import { eventOf, growth, SERVERS } from './grown.js';
 import { firstFault, paxos } from './log.js';
@@ -11,14 +11,14 @@ import { type Recorded, recorded } from './recorded.js';
 
 const faultIn = ({ header, events }: Recorded) => firstFault(new TraceChecker(header), events);
 
-law([recorded], { numRuns: 1000 })(
+law([recorded], { numRuns: draws(1000) })(
   'a trace of a correct system with failures breaks no rule',
   (trace) => {
     expect(faultIn(trace)).toBeUndefined();
   },
 );
 
-law([mutated], { numRuns: 2000 })(
+law([mutated], { numRuns: draws(2000) })(
   'the checker rejects the first event that breaks a rule, and names that rule',
   (trace) => {
     const expected = firstBroken(trace);
@@ -28,7 +28,7 @@ law([mutated], { numRuns: 2000 })(
   },
 );
 
-law([growth], { numRuns: 300 })(
+law([growth], { numRuns: draws(300) })(
   'for any next event, the checker rejects it if and only if it breaks a rule',
   ({ header: more, numbered, candidates }) => {
     const header = { servers: SERVERS, ...more(numbered) };
@@ -48,7 +48,7 @@ law([growth], { numRuns: 300 })(
   },
 );
 
-law([mutated], { numRuns: 1000 })(
+law([mutated], { numRuns: draws(1000) })(
   'while no rule is broken, at most one value is chosen in a slot',
   (trace) => {
     const kept = { ...trace, events: trace.events.slice(0, faultIn(trace)?.index) };
@@ -58,7 +58,7 @@ law([mutated], { numRuns: 1000 })(
 );
 
 law([recorded, fc.array(fc.noBias(fc.nat(0xffff)), { maxLength: 300, size: 'max' })], {
-  numRuns: 500,
+  numRuns: draws(500),
 })('any event order with causes before effects is accepted', ({ header, events }, swaps) => {
   const order = [...events];
   for (const swap of swaps) {
@@ -119,7 +119,7 @@ function eventsOf(configurations: readonly (readonly string[])[]): readonly Trac
   });
 }
 
-law([fc.array(voters, { minLength: 1, maxLength: 8 })], { numRuns: 300 })(
+law([fc.array(voters, { minLength: 1, maxLength: 8 })], { numRuns: draws(300) })(
   'after a reconfiguration, a new server’s votes count from the slot at which it joins',
   (configurations) => {
     const header = { servers: FIVE, roles: { acceptors: configurations[0]! } };

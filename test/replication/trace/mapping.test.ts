@@ -8,7 +8,7 @@ import { checkTrace, readTraceHeader } from '../../../src/replication/trace/chec
 import type { TraceEvent, TraceHeader } from '../../../src/replication/trace/event.js';
 import { EVENT_FIELDS } from '../../../src/replication/trace/paxos/shapes.js';
 import { ROOT } from '../../folder.js';
-import { law, slowTest } from '../../law.js';
+import { draws, law, slowTest } from '../../law.js';
 import { ndjson, paxos } from './log.js';
 import { type Recorded, recorded } from './recorded.js';
 
@@ -115,7 +115,7 @@ function withData<T extends { readonly value: unknown }>(it: T): object {
 }
 
 law([recorded, fc.shuffledSubarray(WORDS, { minLength: WORDS.length })], {
-  numRuns: 200,
+  numRuns: draws(200),
   endOnFailure: true,
 })(
   'a log with custom event names gets the same verdict as in sameview’s own format',

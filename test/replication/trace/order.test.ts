@@ -4,7 +4,7 @@ import { Random } from '../../../src/random.js';
 import { checkTrace } from '../../../src/replication/trace/check.js';
 import type { TraceEvent } from '../../../src/replication/trace/event.js';
 import { Backlog } from '../../../src/replication/trace/order.js';
-import { law } from '../../law.js';
+import { draws, law, premise } from '../../law.js';
 import { chosenValues } from '../../oracle/replication-trace.js';
 import { merged, ndjson, outcome, paxos } from './log.js';
 import { mutated } from './mutated.js';
@@ -16,7 +16,7 @@ const canMove = (events: readonly TraceEvent[]): boolean =>
   events.length > 0 &&
   events.every(({ event }) => !['truncate', 'reconfigure', 'snapshot'].includes(event));
 
-law([recorded, fc.array(fc.nat(300))], { numRuns: 200 })(
+law([recorded, fc.array(fc.nat(300))], { numRuns: draws(200) })(
   'a correct Multi-Paxos run is accepted when its logs are merged by skewed clocks',
   async ({ header, events }, skews) => {
     fc.pre(canMove(events));
@@ -25,7 +25,7 @@ law([recorded, fc.array(fc.nat(300))], { numRuns: 200 })(
   },
 );
 
-law([recorded, fc.nat()], { numRuns: 200 })(
+law([recorded, fc.nat()], { numRuns: draws(200) })(
   'with "order":"received", a correct run is accepted however its messages are delayed',
   async ({ header, events }, seed) => {
     fc.pre(canMove(events));
@@ -44,9 +44,9 @@ law([recorded, fc.nat()], { numRuns: 200 })(
 law([mutated, fc.constantFrom('servers', 'received')], { numRuns: 200 })(
   'no "order" setting accepts a trace with two chosen values in one slot',
   async (trace, order) => {
-    if ((await outcome(trace.events, { ...trace.header, order })) !== 'accepted') return;
-    for (const slot of new Set(trace.events.flatMap((it) => ('slot' in it ? it.slot : []))))
-      expect(chosenValues(trace, slot).length).toBeLessThan(2);
+    const slots = trace.events.flatMap((it) => ('slot' in it ? it.slot : []));
+    if (premise([...new Set(slots)].some((slot) => chosenValues(trace, slot).length > 1)))
+      expect(await outcome(trace.events, { ...trace.header, order })).not.toBe('accepted');
   },
 );
 

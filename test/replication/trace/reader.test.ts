@@ -6,7 +6,7 @@ import { isEventOf } from '../../../src/replication/trace/fields.js';
 import { EVENT_FIELDS } from '../../../src/replication/trace/paxos/shapes.js';
 import { eventSchema, replicationTraceSchema } from '../../../src/replication/trace/schema.js';
 import { formatTrace } from '../../../src/replication/trace/trace-of.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { FIELDS, mutated } from './mutated.js';
 import { recorded } from './recorded.js';
 
@@ -21,7 +21,7 @@ function cut(bytes: Buffer, lengths: readonly number[]): readonly Buffer[] {
   });
 }
 
-law([mutated, fc.array(fc.integer({ min: 1, max: 300 }))], { numRuns: 200 })(
+law([mutated, fc.array(fc.integer({ min: 1, max: 300 }))], { numRuns: draws(200) })(
   'the verdict does not depend on how the input is split into chunks',
   async (trace, lengths) => {
     const text = formatTrace(trace);
@@ -29,7 +29,7 @@ law([mutated, fc.array(fc.integer({ min: 1, max: 300 }))], { numRuns: 200 })(
   },
 );
 
-law([mutated], { numRuns: 200 })(
+law([mutated], { numRuns: draws(200) })(
   'the verdict does not depend on whitespace, key order or "note" fields',
   async (trace) => {
     const reversed = (line: string): string =>
@@ -79,7 +79,7 @@ const junk = fc.oneof(
 );
 
 law([recorded, fc.array(fc.tuple(junk, fc.nat(), fc.nat(4)), { minLength: 1, maxLength: 5 })], {
-  numRuns: 400,
+  numRuns: draws(400),
 })(
   'any bytes get a verdict, and a diagnostic points to a position inside the input',
   async (trace, changes) => {
@@ -121,7 +121,7 @@ const someFields = fc.dictionary(
 const isValid = new Ajv2020({ strict: true }).compile(eventSchema(EVENT_FIELDS));
 
 law([mutated, fc.nat(), someFields, fc.constantFrom('merged', 'alone', 'less')], {
-  numRuns: 800,
+  numRuns: draws(800),
 })('the fast event check accepts exactly what the schema does', ({ events }, at, fields, how) => {
   const event = events[at % Math.max(1, events.length)] ?? { event: 'crash' };
   const [key = ''] = Object.keys(fields);
@@ -137,7 +137,7 @@ law([mutated, fc.nat(), someFields, fc.constantFrom('merged', 'alone', 'less')],
 
 const takes = new Ajv2020({ strict: true }).compile(replicationTraceSchema);
 
-law([recorded], { numRuns: 100 })(
+law([recorded], { numRuns: draws(100) })(
   'the published JSON schema accepts every line of a trace',
   (trace) => {
     const lines = formatTrace(trace).trimEnd().split('\n');

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkTrace } from '../../../src/replication/trace/check.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { ndjson, outcome } from './log.js';
 
 const HEADER = {
@@ -108,7 +108,7 @@ law(
     fc.constantFrom(...Object.values(LAYOUTS)),
     fc.array(fc.tuple(junk, fc.noBias(fc.nat()), fc.nat(3)), { maxLength: 3 }),
   ],
-  { numRuns: 1000 },
+  { numRuns: draws(1000) },
 )('corrupting a log never drops an event silently', async (write, changes) => {
   const text = changes.reduce(
     (all, [what, at, over]) =>

@@ -4,14 +4,14 @@ import { runFault } from '../../../src/events/fault.js';
 import { traceSubject } from '../../../src/explorer/subject/trace.js';
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
 import { traceOf } from '../../../src/replication/trace/trace-of.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { CLUSTER } from '../setup.js';
 import { paxos, recording } from './log.js';
 
 const cluster = { ...CLUSTER, servers: 4, slots: 4 };
 const HEADER = { servers: ['a', 'b', 'c'] };
 
-law([fc.nat()], { numRuns: 100 })(
+law([fc.nat()], { numRuns: draws(100) })(
   'a log converts to a valid execution whose playback only moves forward and shows every event',
   async (seed) => {
     const { events } = randomSchedule({ ...EVERY_FAULT, cluster, seed });

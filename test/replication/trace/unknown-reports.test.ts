@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { checkTrace } from '../../../src/replication/trace/check.js';
 import type { TraceEvent, TraceHeader } from '../../../src/replication/trace/event.js';
 import { traceAnswer } from '../../../src/report/replication/trace-answer.js';
-import { law } from '../../law.js';
+import { draws, law, premise } from '../../law.js';
 import { chosenValues } from '../../oracle/replication-trace.js';
 import { BUGS, runInstances } from './instances.js';
 import { ndjson, outcome, paxos, recording } from './log.js';
@@ -57,7 +57,7 @@ test('no rule is skipped if a promise has an "accepted" field, even an empty one
   expect(await check(`c promise 1 accepted=[]; ${CHANGE}`)).toMatchObject({ kind: 'rejected' });
 });
 
-law([recorded, order], { numRuns: 200 })(
+law([recorded, order], { numRuns: draws(200) })(
   'a correct run is accepted when its promises have no "accepted" fields',
   async ({ header, events }, more) => {
     fc.pre(events.length > 0);
@@ -70,10 +70,10 @@ const buggy = fc
   .tuple(fc.noBias(fc.nat()), fc.constantFrom(...BUGS))
   .map(([seed, bug]) => runInstances(seed, bug));
 
-law([fc.oneof(buggy, mutated), order], { numRuns: 400 })(
+law([fc.oneof(buggy, mutated), order], { numRuns: draws(400) })(
   'a run that chooses two values is not accepted even without "accepted" fields',
   async (trace, more) => {
-    if (![1, 2, 3, 4, 5].some((slot) => chosenValues(trace, slot).length > 1)) return;
+    if (!premise([1, 2, 3, 4, 5].some((slot) => chosenValues(trace, slot).length > 1))) return;
     const mapped = { ...trace.header, ...more, mapping: {} };
     expect(await outcome(withoutReports(trace.events), mapped)).not.toBe('accepted');
   },

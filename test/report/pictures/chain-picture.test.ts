@@ -16,7 +16,7 @@ import {
 import { runToEnd } from '../../../src/work.js';
 import { sameview } from '../../cli/sameview.js';
 import { stretch } from '../../draw/examples.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import type { Step } from '../../oracle/judge.js';
 
 const whole = (n: number, options?: ChainPictureOptions) => {
@@ -75,7 +75,7 @@ describe('the decisions that a chain’s diagram shows as forced', () => {
     return { value, reason, required: here === value ? undefined : here };
   }
 
-  law([walks, fc.nat()], { numRuns: 200 })(
+  law([walks, fc.nat()], { numRuns: draws(200) })(
     'in any part of a file are exactly those that validity and accepted links imply',
     async ({ model, walk }, skipped) => {
       const lines = walk.map(({ execution, witness }, i) => {
@@ -140,7 +140,7 @@ describe('the rows of a chain’s diagram', () => {
   );
 
   const pictures = [whole(3), whole(4, { names: { values: ['abort', 'commit'] } })];
-  law([fc.constantFrom(...pictures), fc.integer({ min: 260, max: 1000 })], { numRuns: 30 })(
+  law([fc.constantFrom(...pictures), fc.integer({ min: 260, max: 1000 })], { numRuns: draws(30) })(
     'fit any width',
     (picture, width) => layOutPicture(picture, { width }).width <= width,
   );

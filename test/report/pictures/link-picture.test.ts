@@ -8,7 +8,7 @@ import { at, type Chain, stepsFrom } from '../../../src/lower-bound/chain/chain.
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { STRATEGIES } from '../../../src/lower-bound/chain/generators/strategy.js';
 import { linkPicture } from '../../../src/report/pictures/chain-picture.js';
-import { IN_CI, law, tried } from '../../law.js';
+import { draws, IN_CI, law, tried } from '../../law.js';
 
 /** What a picture marks, such as `input p0`, `message p0→p3@2`, `fault p1`. */
 function marked(diagram: Diagram): readonly string[] {
@@ -151,7 +151,7 @@ describe('a link’s diagram highlights exactly what its description mentions', 
     strategy: fc.constantFrom('textbook', 'short'),
     place: fc.maxSafeNat(),
   });
-  law([larger], { numRuns: IN_CI ? 1000 : 200 })(
+  law([larger], { numRuns: draws(IN_CI ? 1000 : 200) })(
     'for random links of longer chains',
     ({ n, f, strategy, place }) => {
       const model = { n, f: Math.min(f, n - 2), rounds: Math.min(f, n - 2) };

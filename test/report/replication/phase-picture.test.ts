@@ -14,7 +14,7 @@ import { adoptionsIn } from '../../../src/report/replication/phases/adoptions.js
 import { mergePhases } from '../../../src/report/replication/phases/merge-phases.js';
 import { phasePicture } from '../../../src/report/replication/phases/phase-picture.js';
 import { storyAccount } from '../../../src/report/replication/story-account.js';
-import { law } from '../../law.js';
+import { draws, law, premise } from '../../law.js';
 import { played, SLIDES } from '../../replication/setup.js';
 import { anyStory, TAKEOVER } from './stories.js';
 
@@ -155,19 +155,20 @@ test('two steps that choose different values for a slot are marked as unsafe', a
   ]);
 });
 
-law([anyStory])(
+law([anyStory], { numRuns: draws(100) })(
   'a proposal is highlighted exactly if its value was adopted from a phase-1 reply',
   (story) => {
     const merged = mergePhases(recordStory(story, playStory(story)).recording());
     const expected = eventsOf(story).flatMap((it) =>
       it.kind === 'propose' && it.why.kind === 'reported' ? `${it.ballot} ${it.slot}` : [],
     );
+    premise(expected.length > 0);
     const found = adoptionsIn(merged).map(({ to, slot }) => `${to.ballot} ${slot}`);
     expect(found.toSorted()).toEqual(expected.toSorted());
   },
 );
 
-law([anyStory, fc.boolean()])(
+law([anyStory, fc.boolean()], { numRuns: draws(100) })(
   'every message in a phase diagram runs left to right, from its sender to its receiver',
   async (story, isLogged) => {
     const trace =
@@ -191,29 +192,37 @@ law([anyStory, fc.boolean()])(
   },
 );
 
-law([anyStory])("a server's promises and votes never go back to a lower ballot", (story) => {
-  const { steps } = mergePhases(recordStory(story, playStory(story)).recording());
-  for (const { id } of story.start) {
-    const own = steps.filter((it) => it.server === id && /^(prepare|promise|accept)/.test(it.kind));
-    const ballots = own.toSorted((a, b) => a.column - b.column).map((it) => Number(it.ballot));
-    expect(ballots).toEqual(ballots.toSorted((a, b) => a - b));
-  }
-});
+law([anyStory], { numRuns: draws(100) })(
+  "a server's promises and votes never go back to a lower ballot",
+  (story) => {
+    const { steps } = mergePhases(recordStory(story, playStory(story)).recording());
+    for (const { id } of story.start) {
+      const own = steps.filter(
+        (it) => it.server === id && /^(prepare|promise|accept)/.test(it.kind),
+      );
+      const ballots = own.toSorted((a, b) => a.column - b.column).map((it) => Number(it.ballot));
+      expect(ballots).toEqual(ballots.toSorted((a, b) => a - b));
+    }
+  },
+);
 
-law([anyStory])('no arrow of a phase diagram passes through a box', (story) => {
-  const grid = new PhaseGrid(pictureOf(story));
-  const shares = Array.from({ length: 49 }, (_, i) => (i + 1) / 50);
-  const points = grid.paths.flatMap((path) =>
-    path.slice(1).flatMap((end, i) => shares.map((part) => along(path[i]!, end, part))),
-  );
-  const boxes = grid.diagram.steps.filter(hasBox).map((it) => grid.box(it));
-  const crossed = boxes.filter(({ at, width, height }) =>
-    points.some(({ x, y }) => Math.abs(x - at.x) < width / 2 && Math.abs(y - at.y) < height / 2),
-  );
-  expect(crossed).toEqual([]);
-});
+law([anyStory], { numRuns: draws(100) })(
+  'no arrow of a phase diagram passes through a box',
+  (story) => {
+    const grid = new PhaseGrid(pictureOf(story));
+    const shares = Array.from({ length: 49 }, (_, i) => (i + 1) / 50);
+    const points = grid.paths.flatMap((path) =>
+      path.slice(1).flatMap((end, i) => shares.map((part) => along(path[i]!, end, part))),
+    );
+    const boxes = grid.diagram.steps.filter(hasBox).map((it) => grid.box(it));
+    const crossed = boxes.filter(({ at, width, height }) =>
+      points.some(({ x, y }) => Math.abs(x - at.x) < width / 2 && Math.abs(y - at.y) < height / 2),
+    );
+    expect(crossed).toEqual([]);
+  },
+);
 
-law([anyStory, fc.integer({ min: 200, max: 1500 })], { numRuns: 40 })(
+law([anyStory, fc.integer({ min: 200, max: 1500 })], { numRuns: draws(40) })(
   'every box is drawn once at any width',
   (story, value) => {
     const picture = pictureOf(story);

@@ -24,14 +24,14 @@ import {
   statusText,
 } from '../../../src/report/replication/story-slots.js';
 import { traceSlots } from '../../../src/report/replication/trace-slots.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { played, SLIDES } from '../../replication/setup.js';
 import { recording } from '../../replication/trace/log.js';
 
 const cluster = { servers: 3, leaders: 2, slots: 4, fill: 'no-op', broken: undefined } as const;
 
 describe('the slot tables', () => {
-  law([fc.nat()], { numRuns: 40 })('match the servers’ slots at every step', (seed) => {
+  law([fc.nat()], { numRuns: draws(40) })('match the servers’ slots at every step', (seed) => {
     const story = randomStory(seed);
     const found = playStory(story);
     const [events, stages] = [slotsByEvent(story, found), slotsByStage(story, found)];
@@ -41,7 +41,7 @@ describe('the slot tables', () => {
     expect(stages.steps.at(-1)!.standings).toEqual(found.servers.map(statusText));
   });
 
-  law([fc.nat()], { numRuns: 60 })('can also be built from a trace', async (seed) => {
+  law([fc.nat()], { numRuns: draws(60) })('can also be built from a trace', async (seed) => {
     const { events, servers } = randomSchedule({ ...EVERY_FAULT, cluster, seed });
     expectSlots(await logged(traceOf(cluster, events)), events.length, servers);
   });

@@ -15,7 +15,7 @@ import { runOf } from '../../../src/replication/story/run-of.js';
 import type { StoryEvent } from '../../../src/replication/story/story.js';
 import { runPicture } from '../../../src/report/replication/picture.js';
 import { storyAccount } from '../../../src/report/replication/story-account.js';
-import { law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { played } from '../../replication/setup.js';
 import { anyStory, TAKEOVER } from './stories.js';
 
@@ -51,7 +51,7 @@ function read(whole: Diagram, part: Diagram, xOf: (it: Shown) => number): readon
   return all.map(({ words }) => words);
 }
 
-law([anyStory, fc.constantFrom(400, 900, 100_000)], { numRuns: 400 })(
+law([anyStory, fc.constantFrom(400, 900, 100_000)], { numRuns: draws(400) })(
   'figures and text diagrams show the events from left to right in the order of the narrative',
   (story, width) => {
     const found = playStory(story);
@@ -71,7 +71,7 @@ law([anyStory, fc.constantFrom(400, 900, 100_000)], { numRuns: 400 })(
   },
 );
 
-law([anyStory, fc.constantFrom(600, 900, 100_000)], { numRuns: 200 })(
+law([anyStory, fc.constantFrom(600, 900, 100_000)], { numRuns: draws(200) })(
   'no message is covered by a box',
   (story, width) => {
     const found = playStory(story);

@@ -5,7 +5,7 @@ import type { NamedRun } from '../../../../src/events/named-run.js';
 import type { Run } from '../../../../src/events/run.js';
 import { withCrashes } from '../../../../src/rollback-recovery/pattern.js';
 import { recover } from '../../../../src/rollback-recovery/recovery.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { aCase } from '../../../rollback-recovery/runs.js';
 import { readIn } from '../run-in.js';
 
@@ -54,7 +54,7 @@ function thinned(log: readonly LoggedEvent[], keeps: readonly boolean[]): readon
 const written = (log: readonly LoggedEvent[]): string =>
   log.map(({ host, text, clock }) => `${host} ${JSON.stringify(clock)}\n${text}\n`).join('');
 
-law([aCase, fc.array(fc.boolean(), { minLength: 22, maxLength: 22 })], { numRuns: 500 })(
+law([aCase, fc.array(fc.boolean(), { minLength: 22, maxLength: 22 })], { numRuns: draws(500) })(
   'the log of a run gives the same recovery line as the run, even if the log is incomplete',
   async ({ run, crashed }, keeps) => {
     const log = logOf(run);

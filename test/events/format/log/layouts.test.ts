@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { LAYOUTS } from '../../../../src/events/format/log/known-layouts.js';
 import { readRun } from '../../../../src/events/format/read.js';
 import { formatRun } from '../../../../src/events/format/write.js';
-import { IN_CI, law } from '../../../law.js';
+import { draws, IN_CI, law } from '../../../law.js';
 import { readIn, told } from '../run-in.js';
 import { HOST_FIRST, SAMPLES, TEXT_FIRST } from './samples.js';
 
@@ -113,7 +113,7 @@ const PREFIXES = ['', 'H-1  | ', '\u001b[36mH_1 |\u001b[0m 2024-03-28T10:00:00.1
 
 const any = (texts: readonly string[]) => fc.constantFrom(...texts);
 
-law([any(CLOCKS), any(TIMES), any(ORDERS), any(PREFIXES)], { numRuns: IN_CI ? 400 : 160 })(
+law([any(CLOCKS), any(TIMES), any(ORDERS), any(PREFIXES)], { numRuns: draws(IN_CI ? 400 : 160) })(
   'a log parses to the same run however its clocks and lines are formatted',
   async (clock, time, layout, prefix) => {
     const lines = EVENTS.map(([H, a, b, E]) => {
@@ -147,13 +147,12 @@ test('text before a "|" is not stripped as a prefix if the log parses with it', 
 
 const SPACES = [...'\u00a0\u1680\u2000\u2003\u2006\u200a\u202f\u205f\u3000', ' \u200b', '\u2060 '];
 
-law([fc.constantFrom(...SAMPLES), fc.infiniteStream(any([' ', ...SPACES]))])(
-  'a log parses to the same run with any kind of Unicode space',
-  async ({ log }, spaces) => {
-    const pasted = log.replaceAll(' ', () => spaces.next().value);
-    expect(await told(pasted, {})).toBe(await told(log, {}));
-  },
-);
+law([fc.constantFrom(...SAMPLES), fc.infiniteStream(any([' ', ...SPACES]))], {
+  numRuns: draws(100),
+})('a log parses to the same run with any kind of Unicode space', async ({ log }, spaces) => {
+  const pasted = log.replaceAll(' ', () => spaces.next().value);
+  expect(await told(pasted, {})).toBe(await told(log, {}));
+});
 
 test.each([
   ['a\u00a0{"a":1} sent\nb {"a":1,"b":1} got it', 'log.unknown-event', 'a non-breaking space'],

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readRun } from '../../../../src/events/format/read.js';
 import { formatRun } from '../../../../src/events/format/write.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 
 const TRACE = '1234567812345678000000ffeeddccbb';
 
@@ -77,11 +77,14 @@ describe('a trace id truncated to 64 bits', () => {
 describe("Java's logging-otlp output", () => {
   const prefixes = ['', 'INFO: ', '[otel.javaagent 10:00:00:567] [worker-1] INFO {é} Exporter - '];
 
-  law([
-    fc.constantFrom(...prefixes),
-    fc.constantFrom('', ' ', '\n', '\r\n', '\nStarted in 2 s\n'),
-    fc.constantFrom(0, 2),
-  ])('is read with any prefix, separator and indentation', async (prefix, separator, indent) => {
+  law(
+    [
+      fc.constantFrom(...prefixes),
+      fc.constantFrom('', ' ', '\n', '\r\n', '\nStarted in 2 s\n'),
+      fc.constantFrom(0, 2),
+    ],
+    { numRuns: draws(100) },
+  )('is read with any prefix, separator and indentation', async (prefix, separator, indent) => {
     const [first, second] = [client(), server()].map((it) =>
       JSON.stringify(it, null, prefix ? 0 : indent),
     );

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { printedAsJson } from '../../../../src/events/format/spans/console.js';
 import { EXPORTERS } from '../../../../src/events/format/spans/exporters.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { told } from '../run-in.js';
 
 /** web calls shop, which saves a checkpoint a microsecond before it calls bank. */
@@ -139,11 +139,14 @@ describe.each(Object.entries(WRITERS))('spans exported by %s', (exporter, write)
     '\n{',
     '"',
   );
-  law([fc.nat(), damage], { numRuns: 120 })('never crash the reader', async (place, piece) => {
-    const tokens = printed.join('\n').split(/("[^"]*"|\d+|[{}[\]])/);
-    const answer = await told(tokens.with(place % tokens.length, piece).join(''));
-    expect(answer).toMatch(/^sameview\/run|^\d+:\d+ /);
-  });
+  law([fc.nat(), damage], { numRuns: draws(120) })(
+    'never crash the reader',
+    async (place, piece) => {
+      const tokens = printed.join('\n').split(/("[^"]*"|\d+|[{}[\]])/);
+      const answer = await told(tokens.with(place % tokens.length, piece).join(''));
+      expect(answer).toMatch(/^sameview\/run|^\d+:\d+ /);
+    },
+  );
 });
 
 law([fc.string({ maxLength: 60 }), fc.integer()])('Node’s inspect output is parsed', (text, n) => {

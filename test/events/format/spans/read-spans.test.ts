@@ -6,7 +6,7 @@ import type { LogOptions } from '../../../../src/events/format/log/read-log.js';
 import { readRun } from '../../../../src/events/format/read.js';
 import { SpansReader } from '../../../../src/events/format/spans/read-spans.js';
 import { formatRun } from '../../../../src/events/format/write.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import {
   codesWithoutRow,
   found,
@@ -41,16 +41,15 @@ test.each(['opentelemetry.json', 'collector.jsonl', 'jaeger.json'])(
   },
 );
 
-law([fc.constantFrom('opentelemetry.json', 'collector.jsonl'), fc.integer({ min: 1, max: 5000 })])(
-  'a trace export can be read in chunks of any size',
-  async (file, size) => {
-    const bytes = readFileSync(FILES + file);
-    const pieces = Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) =>
-      bytes.subarray(i * size, (i + 1) * size),
-    );
-    expect(await readRun(pieces)).toMatchObject({ kind: 'run', notes: STORY.notes });
-  },
-);
+law([fc.constantFrom('opentelemetry.json', 'collector.jsonl'), fc.integer({ min: 1, max: 5000 })], {
+  numRuns: draws(100),
+})('a trace export can be read in chunks of any size', async (file, size) => {
+  const bytes = readFileSync(FILES + file);
+  const pieces = Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) =>
+    bytes.subarray(i * size, (i + 1) * size),
+  );
+  expect(await readRun(pieces)).toMatchObject({ kind: 'run', notes: STORY.notes });
+});
 
 interface Fields {
   readonly parent?: string;
@@ -120,7 +119,7 @@ test('a message through a broker has no response, even within one service', asyn
   });
 });
 
-law([fc.array(fc.nat(1e12), { minLength: 3, maxLength: 3 })])(
+law([fc.array(fc.nat(1e12), { minLength: 3, maxLength: 3 })], { numRuns: draws(100) })(
   'the clocks of different services need not agree',
   async (shifts) => {
     const json = JSON.parse(readFileSync(`${FILES}jaeger.json`, 'utf8'));
@@ -139,12 +138,15 @@ const traces = fc.array(
   { minLength: 2, maxLength: 5 },
 );
 
-law([traces])('span ids may be reused in different traces', async (traces) => {
-  const exported = (idOf: (trace: number, id: string) => string) =>
-    trace(...traces.flatMap((ids, t) => callsOf(t, ids, (id) => idOf(t, id))));
-  const reused = await answer(exported((_, id) => id));
-  expect(reused).toEqual(await answer(exported((t, id) => `${t} ${id}`)));
-});
+law([traces], { numRuns: draws(100) })(
+  'span ids may be reused in different traces',
+  async (traces) => {
+    const exported = (idOf: (trace: number, id: string) => string) =>
+      trace(...traces.flatMap((ids, t) => callsOf(t, ids, (id) => idOf(t, id))));
+    const reused = await answer(exported((_, id) => id));
+    expect(reused).toEqual(await answer(exported((t, id) => `${t} ${id}`)));
+  },
+);
 
 /** The spans of a trace: a client and its server in turn. Every third one is a checkpoint. */
 function callsOf(number: number, ids: readonly string[], idOf: (id: string) => string) {
@@ -182,7 +184,7 @@ function isEmpty(field: unknown): boolean {
   return field === '' || (typeof field === 'object' && Object.keys(field ?? {}).length === 0);
 }
 
-law([fc.infiniteStream(fc.boolean())])(
+law([fc.infiniteStream(fc.boolean())], { numRuns: draws(100) })(
   'an export parses to the same run in every encoding that OpenTelemetry allows',
   async (choices) => {
     const json = JSON.parse(readFileSync(`${FILES}opentelemetry.json`, 'utf8'));

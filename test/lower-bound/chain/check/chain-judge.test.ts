@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { judgeChain } from '../../../../src/lower-bound/chain/check/chain-judge.js';
 import { randomWalks, smallModel } from '../../../arbitraries.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { judge, type Step } from '../../../oracle/judge.js';
 import { placeOf } from '../../../refusals.js';
 import { written } from '../format/reading.js';
@@ -16,7 +16,7 @@ function wrongAt(model: Parameters<typeof judge>[0], steps: readonly Step[]): re
   });
 }
 
-law([randomWalks(smallModel)])(
+law([randomWalks(smallModel)], { numRuns: draws(100) })(
   'the errors reported for a chain are exactly those of its links checked one by one',
   async ({ model, steps }) => {
     const judgement = await judgeChain([written('chain', { model, steps })], {}, true);
@@ -28,7 +28,7 @@ law([randomWalks(smallModel)])(
   },
 );
 
-law([randomWalks(smallModel)])(
+law([randomWalks(smallModel)], { numRuns: draws(100) })(
   'the first error is the same whether or not checking continues after errors',
   async ({ model, steps }) => {
     const bytes = written('ndjson', { model, steps });

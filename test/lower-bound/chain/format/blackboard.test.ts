@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { readChain } from '../../../../src/lower-bound/chain/format/read.js';
 import { judgeSketch } from '../../../../src/lower-bound/sketch/judge-sketch.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 
 const MODEL = { n: 4, f: 1, rounds: 1 };
 
@@ -69,7 +69,7 @@ const aLine = fc.record({
   end: fc.constantFrom('\n', '\r\n', ' # 5 % ≈ x\n', ' % a ~ b # c\n', '\n% a line\n'),
 });
 
-law([fc.array(aLine, { minLength: 1, maxLength: 3 })], { numRuns: 4000 })(
+law([fc.array(aLine, { minLength: 1, maxLength: 3 })], { numRuns: draws(4000) })(
   'the forms of names, signs, mathematics, lists and comments combine',
   async (lines) => {
     const expected: string[] = [];
@@ -127,7 +127,7 @@ law(
     fc.array(fc.constantFrom(...WORDS), { maxLength: 7 }),
     fc.boolean(),
   ],
-  { numRuns: 8000 },
+  { numRuns: draws(8000) },
 )(
   'no arrangement of signs throws, or proves the bound without links',
   async (start, words, all) => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JsonReader } from '../../../../src/lower-bound/chain/format/json.js';
-import { law, tried } from '../../../law.js';
+import { draws, law, tried } from '../../../law.js';
 import { CASES } from '../../../rejects/cases.js';
 import { anyCase, chainBytes, damaged, read, readStrictly } from './reading.js';
 
@@ -31,7 +31,7 @@ function* singly(bytes: Buffer): Generator<Buffer> {
 }
 
 law([files, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 6 })], {
-  numRuns: 1000,
+  numRuns: draws(1000),
 })(
   'a file gives the same result and error position however it is split into chunks',
   async (bytes, shares) => {
@@ -41,7 +41,7 @@ law([files, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 6 
   },
 );
 
-law([files], { numRuns: 300 })(
+law([files], { numRuns: draws(300) })(
   'reading a file byte by byte gives the same result as reading it at once',
   async (bytes) => {
     expect(await read(singly(bytes))).toEqual(await read([bytes]));

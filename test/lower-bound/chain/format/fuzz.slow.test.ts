@@ -11,7 +11,7 @@ import {
   headerSchema,
 } from '../../../../src/lower-bound/chain/format/schema.js';
 import { randomWalks, smallModel } from '../../../arbitraries.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import {
   anyCase,
   chainBytes,
@@ -33,7 +33,7 @@ const files = fc.oneof(
   { weight: 4, arbitrary: damaged(anyCase) },
 );
 
-law([files], { numRuns: 4000 })(
+law([files], { numRuns: draws(4000) })(
   'reading arbitrary bytes reports only positions and JSON pointers that exist in the file',
   async (bytes) => {
     for (const result of [(await read([bytes])).result, await readStrictly([bytes])]) {
@@ -66,14 +66,14 @@ function possibleValues(bytes: Buffer, line: number, pointer: string): readonly 
 describe('compared with a non-streaming reference parser', () => {
   const chains = randomWalks(smallModel);
 
-  law([damaged(chains.map((it) => written('json', it)))], { numRuns: 3000 })(
+  law([damaged(chains.map((it) => written('json', it)))], { numRuns: draws(3000) })(
     'a damaged JSON document is accepted if and only if it is still a valid chain document',
     async (bytes) => {
       agree(await read([bytes]), documentIn(bytes));
     },
   );
 
-  law([damaged(chains.map((it) => written('ndjson', it)))], { numRuns: 3000 })(
+  law([damaged(chains.map((it) => written('ndjson', it)))], { numRuns: draws(3000) })(
     'damaged NDJSON is accepted if and only if it is still a header followed by executions',
     async (bytes) => {
       agree(await read([bytes]), linesIn(bytes));

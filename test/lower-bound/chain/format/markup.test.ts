@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { bytesOf } from '../../../../src/input/bytes.js';
 import { judgeChain } from '../../../../src/lower-bound/chain/check/chain-judge.js';
 import { sameview } from '../../../cli/sameview.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { knownSpelling, spelled } from '../../../spellings.js';
 
 const HEADER = 'sameview/chain 1\nn=4 f=2 rounds=1\n\n';
@@ -17,7 +17,9 @@ async function judged(text: string, chunkSize: number): Promise<unknown> {
   return result.kind === 'accepted' ? result : result.faults.map((it) => ({ ...it, at: 0 }));
 }
 
-law([knownSpelling, fc.nat(3), fc.nat(3), fc.integer({ min: 1, max: 400 })], { numRuns: 400 })(
+law([knownSpelling, fc.nat(3), fc.nat(3), fc.integer({ min: 1, max: 400 })], {
+  numRuns: draws(400),
+})(
   'a chain pasted with markup gets the same verdict as in plain notation, for any witness',
   async (spelling, line, witness, chunkSize) => {
     const links = LINKS.with(line, LINKS[line]!.replace(/~p\d/, `~p${witness}`));
@@ -27,11 +29,14 @@ law([knownSpelling, fc.nat(3), fc.nat(3), fc.integer({ min: 1, max: 400 })], { n
   },
 );
 
-law([knownSpelling])('--strict accepts only plain notation, without markup', async (spelling) => {
-  const stdin = spelled(CHAIN, spelling);
-  const { exit } = await sameview('check - --strict', { stdin });
-  expect(exit === 0, stdin).toBe(stdin === CHAIN);
-});
+law([knownSpelling], { numRuns: draws(100) })(
+  '--strict accepts only plain notation, without markup',
+  async (spelling) => {
+    const stdin = spelled(CHAIN, spelling);
+    const { exit } = await sameview('check - --strict', { stdin });
+    expect(exit === 0, stdin).toBe(stdin === CHAIN);
+  },
+);
 
 test.each([
   '\\not\\sim_{p_2} 1000 p0@1:p1',

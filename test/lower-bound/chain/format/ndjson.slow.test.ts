@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { anyModel, randomWalks, smallModel } from '../../../arbitraries.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import type { Step } from '../../../oracle/judge.js';
 import { aName, parsed, read, written } from './reading.js';
 
@@ -33,7 +33,7 @@ const files = fc
     return { file, header, ends: ends.map((end) => end % (file.length + 1)).sort((a, b) => a - b) };
   });
 
-law([files], { numRuns: 4000 })(
+law([files], { numRuns: draws(4000) })(
   'NDJSON is read up to the first line that is invalid JSON or violates the schema, and ' +
     'matches a reference parser however it is split into chunks',
   async ({ file, header, ends }) => {

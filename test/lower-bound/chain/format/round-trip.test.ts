@@ -8,7 +8,7 @@ import {
 } from '../../../../src/lower-bound/chain/format/schema.js';
 import { normalizeModel } from '../../../../src/model/variant.js';
 import { anyVariant, randomWalks } from '../../../arbitraries.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import type { Step } from '../../../oracle/judge.js';
 import { aName, FORMATS, inOrder, read, written } from './reading.js';
 
@@ -17,7 +17,7 @@ const names = fc.array(aName, { maxLength: 9 });
 const ajv = new Ajv2020({ strict: true });
 
 describe.each(FORMATS)('the %s format', (format) => {
-  law([chains, names], { numRuns: 200 })(
+  law([chains, names], { numRuns: draws(200) })(
     'a written chain reads back unchanged, whatever its executions are named',
     async (chain, named) => {
       const { result, model, steps } = await read([written(format, chain, named)]);
@@ -31,7 +31,7 @@ describe.each(FORMATS)('the %s format', (format) => {
     },
   );
 
-  law([chains, fc.shuffledSubarray([...FORMATS], { minLength: 3 })], { numRuns: 100 })(
+  law([chains, fc.shuffledSubarray([...FORMATS], { minLength: 3 })], { numRuns: draws(100) })(
     'converting a chain through all formats and back gives the same bytes',
     async (chain, way) => {
       const tidy = {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ExecutionScanner } from '../../../../src/lower-bound/chain/format/scan.js';
 import { anyModel, randomWalks, smallModel } from '../../../arbitraries.js';
-import { law } from '../../../law.js';
+import { draws, law, premise } from '../../../law.js';
 import { aName, damaged, parsed, read, readStrictly, written } from './reading.js';
 
 /** The lines of some executions as they are written. */
@@ -54,15 +54,15 @@ function scanned(scanner: ExecutionScanner, bytes: Uint8Array, start = 0, end = 
   return { execution: scanner.execution, witness: scanner.witness };
 }
 
-law([fc.oneof(line, damaged(line), odd)], { numRuns: 10_000 })(
+law([fc.oneof(line, damaged(line), odd)], { numRuns: draws(10_000) })(
   'the fast scanner agrees with JSON.parse and the schema on every line that it accepts',
   (bytes) => {
     const quick = scanned(new ExecutionScanner(), bytes);
-    if (quick !== undefined) expect(quick).toEqual(parsed(bytes));
+    if (premise(quick !== undefined)) expect(quick).toEqual(parsed(bytes));
   },
 );
 
-law([randomWalks(anyModel)], { numRuns: 200 })(
+law([randomWalks(anyModel)], { numRuns: draws(200) })(
   'the scanner accepts whatever the writer writes with names in Latin or Greek letters',
   (chain) => {
     const scanner = new ExecutionScanner();
@@ -145,7 +145,7 @@ const neighbours = fc
     all.flatMap((text, i) => [Buffer.from(text), ...(others[i] ? [others[i]] : [])]),
   );
 
-law([neighbours], { numRuns: 3000 })(
+law([neighbours], { numRuns: draws(3000) })(
   'the scanner’s cache of earlier lines never changes its result',
   (all) => {
     const [buffer, scanner] = [
@@ -163,7 +163,7 @@ law([neighbours], { numRuns: 3000 })(
 );
 
 law([fc.array(fc.oneof(line, damaged(line)), { minLength: 2, maxLength: 6 }), fc.boolean()], {
-  numRuns: 1000,
+  numRuns: draws(1000),
 })(
   'after forget(), lines in a new or overwritten buffer give the same results as in a ' +
     'fresh scanner',
@@ -189,7 +189,7 @@ law(
     fc.oneof(fc.uint8Array({ maxLength: 9 }), line),
   ],
   {
-    numRuns: 1000,
+    numRuns: draws(1000),
   },
 )('bytes around a line in the buffer do not affect the result', (bytes, before, after) => {
   const buffer = Buffer.concat([before, bytes, after]);
@@ -202,7 +202,7 @@ law(
   expect(inside).toEqual(scanned(new ExecutionScanner(), bytes));
 });
 
-law([randomWalks(smallModel), fc.constantFrom('json', 'ndjson')], { numRuns: 300 })(
+law([randomWalks(smallModel), fc.constantFrom('json', 'ndjson')], { numRuns: draws(300) })(
   'the reader gives the same results and positions when an escaped name forces it to ' +
     'bypass the fast scanner',
   async (chain, format) => {

@@ -5,7 +5,7 @@ import { OMISSION_SIGNS } from '../../../../src/model/failures/omissions.js';
 import { formatExecution, parseExecution } from '../../../../src/model/notation/notation.js';
 import { anExecution } from '../../../arbitraries.js';
 import { sameview } from '../../../cli/sameview.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 
 /** A line that follows the execution 000, the column of its error, and the message. */
 const SLIPS: readonly (readonly [line: string, column: number, message: string])[] = [
@@ -164,7 +164,7 @@ describe('the correction hint for an execution with a syntax error', () => {
     return { n, f: n, rounds: 3, failures: 'general-omission' } as const;
   });
   for (const [habit, write] of Object.entries(HABITS))
-    law([models.chain(anExecution)])(
+    law([models.chain(anExecution)], { numRuns: draws(100) })(
       `never suggests a wrong execution if the user writes ${habit}`,
       (meant) => {
         const right = formatExecution(meant);

@@ -8,7 +8,7 @@ import { ChainGrammar } from '../../../../src/lower-bound/chain/format/text.js';
 import { TextScanner } from '../../../../src/lower-bound/chain/format/text-scanner.js';
 import { anyVariant, randomWalks } from '../../../arbitraries.js';
 import { sameview } from '../../../cli/sameview.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { aName, damaged, inOrder, written } from './reading.js';
 
 /** Mostly valid numbers, and those at which a scanner might go wrong. */
@@ -80,7 +80,7 @@ const sinks = fc.constantFrom(
 );
 
 law([fc.oneof(odd, odd, usual, damaged(usual)), fc.constantFrom(70, 150, 9999), fc.nat(9), sinks], {
-  numRuns: 2000,
+  numRuns: draws(2000),
 })(
   'reading any input gives the same result with and without the fast scanner, errors included',
   async (...given) => {

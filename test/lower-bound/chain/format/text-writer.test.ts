@@ -12,7 +12,7 @@ import { readExcerpt } from '../../../../src/lower-bound/sketch/read-excerpt.js'
 import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { anyVariant, randomWalks } from '../../../arbitraries.js';
 import { sameview } from '../../../cli/sameview.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { inOrder, written } from './reading.js';
 
 function linesOf(executions: readonly Execution[]): string[] {
@@ -21,7 +21,7 @@ function linesOf(executions: readonly Execution[]): string[] {
   return text.replaceAll('~ ', '').split('\n').slice(3, -1);
 }
 
-law([randomWalks(anyVariant), fc.boolean()], { numRuns: 400 })(
+law([randomWalks(anyVariant), fc.boolean()], { numRuns: draws(400) })(
   'the text writer formats executions exactly like formatExecution',
   ({ steps }, isSorted) => {
     const executions = steps.map(({ execution }) => (isSorted ? inOrder(execution) : execution));
@@ -31,7 +31,7 @@ law([randomWalks(anyVariant), fc.boolean()], { numRuns: 400 })(
 
 const anyPeers = fc.array(fc.integer({ min: -1, max: 130 }), { maxLength: 140, size: 'max' });
 
-law([fc.integer({ min: 1, max: 130 }), fc.nat(130), anyPeers], { numRuns: 400 })(
+law([fc.integer({ min: 1, max: 130 }), fc.nat(130), anyPeers], { numRuns: draws(400) })(
   'the writer matches formatExecution for large n, invalid crashes and reused crash objects',
   (n, process, peers) => {
     const inRange = [...new Set(peers)].filter((q) => q >= 0 && q < n && q !== process);
@@ -74,7 +74,7 @@ const CHAINS: readonly (readonly [string, Chain])[] = [
   ],
 ];
 
-law([fc.constantFrom(...CHAINS), fc.bigInt(0n, 10n ** 40n), fc.nat(300)])(
+law([fc.constantFrom(...CHAINS), fc.bigInt(0n, 10n ** 40n), fc.nat(300)], { numRuns: draws(100) })(
   'an execution’s full name is recovered from the comments in any part of a generated chain',
   async ([options, chain], start, skipped) => {
     const last = length(chain.derivation);
@@ -91,7 +91,7 @@ law([fc.constantFrom(...CHAINS), fc.bigInt(0n, 10n ** 40n), fc.nat(300)])(
 
 const titles = fc.uniqueArray(fc.constantFrom(...'abcd'), { minLength: 1 });
 
-law([fc.array(titles, { minLength: 1, maxLength: 20, size: 'max' })], { numRuns: 400 })(
+law([fc.array(titles, { minLength: 1, maxLength: 20, size: 'max' })], { numRuns: draws(400) })(
   'any sequence of nested titles is read back as it was written',
   async (paths) => {
     const writer = new TextWriter();

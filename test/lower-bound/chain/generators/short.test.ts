@@ -8,7 +8,7 @@ import { short } from '../../../../src/lower-bound/chain/generators/short/short.
 import { bestSplit } from '../../../../src/lower-bound/chain/generators/short/split.js';
 import { textbook } from '../../../../src/lower-bound/chain/generators/textbook.js';
 import { expectLinksFrom } from '../../../kernel/chain/judged.js';
-import { law, slowTest } from '../../../law.js';
+import { draws, law, slowTest } from '../../../law.js';
 import { x } from '../../../notation.js';
 import { sizes } from '../sizes.js';
 
@@ -98,7 +98,7 @@ describe('for n = 100 and f = 98', () => {
     expect([walk.current.execution, walk.name]).toEqual([x('1'.repeat(100)), 'α^n']);
   });
 
-  law([fc.bigInt(1n, links)], { numRuns: 2, examples: [[1n], [links]] })(
+  law([fc.bigInt(1n, links)], { numRuns: draws(2), examples: [[1n], [links]] })(
     'links at random positions are valid',
     (i) => expectLinksFrom(chain, i - 1n, 1),
   );

@@ -10,7 +10,7 @@ import type { ChainDemands } from '../../../../src/lower-bound/chain/check/deman
 import { explainFaults } from '../../../../src/lower-bound/chain/check/explain-fault.js';
 import { judgeInBlocks } from '../../../../src/lower-bound/chain/parallel/judge-in-blocks.js';
 import { sameview } from '../../../cli/sameview.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { x } from '../../../notation.js';
 import { damaged } from '../format/reading.js';
 import { localPool } from './pool.js';
@@ -85,7 +85,7 @@ law(
     fc.boolean(),
     fc.noBias(fc.integer({ min: 40, max: 2500 })),
   ],
-  { numRuns: 600 },
+  { numRuns: draws(600) },
 )('a parallel check matches a sequential one', async (bytes, demands, all, blockSize) => {
   const [one, other] = [await openInput(chunksOf(bytes)), await openInput(chunksOf(bytes))];
   const split = await judgeInBlocks(one, new ChainJudge(demands, all), localPool(), blockSize);

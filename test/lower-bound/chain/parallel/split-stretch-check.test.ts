@@ -4,14 +4,16 @@ import { textbook } from '../../../../src/lower-bound/chain/generators/textbook.
 import { SplitStretchCheck } from '../../../../src/lower-bound/chain/parallel/split-stretch-check.js';
 import type { StretchTask } from '../../../../src/lower-bound/chain/parallel/task.js';
 import { StretchCheck } from '../../../../src/lower-bound/chain/shard/stretch-check.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { localPool } from './pool.js';
 
 const model = { n: 4, f: 2, rounds: 2 };
 const chain = textbook(model);
 const WHOLE: StretchTask = { kind: 'stretch', strategy: 'textbook', model, from: 0n, to: 148n };
 
-law([fc.bigInt(0n, 70n), fc.bigInt(80n, 148n), fc.nat(9), fc.integer({ min: 1, max: 60 })])(
+law([fc.bigInt(0n, 70n), fc.bigInt(80n, 148n), fc.nat(9), fc.integer({ min: 1, max: 60 })], {
+  numRuns: draws(100),
+})(
   'after each task, a parallel check has the same state as a sequential check at that link',
   async (from, to, first, size) => {
     const plain = new StretchCheck(chain, { from, to });

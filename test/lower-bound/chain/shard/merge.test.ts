@@ -8,7 +8,7 @@ import { parseShardResult, readShardResult } from '../../../../src/lower-bound/c
 import type { ShardResult } from '../../../../src/lower-bound/chain/shard/shard.js';
 import { normalizeModel } from '../../../../src/model/variant.js';
 import { check } from '../../../kernel/chain/judged.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { PROCESS_FAILURES } from '../../../process-failures.js';
 import { provable } from '../sizes.js';
 import { type Fields, fieldsOf, filed, forged, resultsOf, TOOL } from './results.js';
@@ -30,7 +30,7 @@ const cuts = fc.record({
   isGenerated: fc.boolean(),
 });
 
-law([cuts, fc.infiniteStream(fc.nat())])(
+law([cuts, fc.infiniteStream(fc.nat())], { numRuns: draws(100) })(
   'merging all shard results in any order gives the whole chain’s verdict and link count',
   async ({ model, of, isGenerated }, order) => {
     const texts = resultsOf(model, of, isGenerated).map((result) => ({
@@ -79,11 +79,14 @@ function isAccepted(texts: readonly string[]): boolean {
   return shards.length === texts.length && merge(shards, 'bound').kind === 'accepted';
 }
 
-law([
-  fc.constantFrom(...provable(5).filter(({ n, f }) => f > 0 && f < n)),
-  fc.integer({ min: 2, max: 5 }),
-  fc.nat(),
-])('merging fails if one result is missing, duplicated or tampered with', (model, of, which) => {
+law(
+  [
+    fc.constantFrom(...provable(5).filter(({ n, f }) => f > 0 && f < n)),
+    fc.integer({ min: 2, max: 5 }),
+    fc.nat(),
+  ],
+  { numRuns: draws(100) },
+)('merging fails if one result is missing, duplicated or tampered with', (model, of, which) => {
   const results = resultsOf(model, of);
   const [texts, i] = [results.map(formatResult), which % of];
   expect(isAccepted(texts)).toBe(true);
@@ -96,7 +99,7 @@ law([
 });
 
 law([fc.constantFrom(...provable(4)), fc.nat(), fc.integer({ min: 32, max: 126 })], {
-  numRuns: 300,
+  numRuns: draws(300),
 })(
   'a shard result with one character changed is rejected, or its meaning is unchanged',
   async (model, where, code) => {

@@ -16,7 +16,7 @@ import type { Request } from '../../../../src/refute/plan/request.js';
 import { refute } from '../../../../src/refute/refute.js';
 import { replay } from '../../../../src/refute/replay.js';
 import { ROOT, sharedFolder } from '../../../folder.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { tool } from '../../../tool.js';
 import { aDraw, asModule, drawn } from '../../drawn.js';
 
@@ -47,7 +47,7 @@ const SIZES = [2, 3, 4, 5, 6, 7, 8, 9].flatMap((n) =>
   Array.from({ length: n + 1 }, (_, f) => ({ n, f })).filter(({ f }) => n <= 3 * f),
 );
 
-law([aDraw, fc.nat(5), fc.boolean(), fc.constantFrom(2, 3)], { numRuns: 12 })(
+law([aDraw, fc.nat(5), fc.boolean(), fc.constantFrom(2, 3)], { numRuns: draws(12) })(
   'a generated algorithm is refuted for every n ≤ 3f up to 9',
   (draw, rounds, early, values) => {
     const algorithm = { ...asModule(drawn(draw), rounds), early };

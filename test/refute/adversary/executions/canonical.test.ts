@@ -7,7 +7,7 @@ import {
   countCanonical,
 } from '../../../../src/refute/adversary/executions/canonical.js';
 import { CONSENSUS, STANDARD_PROPERTIES } from '../../../../src/refute/algorithm/property.js';
-import { largest, law } from '../../../law.js';
+import { draws, largest, law } from '../../../law.js';
 import { everyExecution } from '../../../oracle/enumerate.js';
 import { isBroken, run } from '../../../oracle/run.js';
 import { aDraw, asModule, drawn } from '../../drawn.js';
@@ -40,7 +40,9 @@ const aModel = fc.constantFrom(
   ...largest({ n: 3, f: 2, rounds: 2 }, { n: 3, f: 3, rounds: 1 }),
 );
 
-law([aDraw, aModel, fc.boolean(), fc.constantFrom(...STANDARD_PROPERTIES)], { numRuns: 150 })(
+law([aDraw, aModel, fc.boolean(), fc.constantFrom(...STANDARD_PROPERTIES)], {
+  numRuns: draws(150),
+})(
   'an algorithm that breaks a property in any execution at all breaks it in a canonical one',
   (draw, model, early, property) => {
     const algorithm = { ...asModule(drawn(draw), model.rounds), early };

@@ -9,7 +9,7 @@ import {
   permutationsOf,
 } from '../../../../src/refute/search/tables/permutations.js';
 import { runToEnd } from '../../../../src/work.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 
 /** All lists with one element of each of the others. */
 function product<T>(lists: readonly (readonly T[])[]): T[][] {
@@ -75,7 +75,9 @@ law([fc.array(aGroup, { minLength: 1, maxLength: 3 }), fc.nat(5), fc.nat(3), fc.
 const aSet = fc.subarray([0, 1, 2], { minLength: 1 });
 const aProduct = fc.array(aSet, { minLength: 3, maxLength: 3 });
 
-law([fc.array(fc.tuple(aProduct, fc.nat(1)), { maxLength: 30, size: 'max' })], { numRuns: 300 })(
+law([fc.array(fc.tuple(aProduct, fc.nat(1)), { maxLength: 30, size: 'max' })], {
+  numRuns: draws(300),
+})(
   'merging Cartesian products of process states neither adds nor loses a configuration',
   (products) => {
     const sets = new MemberSets();

@@ -8,7 +8,7 @@ import {
 import { inputsAt } from '../../../../src/refute/search/products/property-checker.js';
 import { StandardChecker } from '../../../../src/refute/search/products/standard-checker.js';
 import { packDecision } from '../../../../src/refute/search/tables/packed-decision.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 
 const VALUES = 4;
 const aValue = fc.nat({ max: VALUES - 1 });
@@ -29,7 +29,7 @@ law(
       validity: fc.constantFrom(...VALIDITIES),
     }),
   ],
-  { numRuns: 3000 },
+  { numRuns: draws(3000) },
 )(
   'inputs and decisions packed into bits violate a property exactly if the originals do',
   (processes, problem) => {

@@ -4,7 +4,7 @@ import { canonicalExecutions } from '../../../../src/refute/adversary/executions
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../../../src/refute/algorithm/property.js';
 import { floodset } from '../../../../src/refute/bundled/crash/floodset.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { isBroken, run } from '../../../oracle/run.js';
 import { exhaust } from '../by-tables.js';
 
@@ -44,7 +44,7 @@ law(
     fc.record({ p: fc.nat(2), seen: fc.integer({ min: 1, max: 3 }) }),
     fc.nat(2),
   ],
-  { numRuns: 200 },
+  { numRuns: draws(200) },
 )('an algorithm that is symmetric except in one state gets the correct verdict', (...slip) => {
   const algorithm = numbered(...slip);
   const isWrong = [...canonicalExecutions(MODEL)].some((execution) =>

@@ -9,7 +9,7 @@ import { floodset } from '../../../../src/refute/bundled/crash/floodset.js';
 import { refute } from '../../../../src/refute/refute.js';
 import { Recorder } from '../../../../src/refute/runtime/recorder.js';
 import { TableRunner } from '../../../../src/refute/search/tables/table-runner.js';
-import { law } from '../../../law.js';
+import { draws, law, premise } from '../../../law.js';
 import { run } from '../../../oracle/run.js';
 import { byProof, random } from '../../request.js';
 import { aDraw, inStyle } from '../styles.js';
@@ -37,7 +37,7 @@ law(
     fc.constantFrom(...(Object.keys(OMISSIONS) as Failures[])),
     fc.nat(),
   ],
-  { numRuns: 400 },
+  { numRuns: draws(400) },
 )(
   'a run with cached transitions decides as the naive simulator does, or gives up',
   (algorithm, failures, seed) => {
@@ -49,6 +49,7 @@ law(
       for (const execution of withNeighbours(executions.next().value)) {
         pattern.load(execution);
         const decisions = tables.run(pattern);
+        premise(decisions !== undefined);
         if (decisions === undefined) return;
         expect(decisions).toEqual(run(algorithm, execution, model));
       }

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { copyMessage, NotPlainData } from '../../../../src/refute/algorithm/message.js';
 import { MessageNumbers } from '../../../../src/refute/search/values/message-numbers.js';
 import { Values } from '../../../../src/refute/search/values/values.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 
 const EDGES = [0, -0, -1, 0.5, 2 ** 29, -(2 ** 29), 2 ** 30, Number.NaN, '0', 0n, null, undefined];
 
@@ -22,7 +22,7 @@ const { data } = fc.letrec<{ data: unknown; list: unknown[] }>((tie) => ({
   list: fc.array(tie('data'), { maxLength: 2 }),
 }));
 
-law([fc.array(data)], { numRuns: 200 })(
+law([fc.array(data)], { numRuns: draws(200) })(
   'a message that the search stores by number and restores equals the one delivered',
   (all) => {
     const [messages, values] = [new MessageNumbers(), new Values()];

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Opaque } from '../../../../src/refute/search/values/kind.js';
 import { Values } from '../../../../src/refute/search/values/values.js';
-import { law } from '../../../law.js';
+import { law, premise } from '../../../law.js';
 
 class Point {
   constructor(
@@ -97,7 +97,7 @@ law([aValue, aValue], { numRuns: 2000 })(
   'two values are interned as one number if and only if user code cannot distinguish them',
   (a, b) => {
     const values = new Values();
-    expect(values.numberOf(a) === values.numberOf(b)).toBe(isAlike(a, b));
+    expect(values.numberOf(a) === values.numberOf(b)).toBe(premise(isAlike(a, b)));
   },
 );
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { RaftEvent } from '../../../../src/replication/trace/event.js';
 import { RaftChecker } from '../../../../src/replication/trace/raft/checker.js';
 import { raftSlots } from '../../../../src/report/replication/raft-slots.js';
-import { law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { firstBrokenRule } from '../../../oracle/raft.js';
 import { firstFault, merged, outcome, recording } from '../log.js';
 import { ASYNC_BUGS, ASYNC_HEADER, type Bug, simulate, withOneChange } from './cluster.js';
@@ -17,14 +17,14 @@ const faultIn = (events: readonly RaftEvent[]) => firstFault(new RaftChecker(ASY
 const expected = (events: readonly RaftEvent[]) =>
   firstBrokenRule(ASYNC_HEADER.voters, events, true);
 
-law([seed], { numRuns: 300 })(
+law([seed], { numRuns: draws(300) })(
   'a correct run with parallel writes and crashes is accepted',
   (seed) => {
     expect(faultIn(run(seed))).toBeUndefined();
   },
 );
 
-law([seed, skews], { numRuns: 60 })(
+law([seed, skews], { numRuns: draws(60) })(
   'a correct run with parallel writes is accepted when its logs are merged by skewed clocks',
   async (seed, skews) => {
     const events = merged(run(seed), ASYNC_HEADER.servers, skews);
@@ -40,7 +40,7 @@ test.each(Object.entries(ASYNC_BUGS))(
   },
 );
 
-law([seed, bug], { numRuns: 100 })(
+law([seed, bug], { numRuns: draws(100) })(
   'the checker agrees with a reference implementation on runs with a bug',
   (seed, bug) => {
     const events = run(seed, bug);
@@ -48,7 +48,7 @@ law([seed, bug], { numRuns: 100 })(
   },
 );
 
-law([seed, seed, seed], { numRuns: 200 })(
+law([seed, seed, seed], { numRuns: draws(200) })(
   'the checker agrees with a reference implementation on runs with one changed event',
   (seed, at, how) => {
     const events = withOneChange(run(seed), at, how);

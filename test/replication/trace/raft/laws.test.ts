@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { RaftEvent } from '../../../../src/replication/trace/event.js';
 import { RaftChecker } from '../../../../src/replication/trace/raft/checker.js';
 import { raftSlots } from '../../../../src/report/replication/raft-slots.js';
-import { law } from '../../../law.js';
+import { draws, law, premise } from '../../../law.js';
 import { firstBrokenRule } from '../../../oracle/raft.js';
 import { firstFault, merged, outcome, recording } from '../log.js';
 import { BUGS, type Bug, HEADER, simulate, withOneChange } from './cluster.js';
@@ -16,7 +16,7 @@ const faultIn = (events: readonly RaftEvent[]) => firstFault(new RaftChecker(HEA
 
 const optional = fc.subarray(['commit', 'snapshot', 'crash', 'value', 'last', 'executed']);
 
-law([seed, optional], { numRuns: 200 })(
+law([seed, optional], { numRuns: draws(200) })(
   'a correct run is accepted, whichever optional events and fields its log omits',
   async (seed, untold) => {
     const events = simulate(seed)
@@ -30,7 +30,7 @@ law([seed, optional], { numRuns: 200 })(
   },
 );
 
-law([seed, skews], { numRuns: 200 })(
+law([seed, skews], { numRuns: draws(200) })(
   'a correct run is accepted when its logs are merged by skewed clocks',
   async (seed, skews) => {
     const events = merged(simulate(seed), HEADER.servers, skews);
@@ -48,7 +48,7 @@ test.each(Object.entries(BUGS))(
   },
 );
 
-law([seed, bug], { numRuns: 600 })(
+law([seed, bug], { numRuns: draws(600) })(
   'the checker rejects a buggy run at the same event as a reference implementation',
   (seed, bug) => {
     const events = simulate(seed, bug);
@@ -56,7 +56,7 @@ law([seed, bug], { numRuns: 600 })(
   },
 );
 
-law([seed, seed, seed], { numRuns: 1000 })(
+law([seed, seed, seed], { numRuns: draws(1000) })(
   'the checker and a reference implementation find the same first error in a mutated run',
   (seed, at, how) => {
     const changed = withOneChange(simulate(seed), at, how);
@@ -64,19 +64,21 @@ law([seed, seed, seed], { numRuns: 1000 })(
   },
 );
 
-law([seed, bug, skews], { numRuns: 400 })(
+law([seed, bug, skews], { numRuns: draws(400) })(
   'two commands executed at one index are rejected, however the logs are merged',
   async (seed, bug, skews) => {
     const events = simulate(seed, bug);
     const executed = events.filter((it) => it.event === 'execute');
-    if (!executed.some((a) => executed.some((b) => a.index === b.index && a.value !== b.value)))
-      return;
+    const hasConflict = executed.some((a) =>
+      executed.some((b) => a.index === b.index && a.value !== b.value),
+    );
+    if (!premise(hasConflict)) return;
     const log = merged(events, HEADER.servers, skews);
     expect(await outcome(log, { ...HEADER, order: 'servers' })).not.toBe('accepted');
   },
 );
 
-law([seed], { numRuns: 40 })(
+law([seed], { numRuns: draws(40) })(
   'the table of log entries shows each entry as it is stored and executed',
   async (seed) => {
     const events = simulate(seed).slice(0, 40);
