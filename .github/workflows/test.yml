@@ -21,13 +21,14 @@ jobs:
           - sections: quick coverage shards
           - sections: package
           - sections: versions
-          - { sections: tools site full, shard: 1/3 }
-          - { sections: tools site full, shard: 2/3 }
-          - { sections: tools site full, shard: 3/3 }
+          - { sections: full, shard: site-and-proofs }
+          - { sections: full, shard: 1/3 }
+          - { sections: full, shard: 2/3 }
+          - { sections: full, shard: 3/3 }
     runs-on: ubuntu-latest
     # `.ci/run` installs its tools from Debian's packages and from conda-forge.
     container:
-      image: node:20-bookworm
+      image: node:24-bookworm
       options: --init
     timeout-minutes: 90
     env:
@@ -35,7 +36,7 @@ jobs:
       THOROUGH: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
     steps:
       - uses: actions/checkout@v6
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$PWD"
