@@ -112,9 +112,9 @@ test.each(['2 1 1', '2 2 1', ...largest('2 1 2', '2 2 2', '3 2 1')])(
     const texts = (all: readonly Execution[]) => new Set(all.map((it) => formatExecution(it)));
     const random = randomExecutions(model, 1);
     const all = texts(everyLoss(model));
-    const draws = all.size < 20 ? 500 : 10_000;
-    expect(texts(Array.from({ length: 3 * draws }, () => random.next().value))).toEqual(all);
-    expect(texts(fc.sample(executions(model), { numRuns: draws, seed: 1 }))).toEqual(all);
+    const count = all.size < 20 ? 500 : 10_000;
+    expect(texts(Array.from({ length: 3 * count }, () => random.next().value))).toEqual(all);
+    expect(texts(fc.sample(executions(model), { numRuns: count, seed: 1 }))).toEqual(all);
   },
 );
 
