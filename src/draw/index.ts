@@ -7,6 +7,7 @@
 export type { Event, EventPosition, Message, Run } from '../events/run.js';
 export { unfold } from '../events/unfold.js';
 export type { ForcedDecision } from '../lower-bound/chain/forced-decision.js';
+export type { Names } from '../text/names.js';
 export type {
   BoxItem,
   Figure,
