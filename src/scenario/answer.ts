@@ -54,7 +54,8 @@ function isFailure({ differences, isUpdated }: ScenarioOutcome): boolean {
  */
 function findingOf({ found, outcome }: ReplayedScenario): Finding {
   const { manifest, scenario } = found;
-  if (!isFailure(outcome)) return { source: manifest, conclusion: scenario.title };
+  if (!isFailure(outcome))
+    return { source: manifest, conclusion: scenario.title, verdict: 'as expected' };
   const cause = outcome.result && causeIn(outcome.result, found);
   const differences = firstLines(outcome.differences).join('; ');
   const message = cause ? `${cause.message} (${manifest}: ${differences})` : differences;

@@ -114,7 +114,7 @@ test('the GitHub reporter prints one annotation per scenario', async () => {
     [
       `::error file=${folder}/bad/scenario.json,line=1,col=1,title=scenario.differs::` +
         'exit 0, expected 1 (the command was: check -n 3 -f 1 --reporter json)',
-      `::notice file=${folder}/good/scenario.json,title=accepted::good`,
+      `::notice file=${folder}/good/scenario.json,title=as expected::good`,
       '',
     ],
   ]);

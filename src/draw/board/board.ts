@@ -1,4 +1,5 @@
 import type { Comparison } from '../../lower-bound/link/comparison.js';
+import type { MessageSlot } from '../../model/failures/delivery.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { Spot } from '../layout/grid.js';
 import type { Arrow, Diagram, Mark } from '../model/diagram.js';
@@ -69,6 +70,14 @@ export function handleName(handle: Handle): string {
 export function spotsOf({ process, to, round }: MessageHandle): Record<'from' | 'to', Spot> {
   const column = round - 1;
   return { from: { row: process, column, side: 'start' }, to: { row: to, column, side: 'end' } };
+}
+
+export function handleOf({ from, to, round }: MessageSlot): MessageHandle {
+  return { kind: 'message', process: from, to, round };
+}
+
+export function slotOf({ process, to, round }: MessageHandle): MessageSlot {
+  return { from: process, to, round };
 }
 
 export function messageOf({ from, to }: Arrow): MessageHandle {

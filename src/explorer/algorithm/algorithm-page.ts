@@ -1,4 +1,5 @@
 import type { Handle } from '../../draw/board/board.js';
+import { handleOf, slotOf } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { failuresName, isByzantine } from '../../model/failures/adversary.js';
 import { crashRound } from '../../model/failures/delivery.js';
@@ -18,7 +19,7 @@ import { failedRun } from './failed-run.js';
 import { withOnlyForgeries } from './forgeries.js';
 import { type AlgorithmSubject, inModel, type RunPlace, readRun } from './place.js';
 import { RoundTable } from './round-table.js';
-import { handleOf, runBoard, slotOf } from './run-board.js';
+import { runBoard } from './run-board.js';
 import type { AlgorithmRunner, AnswerSource } from './runner.js';
 import { SearchControls } from './search-controls.js';
 import type { ShownRun } from './shown-run.js';

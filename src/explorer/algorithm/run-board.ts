@@ -1,6 +1,7 @@
 import {
   type Board,
   handleName,
+  handleOf,
   type MessageHandle,
   messageOf,
   type Tampering,
@@ -9,7 +10,6 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { isByzantine, withForgeriesDelivered } from '../../model/failures/adversary.js';
-import type { MessageSlot } from '../../model/failures/delivery.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { shortened } from '../../text/shortened.js';
 import type { ShownRun } from './shown-run.js';
@@ -41,12 +41,4 @@ export function runBoard(model: Model, execution: Execution, shown: ShownRun): B
     decisions,
     tampering: isByzantine(model) ? tampering : undefined,
   };
-}
-
-export function handleOf({ from, to, round }: MessageSlot): MessageHandle {
-  return { kind: 'message', process: from, to, round };
-}
-
-export function slotOf({ process, to, round }: MessageHandle): MessageSlot {
-  return { from: process, to, round };
 }

@@ -1,4 +1,5 @@
 import type { Handle } from '../../draw/board/board.js';
+import { slotOf } from '../../draw/board/board.js';
 import { bytesOf } from '../../input/bytes.js';
 import type { Position } from '../../input/diagnostic.js';
 import { TextReader } from '../../input/text-reader.js';
@@ -13,7 +14,6 @@ import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
 import { withMessageToggled, withNextInput } from '../algorithm/edits.js';
-import { slotOf } from '../algorithm/run-board.js';
 import type { ChainOptions } from '../editable-text.js';
 import { applyMove } from '../lesson/move.js';
 
