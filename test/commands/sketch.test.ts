@@ -1,5 +1,6 @@
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { embeddedChain } from '../../src/explorer/embedded-chain.js';
 import { judgeChain } from '../../src/lower-bound/chain/check/chain-judge.js';
 import {
   checkFilled,
@@ -206,9 +207,8 @@ test.each(tried(READINGS))(
     expect(exit).toBe(0);
     expect(await run(`draw - ${options}`, text)).toMatchObject({ exit: 0 });
     const page = (await run(`explore - ${options} -o -`, text)).stdout;
-    expect(
-      [`"kind":"${verdict}"`, `"total":${links + 1},`].filter((it) => !page.includes(it)),
-    ).toEqual([]);
+    const subject = JSON.parse(/id="subject">(.*?)<\/script>/.exec(page)![1]!);
+    expect([subject.verdict.kind, embeddedChain(subject).last]).toEqual([verdict, BigInt(links)]);
     const expanded = (await run(`expand - ${options}`, text)).stdout;
     expect(await report(options, expanded)).toMatchObject({
       verdict: 'accepted',

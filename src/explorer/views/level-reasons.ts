@@ -2,6 +2,7 @@ import type { ProofLevel } from '../../lower-bound/levels/level.js';
 import { crashPerRound, levelPlan } from '../../lower-bound/levels/level-words.js';
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 import type { LinkReason } from '../../lower-bound/link/link-reason.js';
+import { faultyIn } from '../../model/failures/omissions.js';
 import { theoremText } from '../../report/pictures/levels-picture.js';
 import { grouped } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
@@ -50,7 +51,7 @@ export function levelReasons(
   const cost = crashPerRound(level.deepest, names);
   return {
     'Why not one link?': obstacle(ends.comparison, ends.reason, names),
-    'The lemma': cost && lemma(rounds),
+    'The lemma': cost && lemma(rounds) + hypothesis(level, names),
     [LIMIT_HEADING]: cost,
   };
 }
@@ -63,6 +64,14 @@ function lemma(rounds: number): string {
     'can be silenced from round k without changing the decision. The proof is by induction from ' +
     `the last round, k=${rounds}, down to k=1. With n ≥ f+2, two processes remain at the end: ` +
     'one that notices, and a witness.'
+  );
+}
+
+function hypothesis({ claim, first }: ProofLevel, names: Names): string {
+  if (claim.kind !== 'silence' || first.crashes.length === 0) return '';
+  return (
+    ` Here k=${claim.round}, and only ` +
+    `${processNames([...faultyIn(first)], names)} crashed before.`
   );
 }
 

@@ -15,6 +15,7 @@ import type { AddressBar, HistoryMode } from '../frame/address-bar.js';
 import { header, type Mode, mainPane } from '../frame/page-frame.js';
 import { listenTo, presenterKeys } from '../keys.js';
 import { counterexamplePanel } from '../views/counterexample-panel.js';
+import { explained } from '../views/glossary-panel.js';
 import { GraphView } from '../views/graph-view.js';
 import { lengthPanel } from '../views/length-panel.js';
 import { linkSentence, motionPanel } from '../views/motion-panel.js';
@@ -234,7 +235,8 @@ function summaryOf(shown: ShownLink): Child {
   if (level.isLink) return label(linkSentence(shown));
   const paragraphs = Object.entries(claimAndProof(level, names));
   return (
-    fault ?? paragraphs.map(([name, words]) => h('p', {}, h('b', {}, `${name}. `), label(words)))
+    fault ??
+    paragraphs.map(([name, words]) => h('p', {}, h('b', {}, `${name}. `), explained(words)))
   );
 }
 

@@ -16,21 +16,14 @@ import { endText } from '../../views/spread.js';
 import { type Child, fill, h, label } from '../dom.js';
 import { explained } from '../views/glossary-panel.js';
 import { sidePane, textButton } from '../widgets/controls.js';
-import { KeyedList } from '../widgets/keyed-list.js';
 import type { ChainContext, ShownLink } from './panel.js';
 
 /** The maximum group size at which each process gets its own button. */
 const MAX_BUTTONS = 14;
 
-/** A process group as displayed. `chosen` is the process whose view is highlighted. */
-interface ShownGroup extends ProcessGroup {
-  readonly chosen: number | undefined;
-}
-
 /** Explains a ≈, or a link: what changes, who notices it, and what follows for the witness. */
 export class ReasonPanel {
   readonly #body = h('div', { class: 'body' });
-  readonly #groups = new KeyedList<ShownGroup>((group) => this.#group(group));
   readonly #list = h('ul', { class: 'groups' });
   readonly element = sidePane('right', 'Why', this.#body);
 
@@ -58,9 +51,8 @@ export class ReasonPanel {
 
   #showLink(link: ShownLink): void {
     const { level, comparison, reason, witness, process, names, fault } = link;
-    const chosen = process ?? witness;
-    const groups = processGroups(comparison).map((group) => ({ ...group, chosen }));
-    fill(this.#list, ...this.#groups.of(groups));
+    const groups = processGroups(comparison).map((it) => this.#group(it, process ?? witness));
+    fill(this.#list, groups);
     const follows = fault === undefined ? conclusionOf(link) : faultText(fault);
     fill(
       this.#body,
@@ -74,7 +66,8 @@ export class ReasonPanel {
     );
   }
 
-  #group({ role, processes, words, chosen }: ShownGroup): HTMLElement {
+  /** `chosen` is the process whose view is highlighted. */
+  #group({ role, processes, words }: ProcessGroup, chosen: number | undefined): HTMLElement {
     const names =
       processes.length <= MAX_BUTTONS
         ? h('span', { class: 'who' }, ...processes.map((p) => this.#button(p, p === chosen)))

@@ -98,7 +98,7 @@ const LEAD = 'Something changes. Which processes notice, and how does the news s
 
 const LEAKS: Readonly<Record<Leak['kind'], string>> = {
   unhidden: 'It leaks if no other process is silent',
-  longer: 'It leaks if there is one more round, unless one more process fails',
+  longer: 'What if this link had one more round? It leaks, unless one more process fails',
 };
 
 /** Two rounds are drawn: the round of the change and the next one. */
