@@ -1,4 +1,4 @@
-import { type Comparison, deepEquality, isLooselyEqual } from './equality.js';
+import { deepEquality, type Equality, isLooselyEqual } from './equality.js';
 
 type Reason = string | Error;
 
@@ -9,13 +9,13 @@ function ok(value: unknown, reason: Reason = 'assertion failed'): void {
     : Object.assign(new Error(reason), { name: 'AssertionError' });
 }
 
-function comparing(holds: Comparison) {
+function comparing(holds: Equality) {
   return (a: unknown, b: unknown, reason?: Reason) => ok(holds(a, b), reason);
 }
 
 const isDeepStrictEqual = deepEquality('strict');
 
-function asserting(isEqual: Comparison, isDeepEqual: Comparison) {
+function asserting(isEqual: Equality, isDeepEqual: Equality) {
   return Object.assign(ok.bind(undefined), {
     ok,
     fail: (reason?: Reason) => ok(false, reason),

@@ -3,7 +3,7 @@
  * maps by identity, and have no loose mode.
  */
 
-export type Comparison = (a: unknown, b: unknown) => boolean;
+export type Equality = (a: unknown, b: unknown) => boolean;
 
 export function isLooselyEqual(a: unknown, b: unknown): boolean {
   // biome-ignore lint/suspicious/noDoubleEquals: this is what assert.equal means
@@ -11,7 +11,7 @@ export function isLooselyEqual(a: unknown, b: unknown): boolean {
 }
 
 /** The loose mode compares primitives with `==`, and ignores prototypes and symbol keys. */
-export function deepEquality(mode: 'strict' | 'loose'): Comparison {
+export function deepEquality(mode: 'strict' | 'loose'): Equality {
   const isStrict = mode === 'strict';
   const isSame = isStrict ? Object.is : isLooselyEqual;
   const keysOf = (value: object) => (isStrict ? Reflect.ownKeys({ ...value }) : Object.keys(value));
@@ -21,7 +21,7 @@ export function deepEquality(mode: 'strict' | 'loose'): Comparison {
     if (!isObject(a) || !isObject(b) || tagOf(a) !== tagOf(b)) return false;
     if (a === b || ancestors.some(([x, y]) => x === a && y === b)) return true;
     if (isStrict && Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false;
-    const isEqual: Comparison = (x, y) => compare(x, y, [...ancestors, [a, b]]);
+    const isEqual: Equality = (x, y) => compare(x, y, [...ancestors, [a, b]]);
     const [keys, others] = [keysOf(a), new Set(keysOf(b))];
     return (
       keys.length === others.size &&
@@ -46,11 +46,7 @@ function contentsOf(value: object): readonly unknown[] {
   return WRAPPERS.some((type) => value instanceof type) ? [value.valueOf()] : [];
 }
 
-function canPair(
-  left: readonly unknown[],
-  right: readonly unknown[],
-  isEqual: Comparison,
-): boolean {
+function canPair(left: readonly unknown[], right: readonly unknown[], isEqual: Equality): boolean {
   const unpaired = [...right];
   for (const member of left) {
     const index = unpaired.findIndex((it) => isEqual(member, it));
