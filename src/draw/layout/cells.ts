@@ -122,7 +122,11 @@ class RowLayout {
       ...this.#cell(cell, false, i ? 0 : indent, column),
     }));
     // The first cell of a row may be wider, because only it shows the process names.
-    const labelsWidth = this.#cell(stage[0]!, true, indent, column).width - blocks[0]!.width;
+    const labelsWidth = (isCompactChain ? blocks : []).reduce(
+      (most, { cell, width }) =>
+        Math.max(most, this.#cell(cell, true, indent, column).width - width),
+      0,
+    );
     const rows = (isCompactChain ? evenFlow : flow)(blocks, limit - labelsWidth, this.#gap);
     return rows.map(([first, ...others], i) =>
       this.#joined([this.#cell(first!.cell, true, i ? 0 : indent, column), ...others]),

@@ -140,10 +140,10 @@ describe('the rows of a chain’s diagram', () => {
   );
 
   const pictures = [whole(3), whole(4, { names: { values: ['abort', 'commit'] } })];
-  law([fc.constantFrom(...pictures), fc.integer({ min: 260, max: 1000 })], { numRuns: draws(30) })(
-    'fit any width',
-    (picture, width) => layOutPicture(picture, { width }).width <= width,
-  );
+  law([fc.constantFrom(...pictures), fc.integer({ min: 260, max: 1000 })], {
+    numRuns: draws(30),
+    examples: [[pictures[1]!, 590]],
+  })('fit any width', (picture, width) => layOutPicture(picture, { width }).width <= width);
 });
 
 test('the "silenced" style draws only the messages of the process whose input is changing', () => {
