@@ -76,7 +76,7 @@ test('an old link to a removed page opens its new place', async (context) => {
 
 test('subscripts and superscripts are typeset, but identifiers keep their underscores', () => {
   const page = (name: string) => readFileSync(`${DIST}docs/explanation/${name}.html`, 'utf8');
-  expect(page('one-idea')).toContain('n(2n−1)<sup>r</sup>');
+  expect(page('failures')).toContain('n(2n−1)<sup>r</sup>');
   expect(page('short')).toContain('T<sub>k+1</sub>');
   expect(page('coq')).toContain('>n_minus_one<');
 });
@@ -161,7 +161,7 @@ test('the explorer opens on n=3 and f=1, and its fields choose another size', as
   await visit.sees('All 15 links were just checked');
   const choose = async (name: string, value: string) => {
     await visit.page.getByLabel(name).fill(value);
-    await Promise.all([visit.page.waitForEvent('load'), visit.press('Enter')]);
+    await visit.press('Enter');
   };
   // A larger f raises n, and a smaller n lowers f.
   await choose('f =', '3');

@@ -27,6 +27,7 @@ test.each([
 });
 
 test('no hint offers an option with an invalid or missing value', async () => {
+  expect(await hintFor('draw -n 3 -f 1 --lostx hide')).toContain('--lost hide"');
   const cases = [...(await everyCommand())].flatMap(([name, { options }]) =>
     options.map((option) => ({ name, option })),
   );
