@@ -1,5 +1,8 @@
+import { bisect } from '../collections/bisect.js';
 import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
 import { similarity } from '../kernel/chain/similarity.js';
+import type { Execution } from '../kernel/model/execution.js';
+import type { Model } from '../kernel/model/model.js';
 import { isConstructive, separation } from '../lower-bound/connect/critical-round.js';
 import { statedProblem } from '../model/problem/question.js';
 import { writtenModel } from '../model/variant.js';
@@ -22,6 +25,7 @@ import { type QuestionOptions, withQuestion, withRequiredProblem } from './optio
 const HELP = `
 Without -f, the smallest model that contains both executions is used.
 For crash failures with n ≥ f+2, it also says whether a chain connects them (≈).
+Without -f, it gives the smallest f for which one does.
 Exit code: 0 if the executions are similar (~), 1 if not.
 `;
 
@@ -86,8 +90,12 @@ function similar([one = '', other = '']: readonly string[], given: SimilarOption
   const isSimilar = witnesses.length > 0;
   const isDecidable = isConstructive(model);
   const reason = isDecidable ? separation(model, first, second) : undefined;
-  const closure =
-    isDecidable && !isSimilar ? `\n${connectionText(model, reason, options.first)}` : '';
+  // An inferred f is only the smallest possible one, so "no chain" would answer another question.
+  const isOpen = reason !== undefined && given.faulty === undefined;
+  const connection = isOpen
+    ? connectionWithMoreCrashes(model, first, second)
+    : connectionText(model, reason, options.first);
+  const closure = isDecidable && !isSimilar ? `\n${connection}` : '';
   return {
     outcome: isSimilar ? 'holds' : 'fails',
     text: ({ style }) =>
@@ -95,12 +103,21 @@ function similar([one = '', other = '']: readonly string[], given: SimilarOption
       renderComparisons(first, second, processes, style, options.first, typed),
     data: {
       similar: isSimilar,
-      ...(isDecidable && { connected: reason === undefined }),
+      ...(isDecidable && !isOpen && { connected: reason === undefined }),
       model: writtenModel(model),
       witnesses,
       processes: processes.map(withLegacyFields),
     },
   };
+}
+
+/** Names the smallest f that connects two executions. A larger f only adds executions. */
+function connectionWithMoreCrashes(model: Model, from: Execution, to: Execution): string {
+  const connects = (f: number): boolean => separation({ ...model, f }, from, to) === undefined;
+  const f = bisect(model.f + 1, model.n - 1, connects);
+  return f <= model.n - 2
+    ? connectionText({ ...model, f }, undefined)
+    : 'Use -f to ask whether a chain of links connects them (≈).';
 }
 
 /** `difference` was called `parting` in the first release. */

@@ -55,3 +55,29 @@ test('executions with more than two input values can be compared', async () => {
 test('the report repeats each execution in the notation that the user typed', async () => {
   expect((await sameview("similar 000 '000 p0@1:p1'")).stdout).toContain('second  000 p0@1:p1\n');
 });
+
+test.each([
+  ['alpha^0 alpha^1 -n 4', 'n=4, f=1, rounds=1'],
+  ['alpha^0 alpha^1 -n 9 -r 3', 'n=9, f=3, rounds=3'],
+  ["'00000 p0@1 p1@1' 11111 -r 2", 'n=5, f=3, rounds=2'],
+])('without -f, the smallest f that connects %s is reported', async (ends, model) => {
+  const { exit, stdout } = await sameview(`similar ${ends}`);
+  expect(exit).toBe(1);
+  expect(stdout.split('\n')[1]).toBe(`But a chain of links connects them (≈) for ${model}.`);
+});
+
+test('only an f that the user gave is said to have no chain', async () => {
+  const secondLine = async (line: string) => (await sameview(line)).stdout.split('\n')[1];
+  expect(await secondLine('similar 000 111 -r 2')).toBe(
+    'Use -f to ask whether a chain of links connects them (≈).',
+  );
+  expect(await secondLine('similar 000 111 -r 2 -f 1')).toMatch(/^No chain connects them/);
+});
+
+test.each([
+  ['000 100', undefined],
+  ['000 100 -f 0 -r 1', false],
+  ["000 '000 p0@1'", true],
+])('in JSON, `connected` for %s is %s', async (ends, connected) => {
+  expect(JSON.parse((await sameview(`similar ${ends} --json`)).stdout).connected).toBe(connected);
+});
