@@ -66,12 +66,17 @@ export function upTo({ inputs, crashes }: Execution, round: number): Execution {
 export interface Separation {
   /** The execution with the later critical round: 0 for the first, and 1 for the second. */
   readonly side: number;
-  /** That critical round, and the execution's crashes up to it. */
+  /** That critical round, and the crashes of the execution's normal form up to it. */
   readonly round: number;
   readonly crashes: readonly Crash[];
   /** What the survivors know about `process` then. It is false in the other execution. */
   readonly fact: 'crashed' | 'alive' | 'view';
   readonly process: number;
+  /**
+   * Qualifies the fact `crashed`. The process crashes in `round` of the other execution too, but
+   * there its last message reaches every survivor.
+   */
+  readonly reachesAllInOther?: true;
 }
 
 /** Why no chain connects two valid executions. Returns undefined if one does. */
@@ -88,6 +93,12 @@ export function separation(model: Model, from: Execution, to: Execution): Separa
   const differing = compared.standings.filter((it) => !it.witness && it.faulty !== 'both');
   const found = differing.find((it) => it.faulty) ?? differing[0];
   if (found === undefined) return undefined;
-  const fact = found.faulty === undefined ? 'view' : found.faulty === 'first' ? 'crashed' : 'alive';
-  return { side, round, crashes: own!.crashes, fact, process: found.process };
+  const { process, faulty } = found;
+  const fact = faulty === undefined ? 'view' : faulty === 'first' ? 'crashed' : 'alive';
+  // The other normal form may have postponed this crash. That of `own` postpones none past the
+  // critical round, because nothing crashes in the next one.
+  const written = upTo(side === 0 ? to : from, round);
+  const isPostponed = fact === 'crashed' && written.crashes.some((it) => it.process === process);
+  const reason: Separation = { side, round, crashes: own!.crashes, fact, process };
+  return isPostponed ? { ...reason, reachesAllInOther: true } : reason;
 }

@@ -65,10 +65,12 @@ function remaining(round: number, rounds: number): string {
     : `each of the last ${count(rounds - round, 'round')}`;
 }
 
-function knownFact({ fact, process, round }: Separation, first: number): string {
+function knownFact({ fact, process, round, reachesAllInOther }: Separation, first: number): string {
   const name = `p${process + first}`;
   if (fact === 'view')
     return `${name}'s ${round === 0 ? 'input' : `view after round ${round}`}, which is different`;
+  if (reachesAllInOther)
+    return `that ${name}'s round-${round} message did not reach every survivor, which is false`;
   return fact === 'crashed'
     ? `that ${name} crashed by round ${round}, which is false`
     : `that ${name} survived round ${round}, which is false`;
