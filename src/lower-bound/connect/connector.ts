@@ -1,11 +1,13 @@
+import { once } from '../../collections/lazy.js';
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { executionFault } from '../../model/failures/execution-fault.js';
 import { nameOrNotation } from '../../model/notation/textbook-name.js';
 import { LimitReached, type Work } from '../../work.js';
 import { type IterableChain, iterable } from '../chain/chain.js';
 import { linkTo } from '../chain/changes-between.js';
-import { type Derivation, lemmaOf } from '../chain/derivation.js';
+import { type Derivation, type Link, lemmaOf } from '../chain/derivation.js';
 import { EXECUTION_NAMES } from '../chain/name.js';
 import type { TitleWording } from '../chain/step-titles.js';
 import { hasMoreWitnesses } from '../link/deadline-witness.js';
@@ -16,7 +18,16 @@ import { isConstructive, type Separation, separation } from './critical-round.js
 
 /** Whether A ≈ B. The chain has at least one link, and the kernel has not checked it. */
 export type Connection =
-  | { readonly kind: 'connected'; readonly chain: IterableChain }
+  | {
+      readonly kind: 'connected';
+      /** A constructed chain is built on first access. */
+      readonly chain: IterableChain;
+      /**
+       * Set if the chain comes from `CrashPaths.between`, and not from a search or a single link.
+       * @internal
+       */
+      readonly isConstructed?: true | undefined;
+    }
   /** A search gives no reason. */
   | { readonly kind: 'separate'; readonly reason: Separation | undefined }
   | { readonly kind: 'undecided' };
@@ -36,29 +47,47 @@ export class Connector {
     this.#paths = crashPathsIn(model);
   }
 
-  /** Answers with the construction if it can, and otherwise with a search. */
+  /**
+   * Answers with the construction if it can, and otherwise with a search. With one crash per round
+   * the search comes first, so that a gap gets the same chain as in earlier releases.
+   */
   *connect(from: Execution, to: Execution): Work<Connection> {
     const constructed = this.construct(from, to);
-    return constructed.kind === 'undecided' ? yield* this.search(from, to) : constructed;
+    const isFallback =
+      this.#paths?.spelling && constructed.kind === 'connected' && constructed.isConstructed;
+    if (constructed.kind !== 'undecided' && !isFallback) return constructed;
+    const found = yield* this.search(from, to);
+    return found.kind === 'undecided' ? constructed : found;
   }
 
   /** Builds a chain from the textbook's lemmas. It is lazy, so it may have any length. */
   construct(from: Execution, to: Execution): Connection {
-    const compared = similarity(this.model, from, to);
-    if (compared.kind === 'invalid')
-      throw new RangeError(`invalid execution: ${compared.fault.code}`);
-    const [witness] = compared.witnesses;
-    if (witness !== undefined)
-      return this.#connected(from, to, [linkTo({ execution: to, witness }, from)]);
+    const fault = executionFault(this.model, from) ?? executionFault(this.model, to);
+    if (fault) throw new RangeError(`invalid execution: ${fault.code}`);
+    // Comparing all views takes much longer than finding the critical round, so it is put off.
+    const link = once(() => singleLink(this.model, from, to));
     const paths = this.#paths;
-    if (
-      !paths ||
-      [from, to].some((it) => it.omissions?.length || it.crashes.length > paths.model.f)
-    )
-      return UNDECIDED;
-    const reason = separation(paths.model, from, to);
-    if (reason === undefined) return this.#connected(from, to, paths.between(from, to));
-    return isConstructive(this.model) ? { kind: 'separate', reason } : UNDECIDED;
+    const applies =
+      paths &&
+      [from, to].every((it) => !it.omissions?.length && it.crashes.length <= paths.model.f);
+    const reason = applies ? separation(paths.model, from, to) : undefined;
+    if ((!applies || reason) && !link())
+      return reason && isConstructive(this.model) ? { kind: 'separate', reason } : UNDECIDED;
+    const chain = once(() => {
+      const only = link();
+      return only
+        ? this.#chain(from, to, [only])
+        : this.#chain(from, to, paths!.between(from, to), paths!.spelling);
+    });
+    return {
+      kind: 'connected',
+      get chain() {
+        return chain();
+      },
+      get isConstructed() {
+        return link() ? undefined : true;
+      },
+    };
   }
 
   /** Searches for a shortest chain, without the links that uniform agreement and deadlines add. */
@@ -74,18 +103,34 @@ export class Connector {
     if (steps === undefined)
       return hasMoreWitnesses(this.model) ? UNDECIDED : { kind: 'separate', reason: undefined };
     const links = steps.slice(1).map((step, i) => linkTo(step, steps[i]!.execution));
-    return this.#connected(from, to, links);
+    return { kind: 'connected', chain: this.#chain(from, to, links) };
   }
 
-  #connected(start: Execution, end: Execution, parts: readonly Derivation[]): Connection {
+  #chain(
+    start: Execution,
+    end: Execution,
+    parts: readonly Derivation[],
+    spelling?: IterableChain['spelling'],
+  ): IterableChain {
     const title: TitleWording = (names) =>
       [start, end].map((it) => nameOrNotation(it, names)).join(' to ');
-    const chain = {
+    return iterable({
       model: this.model,
       start,
       derivation: lemmaOf(title, parts),
       ...EXECUTION_NAMES,
-    };
-    return { kind: 'connected', chain: iterable(chain) };
+      ...(spelling && { spelling }),
+    });
   }
+}
+
+/** The link between two valid executions, if they are similar. */
+function singleLink(model: Model, from: Execution, to: Execution): Link | undefined {
+  const failures = [from, to].flatMap(({ crashes, omissions = [] }) => [...crashes, ...omissions]);
+  const lastRound = failures.reduce((last, { round }) => Math.max(last, round), 0);
+  // One round without failures spreads every difference, so the later ones change no witness.
+  const rounds = model.problem ? model.rounds : Math.min(model.rounds, lastRound + 1);
+  const compared = similarity({ ...model, rounds }, from, to);
+  const witness = compared.kind === 'compared' ? compared.witnesses[0] : undefined;
+  return witness === undefined ? undefined : linkTo({ execution: to, witness }, from);
 }

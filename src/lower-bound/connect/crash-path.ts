@@ -1,7 +1,8 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { allowsAnyCrashes } from '../../model/failures/adversary.js';
+import { allowsAnyCrashes, failuresName } from '../../model/failures/adversary.js';
 import { faultyIn } from '../../model/failures/omissions.js';
+import type { Chain } from '../chain/chain.js';
 import { changeTitle } from '../chain/change.js';
 import { linkTo } from '../chain/changes-between.js';
 import {
@@ -19,6 +20,7 @@ import {
   totalLength,
 } from '../chain/derivation.js';
 import { TextbookLemmas } from '../chain/generators/crash-chain.js';
+import { onePerRound } from '../chain/generators/one-per-round.js';
 import { type TitleWording, titled } from '../chain/step-titles.js';
 import { criticalRound, normalForm, silent, upTo } from './critical-round.js';
 
@@ -50,18 +52,27 @@ interface Sweep {
   readonly changes: (from: number, to: number) => readonly Change[];
 }
 
-/** The paths with up to n−2 crashes and no other failures, if the model allows all of those. */
+/**
+ * The paths with up to n−2 crashes and no other failures, if the model allows all of those, or
+ * allows them in another `spelling`.
+ */
 export function crashPathsIn(model: Model): CrashPaths | undefined {
   const { n, f, rounds, values = 2 } = model;
   const crashModel = { n, f: Math.min(f, n - 2), rounds, values };
-  return allowsAnyCrashes(model) && n >= 2 ? new CrashPaths(crashModel) : undefined;
+  if (n < 2) return undefined;
+  if (failuresName(model) === 'one-per-round') return new CrashPaths(crashModel, onePerRound);
+  return allowsAnyCrashes(model) ? new CrashPaths(crashModel) : undefined;
 }
 
 /** The paths of one model, which share the lengths of their lemmas. It needs n ≥ f+2. */
 export class CrashPaths {
   readonly #textbook: TextbookLemmas;
 
-  constructor(readonly model: Model) {
+  /** @param spelling what a chain needs as its `spelling` if it contains these paths */
+  constructor(
+    readonly model: Model,
+    readonly spelling?: Chain['spelling'],
+  ) {
     this.#textbook = new TextbookLemmas(model.n, model.rounds);
   }
 

@@ -52,7 +52,8 @@ export function silent(process: number, round: number): Crash {
  * crashes than rounds left. It is −1 if there is no such round.
  */
 export function criticalRound({ f, rounds }: Model, execution: Execution): number {
-  let round = rounds - 1;
+  // The crashes that are never used cover as many rounds at the end.
+  let round = Math.max(-1, rounds - 1 - (f - execution.crashes.length));
   while (round >= 0 && f - upTo(execution, round).crashes.length >= rounds - round) round--;
   return round;
 }

@@ -32,7 +32,24 @@ export function* searchableGraph(model: Model): Work<SimilarityGraph> {
   const facets = Number(facetCount({ n, f, rounds }));
   // The number of states is a polynomial of degree f in the round.
   if (facets > BETWEEN_LIMIT || (facets * rounds) / (f + 1) > TOTAL_LIMIT) throw new LimitReached();
+  if (model.failures === 'one-per-round' && onePerRoundFacets(model) > BETWEEN_LIMIT)
+    throw new LimitReached();
   return yield* similarityGraph(model, undefined, BETWEEN_LIMIT);
+}
+
+/**
+ * A lower bound on the number of facets with at most one crash per round. It counts the executions
+ * in which every crash reaches a survivor of its round, because each of those has its own facet.
+ */
+export function onePerRoundFacets({ n, f, rounds, values = 2 }: Model): number {
+  // The number of executions so far, indexed by their number of crashes.
+  const counts = [values ** n, ...new Array<number>(Math.min(f, n - 1)).fill(0)];
+  for (let round = 1; round <= rounds; round++)
+    for (let crashes = counts.length - 1; crashes > 0; crashes--) {
+      const survivors = n - crashes;
+      counts[crashes]! += counts[crashes - 1]! * (survivors + 1) * (2 ** survivors - 1);
+    }
+  return counts.reduce((total, count) => total + count);
 }
 
 /**

@@ -1,12 +1,15 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Checker } from '../../../src/kernel/chain/checker.js';
+import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { at, type IterableChain, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { children, length, title } from '../../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
 import { type Connection, Connector } from '../../../src/lower-bound/connect/connector.js';
+import { CrashPaths } from '../../../src/lower-bound/connect/crash-path.js';
+import { onePerRoundFacets } from '../../../src/lower-bound/similarity-graph/between.js';
 import { facetOf } from '../../../src/lower-bound/similarity-graph/facet-of.js';
 import {
   componentsOf,
@@ -150,3 +153,96 @@ test('the outline of a chain consists of the textbook’s lemmas', () => {
     'lose p0→p3 in round 1',
   ]);
 });
+
+const onePerRound = fc.integer({ min: 2, max: 6 }).chain((n) =>
+  fc.record({
+    n: fc.constant(n),
+    f: fc.nat(n),
+    rounds: fc.nat(n === 6 ? 3 : 4),
+    failures: fc.constant('one-per-round' as const),
+  }),
+);
+
+law([pairs(onePerRound)], { numRuns: draws(3000) })(
+  'with one crash per round, any two executions have a valid chain if the textbook has one',
+  ({ model, a, b }) => {
+    const connection = new Connector(model).construct(a, b);
+    premise(connection.kind === 'connected' && connection.isConstructed === true);
+    if (connection.kind === 'connected' || model.rounds <= Math.min(model.f, model.n - 2))
+      expectChain(connection, a, b);
+  },
+);
+
+const MANY_ROUNDS = { n: 10, f: 8, rounds: 8, failures: 'one-per-round' } as const;
+
+law([pairs(fc.constant(MANY_ROUNDS)), fc.bigInt(0n, 1000n)], { numRuns: draws(2000) })(
+  'with one crash in each of many rounds, the links are valid wherever one looks',
+  ({ a, b }, share) => {
+    const chain = chainOf(new Connector(MANY_ROUNDS).construct(a, b));
+    const links = length(chain.derivation);
+    for (const from of [0n, (links * share) / 1000n, links > 30n ? links - 30n : 0n]) {
+      const [walk, checker] = [new Walk(chain, from), new Checker(MANY_ROUNDS)];
+      expect(checker.push(walk.current.execution)).toBeUndefined();
+      while (checker.count < 40 && walk.next())
+        expect(checker.push(walk.current.execution, walk.current.witness)).toBeUndefined();
+    }
+  },
+);
+
+test('with one crash per round, a small model gets a shortest chain', () => {
+  const connector = new Connector({ n: 4, f: 2, rounds: 2, failures: 'one-per-round' });
+  const ends = [x('0000'), x('1111')] as const;
+  const connection = runToEnd(connector.connect(...ends));
+  expect(connection).not.toHaveProperty('isConstructed', true);
+  expect([...chainOf(connection)]).toEqual([...chainOf(runToEnd(connector.search(...ends)))]);
+});
+
+test('with one crash per round, a large model gets the construction without a search', () => {
+  const connector = new Connector({ n: 6, f: 3, rounds: 3, failures: 'one-per-round' });
+  const { done, value } = connector.connect(x('000000'), x('111111')).next();
+  expect(done).toBe(true);
+  expect(value).toHaveProperty('isConstructed', true);
+  expectChain(value as Connection, x('000000'), x('111111'));
+});
+
+test.each<Model>([
+  { n: 2, f: 2, rounds: 3 },
+  { n: 3, f: 3, rounds: 3, values: 3 },
+  { n: 4, f: 1, rounds: 3 },
+  { n: 4, f: 2, rounds: 0 },
+  { n: 4, f: 2, rounds: 2 },
+  ...slowCases({ n: 4, f: 4, rounds: 4 }, { n: 5, f: 2, rounds: 2 }),
+])('the size of a search with one crash per round is not overestimated for %j', (size) => {
+  const model = { ...size, failures: 'one-per-round' } as const;
+  const { facetCount } = runToEnd(similarityGraph(model));
+  expect(onePerRoundFacets(model)).toBeLessThanOrEqual(facetCount);
+});
+
+test('a chain is built only when it is needed, and only once', () => {
+  const between = vi.spyOn(CrashPaths.prototype, 'between');
+  const connection = new Connector({ n: 4, f: 2, rounds: 2 }).construct(x('0000'), x('1111'));
+  expect(between).not.toHaveBeenCalled();
+  expect(chainOf(connection)).toBe(chainOf(connection));
+  expect(between).toHaveBeenCalledOnce();
+  between.mockRestore();
+});
+
+test('similar executions get a single link, and invalid ones an error', () => {
+  const connector = new Connector({ n: 4, f: 2, rounds: 2 });
+  const connection = connector.construct(x('0000 p0@1'), x('1000 p0@1'));
+  expect(connection).not.toHaveProperty('isConstructed', true);
+  expect(length(chainOf(connection).derivation)).toBe(1n);
+  expect(() => connector.construct(x('0000'), x('0002'))).toThrow(RangeError);
+});
+
+law([pairs(smallVariant), fc.nat(3)], { numRuns: draws(4000) })(
+  'exactly the similar executions get a single link, with their first witness',
+  ({ model: small, a, b }, moreRounds) => {
+    const model = { ...small, rounds: small.rounds + moreRounds };
+    const compared = similarity(model, a, b);
+    const connection = new Connector(model).construct(a, b);
+    const isLink = connection.kind === 'connected' && !connection.isConstructed;
+    const witness = isLink ? at(connection.chain, 1n).witness : undefined;
+    expect(compared.kind === 'compared' && compared.witnesses[0]).toBe(witness);
+  },
+);
