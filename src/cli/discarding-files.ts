@@ -8,6 +8,7 @@ export class DiscardingFiles extends DiskFiles {
   readonly #folders = new Set<string>();
 
   override assertWritable = discard;
+  override freeSpace = discard;
 
   override async makeFolder(path: string): Promise<void> {
     this.#folders.add(path);

@@ -12,6 +12,7 @@ import {
   rename,
   rm,
   stat,
+  statfs,
 } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { CommandError } from '../commands/framework/command-error.js';
@@ -90,6 +91,16 @@ export class DiskFiles implements Files {
 
   async assertWritable(path: string): Promise<void> {
     await this.#writable(path);
+  }
+
+  /** A file that is replaced frees no space, because it stays until the new one is complete. */
+  async freeSpace(path: string): Promise<bigint | undefined> {
+    const existing = await this.#writable(path);
+    if (existing !== undefined && !existing.isFile()) return undefined;
+    const place = existing === undefined ? dirname(path) : path;
+    const disk = await statfs(place, { bigint: true }).catch(() => undefined);
+    // Some virtual file systems report no blocks. `bfree` includes those that only root may use.
+    return disk === undefined || disk.blocks === 0n ? undefined : disk.bfree * disk.bsize;
   }
 
   async assertRunnable(reference: string, source: string): Promise<void> {

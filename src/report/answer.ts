@@ -50,6 +50,13 @@ export interface Pieces {
   readonly pieces: Iterable<string> | Iterable<Uint8Array>;
   readonly done?: () => number;
   readonly facts?: () => Facts;
+  /** Set for a text that may be too large for a disk. */
+  readonly size?: {
+    /** What the text holds, such as `200 links`. */
+    readonly contents: string;
+    /** A lower bound on its size. A rough bound is enough if it exceeds `available` bytes. */
+    readonly minBytes: (available: bigint) => bigint;
+  };
 }
 
 /** The display that text is rendered for. `width` is omitted if lines can be any length. */

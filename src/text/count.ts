@@ -32,6 +32,16 @@ export function abbreviated(number: bigint): string {
   return `${digits[0]}.${digits.slice(1, 3)} · 10^${digits.length - 1}`;
 }
 
+const BYTE_UNITS: readonly string[] = ['kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
+
+/** Formats a size in decimal units, rounded down: `12 bytes`, `1.4 kB`, `33 PB`. */
+export function byteSize(bytes: bigint): string {
+  const power = Math.floor((String(bytes).length - 1) / 3);
+  const unit = BYTE_UNITS[power - 1];
+  if (unit === undefined) return groupedCount(bytes, 'byte');
+  return `${Number((10n * bytes) / 1000n ** BigInt(power)) / 10} ${unit}`;
+}
+
 const WORDS: readonly string[] = ['first', 'second', 'third'];
 const SUFFIXES: readonly string[] = ['th', 'st', 'nd', 'rd'];
 

@@ -8,6 +8,7 @@ import { type Shard, type Stretch, stretchOf } from '../../lower-bound/chain/sha
 import { formatExecution } from '../../model/notation/notation.js';
 import { normalizeModel } from '../../model/variant.js';
 import type { Facts, Pieces } from '../../report/answer.js';
+import { groupedCount } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
 import type { ExecutionOptions } from '../options/chain.js';
@@ -44,7 +45,45 @@ export function chainText(chain: Chain, options: ChainOutput): Pieces {
       links: exactNumber(range.to - range.from),
     };
   };
-  return { task, pieces, done: () => links, facts };
+  const size = {
+    contents: groupedCount(range.to - range.from, 'link'),
+    minBytes: (available: bigint) => minBytes(chain, range, options, available),
+  };
+  return { task, pieces, done: () => links, facts, size };
+}
+
+/** Shorter chains are written so quickly that sampling them would not pay. */
+const MIN_SAMPLED_LINKS = 1_000_000n;
+const SAMPLES = 16;
+const LINKS_PER_SAMPLE = 64n;
+
+/** A lower bound on the size of the text. For a long chain, it is an estimate with a margin. */
+function minBytes(
+  chain: Chain,
+  { from, to }: Stretch,
+  options: ChainOutput,
+  available: bigint,
+): bigint {
+  const links = to - from;
+  // In every format, a link takes at least a digit for each input and three more characters.
+  const certain = links * BigInt(chain.model.n + 3);
+  if (certain > available || links < MIN_SAMPLED_LINKS) return certain;
+  const bytesIn = (stretch: Stretch): number => {
+    let bytes = 0;
+    for (const chunk of chainChunks(chain, stretch, options, () => undefined))
+      bytes += chunk.length;
+    return bytes;
+  };
+  const samples = Array.from({ length: SAMPLES }, (_, i) => {
+    // Evenly spaced samples could all hit the same place in equally long lemmas.
+    const share = ((i + 1) * Math.SQRT2) % 1;
+    const start = from + BigInt(Math.floor(share * Number(links - 2n * LINKS_PER_SAMPLE)));
+    const header = bytesIn({ from: start, to: start });
+    return bytesIn({ from: start, to: start + LINKS_PER_SAMPLE }) - header;
+  });
+  // Three quarters of the chain are at least as wide as the lower quartile. The rest counts as 0.
+  const quartile = samples.sort((a, b) => a - b)[SAMPLES / 4 - 1]!;
+  return (3n * links * BigInt(quartile)) / (4n * LINKS_PER_SAMPLE);
 }
 
 function rangeOf(chain: Chain, { from = 0n, count, shard }: ChainOutput): Stretch {

@@ -25,6 +25,8 @@ export interface Files {
   write(path: string, produce: (sink: Sink) => Promise<void>): Promise<void>;
   /** Fails early, before a long task, if its output file cannot be written. */
   assertWritable(path: string): Promise<void>;
+  /** The number of bytes that a new file could hold. Undefined if unknown, or for a device. */
+  freeSpace?(path: string): Promise<bigint | undefined>;
   /** Rejects user code that may not run. `source` is the file or package in `reference`. */
   assertRunnable(reference: string, source: string): Promise<void>;
   makeFolder(path: string): Promise<void>;

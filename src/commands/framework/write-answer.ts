@@ -3,13 +3,14 @@ import type { Answer, Content, Pieces, Screen } from '../../report/answer.js';
 import { colourText } from '../../report/pictures/colour-text.js';
 import type { Drawable, PictureFormat } from '../../report/pictures/render.js';
 import { PLAIN } from '../../report/style.js';
+import { byteSize } from '../../text/count.js';
 import { jsonDocument } from '../../text/json.js';
 import type { AsyncWork } from '../../work.js';
 import type { Reporter } from '../reporters/report.js';
 import { usageError } from './command-error.js';
 import type { CommandAnswer, OutputForm } from './declaration.js';
 import { tooLarge } from './drawable.js';
-import type { Sink } from './files.js';
+import { type Files, type Sink, unwritable } from './files.js';
 import { type CommandHost, needsShell, type Stream } from './host.js';
 import { perform } from './perform.js';
 import { Sources } from './sources.js';
@@ -29,6 +30,7 @@ export async function writeAnswer(
       ? await contentOf(host, answer, form, sources)
       : await reportOf(answered, reporter, notes);
   if (content !== undefined) {
+    if (output !== '-') await assertFits(host.files, output, content);
     const produce = (sink: Sink) => writeContent(host, sink, content);
     await (output === '-' ? produce(host.stdout) : host.files.write(output, produce));
     if (form.afterWriting && output !== '-') await host.showPage?.(output, form.afterWriting);
@@ -38,6 +40,25 @@ export async function writeAnswer(
     answer.error?.({ ...screen, style }),
   );
   if (error !== undefined) await writeContent(host, host.stderr, error);
+}
+
+/** @throws CommandError if the content is known to be larger than the free disk space */
+async function assertFits(
+  files: Files,
+  path: string,
+  content: Content | Uint8Array,
+): Promise<void> {
+  if (typeof content === 'string' || content instanceof Uint8Array || !content.size) return;
+  const free = await files.freeSpace?.(path);
+  if (free === undefined) return;
+  const needed = content.size.minBytes(free);
+  if (needed > free)
+    throw unwritable(
+      path,
+      `it needs at least ${byteSize(needed)} for ${content.size.contents}, ` +
+        `but the disk has only ${byteSize(free)} free`,
+      'use a smaller model, or write part of a chain with --from and --count',
+    );
 }
 
 /** A terminal cannot show a page, so one that is meant to be opened goes to a file. */

@@ -8,6 +8,7 @@ import { simplexLine, simplicesHeader } from '../../lower-bound/set-agreement/fo
 import { notProvable } from '../../lower-bound/set-agreement/provable.js';
 import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
 import type { Pieces } from '../../report/answer.js';
+import { groupedCount } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
@@ -38,7 +39,12 @@ export async function simplicesText(
       message: simplices.message,
     });
   const task = { doing: 'written', unit: 'simplices', total: simplices.length };
-  return { task, pieces: linesOf(model, simplices) };
+  const size = {
+    contents: groupedCount(simplices.length, 'simplex', 'simplices'),
+    // A line has k+1 processes with a separator each, the inputs and a line break.
+    minBytes: () => BigInt(simplices.length * (3 * (agreement + 1) + model.n + 1)),
+  };
+  return { task, pieces: linesOf(model, simplices), size };
 }
 
 function* linesOf(model: SetAgreementModel, simplices: readonly Simplex[]): Generator<string> {
