@@ -40,7 +40,18 @@ export function explainVerdict(
   const { fault } = verdict;
   const path = pathTo(proof, fault.part);
   const { message, hint } = explain(fault, contextAt(written, path), written, model);
-  return diagnosticOf(fault.code, at(path), `${nameOf(fault.case)}: ${message}`, hint);
+  const located = `${nameOf(fault.case)}: ${message}`;
+  return diagnosticOf(fault.code, at(path), located, tooFewProcesses(model) ?? hint);
+}
+
+/** The hint for a model that is too small for its rounds, where no edit to the proof can help. */
+function tooFewProcesses({ n, f, rounds }: Model): string | undefined {
+  if (n >= Math.min(f, rounds) + 2) return undefined;
+  const fix =
+    rounds <= f || n < 2
+      ? `at least ${Math.min(f, rounds) + 2} processes`
+      : `at most ${count(n - 2, 'round')}`;
+  return `there are too few processes for ${count(rounds, 'round')} because n < f+2; use ${fix}`;
 }
 
 /** The path to a part of a proof, or to the theorem if no part is given. */
