@@ -2,14 +2,14 @@ import type { Command } from '@commander-js/extra-typings';
 import type { FormatName } from '../input/format.js';
 import { type Answer, combineAnswers } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
-import { checkChain } from './check/chain-file.js';
+import { openFileOrChain } from './check/chain-argument.js';
+import { checkChainFile } from './check/chain-file.js';
 import type { CheckFile, CheckOptions } from './check/options.js';
 import { CHECK_RESULT } from './check/result.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import { openFile, readFrom } from './framework/input.js';
 import { option, pathArgument } from './framework/option.js';
 import { assertApplicable } from './framework/option-rules.js';
 import { otherCommand } from './framework/other-command.js';
@@ -39,13 +39,14 @@ const CHECKS: Partial<Record<FormatName, () => Promise<{ readonly check: CheckFi
 
 const HELP = `
 Without a file, -n and -f select a chain to generate and check. With a proof, they select
-the model to check it in. With a chain, they require the chain to use that model.
+the model to check it in. With a chain, they complete its model line or must match it.
 With --failures byzantine, n ≤ 3f is impossible in any number of rounds. For n > 3f, give -r.
 A chain in which ≈ leaves out links is a sketch. It exits with 0, so use --claim to grade.
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Check a chain from a file or a pipe', 'generate -n 4 -f 2 | sameview check -'],
+  ['Check one claim', 'check "alpha^0 ~ ... ~ alpha^1" -n 4 -f 1'],
   ['Require a proof of the lower bound', 'generate -n 3 -f 1 | sameview check - --claim bound'],
   ['Generate a chain, check it and explain the verdict', 'check -n 4 -f 2 --why'],
   ['Check the third of eight shards of a long chain', 'check -n 6 -f 4 --shard 3/8'],
@@ -58,7 +59,10 @@ export const declare: Declare = (command, context, toAction) => {
         'Every view is recomputed, so nothing in the file is trusted.',
     )
     .addArgument(
-      pathArgument('[file...]', 'chain, proof, simplices or windows files (- for standard input)'),
+      pathArgument(
+        '[file...]',
+        'chain, proof, simplices or windows files (- for standard input), or a chain in quotes',
+      ),
     )
     .addOption(processesOption())
     .addOption(faultyOption())
@@ -159,7 +163,7 @@ async function checkFile(
   path: string,
   given: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
-  const file = await openFile(context, path, readFrom(context, path, true));
+  const file = await openFileOrChain(context, path);
   const diagnostic = otherCommand(file, 'check');
   const expected = 'a chain, a proof, simplices or windows';
   if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
@@ -168,5 +172,5 @@ async function checkFile(
   const options = optionsForFile(given, format?.name);
   if (options === undefined) return (await import('./byzantine.js')).check(file, given);
   const module = format && (await CHECKS[format.name]?.());
-  return (module?.check ?? checkChain)(file, options, context);
+  return (module?.check ?? checkChainFile)(file, options, context);
 }

@@ -6,6 +6,7 @@ import { inNames } from '../lower-bound/chain/name.js';
 import { withPlainCharacters } from '../model/notation/forgery-notation.js';
 import { parseTextbookName, textbookNameOf } from '../model/notation/textbook-name.js';
 import type { Facts } from '../report/answer.js';
+import { placeOf, statusNote } from '../report/chain/status.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {
   type Arrangement,
@@ -159,16 +160,17 @@ export const declare: Declare = (command, context, toAction) => {
       toAction(OWN_FACTS, async (what, options) => {
         if (options.animate) assertAnimatable(options);
         const drawn = await draw(context, what, options);
-        const { facts } = drawn;
+        const { facts, note = '' } = drawn;
+        const answer = { outcome: 'holds', facts, error: () => note } as const;
         if ('animation' in drawn)
-          return { outcome: 'holds', document: drawAnimation(drawn.animation, options), facts };
+          return { ...answer, document: drawAnimation(drawn.animation, options) };
         if (options.animate) throw usageError('--animate requires a chain');
         if ((options.blankExecutions ?? options.blankWitnesses) !== undefined && !drawn.isStrip)
           throw usageError(
             '--blank-executions and --blank-witnesses require a row of executions',
             'select part of a chain with --strip, or give at least three executions',
           );
-        return { outcome: 'holds', picture: () => drawn.picture, facts };
+        return { ...answer, picture: () => drawn.picture };
       }),
     );
 };
@@ -176,6 +178,8 @@ export const declare: Declare = (command, context, toAction) => {
 type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimation }) & {
   readonly isStrip?: boolean;
   readonly facts: () => Facts;
+  /** Says that the chain in a file is no finished proof. */
+  readonly note?: string;
 };
 
 /**
@@ -306,12 +310,16 @@ async function drawFile(
     return drawByzantineProof(context, given, file);
   if (options.levels)
     return (await import('./draw/levels.js')).drawFileLevels(context, file, options);
-  const { reading } = file.input;
-  // The reader may change `reading.first` if it finds that the file numbers processes from 1.
-  reading.first = options.first ?? 0;
+  file.input.reading.first = options.first ?? 0;
   const { arrangement = 'strip', from = 0n, to } = selection ?? {};
-  const excerpt = await fileExcerpt(file, from, to, arrangement === 'strip', options);
-  return drawGiven(context, excerpt, { ...options, first: reading.first }, arrangement);
+  const { excerpt, checked } = await fileExcerpt(context, file, { from, to }, options);
+  const { status } = checked;
+  // The decision before the excerpt would appear out of nowhere in a single execution or link.
+  const shown = arrangement === 'strip' ? excerpt : { ...excerpt, forced: undefined };
+  const drawn = await drawGiven(context, shown, { ...options, first: checked.first }, arrangement);
+  const isEvident = status === 'rejected' && brokenLink(excerpt) !== undefined;
+  const note = isEvident ? '' : statusNote(status, placeOf(checked));
+  return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note };
 }
 
 /** A file whose name looks like an execution can be drawn as ./0110. */

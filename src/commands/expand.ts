@@ -1,5 +1,6 @@
 import { isIncomplete } from '../input/code-kinds.js';
 import type { Answer } from '../report/answer.js';
+import { statusNote } from '../report/chain/status.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import { chainText } from './chain/chain-text.js';
 import { describedChain } from './chain/described-chain.js';
@@ -75,8 +76,14 @@ async function expandFile(
   const options = optionsForFile(given, file.input.format?.name ?? 'chain')!;
   const expanded = await describedChain(context, file, options);
   if ('chain' in expanded) {
-    const { chain, first } = expanded;
-    return { outcome: 'holds', document: chainText(chain, { ...options, format, first }) };
+    const { chain, status, first } = expanded;
+    const document = chainText(chain, { ...options, format, first });
+    return {
+      outcome: 'holds',
+      document,
+      facts: () => ({ ...document.facts?.(), status }),
+      error: () => statusNote(status),
+    };
   }
   return {
     outcome: isIncomplete(expanded.code) ? 'incomplete' : 'fails',

@@ -60,5 +60,6 @@ function writtenChain({ model, executions, witnesses, gaps }: GivenChain): Chain
     const witness = (witnesses[i + 1] ?? undefined) as number;
     return { kind: 'link', changes: changesBetween(all[i]!, execution), witness };
   });
-  return { model, start: all[0]!, derivation: groupSteps(all[0]!, steps), name: () => '' };
+  const derivation = groupSteps(all[0]!, steps);
+  return { model, start: all[0]!, derivation, name: () => '', spelling: paths?.spelling };
 }

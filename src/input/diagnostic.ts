@@ -8,7 +8,9 @@ export interface Position {
   readonly line: number;
   readonly column: number;
   readonly pointer?: string;
-  /** The value of i, in a text that is read once for each i. */
+  /** The values of the variables, in a text that is read once for each of their values. */
+  readonly variables?: Readonly<Record<string, number>>;
+  /** The value of i, if that is one of the variables. */
   readonly instance?: number;
 }
 
@@ -50,7 +52,14 @@ export function diagnosticOf(
 /** Makes a diagnostic's message name the instance that it is about, if there are several. */
 export function namingInstance(diagnostic: Diagnostic): Diagnostic {
   const { at, message } = diagnostic;
-  return at?.instance === undefined
+  return at?.variables === undefined
     ? diagnostic
-    : { ...diagnostic, message: `for i=${at.instance}, ${message}` };
+    : { ...diagnostic, message: `for ${variablesText(at.variables)}, ${message}` };
+}
+
+/** Text such as `k=2, j=0`. */
+export function variablesText(variables: Readonly<Record<string, number>>): string {
+  return Object.entries(variables)
+    .map(([variable, value]) => `${variable}=${value}`)
+    .join(', ');
 }

@@ -55,12 +55,14 @@ function unknownFormat(line: TextLine, format: FormatName): Diagnostic {
     ? ', or delete this comment if the file is JSON'
     : '';
   const hint = firstLineHint(format) + comment;
-  if (text.startsWith('{', indent)) {
+  if (/^\s*\{(?!\\)/.test(text)) {
     const message = `${FORMATS[format].title} must be written as text, not JSON`;
     return invalid('format.schema', at, message, hint).diagnostic;
   }
   const message = `expected "${firstLine(format)}", found ${quote(text.slice(indent))}`;
-  return lookalikeFault(line, format) ?? invalid('format.syntax', at, message, hint).diagnostic;
+  // In a line that is not meant as the header, a subscript may be just right.
+  const lookalike = /same|view/i.test(text) ? lookalikeFault(line, format) : undefined;
+  return lookalike ?? invalid('format.syntax', at, message, hint).diagnostic;
 }
 
 function lookalikeFault({ text, number }: TextLine, format: FormatName): Diagnostic | undefined {

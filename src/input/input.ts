@@ -17,6 +17,7 @@ export type TextSource =
   | Iterable<Uint8Array | string>;
 
 const BRACE = 0x7b;
+const BACKSLASH = 0x5c;
 
 /** The byte-order marks for UTF-8 and for both byte orders of UTF-16. */
 const UTF8_BOM = Uint8Array.of(0xef, 0xbb, 0xbf);
@@ -119,7 +120,8 @@ function detectInput(
   const first = leadingSpaces(head);
   if (first === head.length && !isWhole)
     return start.length > MAX_LINE_BYTES ? refused(tooLong(START)) : undefined;
-  const isJson = head[first] === BRACE;
+  // LaTeX may start with a brace too, as in `{\alpha}^0`.
+  const isJson = head[first] === BRACE && head[first + 1] !== BACKSLASH;
   const format = recognize(head, isJson, isWhole, reading.isStrict);
   return format === 'unclear'
     ? undefined

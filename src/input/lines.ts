@@ -6,6 +6,7 @@ import {
   type Position,
   toInvalid,
 } from './diagnostic.js';
+import type { TextSpan } from './edited-text.js';
 
 export const LINE_FEED = 0x0a;
 
@@ -132,21 +133,27 @@ export interface TextLine {
   readonly number: number;
   /** The text after `#`. */
   readonly comment?: string | undefined;
-  /** If the line was wrapped, where each continuation line starts in `text`. */
-  readonly wraps?: readonly LineWrap[] | undefined;
+  /** The number of further lines of the file that were joined with this one. */
+  readonly wraps?: number | undefined;
+  /** If `text` is not what the file has, where the character at an offset comes from. */
+  readonly typedAt?: ((offset: number) => TypedSpan) | undefined;
 }
 
-/** From offset `start` on, a joined line holds the next line of the file, without its indent. */
-interface LineWrap {
-  readonly start: number;
-  readonly indent: number;
+/** A part of a line of a file, and the text of that line. */
+export interface TypedSpan extends TextSpan {
+  readonly line: number;
+  readonly typed: string;
 }
 
-/** Converts a position in a joined line to the position in the file. */
-export function unwrapped({ wraps = [] }: TextLine, at: Position): Position {
-  const i = wraps.findLastIndex(({ start }) => start < at.column);
-  const wrap = wraps[i];
-  return wrap ? { line: at.line + i + 1, column: at.column - wrap.start + wrap.indent } : at;
+/** The part of the file that the character at an offset of a line comes from. */
+export function typedSpan(line: TextLine, from: number): TypedSpan {
+  return line.typedAt?.(from) ?? { line: line.number, typed: line.text, from, to: from + 1 };
+}
+
+/** The position in the file of the character at an offset of a line. */
+export function typedPosition(line: TextLine, offset: number): Position {
+  const span = typedSpan(line, offset);
+  return { line: span.line, column: span.from + 1 };
 }
 
 /** Strips the `#` comment from a line. Returns undefined if nothing remains. */

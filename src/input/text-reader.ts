@@ -40,6 +40,8 @@ export interface TextGrammar<Result> {
   readonly isModelKnown?: boolean;
   /** The grammar of the model line in a version. Omitted if the format has no model line. */
   readonly modelLine?: (version: number) => ModelGrammar;
+  /** Explains that a text without a header and a model needs the model, if it is in this format. */
+  readonly missingModel?: (lines: readonly TextLine[]) => Invalid | undefined;
   /** Receives the model line. */
   readonly model?: (line: ModelLine) => Diagnostic | undefined;
   /**
@@ -173,7 +175,7 @@ export class TextReader<Result> implements Reader<Result> {
     const { grammar } = this;
     if (!grammar.join || this.reading.isStrict) return grammar.line(line, this.#normalize);
     const held = this.#held;
-    const wraps = held?.wraps?.length ?? 0;
+    const wraps = held?.wraps ?? 0;
     // Only the line directly below can continue the held line, and never after a comment.
     const mayContinue = held?.comment === undefined && held?.number === line.number - wraps - 1;
     const joined = mayContinue && wraps < MAX_WRAPS ? grammar.join(held, line) : undefined;
@@ -206,17 +208,20 @@ export class TextReader<Result> implements Reader<Result> {
   /** Rereads the lines so far, assuming that the header (and perhaps the model) is missing. */
   #retryWithoutHeader(): Result | Invalid | undefined {
     this.#hasStarted = true;
-    const { format, isModelKnown, modelLine } = this.grammar;
+    const { format, isModelKnown } = this.grammar;
     const lines = this.#titles.splice(0);
     const [{ text, number, indent }] = lines as [TextLine];
-    const hasModel = /^\s*n *=/i.test(text) && modelLine !== undefined;
+    const model = this.grammar.modelLine?.(FORMATS[format].latest ?? 1);
+    const hasModel = model !== undefined && startsModel(text, model);
     // If the header is required after all, parsing the first line as one produces the error.
-    if (this.reading.isStrict || (!hasModel && !isModelKnown)) return this.#takeHeader(lines[0]!);
+    if (this.reading.isStrict) return this.#takeHeader(lines[0]!);
+    if (!hasModel && !isModelKnown)
+      return this.grammar.missingModel?.(lines) ?? this.#takeHeader(lines[0]!);
     this.reading.note(
       { line: number, column: indent + 1 },
       `assumed the missing header "${firstLine(format)}"`,
     );
-    if (hasModel) this.#expectedModel = this.grammar.modelLine!(FORMATS[format].latest ?? 1);
+    if (hasModel) this.#expectedModel = model;
     for (const line of lines) {
       const result = this.#take(line);
       if (result) return result;
@@ -261,10 +266,10 @@ export class TextReader<Result> implements Reader<Result> {
   };
 
   #takeHeader(line: TextLine): Result | Invalid | undefined {
-    const { format, modelLine } = this.grammar;
+    const { format } = this.grammar;
     const first = readFirstLine(line, format, this.reading.isStrict);
     if (first.kind === 'invalid') return first;
-    this.#expectedModel = modelLine?.(first.version);
+    this.#expectedModel = this.grammar.modelLine?.(first.version);
     this.#noteTitles();
     return first.rest && this.#take(first.rest);
   }
@@ -278,8 +283,8 @@ export class TextReader<Result> implements Reader<Result> {
 
   #takeModel(line: TextLine, grammar: ModelGrammar): Result | Invalid | undefined {
     this.#expectedModel = undefined;
-    if (grammar.mayBeMissing && !/^\s*\w+\s*=/.test(line.text))
-      return this.grammar.line(line, this.#normalize);
+    const isModel = /^\s*(?:[a-z]+|N)\s*=/.test(line.text);
+    if (grammar.mayBeMissing && !isModel) return this.#hold(line);
     const model = this.#readModel(line, grammar);
     if (model.kind === 'invalid') return model;
     const fault = this.grammar.model?.(model);
@@ -294,6 +299,12 @@ export class TextReader<Result> implements Reader<Result> {
     const retried = readModelLine({ ...place, text: normalizeModelLine(text) }, grammar);
     return retried.kind === 'model' ? retried : model;
   }
+}
+
+/** Whether a line starts with a key of the model. Any other capital letter may be a name. */
+function startsModel(text: string, { needed, optional }: ModelGrammar): boolean {
+  const [, key = ''] = /^\s*(\w+) *=/.exec(text) ?? [];
+  return key === 'N' || needed.includes(key) || optional.includes(key);
 }
 
 /** Rewrites `N = 3, F = 1` as `n=3   f=1`, keeping each key in its column. */

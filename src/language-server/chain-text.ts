@@ -1,143 +1,140 @@
-import type { Position, TextDocument } from 'vscode-languageserver-textdocument';
-import { textLine, withHashComment } from '../input/lines.js';
-import { TextReader } from '../input/text-reader.js';
-import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
-import { similarity } from '../kernel/chain/similarity.js';
+import type { Position, Range, TextDocument } from 'vscode-languageserver-textdocument';
+import { typedSpan } from '../input/lines.js';
+import { type Similarity, similarity } from '../kernel/chain/similarity.js';
 import type { Execution } from '../kernel/model/execution.js';
-import type { Model, Path } from '../kernel/model/model.js';
-import { PackedExecution } from '../kernel/model/packed-execution.js';
-import type { ChainSink } from '../lower-bound/chain/format/result.js';
-import { type LineTerm, termsOf } from '../lower-bound/chain/format/terms.js';
-import { ChainGrammar } from '../lower-bound/chain/format/text.js';
-import { parseExecution } from '../model/notation/notation.js';
-import { parseTextbookName, resolveName } from '../model/notation/textbook-name.js';
+import type { Path } from '../kernel/model/model.js';
+import { parseChain } from '../lower-bound/chain/format/read.js';
+import type { ChainSink, Leap } from '../lower-bound/chain/format/result.js';
+import type { WrittenStep } from '../lower-bound/chain/format/written-step.js';
+import { checkChain } from '../lower-bound/chain-file/check-chain.js';
+import type { CheckedChain } from '../lower-bound/chain-file/checked-chain.js';
+import { executionFault } from '../model/failures/execution-fault.js';
+import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
 
-/** An execution in a chain, and its position. Lines and columns count from 0, as in LSP. */
-export interface WrittenExecution {
-  readonly execution: Execution;
-  /** Whether the text gives the execution's textbook name instead of its notation. */
-  readonly isNamed: boolean;
-  readonly columnOf: (path: Path) => number;
-}
+/* A document as the parser and the checker see it. Lines and columns count from 0, as in LSP. */
 
-/** The witness on a line, or the empty position after `~` where a witness can be inserted. */
-export interface WitnessRange {
-  readonly line: number;
-  readonly start: number;
-  readonly end: number;
-  /** Undefined if no process is named. */
-  readonly witness: number | undefined;
-}
-
-/** Two consecutive executions, compared process by process. */
-export interface LinkInText {
-  readonly before: Execution;
-  readonly after: Execution;
-  readonly standings: readonly ProcessComparison[];
-  readonly witnesses: readonly number[];
-}
-
-/** A model, and the number that the document gives to the first process. */
-export interface TextModel extends Model {
-  readonly first: number;
-}
-
-/** Reads the model at the top of a chain. Returns undefined if it does not parse. */
-export function modelIn(document: TextDocument): TextModel | undefined {
-  let model: Model | undefined;
-  const sink: ChainSink = {
-    model: (it) => {
-      model = it;
-    },
-    execution: () => [],
-  };
-  const grammar = new ChainGrammar(sink);
-  const reader = new TextReader(grammar);
-  for (let line = 0; line < document.lineCount && model === undefined; line++)
-    if (reader.write(new TextEncoder().encode(`${lineOf(document, line)}\n`))) break;
-  return model && { ...model, first: grammar.reading.first };
-}
-
-/** A step of a chain, and the line that it is on. */
-export interface PlacedTerm extends LineTerm {
-  readonly line: number;
-}
-
-function termsOn(document: TextDocument, line: number): readonly PlacedTerm[] {
-  const { text = '' } = textLine(withHashComment(lineOf(document, line)), line) ?? {};
-  return Array.from(termsOf(text), (term) => {
-    // The user may have typed the p of a witness, but not its number yet.
-    const [unfinished] = (term.textAt === term.signAt + 1 && /^p\b\s*/.exec(term.text)) || [];
-    if (unfinished === undefined) return { ...term, line };
-    const { length } = unfinished;
-    return {
-      ...term,
-      line,
-      witness: '',
-      text: term.text.slice(length),
-      textAt: term.textAt + length,
-    };
+/** Checks a whole chain. The links in its gaps are only counted, and `check` checks them. */
+export function checkText(text: string, signal: AbortSignal): Promise<CheckedChain> {
+  return checkChain(timeSlicedChunks(text, signal), {
+    gaps: 'decide',
+    all: true,
+    perform: (_, work) => runTimeSliced(work, signal),
   });
 }
 
+/** A valid execution in a text, and the one before it. */
+export interface StepInText {
+  readonly written: WrittenStep;
+  readonly leap?: Leap | undefined;
+  readonly before: Execution | undefined;
+  readonly nameBefore: string | undefined;
+}
+
 /** The step at a position, or else the first one on its line. */
-export function termAt(
-  document: TextDocument,
+export async function stepAt(
+  text: string,
   { line, character }: Position,
-): PlacedTerm | undefined {
-  const terms = termsOn(document, line);
-  return terms.findLast(({ signAt }) => signAt <= character) ?? terms[0];
+  signal: AbortSignal,
+): Promise<StepInText | undefined> {
+  const steps = (await stepsAround(text, line, signal)).onLine;
+  const startsBefore = ({ written }: StepInText): boolean => {
+    const at = written.locate([]);
+    return at.line <= line || at.column <= character + 1;
+  };
+  return steps.findLast(startsBefore) ?? steps[0];
 }
 
-/** Returns the execution of a step, if it is valid in the model. */
-export function executionIn(
-  model: TextModel,
-  { text, textAt }: LineTerm,
-): WrittenExecution | undefined {
-  const name = parseTextbookName(text);
-  const notation = name
-    ? { execution: resolveName(name, model), columnOf: () => textAt + 1 }
-    : parseExecution(text, textAt, model.n, model.first);
-  if ('fault' in notation) return undefined;
-  const { execution, columnOf } = notation;
-  if ('message' in execution || new PackedExecution(model).load(execution)) return undefined;
-  return { execution, isNamed: name !== undefined, columnOf: (path) => columnOf(path) - 1 };
+/** The steps on a line, each in its first instance, and the last execution above them. */
+export async function stepsAround(
+  text: string,
+  line: number,
+  signal: AbortSignal,
+): Promise<LineSteps> {
+  const sink = new LineSteps(line + 1);
+  await parseChain(timeSlicedChunks(text, signal), sink);
+  return sink;
 }
 
-/** The execution of the previous step. */
-export function executionBefore(
-  document: TextDocument,
-  model: TextModel,
-  term: PlacedTerm,
-): Execution | undefined {
-  for (let line = term.line; line >= 0; line--) {
-    const before = termsOn(document, line).findLast(
-      (it) => line < term.line || it.signAt < term.signAt,
-    );
-    if (before) return executionIn(model, before)?.execution;
+/** The fast path reads the lines above, so even a long chain takes little time. */
+class LineSteps implements ChainSink {
+  readonly ignoresNames = true;
+  readonly onLine: StepInText[] = [];
+  above: WrittenStep | undefined;
+  #last: Pick<StepInText, 'before' | 'nameBefore'> = { before: undefined, nameBefore: undefined };
+  #announced: WrittenStep | undefined;
+  #isPast = false;
+
+  /** @param line counted from 1 */
+  constructor(readonly line: number) {}
+
+  model(): void {}
+
+  needsText(line: number): boolean {
+    return line >= this.line - MAX_LINES_ABOVE;
   }
-  return undefined;
+
+  execution(
+    execution: Execution,
+    _witness: number | undefined,
+    _name?: string,
+    leap?: Leap,
+  ): Path | undefined {
+    const written = this.#announced;
+    this.#announced = undefined;
+    if (written) this.#add(written, leap);
+    this.#last = { before: execution, nameBefore: written?.name };
+    return this.#isPast ? [] : undefined;
+  }
+
+  announce(written: WrittenStep): void {
+    this.#announced = written;
+  }
+
+  respell(written: WrittenStep): void {
+    this.#add(written, undefined);
+    this.#last = { ...this.#last, nameBefore: written.name };
+  }
+
+  continueAfterError({ line }: { readonly line: number }): boolean {
+    this.#last = { before: undefined, nameBefore: undefined };
+    return !this.#isPast && line <= this.line;
+  }
+
+  #add(written: WrittenStep, leap: Leap | undefined): void {
+    const from = (leap?.at ?? written.locate([])).line;
+    const to = written.at(written.term.textAt + written.term.text.length - 1).line;
+    this.#isPast ||= from > this.line || this.onLine.some((it) => it.written.term === written.term);
+    if (this.#isPast || executionFault(written.definitions.model, written.execution)) return;
+    if (to < this.line) this.above = written;
+    else this.onLine.push({ written, leap, ...this.#last });
+  }
 }
 
-/** Locates the witness of a step, unless the step is no link or its witness has a variable. */
-export function witnessIn({ line, sign, signAt, witness }: PlacedTerm): WitnessRange | undefined {
-  if (sign === undefined || sign === '=' || /\D/.test(witness ?? '')) return undefined;
-  const start = signAt + 1;
-  const end = witness === undefined ? start : start + 1 + witness.length;
-  return { line, start, end, witness: witness ? Number(witness) : undefined };
+/** How many lines, such as comments, may be between the cursor and the step before it. */
+const MAX_LINES_ABOVE = 50;
+
+/** The range of the characters from `start` up to `end` of a step's parsed line. */
+export function typedRange({ term }: WrittenStep, start: number, end: number): Range {
+  const [first, last] = [typedSpan(term.line, start), typedSpan(term.line, end - 1)];
+  return {
+    start: { line: first.line - 1, character: first.from },
+    end: { line: last.line - 1, character: last.to },
+  };
 }
 
-/** Returns the link of a step, if both of its executions parse. */
-export function linkTo(
-  document: TextDocument,
-  model: TextModel,
-  term: PlacedTerm,
-): LinkInText | undefined {
-  const after = executionIn(model, term)?.execution;
-  const before = after && executionBefore(document, model, term);
-  if (after === undefined || before === undefined) return undefined;
-  const result = similarity(model, before, after);
-  return result.kind === 'invalid' ? undefined : { before, after, ...result };
+/** The sign of a step with its witness, unless the step is no link. */
+export function witnessRange(written: WrittenStep): Range | undefined {
+  const { sign, signAt, signEnd } = written.term;
+  return sign === '~' || sign === '≈' ? typedRange(written, signAt, signEnd) : undefined;
+}
+
+/** Compares a step with the execution before it, if that is valid too. */
+export function linkOf({
+  before,
+  written,
+}: StepInText): Extract<Similarity, { readonly kind: 'compared' }> | undefined {
+  const result = before && similarity(written.definitions.model, before, written.execution);
+  return result?.kind === 'compared' ? result : undefined;
 }
 
 /** Returns a line without its terminator. */

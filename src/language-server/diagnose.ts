@@ -5,27 +5,24 @@ import { type Diagnostic, namingInstance } from '../input/diagnostic.js';
 import { type Input, openInput } from '../input/input.js';
 import { Reading } from '../input/reading.js';
 import { checkWindows } from '../lower-bound/byzantine/format.js';
-import { ChainJudge } from '../lower-bound/chain/check/chain-judge.js';
-import { explainFaults } from '../lower-bound/chain/check/explain-fault.js';
 import { explainLinkFault, isLinkFault } from '../lower-bound/chain/check/explain-rejection.js';
+import { diagnosticsOf } from '../lower-bound/chain-file/checked-chain.js';
 import { checkingProof, explainVerdict } from '../lower-bound/proof/check.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
-import { fillGaps } from '../lower-bound/sketch/judge-sketch.js';
 import { filledLinksText, writtenGaps } from '../report/chain/sketch.js';
-import { lineOf } from './chain-text.js';
+import { checkText, lineOf } from './chain-text.js';
 import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
 
-/** The supported formats. Each name is also the file extension. */
+/** The supported formats besides chains. Each name is also the file extension. */
 const CHECKS = {
-  chain: diagnoseChain,
   proof: diagnoseProof,
   run: diagnoseRun,
   windows: diagnoseWindows,
 } as const;
 
-type EditedFormat = keyof typeof CHECKS;
+type EditedFormat = keyof typeof CHECKS | 'chain';
 
-const FORMATS = Object.keys(CHECKS) as readonly EditedFormat[];
+const FORMATS = ['chain', ...Object.keys(CHECKS)] as readonly EditedFormat[];
 
 /**
  * Returns all diagnostics for a text in the given format.
@@ -36,23 +33,23 @@ export async function diagnose(
   format: EditedFormat,
   signal: AbortSignal,
 ): Promise<readonly Diagnostic[]> {
+  if (format === 'chain') return diagnoseChain(text, signal);
   const input = await openInput(timeSlicedChunks(text, signal), new Reading(true));
   return CHECKS[format](input, signal);
 }
 
 /** A gap that a chain fills gets a warning. Its links are only counted, and `check` checks them. */
-async function diagnoseChain(input: Input, signal: AbortSignal): Promise<readonly Diagnostic[]> {
-  const judge = new ChainJudge({}, true, []);
-  const result = await runTimeSliced(fillGaps(judge, await judge.read(input)), signal);
-  if (result.kind === 'accepted') return [];
-  if (result.kind === 'undecided') return [result.diagnostic];
-  if (result.kind === 'sketch')
-    return writtenGaps(result).map((instances) => {
+async function diagnoseChain(text: string, signal: AbortSignal): Promise<readonly Diagnostic[]> {
+  const checked = await checkText(text, signal);
+  if (checked.status === 'undecided') return [checked.diagnostic];
+  if (checked.status === 'sketch')
+    return writtenGaps(checked.sketch).map((instances) => {
       const message = `this gap makes the chain a sketch; it takes ${filledLinksText(instances)}`;
       return { code: 'claim.gap', at: instances[0]!.at, message };
     });
-  const { faults, model, first } = result;
-  return explainFaults(result, {}, 'all').map((diagnostic, i) => {
+  if (checked.status !== 'rejected') return [];
+  const { faults, model, first } = checked.faulty;
+  return (await diagnosticsOf(checked)).map((diagnostic, i) => {
     const it = faults[i]!;
     if (it.kind !== 'rejected' || !isLinkFault(it.rejected.fault)) return diagnostic;
     // The editor shows the message next to the link, so the message does not need to name it.

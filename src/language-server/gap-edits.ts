@@ -1,18 +1,14 @@
 import { type CodeAction, CodeActionKind, type Range, type TextEdit } from 'vscode-languageserver';
-import type { TextDocument } from 'vscode-languageserver-textdocument';
-import { type Input, openInput } from '../input/input.js';
-import { Reading } from '../input/reading.js';
+import { TextDocument } from 'vscode-languageserver-textdocument';
+import { groupBy } from '../collections/groups.js';
 import { type Chain, stepsFrom } from '../lower-bound/chain/chain.js';
-import { ChainJudge, type Gap } from '../lower-bound/chain/check/chain-judge.js';
 import { length } from '../lower-bound/chain/derivation.js';
-import { Connector } from '../lower-bound/connect/connector.js';
-import { SketchExpansion } from '../lower-bound/sketch/expansion.js';
-import { fillGaps } from '../lower-bound/sketch/judge-sketch.js';
+import { plainNotation } from '../lower-bound/chain/format/markup.js';
+import type { CheckedChain } from '../lower-bound/chain-file/checked-chain.js';
+import type { DecidedGap } from '../lower-bound/sketch/fill-gaps.js';
 import { formatNumbered } from '../model/notation/notation.js';
-import { parseTextbookName } from '../model/notation/textbook-name.js';
 import { groupedCount } from '../text/count.js';
-import { lineOf, termAt } from './chain-text.js';
-import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
+import { checkText, lineOf, stepsAround, typedRange } from './chain-text.js';
 
 /** The maximum number of links that an edit inserts. */
 const MAX_LINKS = 10_000;
@@ -23,71 +19,74 @@ export async function fillGapActions(
   { start: { line } }: Range,
   signal: AbortSignal,
 ): Promise<readonly CodeAction[]> {
-  // Editors ask at every move of the cursor, and reading a long chain takes time.
-  if (!/[≈…⋯⋮]|\.{3}|dots/.test(lineOf(document, line).replace(/[#%].*/, ''))) return [];
-  const judge = new ChainJudge({}, true, []);
-  const { first = 0 } = await judge.read(await inputOf(document, signal));
-  const gaps = judge.gaps!.filter(({ at, end }) => at.line <= line + 1 && line + 1 <= end.line);
-  if (gaps.length === 0) return [];
-  if (gaps[0]!.at.instance !== undefined) return writeOutInstances(document, signal);
-  const connector = new Connector(judge.checker.model);
+  // Editors ask at every move of the cursor, and checking a long chain takes time.
+  if (!/[≈…]/.test(plainNotation(lineOf(document, line).replace(/[#%].*/, '')))) return [];
+  const checked = await checkText(document.getText(), signal);
+  const here = checked.gaps.filter(({ at, end }) => at.line <= line + 1 && line + 1 <= end.line);
   const actions: CodeAction[] = [];
-  for (const gap of gaps) {
-    const found = await runTimeSliced(connector.connect(gap.from, gap.to), signal);
-    if (found.kind !== 'connected' || length(found.chain.derivation) > MAX_LINKS) continue;
-    const links = groupedCount(length(found.chain.derivation), 'link');
-    const edit = filling(document, gap, found.chain, first);
-    actions.push(action(document, `Fill ${gap.ends.join(' ≈ ')} with ${links}`, [edit]));
+  for (const instances of groupBy(here, ({ at }) => `${at.line}:${at.column}`).values()) {
+    const [gap] = instances as [DecidedGap];
+    const chains = instances.flatMap(({ connection: it }) =>
+      it.kind === 'connected' ? [it.chain] : [],
+    );
+    const links = chains.reduce((sum, it) => sum + length(it.derivation), 0n);
+    if (chains.length < instances.length || links > MAX_LINKS) continue;
+    const edit = gap.at.variables
+      ? appended(document, chains, checked.first)
+      : await inPlace(document, gap, chains[0]!, checked.first, signal);
+    // Markup around a gap, such as a table row, may not survive new lines in its middle.
+    const edited = await checkText(TextDocument.applyEdits(document, [edit]), signal);
+    if (edited.gaps.length >= checked.gaps.length || faultsIn(edited) > faultsIn(checked)) continue;
+    actions.push({
+      title: `Fill ${gap.ends.join(' ≈ ')} with ${groupedCount(links, 'link')}`,
+      kind: CodeActionKind.QuickFix,
+      edit: { changes: { [document.uri]: [edit] } },
+    });
   }
   return actions;
 }
 
-/** Replaces a gap's sign. Its last execution and all comments stay as the author wrote them. */
-function filling(document: TextDocument, { at, end }: Gap, chain: Chain, first: number): TextEdit {
+function faultsIn(checked: CheckedChain): number {
+  return checked.status === 'rejected' ? checked.faulty.faults.length + checked.faulty.more : 0;
+}
+
+/**
+ * Replaces a gap's sign. Its last execution and all comments stay as the author wrote them. The
+ * first link stays on the line of the sign, because an execution before it may not stand alone.
+ */
+async function inPlace(
+  document: TextDocument,
+  { at, end }: DecidedGap,
+  chain: Chain,
+  first: number,
+  signal: AbortSignal,
+): Promise<TextEdit> {
+  const { onLine } = await stepsAround(document.getText(), end.line - 1, signal);
+  const { written } = onLine.find(({ leap }) => leap?.end.column === end.column)!;
+  const { sign, signAt, signEnd } = written.term;
   const range = {
     start: { line: at.line - 1, character: at.column - 1 },
-    end: { line: end.line - 1, character: end.column - 1 },
+    end: sign ? typedRange(written, signAt, signEnd).end : { line: end.line - 1, character: 0 },
   };
-  const steps = [...stepsFrom(chain, 1n)];
-  const lines = steps.map(
-    ({ execution, witness }, i) =>
-      `~p${witness! + first} ${i + 1 < steps.length ? formatNumbered(execution, first) : ''}`,
-  );
+  const lines = linesOf(chain, first);
+  const lastSign = lines.pop()!.replace(/ .*/, '');
   const comments = document.getText(range).match(/[#%].*/g) ?? [];
-  const startsLine = lineOf(document, at.line - 1).search(/\S/) === at.column - 1;
-  return { range, newText: [...(startsLine ? [] : ['']), ...comments, ...lines].join('\n') };
+  const space = /^\s/.test(lineOf(document, range.end.line).slice(range.end.character)) ? '' : ' ';
+  return { range, newText: [...lines, ...comments, lastSign + space].join('\n') };
 }
 
-/** A gap with the variable i has other links for each i, so the whole chain is written out. */
-async function writeOutInstances(
-  document: TextDocument,
-  signal: AbortSignal,
-): Promise<readonly CodeAction[]> {
-  const judge = new SketchExpansion({});
-  const written = await judge.read(await inputOf(document, signal));
-  const sketch = await runTimeSliced(fillGaps(judge, written), signal);
-  if (sketch.kind !== 'sketch' || sketch.links > MAX_LINKS) return [];
-  const { first } = sketch;
-  let line = 0;
-  while (!parseTextbookName(termAt(document, { line, character: 0 })?.text ?? '')) line++;
-  const range = { start: { line, character: 0 }, end: { line: document.lineCount, character: 0 } };
-  const kept = document
-    .getText(range)
-    .trimEnd()
-    .replace(/^(?=.*\S)/gm, '# ');
-  const lines = Array.from(
-    stepsFrom(judge.chain(sketch.gaps)),
-    ({ execution, witness }) =>
-      (witness === undefined ? '' : `~p${witness + first} `) + formatNumbered(execution, first),
+/** A gap with variables has other links in each instance, so they become statements at the end. */
+function appended(document: TextDocument, chains: readonly Chain[], first: number): TextEdit {
+  const end = document.positionAt(document.getText().length);
+  const statements = chains.map((it) =>
+    [formatNumbered(it.start, first), ...linesOf(it, first)].join('\n'),
   );
-  const title = `Fill the gaps for every i, which gives ${groupedCount(sketch.links, 'link')}`;
-  return [action(document, title, [{ range, newText: [kept, ...lines, ''].join('\n') }])];
+  return { range: { start: end, end }, newText: `\n${statements.join('\n\n')}\n` };
 }
 
-function inputOf(document: TextDocument, signal: AbortSignal): Promise<Input> {
-  return openInput(timeSlicedChunks(document.getText(), signal), new Reading(true));
-}
-
-function action({ uri }: TextDocument, title: string, edits: TextEdit[]): CodeAction {
-  return { title, kind: CodeActionKind.QuickFix, edit: { changes: { [uri]: edits } } };
+function linesOf(chain: Chain, first: number): string[] {
+  return Array.from(
+    stepsFrom(chain, 1n),
+    ({ execution, witness }) => `~p${witness! + first} ${formatNumbered(execution, first)}`,
+  );
 }

@@ -1,10 +1,12 @@
 import type { Hover, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { readRun } from '../events/format/read.js';
+import { variablesText } from '../input/diagnostic.js';
+import type { Path } from '../kernel/model/model.js';
 import { describeByzantine } from '../lower-bound/byzantine/explain.js';
 import { checkWindows } from '../lower-bound/byzantine/format.js';
+import type { WrittenStep } from '../lower-bound/chain/format/written-step.js';
 import { briefExecution } from '../model/notation/notation.js';
-import { textbookNameOf } from '../model/notation/textbook-name.js';
 import { knownInputs, processView, renderProcessView } from '../report/chain/process-view.js';
 import { renderComparisons, similarityText } from '../report/chain/similarity.js';
 import { typedLink } from '../report/chain/typed-link.js';
@@ -12,17 +14,7 @@ import { EXTENT_WORDS, rollbackText, verdictText } from '../report/rollback-reco
 import { PLAIN } from '../report/style.js';
 import { withCrashes } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
-import {
-  executionIn,
-  lineOf,
-  linkTo,
-  modelIn,
-  type PlacedTerm,
-  type TextModel,
-  termAt,
-  type WrittenExecution,
-  witnessIn,
-} from './chain-text.js';
+import { lineOf, linkOf, type StepInText, stepAt, witnessRange } from './chain-text.js';
 import { formatOf } from './diagnose.js';
 import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
 
@@ -53,50 +45,44 @@ async function chainText(
   { line, character }: Position,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const model = modelIn(document);
-  const term = termAt(document, { line, character });
-  if (model === undefined || term === undefined) return undefined;
-  const witness = witnessIn(term);
-  if (witness && character <= witness.end) return linkText(document, model, term);
-  const here = executionIn(model, term);
-  if (here?.isNamed) {
-    const { execution } = here;
-    return `${textbookNameOf(execution)} = ${briefExecution(execution, model.first)}`;
+  const step = await stepAt(document.getText(), { line, character }, signal);
+  if (step === undefined) return undefined;
+  const { written } = step;
+  const { execution, name, definitions, variables } = written;
+  const { model, first } = definitions;
+  const instance = variables ? `For ${variablesText(variables)}:\n` : '';
+  if (character <= (witnessRange(written)?.end.character ?? -1)) {
+    const text = linkText(document, step);
+    return text && instance + text;
   }
-  const process = here && processAt(here, character);
-  return process === undefined ? undefined : viewText(here!, model, process, signal);
-}
-
-function linkText(document: TextDocument, model: TextModel, term: PlacedTerm): string | undefined {
-  const link = linkTo(document, model, term);
-  if (link === undefined) return undefined;
-  const { before, after, standings } = link;
-  const at = { line: term.line + 1, column: term.signAt + 1 };
-  const names = typedLink([before, after], at, (it) => lineOf(document, it - 1), model.first);
-  const table = renderComparisons(before, after, standings, PLAIN, model.first, names);
-  return `${table}\n${similarityText(model, { kind: 'compared', ...link }, PLAIN, model.first)}`;
-}
-
-async function viewText(
-  { execution }: WrittenExecution,
-  model: TextModel,
-  process: number,
-  signal: AbortSignal,
-): Promise<string> {
+  if (name !== undefined) return `${instance}${name} = ${briefExecution(execution, first)}`;
+  const process = processAt(written, character);
+  if (process === undefined) return undefined;
   const known = await runTimeSliced(knownInputs(model, execution), signal);
-  return renderProcessView(processView(model, execution, known, process), model.first);
+  return renderProcessView(processView(model, execution, known, process), first);
+}
+
+function linkText(document: TextDocument, step: StepInText): string | undefined {
+  const link = linkOf(step);
+  if (link === undefined) return undefined;
+  const { before, written, nameBefore } = step;
+  const { model, first } = written.definitions;
+  const executions = [before!, written.execution] as const;
+  const named = { executions, names: [nameBefore, written.name] };
+  const names = typedLink(named, written.locate([]), (it) => lineOf(document, it - 1), first);
+  const table = renderComparisons(...executions, link.standings, PLAIN, first, names);
+  return `${table}\n${similarityText(model, link, PLAIN, first)}`;
 }
 
 /** Returns the process whose input or failure is at this column. */
-function processAt(
-  { execution: { inputs, crashes, omissions = [] }, columnOf }: WrittenExecution,
-  column: number,
-): number | undefined {
-  const input = column - columnOf(['inputs']);
+function processAt(written: WrittenStep, column: number): number | undefined {
+  const { inputs, crashes, omissions = [] } = written.execution;
+  const startOf = (...path: Path): number => written.locate(path).column - 1;
+  const input = column - startOf('inputs');
   if (input < inputs.length) return input < 0 ? undefined : input;
   const failures = [
-    ...crashes.map(({ process }, i) => ({ process, start: columnOf(['crashes', i]) })),
-    ...omissions.map(({ process }, i) => ({ process, start: columnOf(['omissions', i]) })),
+    ...crashes.map(({ process }, i) => ({ process, start: startOf('crashes', i) })),
+    ...omissions.map(({ process }, i) => ({ process, start: startOf('omissions', i) })),
   ];
   const before = failures.filter(({ start }) => start <= column);
   return before.sort((a, b) => b.start - a.start)[0]?.process;

@@ -72,14 +72,14 @@ function handleRequests(connection: Connection, documents: TextDocuments<TextDoc
     const document = documents.get(textDocument.uri);
     return document ? hover(document, position, signalOf(token)) : null;
   });
-  connection.onCompletion(({ textDocument, position }) => {
+  connection.onCompletion(async ({ textDocument, position }, token) => {
     const document = documents.get(textDocument.uri);
-    return document ? [...completeWitness(document, position)] : [];
+    return document ? [...(await completeWitness(document, position, signalOf(token)))] : [];
   });
   connection.onCodeAction(async ({ textDocument, range }, token) => {
     const document = documents.get(textDocument.uri);
     if (document === undefined) return [];
-    const fixes = quickFixLink(document, range);
+    const fixes = await quickFixLink(document, range, signalOf(token));
     return [...fixes, ...(await fillGapActions(document, range, signalOf(token)))];
   });
 }

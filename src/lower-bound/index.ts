@@ -51,16 +51,11 @@ export {
   type Step,
   Walk,
 } from './chain/chain.js';
-export {
-  type ChainFault,
-  type ChainJudgement,
-  type FaultyChain,
-  type Gap,
-  judgeChain,
-} from './chain/check/chain-judge.js';
+export type { ChainJudgement, Gap } from './chain/check/chain-judge.js';
 export type { ChainDemands, DemandFault } from './chain/check/demands.js';
 export { explainFault, explainFaults, type Hints } from './chain/check/explain-fault.js';
 export { explainRejection } from './chain/check/explain-rejection.js';
+export type { ChainFault, FaultyChain } from './chain/check/faults.js';
 export {
   type Change,
   children,
@@ -74,7 +69,6 @@ export {
   reverse,
   title,
 } from './chain/derivation.js';
-export { readChain } from './chain/format/read.js';
 export type { ChainSink, InvalidExecution, Leap, ReadResult } from './chain/format/result.js';
 export { chainSchema } from './chain/format/schema.js';
 export {
@@ -113,6 +107,7 @@ export type {
 } from './chain/shard/shard.js';
 export { type Shard, type Stretch, stretchOf } from './chain/shard/shard.js';
 export { StretchCheck } from './chain/shard/stretch-check.js';
+export { judgeChain, judgeSketch, readChain, type SketchJudgement } from './chain-file/library.js';
 export { type Connection, Connector } from './connect/connector.js';
 export type { Separation } from './connect/critical-round.js';
 export { explainStanding } from './link/explain-difference.js';
@@ -147,9 +142,4 @@ export {
   sizesOf,
   survey,
 } from './similarity-graph/survey.js';
-export {
-  type FilledGap,
-  judgeSketch,
-  type Sketch,
-  type SketchJudgement,
-} from './sketch/judge-sketch.js';
+export type { FilledGap, Sketch } from './sketch/fill-gaps.js';

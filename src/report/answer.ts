@@ -63,6 +63,8 @@ export interface Pieces {
 export interface Screen {
   readonly style: Style;
   readonly width?: PictureWidth;
+  /** Whether the text is one of several, so that its verdict must say what it is about. */
+  readonly isOneOfSeveral?: boolean;
 }
 
 /**
@@ -101,7 +103,8 @@ export function combineAnswers(answers: readonly [Answer, ...Answer[]]): Answer 
   const outcomes = answers.map((it) => it.outcome);
   return {
     outcome: WORST_FIRST.find((it) => outcomes.includes(it)) ?? 'holds',
-    text: (screen) => answers.map((it) => it.text?.(screen) ?? '').join(''),
+    text: (screen) =>
+      answers.map((it) => it.text?.({ ...screen, isOneOfSeveral: true }) ?? '').join(''),
     data: { files: answers.map((it) => it.data) },
     findings: answers.flatMap((it) => it.findings ?? []),
   };

@@ -3,7 +3,6 @@ const LOOKALIKES: Readonly<Record<string, readonly [name: string, write: string]
   '\u223c': ['a tilde operator', '~'],
   '\u02dc': ['a small tilde', '~'],
   '\u301c': ['a wave dash', '~'],
-  '\u2248': ['an almost-equal sign', '~'],
   '\u2010': ['a typographic hyphen', '-'],
   '\u2011': ['a non-breaking hyphen', '-'],
   '\u2012': ['a figure dash', '-'],

@@ -1,12 +1,8 @@
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { embeddedChain } from '../../src/explorer/embedded-chain.js';
-import { judgeChain } from '../../src/lower-bound/chain/check/chain-judge.js';
-import {
-  checkFilled,
-  judgeSketch,
-  type Sketch,
-} from '../../src/lower-bound/sketch/judge-sketch.js';
+import { judgeChain, judgeSketch } from '../../src/lower-bound/chain-file/library.js';
+import { checkFilled, type Sketch } from '../../src/lower-bound/sketch/fill-gaps.js';
 import { runToEnd } from '../../src/work.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';

@@ -61,7 +61,7 @@ test.each([
   [' first=1\n000\n~p0 000', '4:2: format.syntax: expected p1 or higher'],
   [' first=1\n000 p1@1-p0', '3:10: format.syntax: expected p1 or higher'],
   [' first=2\n000', '2:18: format.schema: first must be 0 or 1'],
-  ['\n000 p1@1-p3', 'to number the processes p1 to p3, add first=1'],
+  ['\n000 p1@1-p3', 'add first=1 to the model line'],
 ])('the error for %j explains the process numbering', async (rest, words) => {
   expect(await printed('check -', HEAD + rest)).toContain(words);
 });
@@ -88,9 +88,12 @@ test('an answer numbers both processes and checkpoints as the worksheet does', (
   expect(choicesIn('p1, p2.2', question, 1)).toEqual(['p0', 'p1.2']);
 });
 
-test('editor completion suggests witnesses in the file’s process numbering', () => {
+test('editor completion suggests witnesses in the file’s process numbering', async () => {
   const text = TextDocument.create('a.chain', '', 1, `${HEAD} first=1\n000\n~ 000 p1@1-p2\n`);
-  expect(completeWitness(text, { line: 3, character: 1 })).toMatchObject([{ label: 'p3' }]);
+  const { signal } = new AbortController();
+  expect(await completeWitness(text, { line: 3, character: 1 }, signal)).toMatchObject([
+    { label: 'p3' },
+  ]);
 });
 
 const TEN = '0'.repeat(10);

@@ -3,7 +3,7 @@ import { TextDocument } from 'vscode-languageserver-textdocument';
 import { diagnose, toLspDiagnostic } from '../../src/language-server/diagnose.js';
 import { fillGapActions } from '../../src/language-server/gap-edits.js';
 import { hover } from '../../src/language-server/hover.js';
-import { judgeChain } from '../../src/lower-bound/chain/check/chain-judge.js';
+import { judgeChain } from '../../src/lower-bound/chain-file/library.js';
 
 const { signal } = new AbortController();
 const documentOf = (text: string) =>
@@ -12,15 +12,18 @@ const documentOf = (text: string) =>
 test.each([
   'n=3 f=1\nα^0 ≈ α^1 ≈ α^n # mine',
   'n=4 f=2 first=1\nα^0 ~ … # mine\n~ 1111',
-  'n=3 f=1\nα^i ≈ α^{i+1} # mine',
+  'n=3 f=1\nα^0 ≈ α^1\nα^1 ≈ α^2 # mine\nα^2 ≈ α^3',
+  'n=3 f=1\n$\\alpha^0 \\approx \\texttt{111}$ # mine',
+  'n=3 f=1\nα^0 # mine\n...\nα^n',
 ])('filling the gaps of %j gives a proof, and keeps the comment', async (text) => {
-  const document = documentOf(text);
-  const start = { line: 2, character: 0 };
-  const actions = await fillGapActions(document, { start, end: start }, signal);
-  const filled = TextDocument.applyEdits(
-    document,
-    actions.flatMap((it) => it.edit!.changes![document.uri]!),
-  );
+  let document = documentOf(text);
+  for (let line = document.lineCount - 1; line >= 2; line--) {
+    const start = { line, character: 0 };
+    const actions = await fillGapActions(document, { start, end: start }, signal);
+    const edits = actions.flatMap((it) => it.edit!.changes![document.uri]!);
+    document = TextDocument.create('a.chain', '', 1, TextDocument.applyEdits(document, edits));
+  }
+  const filled = document.getText();
   expect((await judgeChain(filled, { claim: 'bound' })).kind).toBe('accepted');
   expect(filled).toContain('# mine');
 });

@@ -55,7 +55,7 @@ test.each(['p2 000 p0@1-p1', 'P2 000 p0@1-p1', '2 000 p0@1-p1', '000 p0@1-p1'])(
 );
 
 test('a syntax error quotes the text as typed, without normalising dashes or case', async () => {
-  expect((await check(`${START}~p1 000 p0@x–P2`)).stdout).toContain('found "x–P2"');
+  expect((await check(`${START}~p1 000 p0@X–P2`)).stdout).toContain('found "X–P2"');
 });
 
 test.each([1, 2])(

@@ -2,12 +2,13 @@ import { readableText } from '../../input/bytes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
-import { isUnparsed } from '../../lower-bound/chain/check/chain-judge.js';
-import { explainFaults } from '../../lower-bound/chain/check/explain-fault.js';
+import { claimOf } from '../../lower-bound/chain/check/demands.js';
+import { isUnparsed } from '../../lower-bound/chain/check/faults.js';
+import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
+import { diagnosticsOf, type ValidChain } from '../../lower-bound/chain-file/checked-chain.js';
+import { expansionOf, keepAll, MAX_WRITTEN } from '../../lower-bound/chain-file/expansion.js';
 import { expand } from '../../lower-bound/proof/expand.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
-import { MAX_WRITTEN, SketchExpansion } from '../../lower-bound/sketch/expansion.js';
-import { fillGaps } from '../../lower-bound/sketch/judge-sketch.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';
@@ -20,8 +21,16 @@ import { assertTextbookAnswers, type QuestionOptions } from '../options/problem.
 import { modelRequirements } from '../options/requirements.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
 
-/** A chain and the number of its first process, or the reason why the file describes none. */
-type Expanded = { readonly chain: Chain; readonly first?: number | undefined } | Diagnostic;
+/** A valid chain without gaps, and the status of the file that describes it. */
+export interface DescribedChain {
+  readonly chain: Chain;
+  readonly status: ValidChain['status'];
+  /** The number of the first process in the file. */
+  readonly first?: number | undefined;
+}
+
+/** A diagnostic is the reason why the file describes no chain. */
+type Expanded = DescribedChain | Diagnostic;
 
 interface FileOptions extends Partial<ModelOptions>, QuestionOptions {
   readonly first?: number | undefined;
@@ -53,9 +62,10 @@ async function expandProof(
   const model = proofModel(read.model, options, name);
   assertExpandable(model);
   const result = await checkProof(context, name, read, model);
-  return result.kind === 'accepted'
-    ? { chain: expand(read.proof, result.verdict), first: options.first }
-    : result.diagnostic;
+  if (result.kind !== 'accepted') return result.diagnostic;
+  const { verdict } = result;
+  const status = claimOf(model, verdict.start, verdict.end) === 'bound' ? 'proof' : 'unfinished';
+  return { chain: expand(read.proof, verdict), status, first: options.first };
 }
 
 async function expandSketch(
@@ -64,19 +74,19 @@ async function expandSketch(
   options: FileOptions,
 ): Promise<Expanded> {
   input.reading.first = options.first ?? 0;
-  const judge = new SketchExpansion(modelRequirements(options));
-  const written = await judge.read(input).catch((error) => {
+  const checked = await checkChain(input, {
+    demands: modelRequirements(options),
+    gaps: 'decide',
+    keep: keepAll,
+    perform: (task, work) => perform(context, task, work),
+  }).catch((error) => {
     throw error instanceof LimitReached ? new CommandError(TOO_MANY, name) : error;
   });
-  const result = await perform(context, { doing: 'filling gaps' }, fillGaps(judge, written));
-  if (result.kind === 'undecided') return result.diagnostic;
-  if (result.kind !== 'faulty')
-    return {
-      chain: judge.chain(result.kind === 'sketch' ? result.gaps : []),
-      first: input.reading.first,
-    };
-  const diagnostic = explainFaults(result, judge.demands, 'all')[0]!;
-  if (isUnparsed(result)) throw new CommandError(diagnostic, name);
+  if (checked.status === 'undecided') return checked.diagnostic;
+  if (checked.status !== 'rejected')
+    return { chain: expansionOf(checked), status: checked.status, first: checked.first };
+  const [diagnostic] = await diagnosticsOf(checked);
+  if (isUnparsed(checked.faulty)) throw new CommandError(diagnostic, name);
   return diagnostic;
 }
 

@@ -2,15 +2,17 @@ import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Accepted, Rejected } from '../../kernel/chain/verdict.js';
 import { type Model, modelFault } from '../../kernel/model/model.js';
-import {
-  ChainJudge,
-  type ChainJudgement,
-  type FaultyChain,
-  isUnparsed,
-} from '../../lower-bound/chain/check/chain-judge.js';
 import { claimOf } from '../../lower-bound/chain/check/demands.js';
-import { explainFaults } from '../../lower-bound/chain/check/explain-fault.js';
-import type { Sketch, SketchJudgement } from '../../lower-bound/sketch/judge-sketch.js';
+import { isUnparsed } from '../../lower-bound/chain/check/faults.js';
+import { NO_MODEL } from '../../lower-bound/chain/format/text.js';
+import type { CheckPool } from '../../lower-bound/chain/parallel/task.js';
+import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
+import {
+  diagnosticsOf,
+  NUMBER_FROM_ONE,
+  type RejectedChain,
+} from '../../lower-bound/chain-file/checked-chain.js';
+import type { Sketch } from '../../lower-bound/sketch/fill-gaps.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { briefExecution } from '../../model/notation/notation.js';
 import type { Answer } from '../../report/answer.js';
@@ -32,22 +34,27 @@ import { allowsGaps, type CheckFile, type CheckOptions, poolFor } from './option
 import { saveResult } from './result-file.js';
 
 /** Checks a chain, or a shard of one, while reading it. */
-export const checkChain: CheckFile = async (source, options, context) => {
+export const checkChainFile: CheckFile = async (source, options, context) => {
   const file = source.name;
-  const { claim, shard, question } = options;
-  const demands = { ...requirementsFrom(options), claim };
-  const judge = new ChainJudge(demands, options.all ?? false, allowsGaps(options) ? [] : undefined);
-  const written = await checkFileContents(context, source, judge, options);
-  const { problem } = (written.kind === 'accepted' ? written.verdict.model : written.model) ?? {};
-  if (problem && (shard ?? options.result) !== undefined)
+  const { claim, shard, question, all } = options;
+  const { demands, ends } = requirementsFrom(options);
+  const pool = await poolForFile(context, source, options);
+  const checked = await checkChain(source.input, {
+    demands: { ...demands, claim },
+    ends,
+    all,
+    gaps: allowsGaps(options) ? 'check' : 'reject',
+    perform: (task, work) => perform(context, task, work),
+    pool,
+  }).finally(() => pool?.close());
+  if (checked.model?.problem && (shard ?? options.result) !== undefined)
     throw usageError('a chain that states a problem cannot be checked in shards');
-  const judgement = judge.gaps?.length ? await checkGaps(context, judge, written) : written;
-  if (judgement.kind === 'undecided')
-    return faultAnswer({ ...judgement, kind: 'incomplete', file });
-  if (judgement.kind === 'faulty') return faultyAnswer(context, file, judge, judgement, options);
-  const { first } = judgement;
-  const chain = judgement.kind === 'sketch' ? judgement : judgement.verdict;
-  const [{ model }, links] = [chain, Number(chain.links)];
+  if (checked.status === 'undecided')
+    return faultAnswer({ kind: 'incomplete', file, diagnostic: checked.diagnostic });
+  if (checked.status === 'rejected') return rejectedAnswer(context, file, checked, options);
+  const { model, first } = checked;
+  const chain = checked.status === 'sketch' ? checked.sketch : checked.verdict;
+  const links = Number(chain.links);
   const diagnostic = question.isByzantine && faultyVoteError(chain, first);
   if (diagnostic) return faultAnswer({ kind: 'rejected', file, diagnostic, model, links });
   if (chain.kind === 'sketch') return sketchAnswer(file, chain);
@@ -55,42 +62,37 @@ export const checkChain: CheckFile = async (source, options, context) => {
   return provenAnswer(file, { ...chain, shard, question }, first, options.why);
 };
 
-/** The generators are loaded only for a sketch, so that they do not slow down every start. */
-async function checkGaps(
-  context: Context,
-  judge: ChainJudge,
-  written: ChainJudgement,
-): Promise<SketchJudgement> {
-  const { checkFilled, fillGaps } = await import('../../lower-bound/sketch/judge-sketch.js');
-  const filled = await perform(context, { doing: 'filling gaps' }, fillGaps(judge, written));
-  return perform(context, { doing: 'checking gaps' }, checkFilled(filled));
-}
-
-async function faultyAnswer(
+async function rejectedAnswer(
   context: Context,
   file: string,
-  { demands, gaps = [] }: ChainJudge,
-  judgement: FaultyChain,
+  checked: RejectedChain,
   options: CheckOptions,
 ): Promise<Answer> {
   const { hints, all } = options;
-  const { model, faults, right: links, first } = judgement;
-  const diagnostics = explainFaults(judgement, demands, hints);
-  const [fault, diagnostic] = [faults[0], diagnostics[0]!];
-  if (model === undefined || (!all && isUnparsed(judgement)))
+  const { faulty, gaps, model, first } = checked;
+  const diagnostics = await diagnosticsOf(checked, hints);
+  const [fault] = faulty.faults;
+  const diagnostic = withModelOptions(diagnostics[0]);
+  if (model === undefined || (!all && isUnparsed(faulty)))
     return faultAnswer({ kind: 'invalid', file, expected: 'a chain', diagnostic });
-  if (all) return allFaultsAnswer(file, judgement, diagnostics);
+  if (all) return allFaultsAnswer(file, faulty, diagnostics);
   await saveResult(context, options, model, diagnostic);
-  const isExplained = hints === 'all' && fault.kind === 'rejected' && !fault.isGap;
-  const rejected = isExplained ? fault.rejected : undefined;
+  const step = hints === 'all' && fault.kind === 'rejected' && !fault.isGap ? fault : undefined;
+  const rejected = diagnostic.hint === NUMBER_FROM_ONE ? undefined : step?.rejected;
   const hinted = withBetweenHint(diagnostic, rejected, { model, first }, context.shell);
   const result = {
     file,
     diagnostic: { ...hinted, ...validityHint(rejected, model) },
     model,
-    links,
+    links: faulty.right,
   };
-  return firstFaultAnswer({ ...result, isSketch: gaps.length > 0 }, rejected, first);
+  return firstFaultAnswer({ ...result, isSketch: gaps.length > 0 }, step, first);
+}
+
+/** The library's diagnostics do not mention options. */
+function withModelOptions(diagnostic: Diagnostic): Diagnostic {
+  const hint = `${diagnostic.hint}, or pass -n and -f`;
+  return diagnostic.message === NO_MODEL ? { ...diagnostic, hint } : diagnostic;
 }
 
 /** Standard validity allows more ends than the textbook's α^0 and α^n. */
@@ -133,17 +135,13 @@ function faultyVoteError(
 /** The file size in bytes above which threads save more time than they take to start. */
 const PARALLEL_THRESHOLD_BYTES = 32e6;
 
-async function checkFileContents(
+async function poolForFile(
   context: Context,
-  { path, input }: InputFile,
-  judge: ChainJudge,
+  { path }: InputFile,
   options: CheckOptions,
-): Promise<ChainJudgement> {
-  // A pipe stays on one thread, so that an error is reported without waiting for more input.
+): Promise<CheckPool | undefined> {
+  // A pipe stays on one thread, so that an error is reported without waiting for much more input.
   const status = path === '-' ? undefined : await context.files.status(path).catch(() => undefined);
   const isLarge = status?.kind === 'file' && status.size >= PARALLEL_THRESHOLD_BYTES;
-  const pool = isLarge ? await poolFor(context, options) : undefined;
-  if (pool === undefined) return judge.read(input);
-  const { judgeInBlocks } = await import('../../lower-bound/chain/parallel/judge-in-blocks.js');
-  return judgeInBlocks(input, judge, pool).finally(() => pool.close());
+  return isLarge ? poolFor(context, options) : undefined;
 }

@@ -74,7 +74,8 @@ export async function checkGeneratedChain(
     at: undefined,
     ...explainRejection(outcome, model),
   };
-  return firstFaultAnswer({ file: SOURCE, diagnostic, model, links: outcome.index - 1 }, outcome);
+  const result = { file: SOURCE, diagnostic, model, links: outcome.index - 1 };
+  return firstFaultAnswer(result, { rejected: outcome });
 }
 
 async function chainOf(context: Context, options: CheckOptions): Promise<Chain> {

@@ -3,7 +3,12 @@ import type { Failures } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../lower-bound/chain/excerpt.js';
-import { type ChainPlace, readExcerpt } from '../../lower-bound/sketch/read-excerpt.js';
+import type { CheckedChain } from '../../lower-bound/chain-file/checked-chain.js';
+import {
+  type ChainPlace,
+  type ExcerptRequest,
+  readExcerpt,
+} from '../../lower-bound/chain-file/read-excerpt.js';
 import { failureFields } from '../../model/failures/adversary.js';
 import { FAILURES, failuresOf } from '../../model/failures/failure-kinds.js';
 import { FAILURE_SIGN, OMISSION_KINDS, OMISSION_SIGNS } from '../../model/failures/omissions.js';
@@ -11,9 +16,11 @@ import { formatNamed } from '../../model/notation/notation.js';
 import { formatTextbookName } from '../../model/notation/textbook-name.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { CommandError, usageError } from '../framework/command-error.js';
+import type { Context } from '../framework/context.js';
 import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
 import type { InputFile } from '../framework/input.js';
 import { assertApplicable } from '../framework/option-rules.js';
+import { perform } from '../framework/perform.js';
 import { executionArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
 import { assertSameProblem, withRequiredProblem } from '../options/problem.js';
@@ -38,19 +45,23 @@ export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerp
 }
 
 /**
- * The executions `from` to `to` of a chain file. `to` defaults to the end of the chain.
- * @param findsDecision whether to check the earlier links, to find the decision that they force
+ * The executions `from` to `to` of a chain file, and the result of checking it.
  * @throws CommandError if the executions are out of range or do not fit in one diagram
  */
 export async function fileExcerpt(
+  context: Context,
   { name, input }: InputFile,
-  from: ChainPlace,
-  to: ChainPlace | undefined,
-  findsDecision: boolean,
+  { from, to }: Omit<ExcerptRequest, 'limit'>,
   options: DrawOptions,
-): Promise<Excerpt> {
-  const demands = modelRequirements({ ...options, values: options.valueCount });
-  const read = await readExcerpt(input, from, to, MAX_EXECUTIONS, findsDecision, demands);
+): Promise<{ readonly excerpt: Excerpt; readonly checked: CheckedChain }> {
+  const read = await readExcerpt(
+    input,
+    { from, to, limit: MAX_EXECUTIONS },
+    {
+      demands: modelRequirements({ ...options, values: options.valueCount }),
+      perform: (task, work) => perform(context, task, work),
+    },
+  );
   switch (read.kind) {
     case 'invalid':
       throw new CommandError(read.diagnostic, name);
@@ -63,14 +74,7 @@ export async function fileExcerpt(
     case 'excerpt':
       assertSameProblem(read.excerpt.model, options.question);
       assertChainDrawable(read.excerpt.model, read.excerpt.steps.length);
-      return {
-        ...read.excerpt,
-        hasLabels: true,
-        steps: read.excerpt.steps.map((it) => ({
-          ...it,
-          name: it.name?.trim() || undefined,
-        })),
-      };
+      return read;
   }
 }
 

@@ -5,6 +5,7 @@ import { groupSteps } from '../../lower-bound/levels/group-steps.js';
 import { ProofLevel } from '../../lower-bound/levels/level.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import type { Facts } from '../../report/answer.js';
+import { statusNote } from '../../report/chain/status.js';
 import { levelsPicture } from '../../report/pictures/levels-picture.js';
 import { groupedCount } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
@@ -21,10 +22,11 @@ const [MAX_PROCESSES, MAX_ROUNDS] = [12, 10];
 interface DrawnLevels {
   readonly picture: ProofLevels;
   readonly facts: () => Facts;
+  readonly note?: string;
 }
 
 /** The figure of `draw --levels`, for a valid chain. */
-export function drawLevels(chain: Chain, options: DrawOptions): DrawnLevels {
+export function drawLevels(chain: Chain, options: DrawOptions, isSketch = false): DrawnLevels {
   const { model } = chain;
   if (model.n > MAX_PROCESSES || model.rounds > MAX_ROUNDS)
     throw new CommandError({
@@ -45,7 +47,7 @@ export function drawLevels(chain: Chain, options: DrawOptions): DrawnLevels {
     highlight: highlightedProcess(options, model.n),
   };
   return {
-    picture: levelsPicture(opened, { ...options, ...style }),
+    picture: levelsPicture(opened, { ...options, ...style, isSketch }),
     facts: () => ({
       model,
       links: exactNumber(whole.links),
@@ -62,9 +64,10 @@ export async function drawFileLevels(
 ): Promise<DrawnLevels> {
   const described = await describedChain(context, file, { ...options, values: options.valueCount });
   if (!('chain' in described)) throw new CommandError(described, file.name);
-  const { chain, first } = described;
+  const { chain, status, first } = described;
   const derivation = isProof(file)
     ? chain.derivation
     : groupSteps(chain.start, children(chain.derivation));
-  return drawLevels({ ...chain, derivation }, { ...options, first });
+  const drawn = drawLevels({ ...chain, derivation }, { ...options, first }, status === 'sketch');
+  return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note: statusNote(status) };
 }

@@ -1,6 +1,6 @@
 import type { Failures } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
-import type { ChainPlace } from '../../lower-bound/sketch/read-excerpt.js';
+import type { ChainPlace } from '../../lower-bound/chain-file/read-excerpt.js';
 import type { AlgorithmModel } from '../../model/failures/adversary.js';
 import { parseTextbookName } from '../../model/notation/textbook-name.js';
 import { namesFor } from '../../model/problem/describe.js';

@@ -16,7 +16,9 @@ export function pageFacts(subject: PageSubject): Facts {
         subject.gaps || subject.lemmas ? onPage(stepsFrom(chainOf(subject))) : undefined;
       const executions = steps?.map((it) => it.text) ?? subject.executions;
       const witnesses = steps?.map((it) => it.witness ?? null) ?? subject.witnesses;
-      return { verdict: verdict.kind, model, executions, witnesses };
+      const status =
+        verdict.kind !== 'accepted' ? verdict.kind : verdict.isProof ? 'proof' : 'unfinished';
+      return { verdict: verdict.kind, status, model, executions, witnesses };
     }
     case 'ring':
       return ringFacts(subject.ring, subject.verdict.tone === 'good');

@@ -62,6 +62,8 @@ export interface Context extends System {
   readonly stdin: () => AsyncIterable<Uint8Array>;
   /** How to read the file that messages call `source`. Its notes are added to the answer. */
   readonly reading: (source: string) => Reading;
+  /** Lets diagnostics quote a text that is in no file, such as an argument. */
+  readonly addSource: (source: string, text: string) => void;
   /** Prints a note immediately, before the answer is ready. */
   readonly note: (words: string | ((style: Style) => string)) => Promise<void>;
 }

@@ -81,6 +81,7 @@ export function contextOf(
       readings.push([source, reading]);
       return reading;
     },
+    addSource: (source, text) => sources.add(source, text),
     note: async (words) =>
       stderr.write(
         typeof words === 'string'

@@ -3,7 +3,7 @@ import type { FormatName } from '../../input/format.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import type { ChainDemands } from '../../lower-bound/chain/check/demands.js';
+import type { ChainDemands, ChainQuestion } from '../../lower-bound/chain/check/demands.js';
 import { parseTextbookName } from '../../model/notation/textbook-name.js';
 import { option, withTraits } from '../framework/option.js';
 import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';
@@ -60,16 +60,19 @@ export function withRequirements<
 /** Converts the options. @throws CommandError if `--from` or `--to` is invalid in the model */
 export function requirementsFrom(
   options: RequirementOptions & Partial<ModelOptions>,
-): ChainDemands {
-  const { from, to, requireWitnesses: witnesses, minLinks: links } = options;
+): Pick<ChainQuestion, 'demands' | 'ends'> {
+  const { first, requireWitnesses: witnesses, minLinks: links } = options;
   const { model, problem } = modelRequirements(options);
+  // A name needs the size of the chain's own model, unless the options give one.
+  const endpoint = (key: 'from' | 'to', own?: Model): Execution | undefined => {
+    const text = options[key];
+    const needsOwn = model?.n === undefined && parseTextbookName(text ?? '') !== undefined;
+    if (needsOwn && own === undefined) return undefined;
+    return parseEndpoint(text, `--${key}`, first, needsOwn ? own : model);
+  };
   return {
-    model,
-    problem,
-    from: parseEndpoint(from, '--from', options.first, model),
-    to: parseEndpoint(to, '--to', options.first, model),
-    witnesses,
-    links,
+    demands: { model, problem, from: endpoint('from'), to: endpoint('to'), witnesses, links },
+    ends: (own) => ({ from: endpoint('from', own), to: endpoint('to', own) }),
   };
 }
 

@@ -1,9 +1,8 @@
-import type { Position } from '../../input/diagnostic.js';
 import { openInput } from '../../input/input.js';
 import type { Reading } from '../../input/reading.js';
-import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
-import { ChainJudge, type ChainJudgement } from '../../lower-bound/chain/check/chain-judge.js';
 import { type ChainDemands, claimOf } from '../../lower-bound/chain/check/demands.js';
+import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
+import type { AcceptedChain, RejectedChain } from '../../lower-bound/chain-file/checked-chain.js';
 import { needsStandardValidity } from '../../report/chain/conclusion.js';
 
 /**
@@ -14,26 +13,32 @@ export async function judgeAnswer(
   bytes: Uint8Array,
   demands: ChainDemands,
   { reading, all }: { readonly reading: Reading; readonly all: boolean },
-): Promise<ChainJudgement | { readonly kind: 'standard-validity' }> {
-  const judged = await new PartJudge(demands, all).read(await openInput([bytes], reading));
-  if (judged.kind === 'accepted' || demands.claim !== 'bound') return judged;
-  const anyEnds = new PartJudge({ ...demands, claim: 'similar' }, false);
-  const result = await anyEnds.read(await openInput([bytes], reading));
-  if (result.kind !== 'accepted') return judged;
+): Promise<JudgedAnswer | { readonly status: 'standard-validity' }> {
+  const judged = await checkAnswer(bytes, reading, demands, all);
+  if (judged.status !== 'rejected' || demands.claim !== 'bound') return judged;
+  const result = await checkAnswer(bytes, reading, { ...demands, claim: 'similar' }, false);
+  if (result.status === 'rejected') return judged;
   const { verdict } = result;
   // Similarity is symmetric, so the reversed chain is valid too.
   if (claimOf(verdict.model, verdict.end, verdict.start) === 'bound') return result;
   return !demands.problem && needsStandardValidity(verdict)
-    ? { kind: 'standard-validity' }
+    ? { status: 'standard-validity' }
     : judged;
 }
 
+/** Gaps are rejected, so an answer is never a sketch and never undecided. */
+type JudgedAnswer = AcceptedChain | RejectedChain;
+
 /** The part chooses the problem, whichever one the chain's header names. */
-class PartJudge extends ChainJudge {
-  override model({ problem: _, ...size }: Model, at: (path: Path) => Position): void {
-    const problem = this.demands.model?.problem;
-    const model = { ...size, ...(problem && { problem }) };
-    // A model that the problem does not fit is not the part's model, and is rejected as such.
-    super.model(modelFault(model) ? size : model, at);
-  }
+async function checkAnswer(
+  bytes: Uint8Array,
+  reading: Reading,
+  demands: ChainDemands,
+  all: boolean,
+): Promise<JudgedAnswer> {
+  const options = { demands, all, gaps: 'reject', problemFrom: 'demands' } as const;
+  const checked = await checkChain(await openInput([bytes], reading), options);
+  if (checked.status === 'sketch' || checked.status === 'undecided')
+    throw new Error('a gap was not rejected');
+  return checked;
 }

@@ -6,13 +6,13 @@ import { similarity } from '../../kernel/chain/similarity.js';
 import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { ChainFault, FaultyChain } from '../../lower-bound/chain/check/chain-judge.js';
 import type { ChainDemands } from '../../lower-bound/chain/check/demands.js';
 import { claimOf } from '../../lower-bound/chain/check/demands.js';
 import { explainFaults } from '../../lower-bound/chain/check/explain-fault.js';
+import type { ChainFault, FaultyChain } from '../../lower-bound/chain/check/faults.js';
 import { plainNotation } from '../../lower-bound/chain/format/markup.js';
-import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink } from '../../lower-bound/chain/format/result.js';
+import { readChain } from '../../lower-bound/chain-file/library.js';
 import { briefExecution, formatExecution, parseExecution } from '../../model/notation/notation.js';
 import { hasSameMessages, isSame } from '../../model/notation/same-execution.js';
 import { conclusion, ONLY_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
@@ -35,40 +35,39 @@ export async function markChain(
 ): Promise<Marking> {
   // Diagnosing every line of a long text that is not a chain would slow down grading.
   const wantsAll = isAnswer || text.length <= MAX_TEXT_LENGTH;
-  const checkResult = await judgeAnswer(bytes, demands, { reading, all: wantsAll });
-  if (checkResult.kind === 'standard-validity')
+  const checked = await judgeAnswer(bytes, demands, { reading, all: wantsAll });
+  if (checked.status === 'standard-validity')
     return {
       ...simpleMarking('open', 'claim.end', `the chain ${ONLY_STANDARD_VALIDITY}`),
       review: WHICH_VALIDITY,
     };
-  if (checkResult.kind === 'accepted') {
-    const { links } = checkResult.verdict;
+  if (checked.status !== 'rejected') {
+    const { links } = checked.verdict;
     return {
       status: 'right',
       faults: () => [],
       tally: { unit: 'links', right: links, of: links },
-      proven: provenBy(checkResult.verdict, reading.first),
+      proven: provenBy(checked.verdict, reading.first),
       content: contentHash(text),
     };
   }
-  const { model, right, links } = checkResult;
-  const codes = checkResult.faults.map(codeOf);
+  const { faulty } = checked;
+  const { model, right, links } = faulty;
+  const codes = faulty.faults.map(codeOf);
   if (mayLackMinimum && codes.every((it) => it === 'claim.links'))
     return { ...tooShort(demands), tally: { unit: 'links', right, of: links } };
-  const isOpen = !reading.isStrict && isUnreadable(checkResult, text);
+  const isOpen = !reading.isStrict && isUnreadable(faulty, text);
   const earned =
     isPartial && !isOpen && model && !codes.some((it) => OTHER_TASK.test(it))
       ? creditedLinks(await stepsIn(text, model, reading), model, demands)
       : undefined;
   return {
     status: isOpen ? 'open' : 'wrong',
-    faults: (hints) => explainFaults(checkResult, demands, hints),
+    faults: (hints) => explainFaults(faulty, demands, hints),
     tally: { unit: 'links', right, of: links, ...earned },
     isIncomplete: codes.every((it) => INCOMPLETE.test(it)),
     share: earned && earned.right < earned.of ? earned.right / earned.of : 0,
-    content: checkResult.faults.some((it) => it.kind === 'unreadable')
-      ? undefined
-      : contentHash(text),
+    content: faulty.faults.some((it) => it.kind === 'unreadable') ? undefined : contentHash(text),
   };
 }
 

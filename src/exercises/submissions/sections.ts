@@ -1,5 +1,5 @@
 import { plainNotation, wrapSeparator } from '../../lower-bound/chain/format/markup.js';
-import { NAME_LETTER } from '../../model/notation/textbook-name.js';
+import { NAME_LETTER } from '../../model/notation/letters.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';
@@ -19,7 +19,7 @@ export const FORM_LINE =
 const LINK = /^[~≈]|^[^\w#]{0,3}p\d+\s+\d\d/;
 
 /** Matches a line that starts with the name of an execution, unless a sentence goes on after it. */
-const NAMED = new RegExp(String.raw`^${NAME_LETTER}[^\sa-z]\S*\s*(?:[~≈=]|$)`);
+const NAMED = new RegExp(String.raw`^${NAME_LETTER}[^\sa-z]\S*\s*(?:[~≈=]|$)`, 'u');
 
 /** The kinds of line in a chain, in order: header, model, first execution, link. */
 const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|[#~≈]|$)/, LINK];

@@ -1,3 +1,4 @@
+import { spellingsOf } from '../../model/notation/signs.js';
 import { normalizeLine } from '../../text/lookalike.js';
 
 /** A line that is not a comment, and that was not read as part of any answer. */
@@ -10,8 +11,11 @@ export interface SkippedLine {
 }
 
 /** A process, a message, a link, a crash or an input vector, however it is spelled. */
-const NOTATION =
-  /(?<![a-z])[pm][\s_{$]{0,3}\d|~|\\(?:sim|approx)|@\s?\d|(?<!\d)[01](?:[ ,]{0,2}[01]){2,}(?!\d)/i;
+const NOTATION = new RegExp(
+  String.raw`(?<![a-z])[pm][\s_{$]{0,3}\d|[~≈]|${spellingsOf('~', '≈')}|@\s?\d|` +
+    String.raw`(?<!\d)[01](?:[ ,]{0,2}[01]){2,}(?!\d)`,
+  'i',
+);
 
 /** True if a text looks like it holds part of an answer, unlike a greeting or a name. */
 export function hasNotation(text: string): boolean {

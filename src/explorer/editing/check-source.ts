@@ -1,12 +1,11 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { type Input, openInput } from '../../input/input.js';
 import { Reading } from '../../input/reading.js';
-import { ChainJudge, isUnparsed } from '../../lower-bound/chain/check/chain-judge.js';
-import { explainFault } from '../../lower-bound/chain/check/explain-fault.js';
-import { checkFilled, fillGaps } from '../../lower-bound/sketch/judge-sketch.js';
+import { isUnparsed } from '../../lower-bound/chain/check/faults.js';
+import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
+import { diagnosticsOf } from '../../lower-bound/chain-file/checked-chain.js';
 import { formatNumbered } from '../../model/notation/notation.js';
 import { conclusion } from '../../report/chain/conclusion.js';
-import { runToEnd } from '../../work.js';
 import type { ChainSource } from '../editable-text.js';
 import { givenChainSubject } from '../subject/given-chain.js';
 import type { SubjectResult } from '../subject/subject.js';
@@ -24,19 +23,17 @@ export interface SourceStatus {
 }
 
 export async function checkSource(source: ChainSource): Promise<SourceStatus> {
-  const judge = new ChainJudge(source.demands ?? {}, false, []);
-  const written = await judge.read(await inputOf(source));
-  const { first = 0 } = written;
-  const result = runToEnd(checkFilled(runToEnd(fillGaps(judge, written)), FILLED_SHARE));
-  if (result.kind === 'undecided')
-    return { verdict: 'not finished', tone: 'open', fault: result.diagnostic };
-  if (result.kind === 'sketch')
+  const options = { demands: source.demands, gaps: 'check', share: FILLED_SHARE } as const;
+  const checked = await checkChain(await inputOf(source), options);
+  if (checked.status === 'undecided')
+    return { verdict: 'not finished', tone: 'open', fault: checked.diagnostic };
+  if (checked.status === 'sketch')
     return { verdict: 'sketch', tone: 'open', words: missingFrom({ verdict: 'sketch' }) };
-  if (result.kind === 'faulty') {
-    const fault = explainFault(result.faults[0], result.model, judge.demands, 'all', first);
-    return { verdict: isUnparsed(result) ? 'error' : 'rejected', tone: 'bad', fault };
+  if (checked.status === 'rejected') {
+    const [fault] = await diagnosticsOf(checked);
+    return { verdict: isUnparsed(checked.faulty) ? 'error' : 'rejected', tone: 'bad', fault };
   }
-  const { verdict } = result;
+  const { verdict, first } = checked;
   const [start, end] = [verdict.start, verdict.end].map((it) => formatNumbered(it, first));
   const words = missingFrom({ ...verdict, verdict: 'accepted', start, end });
   if (words) return { verdict: UNFINISHED, tone: 'open', words };

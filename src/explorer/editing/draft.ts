@@ -7,7 +7,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Step } from '../../lower-bound/chain/chain.js';
-import { knownModel } from '../../lower-bound/chain/check/demands.js';
+import { suppliedModel } from '../../lower-bound/chain/check/demands.js';
 import type { ChainSink } from '../../lower-bound/chain/format/result.js';
 import { ChainGrammar } from '../../lower-bound/chain/format/text.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
@@ -38,31 +38,25 @@ export function readDraft(
 ): Draft | undefined {
   const steps: DraftStep[] = [];
   let model: Model | undefined;
-  let add: ((at: Position) => void) | undefined;
+  let signAt: Position | undefined;
   const sink: ChainSink = {
     defaultProblem: demands.problem,
     model(it) {
       model = it;
     },
-    // The reader only reports the position of a step to which the sink objects.
+    needsText: () => true,
+    announce(written) {
+      signAt = written.locate([]);
+    },
     execution(execution, witness, _name, leap) {
-      add = (at) => {
-        if (new PackedExecution(model!).load(execution)) return;
-        steps.push({
-          execution,
-          witness,
-          at: leap?.isEllipsis ? leap.end : at,
-          isGap: leap !== undefined,
-        });
-      };
-      return [];
+      if (new PackedExecution(model!).load(execution)) return undefined;
+      const at = leap?.isEllipsis ? leap.end : signAt!;
+      steps.push({ execution, witness, at, isGap: leap !== undefined });
+      return undefined;
     },
-    continueAfterError(at, unreadable) {
-      if (!unreadable) add!(at);
-      return true;
-    },
+    continueAfterError: () => true,
   };
-  const grammar = new ChainGrammar(sink, knownModel(demands));
+  const grammar = new ChainGrammar(sink, suppliedModel({ demands }));
   grammar.reading.first = first;
   const reader = new TextReader(grammar, undefined, grammar.reading);
   if (!reader.write(bytesOf(`${text}\n`))) reader.end();

@@ -9,6 +9,8 @@ export interface Excerpt {
   readonly steps: readonly NumberedStep[];
   /** Whether the names are the labels of a file, instead of sameview's own wording. */
   readonly hasLabels?: true;
+  /** Whether the chain has a gap, even if that is outside the excerpt. */
+  readonly isSketch?: boolean | undefined;
   /** The decision that the chain up to the first execution forces in it, if that is known. */
   readonly forced?: ForcedDecision | undefined;
 }

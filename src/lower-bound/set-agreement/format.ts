@@ -16,9 +16,10 @@ import {
   type NotationFault,
   parseExecution,
 } from '../../model/notation/notation.js';
+import { modelOfLine } from '../chain/format/model-line.js';
 import type { ReadResult } from '../chain/format/result.js';
 import { unexpected } from '../chain/format/syntax-hint.js';
-import { modelOfLine, readNormalized } from '../chain/format/text.js';
+import { readNormalized } from '../chain/format/text.js';
 import { explainSetAgreementModelFault, explainSimplicesFault } from './explain.js';
 import { setAgreementModelText } from './provable.js';
 

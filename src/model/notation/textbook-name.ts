@@ -1,7 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
-import { INDEX, type IndexValues, indexValue, unknownVariable } from './index-expression.js';
+import { INDEX, IndexSum, modelValues } from './index-expression.js';
+import { SUBSCRIPTS, SUPERSCRIPTS } from './letters.js';
 import { others, truncatedNotation } from './notation.js';
 
 /*
@@ -10,7 +11,7 @@ import { others, truncatedNotation } from './notation.js';
  * and β_j^i is the same with input 1 for p_i. So α_0^i is α^i, and β_0^i is α^(i+1). Under
  * message loss, the network loses those messages instead.
  *
- * Whatever reads a name uses `resolveName`, and `textbookNameOf` is its inverse.
+ * Whatever reads a name uses `textbookExecution`, and `textbookNameOf` is its inverse.
  */
 
 /** A name whose indices are not evaluated yet, as in α_{n-1}^i. */
@@ -22,6 +23,7 @@ export interface TextbookName {
 
 /** The part of a model that decides which names exist. */
 export type NamedModel = Pick<Model, 'n'> & {
+  readonly f?: number | undefined;
   readonly rounds?: number;
   readonly failures?: string | undefined;
 };
@@ -31,12 +33,6 @@ interface NameFault {
   readonly message: string;
   readonly hint: string;
 }
-
-/** The pattern of a name's letter. Formula editors use the italic and bold letters. */
-export const NAME_LETTER = String.raw`(?:α|β|𝛼|𝛽|𝛂|𝛃|𝜶|𝜷|\\?alpha|\\?beta)`;
-
-/** The characters of Unicode subscripts and superscripts, for use in a character class. */
-export const [SUBSCRIPTS, SUPERSCRIPTS] = ['₀-₋ₙᵢⱼₖ', '⁰¹²³⁴-⁻ⁿⁱʲᵏ'];
 
 const [LOWERED, RAISED] = [SUBSCRIPTS, SUPERSCRIPTS].map((it) => new RegExp(`[${it}]+`, 'g'));
 
@@ -80,46 +76,52 @@ export function familyMembers(name: TextbookName, n: number): readonly TextbookN
   return name.letter === 'α' ? members : members.reverse();
 }
 
-/**
- * The execution that a name stands for, or the reason why there is none.
- * @param variables the values of variables other than n
- */
-export function resolveName(
-  name: TextbookName,
-  model: NamedModel,
-  variables: IndexValues = {},
-): Execution | NameFault {
-  const { n } = model;
-  const values = { ...variables, n };
-  const unknown = unknownVariable(name.i, values) ?? unknownVariable(name.j ?? '0', values);
-  if (unknown) return askForNumber(unknown, formatTextbookName(name));
-  const [i, j] = [indexValue(name.i, values), indexValue(name.j ?? '0', values)];
-  const ones = i + Number(name.letter === 'β');
-  const canMiss = j > 0 && j < n && i < n && model.rounds !== 0;
-  if (i < 0 || ones > n || (j !== 0 && !canMiss))
+/** The execution that a name without variables stands for, or the reason why there is none. */
+export function resolveName(name: TextbookName, model: NamedModel): Execution | NameFault {
+  const values = modelValues(model);
+  const written = formatTextbookName(name);
+  const unknown = `${name.i}+${name.j ?? 0}`.match(/[a-z]/g)?.find((it) => !(values[it]! >= 0));
+  if (unknown)
     return {
-      message: `there is no execution ${formatTextbookName(name)} with n=${n}`,
-      hint: namesHint(model),
+      message: `the variable ${unknown} in ${written} has no value`,
+      hint: `replace ${unknown} with a number`,
     };
-  const inputs = Array.from({ length: n }, (_, p) => Number(p < ones));
+  const [i, j] = [name.i, name.j ?? '0'].map((index) => new IndexSum(index).valueIn(values));
+  const indices = { letter: name.letter, i: i!, j };
+  return hasTextbookExecution(indices, model)
+    ? textbookExecution(indices, model)
+    : { message: `there is no execution ${written} with n=${model.n}`, hint: namesHint(model) };
+}
+
+/** A name with the values of its indices. */
+interface TextbookIndices {
+  readonly letter: 'α' | 'β';
+  readonly i: number;
+  readonly j: number | undefined;
+}
+
+export function hasTextbookExecution(
+  { letter, i, j = 0 }: TextbookIndices,
+  { n, rounds }: NamedModel,
+): boolean {
+  const canMiss = j > 0 && j < n && i < n && rounds !== 0;
+  return i >= 0 && i + Number(letter === 'β') <= n && (j === 0 || canMiss);
+}
+
+export function textbookExecution(
+  { letter, i, j = 0 }: TextbookIndices,
+  { n, failures }: NamedModel,
+): Execution {
+  const inputs = new Array<number>(n).fill(0).fill(1, 0, i + Number(letter === 'β'));
   if (j === 0) return { inputs, crashes: [] };
-  const receivers = others([], i, n);
-  return model.failures === 'message-loss'
+  const receivers = [...inputs.keys()].filter((q) => q !== i);
+  return failures === 'message-loss'
     ? {
         inputs,
         crashes: [],
         omissions: [{ process: i, round: 1, kind: 'network', peers: receivers.slice(-j) }],
       }
     : { inputs, crashes: [{ process: i, round: 1, reaches: receivers.slice(0, -j) }] };
-}
-
-/** The error for a variable without a value in `where`. */
-export function askForNumber(variable: string, where: string): NameFault {
-  const exception = variable === 'i' ? '; only a chain from α^i to α^{i+1} stands for every i' : '';
-  return {
-    message: `the variable ${variable} in ${where} has no value`,
-    hint: `replace ${variable} with a number${exception}`,
-  };
 }
 
 /** The standard name of a valid execution, if it has one. It has no subscript 0. */
@@ -142,7 +144,7 @@ export function nameOrNotation(execution: Execution, names: Names = DEFAULT_NAME
   return textbookNameOf(execution) ?? truncatedNotation(execution, names);
 }
 
-function namesHint({ n, rounds }: NamedModel): string {
+export function namesHint({ n, rounds }: NamedModel): string {
   return rounds !== 0
     ? `use α^0 to α^${n}, or α_j^i or β_j^i with i and j up to ${n - 1}`
     : `use α^0 to α^${n}; α_j^i and β_j^i need at least one round`;

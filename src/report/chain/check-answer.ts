@@ -1,18 +1,18 @@
 import { type Diagnostic, namingInstance } from '../../input/diagnostic.js';
 import type { FirstDifference, ProcessComparison } from '../../kernel/chain/process-comparison.js';
-import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { heard } from '../../kernel/model/view.js';
-import type { FaultyChain } from '../../lower-bound/chain/check/chain-judge.js';
 import { linkHeadline } from '../../lower-bound/chain/check/explain-rejection.js';
+import type { ChainFault, FaultyChain } from '../../lower-bound/chain/check/faults.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
 import { hasMoreWitnesses, whyNoWitness } from '../../lower-bound/link/deadline-witness.js';
 import { describePropagation } from '../../lower-bound/link/explain-difference.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { count } from '../../text/count.js';
+import { visible } from '../../text/escape.js';
 import { exactNumber } from '../../text/json.js';
-import type { Answer } from '../answer.js';
+import type { Answer, Screen } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
@@ -34,11 +34,17 @@ import { typedLink } from './typed-link.js';
  * is the number that is shown for the first process, 0 or 1.
  */
 
+/** The start of a verdict's line. Among several verdicts, it names the file. */
+export function verdictHead(verdict: string, file: string, screen: Screen): string {
+  return screen.isOneOfSeveral ? `${verdict}: ${visible(file)}: ` : `${verdict}: `;
+}
+
 /** The answer for an accepted file of any format: what it proves, one sentence per line. */
 export function acceptedAnswer(file: string, sentences: readonly string[], data: object): Answer {
   return {
     outcome: 'holds',
-    text: ({ style }) => `${style.good('accepted')}: ${sentences.join('\n')}\n`,
+    text: (screen) =>
+      `${verdictHead(screen.style.good('accepted'), file, screen)}${sentences.join('\n')}\n`,
     data: { verdict: 'accepted', file, ...data, diagnostics: [] },
     findings: [{ source: file, conclusion: sentences.join(' ') }],
   };
@@ -55,13 +61,17 @@ export type NotAccepted = { readonly file: string; readonly diagnostic: Diagnost
 
 export function faultAnswer(result: NotAccepted): Answer {
   const { kind: verdict, file, diagnostic, ...details } = result;
-  const lastLine = (style: Style): string =>
-    result.kind === 'invalid'
-      ? `${style.bad(`could not read the input as ${result.expected}`)}; nothing is proven`
-      : `${style[verdict === 'rejected' ? 'bad' : 'warning'](verdict)}: nothing is proven`;
+  const lastLine = (screen: Screen): string => {
+    const { style, isOneOfSeveral } = screen;
+    if (result.kind !== 'invalid')
+      return verdictHead(style[verdict === 'rejected' ? 'bad' : 'warning'](verdict), file, screen);
+    const input = isOneOfSeveral ? visible(file) : 'the input';
+    return `${style.bad(`could not read ${input} as ${result.expected}`)}; `;
+  };
   return {
     outcome: verdict === 'rejected' ? 'fails' : verdict,
-    text: ({ style }) => `${renderDiagnostic(diagnostic, file, style)}\n${lastLine(style)}\n`,
+    text: (screen) =>
+      `${renderDiagnostic(diagnostic, file, screen.style)}\n${lastLine(screen)}nothing is proven\n`,
     data: { verdict, file, ...(verdict === 'rejected' && details), diagnostics: [diagnostic] },
     findings: [{ source: file, diagnostic }],
   };
@@ -102,6 +112,8 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
   };
 }
 
+type RejectedStep = Pick<Extract<ChainFault, { readonly kind: 'rejected' }>, 'rejected' | 'names'>;
+
 type FirstFault = Readonly<{ file: string; diagnostic: Diagnostic; model: Model; links: number }>;
 
 /**
@@ -110,7 +122,7 @@ type FirstFault = Readonly<{ file: string; diagnostic: Diagnostic; model: Model;
  */
 export function firstFaultAnswer(
   { isSketch, ...result }: FirstFault & { readonly isSketch?: boolean },
-  rejected: Rejected | undefined,
+  rejected: RejectedStep | undefined,
   first = 0,
 ): Answer {
   const { file, diagnostic, links } = result;
@@ -133,8 +145,12 @@ export function firstFaultAnswer(
   };
   return {
     ...faultAnswer({ kind: 'rejected', ...result }),
-    text: ({ style }) => `${report(style)}\n${style.bad('rejected')}: ${verdict}\n`,
+    text: (screen) => `${report(screen.style)}\n${rejectedHead(file, screen)}${verdict}\n`,
   };
+}
+
+function rejectedHead(file: string, screen: Screen): string {
+  return verdictHead(screen.style.bad('rejected'), file, screen);
 }
 
 /** The links of a sketch have no numbers until its gaps are filled. */
@@ -168,9 +184,9 @@ export function allFaultsAnswer(
   const extent = { links: right, of: links, moreDiagnostics: more };
   return {
     outcome: 'fails',
-    text: ({ style }) =>
-      diagnostics.map((it) => `${renderDiagnostic(it, file, style)}\n`).join('') +
-      `${others}${style.bad('rejected')}: ${errors}${share}\n`,
+    text: (screen) =>
+      diagnostics.map((it) => `${renderDiagnostic(it, file, screen.style)}\n`).join('') +
+      `${others}${rejectedHead(file, screen)}${errors}${share}\n`,
     data: { verdict: 'rejected', file, model, ...extent, diagnostics },
     findings: diagnostics.map((diagnostic) => ({ source: file, diagnostic })),
   };
@@ -178,7 +194,7 @@ export function allFaultsAnswer(
 
 /** Compares the two executions of an invalid link. Returns undefined for any other error. */
 function brokenLink(
-  { fault, before, execution }: Rejected,
+  { rejected: { fault, before, execution }, names: own }: RejectedStep,
   { file, diagnostic, model }: FirstFault,
   style: Style,
   first: number,
@@ -186,7 +202,8 @@ function brokenLink(
   if (before === undefined || execution === undefined) return undefined;
   const pair = [before, execution] as const;
   const lineAt = (line: number): string | undefined => style.sourceLine?.(file, line);
-  const names = typedLink(pair, diagnostic.at ?? { line: 0, column: 0 }, lineAt, first);
+  const at = diagnostic.at ?? { line: 0, column: 0 };
+  const names = typedLink({ executions: pair, names: own }, at, lineAt, first);
   // With uniform agreement or deadlines, it also matters when a process decides, so a table of
   // views would not explain the error.
   if ('standings' in fault && hasMoreWitnesses(model)) {

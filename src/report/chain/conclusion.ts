@@ -36,6 +36,8 @@ export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   readonly question?: ProblemQuestion | undefined;
 };
 
+type ChainEnds = Pick<ProvenChain, 'model' | 'start' | 'end' | 'shard'>;
+
 /** The verdict on an accepted chain or proof in two sentences: what is valid, and what follows. */
 export function conclusion(
   proven: ProvenChain,
@@ -121,7 +123,7 @@ function witnessText(model: Model): string {
  * chain's ends. Otherwise, if the chain does not prove the textbook bound, names another problem
  * for which it does.
  */
-export function validityRemarks({ model, start, end, shard }: ProvenChain, first = 0): string[] {
+export function validityRemarks({ model, start, end, shard }: ChainEnds, first = 0): string[] {
   if (model.problem) {
     if (claimOf(model, start, end) !== 'bound') return [];
     const [from, to] = [start, end].map((it) => whyForced(model, it, { first }));
@@ -143,7 +145,8 @@ function lengthText(proven: ProvenChain): string {
   return count(proven.links, 'link') + size;
 }
 
-function whatIsMissing({ model, start, end, shard }: ProvenChain, first: number): string {
+/** What a valid chain that does not prove the bound lacks. */
+export function whatIsMissing({ model, start, end, shard }: ChainEnds, first: number): string {
   const { n, problem } = model;
   if (shard) return 'Check the other shards, then merge the results.';
   if (problem)

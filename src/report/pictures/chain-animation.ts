@@ -10,6 +10,7 @@ import {
   type ChainPictureOptions,
   conclusionPicture,
   linksOf,
+  withStatus,
   witnessSentence,
 } from './chain-picture.js';
 
@@ -32,7 +33,7 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
       ...(verdict.kind === 'asked' ? [] : [witnessSentence(verdict, options.names)]),
     ];
     return {
-      picture: { ...picture, caption: sentences.join(' ') },
+      picture: withStatus({ ...picture, caption: sentences.join(' ') }, excerpt),
       shown: [i, i + 1],
       reached: i + 1,
       seconds: i + 2 < steps.length || conclusion ? SECONDS.link : SECONDS.conclusion,
@@ -48,7 +49,7 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
           { picture: conclusion, shown, ...last },
         ]
       : links;
-  const title = `An animated chain of ${count(steps.length, 'execution')}`;
+  const title = `An animated ${excerpt.isSketch ? 'sketch' : 'chain'} of ${count(steps.length, 'execution')}`;
   return { title, description: decided.caption ?? title, scenes, decisions };
 }
 

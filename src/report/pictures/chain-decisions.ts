@@ -32,7 +32,7 @@ export interface ChainDecisions {
 }
 
 export function chainDecisions(
-  { model, steps, forced }: Excerpt,
+  { model, steps, forced, isSketch }: Excerpt,
   { decisions: isWanted = true, values = true, blank, names }: DecisionOptions,
 ): ChainDecisions {
   const tracker = isWanted && values && !blank ? new DecisionTracker(model) : undefined;
@@ -58,13 +58,19 @@ export function chainDecisions(
       : []),
     ...linkRule(model),
     ...(isBroken ? ['The decision is not carried across ≁, which is an invalid link.'] : []),
-    ...(to < 0 ? [] : [`The result contradicts validity, so ${impossibility(model)}`]),
+    ...(to < 0 ? [] : [contradictionText(model, isSketch)]),
   ];
   return {
     decisions,
     contradiction: to < 0 ? undefined : [from, to],
     caption: decisions.some(Boolean) ? sentences.join(' ') : undefined,
   };
+}
+
+function contradictionText(model: Model, isSketch = false): string {
+  return isSketch
+    ? 'With every link written out, the result would contradict validity.'
+    : `The result contradicts validity, so ${impossibility(model)}`;
 }
 
 /** The opening sentence of the proof by contradiction. */

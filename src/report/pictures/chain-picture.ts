@@ -37,6 +37,7 @@ import { changeSentences, propagationSentences } from '../../lower-bound/link/re
 import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { Work } from '../../work.js';
 import { impossibility } from '../chain/conclusion.js';
+import { SKETCH_CAPTION } from '../chain/status.js';
 import { type Blanks, hasBlanks, withBlanks } from './blanks.js';
 import { type ChainDecisions, chainDecisions, type DecisionOptions } from './chain-decisions.js';
 import { MAX_NAME_LENGTH, numberedTitle, ownName, rowNames, shortName } from './step-titles.js';
@@ -63,9 +64,23 @@ export function* chainPicture(
   given: ChainPictureOptions = {},
 ): Work<Picture> {
   if (arrangement === 'strip') return yield* stripPicture(excerpt, given);
+  return withStatus(smallPicture(excerpt, arrangement, given), excerpt);
+}
+
+/** Says in the caption that the chain is a sketch, if it is one. */
+export function withStatus(shown: Picture, { isSketch }: Excerpt): Picture {
+  const caption = [shown.caption, 'The chain is a sketch, because it leaves out links.'];
+  return isSketch ? { ...shown, caption: caption.filter(Boolean).join(' ') } : shown;
+}
+
+function smallPicture(
+  excerpt: Excerpt,
+  arrangement: 'single' | 'link',
+  given: ChainPictureOptions,
+): Picture {
   const { blank } = given;
   const options = { ...given, remarks: excerpt.steps.flatMap(longName) };
-  const links = () => linksOf(excerpt, [], given);
+  const links = () => linksOf(excerpt, [], given).map((it) => withStatus(it, excerpt));
   if (arrangement === 'link' && !blank) return { ...linkOf(excerpt, options), links };
   const stepAt = (i: number): DrawnStep => ({
     ...shownStep(excerpt, i, arrangement),
@@ -99,7 +114,11 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   }
   const cells = yield* stripCells(steps, excerpt, options);
   if (blank && !hasBlanks(options)) return stripOf(steps, cells, options);
-  const caption = [sketchText(excerpt), invalidLinkText(excerpt, steps, names), decided.caption]
+  const caption = [
+    excerpt.isSketch && SKETCH_CAPTION,
+    invalidLinkText(excerpt, steps, names),
+    decided.caption,
+  ]
     .filter(Boolean)
     .join(' ');
   const chain = { caption: caption || undefined, isChain: true };
@@ -112,7 +131,8 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   }
   const links = (): readonly Picture[] => {
     const conclusion = conclusionPicture(excerpt, decided, options);
-    return [...linksOf(excerpt, decisions, options), ...(conclusion ? [conclusion] : [])];
+    const all = linksOf(excerpt, decisions, options).map((it) => withStatus(it, excerpt));
+    return [...all, ...(conclusion ? [conclusion] : [])];
   };
   return { ...stripOf(named(steps), cells, options), ...chain, links };
 }
@@ -132,12 +152,6 @@ function* stripCells(
     yield i + 1;
   }
   return cells;
-}
-
-function sketchText({ steps }: Excerpt): string | undefined {
-  return steps.some(({ gap }, i) => i > 0 && gap === 'connected')
-    ? 'This is a sketch, in which each ≈ stands for a chain of links that is left out.'
-    : undefined;
 }
 
 /** Says which link is the first invalid one, and why. */
@@ -228,11 +242,12 @@ export function conclusionPicture(
 }
 
 function connectedPair(
-  { model, steps }: Excerpt,
+  excerpt: Excerpt,
   decisions: ChainDecisions['decisions'],
   positions: readonly [number, number],
   options: ChainPictureOptions,
 ): Picture {
+  const { model, steps, isSketch } = excerpt;
   const shown = positions.map(
     (at, i): DrawnStep => ({
       run: unfold(steps[at]!.execution, model.rounds),
@@ -245,10 +260,11 @@ function connectedPair(
   );
   const title = shown.map(({ name }) => name).join(' ≈ ');
   // `required` is set if validity contradicts the decision that the chain has carried here.
-  const proven = shown[1]!.decision?.required === undefined ? '' : `, so ${impossibility(model)}`;
-  const caption = `A chain of similar executions connects the two${proven || '.'}`;
+  const isProof = shown[1]!.decision?.required !== undefined && !isSketch;
+  const proven = isProof ? `, so ${impossibility(model)}` : '.';
+  const caption = `A chain of similar executions connects the two${proven}`;
   const remarks = positions.flatMap((at) => longName(steps[at]!));
-  return { ...strip(shown, { ...options, remarks }), title, caption };
+  return withStatus({ ...strip(shown, { ...options, remarks }), title, caption }, excerpt);
 }
 
 /** One picture per link. The captions omit the names, which already appear above the diagrams. */

@@ -21,6 +21,7 @@ import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
 import { formatNamed } from '../../model/notation/notation.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import { FILLED_SKETCH_CAPTION } from '../chain/status.js';
 import { type DecisionOptions, supposition } from './chain-decisions.js';
 
 /** A row with more parts than this joins some of them into one ≈. */
@@ -29,9 +30,9 @@ const MAX_STEPS = 4;
 /** The levels of a valid chain from the top down to one of its links. */
 export function levelsPicture(
   link: ProofLevel,
-  options: PictureOptions & DecisionOptions,
+  options: PictureOptions & DecisionOptions & { readonly isSketch?: boolean },
 ): ProofLevels {
-  const { names = DEFAULT_NAMES } = options;
+  const { names = DEFAULT_NAMES, isSketch } = options;
   const { path } = link;
   const whole = path[0]!;
   const rows = (path.length > 1 ? path.slice(1) : path).map((part, i): LevelRow => {
@@ -49,9 +50,9 @@ export function levelsPicture(
   });
   const caption = crashPerRound(link, names);
   return {
-    title: `${levelTitle(whole, names)}, level by level`,
+    title: `${isSketch ? 'A sketch of ' : ''}${levelTitle(whole, names)}, level by level`,
     rows,
-    lead: readingOf(whole.chain.model),
+    lead: `${isSketch ? `${FILLED_SKETCH_CAPTION} ` : ''}${readingOf(whole.chain.model)}`,
     caption,
   };
 }

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt } from '../../../src/lower-bound/chain/excerpt.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
-import { readExcerpt } from '../../../src/lower-bound/sketch/read-excerpt.js';
+import { readExcerpt } from '../../../src/lower-bound/chain-file/read-excerpt.js';
 import { draws, law } from '../../law.js';
 import { written } from './format/reading.js';
 
@@ -34,7 +34,7 @@ const FILE = written('chain', WHOLE);
 law([range], { numRuns: draws(100) })(
   'a range of a chain is identical whether read or generated',
   async ([from, to]) => {
-    const read = await readExcerpt([FILE], BigInt(from), BigInt(to), 1000);
+    const read = await readExcerpt([FILE], { from: BigInt(from), to: BigInt(to), limit: 1000 });
     if (read.kind !== 'excerpt') throw new Error(read.kind);
     expect(stepsOf(read.excerpt)).toEqual(stepsOf(excerpt(CHAIN, BigInt(from), BigInt(to))));
   },

@@ -7,7 +7,7 @@ import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { excerpt } from '../../../src/lower-bound/chain/excerpt.js';
 import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
-import { readExcerpt } from '../../../src/lower-bound/sketch/read-excerpt.js';
+import { readExcerpt } from '../../../src/lower-bound/chain-file/read-excerpt.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import {
   type ChainPictureOptions,
@@ -85,7 +85,7 @@ describe('the decisions that a chain’s diagram shows as forced', () => {
       const header = `n=${model.n} f=1 rounds=1 failures=${model.failures ?? 'crash'}`;
       const file = Buffer.from(`sameview/chain 2\n${header}\n${lines.join('')}`);
       const from = skipped % walk.length;
-      const read = await readExcerpt([file], BigInt(from), undefined, 99, true);
+      const read = await readExcerpt([file], { from: BigInt(from), to: undefined, limit: 99 });
       if (read.kind !== 'excerpt') throw new Error(read.kind);
       const steps = read.excerpt.steps.map((step) => ({ ...step, name: `#${step.index}` }));
       const { cells, caption = '' } = runToEnd(chainPicture({ ...read.excerpt, steps }, 'strip'));

@@ -1,64 +1,27 @@
 import type { Diagnostic, Position } from '../../../input/diagnostic.js';
-import { openInput, type TextSource } from '../../../input/input.js';
 import { Checker } from '../../../kernel/chain/checker.js';
 import { forcedValue } from '../../../kernel/chain/problem.js';
 import type { Accepted, Rejected, Verdict } from '../../../kernel/chain/verdict.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../../kernel/model/model.js';
 import { hasSameMessages, isSame } from '../../../model/notation/same-execution.js';
-import { readChain } from '../format/read.js';
 import type { ChainSink, InvalidExecution, Leap, ReadResult } from '../format/result.js';
+import type { WrittenStep } from '../format/written-step.js';
 import {
   type ChainDemands,
+  type ChainQuestion,
   claimOf,
   type DemandFault,
-  knownModel,
   modelMismatch,
+  settleQuestion,
 } from './demands.js';
-
-/** An error in a chain: the kernel rejects it, it misses a requirement, or it cannot be parsed. */
-export type ChainFault =
-  | {
-      readonly kind: 'rejected';
-      readonly at: Position;
-      readonly rejected: Rejected;
-      /** Whether the step is a ≈ that takes more than one link. */
-      readonly isGap?: true;
-    }
-  | { readonly kind: 'demand'; readonly at: Position; readonly fault: DemandFault }
-  | {
-      readonly kind: 'unreadable';
-      readonly diagnostic: Diagnostic;
-      readonly cause?: InvalidExecution;
-    };
+import { type ChainFault, FaultList, type FaultyChain } from './faults.js';
+import type { ChainStep, StepKeeper } from './step-keeper.js';
 
 /** The result of checking a chain. */
 export type ChainJudgement =
   | { readonly kind: 'accepted'; readonly verdict: Accepted; readonly first?: number }
   | FaultyChain;
-
-export interface FaultyChain {
-  readonly kind: 'faulty';
-  /** The number of the first process in the text, if that is not 0. */
-  readonly first?: number;
-  /** Undefined if the error is in or before the model line. */
-  readonly model: Model | undefined;
-  /** The first faults. */
-  readonly faults: readonly [ChainFault, ...ChainFault[]];
-  /** The number of further faults. */
-  readonly more: number;
-  /** The number of links read, and the number of valid ones. */
-  readonly links: number;
-  readonly right: number;
-}
-
-/**
- * Whether the first fault makes the text no chain at all. An execution that does not fit the model
- * is only rejected.
- */
-export function isUnparsed({ faults: [fault] }: FaultyChain): boolean {
-  return fault.kind === 'unreadable' && !fault.diagnostic.code.startsWith('execution.');
-}
 
 /** A step of a sketch whose links are left out. */
 export interface Gap extends Leap {
@@ -68,20 +31,13 @@ export interface Gap extends Leap {
   readonly index: number;
 }
 
-/** Maximum number of faults to keep. More would not help the reader. */
-export const MAX_KEPT = 100;
-
-/**
- * Checks a chain while reading it. The kernel checks the links, and this function checks the other
- * requirements. It stops at the first fault, unless `all` is set: then it continues as if a new
- * chain started there. A gap is a fault; see `judgeSketch`.
- */
-export async function judgeChain(
-  chunks: TextSource,
-  demands: ChainDemands,
-  all = false,
-): Promise<ChainJudgement> {
-  return new ChainJudge(demands, all).read(chunks);
+export interface JudgeOptions extends ChainQuestion {
+  /** Whether to go on after a fault, as if a new chain started there. */
+  readonly all?: boolean | undefined;
+  /** Whether to list the gaps and assume that they hold. Otherwise, a gap is a fault. */
+  readonly assumesGaps?: boolean | undefined;
+  /** Chooses the steps to keep, once the model is known. */
+  readonly keep?: ((model: Model) => StepKeeper) | undefined;
 }
 
 /**
@@ -91,15 +47,16 @@ export async function judgeChain(
  *
  * The reader calls `model` once, and then `execution` for each execution. If that returns the path
  * of a faulty field, or if the text cannot be parsed, the reader calls `continueAfterError` with
- * the position in the file. Call `conclude` last. With `all`, a fault does not end the check.
- *
- * If `gaps` is given, the judge lists the gaps there and assumes that they hold. Its judgement is
- * then no verdict until `fillGaps` has checked them.
+ * the position in the file. Call `finish` next, then `rejectGap` for each false gap, and take the
+ * `judgement` last. Only `checkChain` does all that, so use it instead of this class.
  */
 export class ChainJudge implements ChainSink {
-  readonly ignoresNames: boolean = true;
-  readonly #faults: ChainFault[] = [];
-  #omittedFaults = 0;
+  demands: ChainDemands;
+  readonly gaps: Gap[] = [];
+  keeper: StepKeeper | undefined;
+  /** Whether the keeper has stopped the reading. */
+  isCut = false;
+  readonly #faults = new FaultList();
   /** If the model is not the required one, nothing else is worth checking. */
   #isOtherModel = false;
   #checker: Checker | undefined;
@@ -109,35 +66,38 @@ export class ChainJudge implements ChainSink {
   /** The number of links between distinct executions. */
   #distinctLinks = 0;
   #last: Execution | undefined;
+  #lastWritten: WrittenStep | undefined;
+  #announced: WrittenStep | undefined;
   #start: Execution | undefined;
   /** Whether `append` or a gap has replaced the checker that knew the first execution. */
   #isAppended = false;
   /** The fault in the last execution, held until its position is known. */
   #pendingFault: ((at: Position) => ChainFault) | undefined;
+  /** The last step, held until no further spelling can give it a label. */
+  #pendingStep: ChainStep | undefined;
 
-  constructor(
-    readonly demands: ChainDemands,
-    readonly all: boolean,
-    readonly gaps?: Gap[],
-  ) {}
-
-  async read(chunks: TextSource): Promise<ChainJudgement> {
-    const input = await openInput(chunks);
-    return this.conclude(await readChain(input, this, this.knownModel), input.reading.first);
+  constructor(readonly options: JudgeOptions) {
+    this.demands = options.demands ?? {};
   }
 
-  /** The model that the chain must be for, if the demands specify all of it. */
-  get knownModel(): Model | undefined {
-    return knownModel(this.demands);
+  get ignoresNames(): boolean {
+    return this.keeper === undefined;
+  }
+
+  get needsNames(): boolean {
+    return this.keeper?.needsOutline ?? false;
   }
 
   get defaultProblem(): AgreementProblem | undefined {
     return this.demands.problem ?? this.demands.model?.problem;
   }
 
-  model(model: Model, at: (path: Path) => Position): void {
-    this.#checker = new Checker(model, this.demands.claim);
-    const fault = modelMismatch(model, this.demands);
+  model(stated: Model, at: (path: Path) => Position, isPartial = false): void {
+    const { model, demands } = settleQuestion(this.options, stated, isPartial);
+    this.demands = demands;
+    this.keeper = this.options.keep?.(model);
+    this.#checker = new Checker(model, demands.claim);
+    const fault = modelMismatch(model, demands);
     if (fault === undefined) return;
     this.#add({ kind: 'demand', at: at(fault.path), fault });
     this.#isOtherModel = true;
@@ -146,28 +106,71 @@ export class ChainJudge implements ChainSink {
   execution(
     execution: Execution,
     witness: number | undefined,
-    _name?: string,
+    label?: string,
     leap?: Leap,
   ): Path | undefined {
+    if (this.#pendingStep) this.#keepStep();
     if (this.isOver) return [];
     const before = this.#last;
+    const writtenBefore = this.#lastWritten;
     const index = this.#count++;
     this.#last = execution;
+    this.#lastWritten = this.#announced;
+    this.#announced = undefined;
     // The checker is empty at the start, and after an invalid or unreadable execution.
     const isLinked = this.checker.count > 0;
     // A link that follows an invalid execution cannot be checked.
     const named = isLinked || index === 0 ? witness : undefined;
     const rejected = this.checker.push(execution, named);
-    if (leap && isLinked && isGap(leap, rejected))
-      return this.#gap({ ...leap, from: before!, to: execution, index }, rejected);
-    if (rejected) return this.#reject({ ...rejected, index }, execution);
+    const isLeftOut = leap !== undefined && isLinked && isGap(leap, rejected);
+    if (this.keeper && !rejected?.fault.code.startsWith('execution.')) {
+      const holds = isLinked && (isLeftOut || !rejected);
+      this.#pendingStep = {
+        index,
+        execution,
+        witness,
+        label,
+        isLinked: holds,
+        isAfterGap: isLeftOut,
+      };
+    }
+    if (isLeftOut) return this.#gap({ ...leap, from: before!, to: execution, index }, rejected);
+    if (rejected) return this.#reject({ ...rejected, index }, [writtenBefore, this.#lastWritten]);
+    return this.#accept(execution, witness, isLinked ? before : undefined);
+  }
+
+  /** Checks the demands on the last step. `before` is the execution that it is linked to. */
+  #accept(
+    execution: Execution,
+    witness: number | undefined,
+    before: Execution | undefined,
+  ): Path | undefined {
+    const index = this.#count - 1;
     if (index === 0) this.#start = execution;
     const fault = this.#demandFault(execution, witness, index);
     if (fault) return this.#miss(fault);
-    if (isLinked) this.#validLinks++;
+    if (before) this.#validLinks++;
     if (this.demands.links !== undefined && before && !this.#isSame(before, execution))
       this.#distinctLinks++;
     return undefined;
+  }
+
+  rename(label: string): void {
+    const step = this.#pendingStep;
+    if (step && !step.label?.trim()) this.#pendingStep = { ...step, label };
+  }
+
+  announce(written: WrittenStep): void {
+    this.#announced = written;
+  }
+
+  respell(written: WrittenStep): void {
+    this.#lastWritten = written;
+  }
+
+  #keepStep(): void {
+    if (this.#pendingStep && !this.isCut) this.isCut = !this.keeper!.add(this.#pendingStep);
+    this.#pendingStep = undefined;
   }
 
   #miss(fault: DemandFault): Path {
@@ -179,7 +182,7 @@ export class ChainJudge implements ChainSink {
   #gap(gap: Gap, rejected: Rejected | undefined): Path | undefined {
     const { from, to, index } = gap;
     this.#continueFrom(to);
-    if (this.gaps) {
+    if (this.options.assumesGaps) {
       this.gaps.push(gap);
       if (!this.#isSame(from, to)) this.#distinctLinks++;
       const fault = this.#demandFault(to, undefined, index);
@@ -208,20 +211,44 @@ export class ChainJudge implements ChainSink {
    */
   append({ start, end, links }: Accepted): boolean {
     const { demands, checker } = this;
-    if (demands.executions || this.#distinctLinks < (demands.links ?? 0)) return false;
+    if (this.keeper || demands.executions || this.#distinctLinks < (demands.links ?? 0))
+      return false;
     if (checker.count === 0 || !this.#last || !this.#isSame(this.#last, start)) return false;
     this.#continueFrom(end);
     this.#last = end;
+    this.#lastWritten = undefined;
     this.#count += links;
     this.#validLinks += links;
     return true;
   }
 
-  /** The result, given how the reading ended and the number of the text's first process. */
-  conclude(read: ReadResult, first: number): ChainJudgement {
+  /** Tells the judge how the reading ended. */
+  finish(read: ReadResult): void {
+    this.#keepStep();
     if (read.kind === 'complete') this.#end(read.at);
     if (read.kind === 'invalid' && !this.isOver) this.#skip(read.diagnostic, read.cause);
-    return first === 0 ? this.#judgement() : { ...this.#judgement(), first };
+  }
+
+  /** Records that no chain connects the ends of a gap. */
+  rejectGap({ at, index }: Gap, fault: DemandFault): void {
+    this.#faults.add({ kind: 'demand', at, fault }, index);
+  }
+
+  /**
+   * The result, if all other gaps hold. Each gap of an accepted chain counts as one link.
+   * @param first the number of the text's first process
+   */
+  judgement(first: number): ChainJudgement {
+    const numbering = first === 0 ? {} : { first };
+    if (this.#faults.isEmpty) return { kind: 'accepted', verdict: this.#accepted(), ...numbering };
+    return {
+      kind: 'faulty',
+      model: this.#checker?.model,
+      ...this.#faults.faults(this.options.all ?? false),
+      links: Math.max(0, this.#count - 1 - this.gaps.length),
+      right: this.#validLinks,
+      ...numbering,
+    };
   }
 
   continueAfterError(
@@ -229,19 +256,21 @@ export class ChainJudge implements ChainSink {
     unreadable: Diagnostic | undefined,
     cause?: InvalidExecution,
   ): boolean {
-    if (unreadable && this.all && !this.isOver) this.#skip(unreadable, cause);
+    const { all = false } = this.options;
+    if (unreadable && all && !this.isOver) this.#skip(unreadable, cause);
     if (this.#pendingFault) this.#add(this.#pendingFault(at));
     this.#pendingFault = undefined;
-    return this.all && !this.isOver;
+    return all && !this.isOver;
   }
 
   /** Continues after text that is not an execution. */
   #skip(diagnostic: Diagnostic, cause: InvalidExecution | undefined): void {
-    this.#add({ kind: 'unreadable', diagnostic, ...(cause && { cause }) });
+    if (this.#checker) {
+      this.#count++;
+      this.#checker = new Checker(this.#checker.model);
+    }
     this.#last = undefined;
-    if (this.#checker === undefined) return;
-    this.#count++;
-    this.#checker = new Checker(this.#checker.model);
+    this.#add({ kind: 'unreadable', diagnostic, ...(cause && { cause }) });
   }
 
   /** `at` is the position of the last execution. */
@@ -251,19 +280,6 @@ export class ChainJudge implements ChainSink {
     const fault = this.#endDemandFault();
     if (rejected) this.#add({ kind: 'rejected', at, rejected });
     else if (fault) this.#add({ kind: 'demand', at, fault });
-  }
-
-  #judgement(): ChainJudgement {
-    const [first, ...others] = this.#faults;
-    if (first === undefined) return { kind: 'accepted', verdict: this.#accepted() };
-    return {
-      kind: 'faulty',
-      model: this.#checker?.model,
-      faults: [first, ...others],
-      more: this.#omittedFaults,
-      links: Math.max(0, this.#count - 1),
-      right: this.#validLinks,
-    };
   }
 
   #accepted(): Accepted {
@@ -290,22 +306,30 @@ export class ChainJudge implements ChainSink {
     return this.#checker;
   }
 
+  /** The model, unless the reading ended before it. */
+  get statedModel(): Model | undefined {
+    return this.#checker?.model;
+  }
+
   /** Whether checking can stop. */
   get isOver(): boolean {
-    return this.#isOtherModel || (!this.all && this.#faults.length > 0);
+    return this.#isOtherModel || this.isCut || (!this.options.all && !this.#faults.isEmpty);
   }
 
   #add(fault: ChainFault): void {
-    if (this.#faults.length < MAX_KEPT) this.#faults.push(fault);
-    else this.#omittedFaults++;
+    this.#keepStep();
+    this.#faults.add(fault, this.#count - 1);
+    if (!this.isCut && this.keeper?.fault?.(fault) === false) this.isCut = true;
   }
 
-  /** Restarts checking at this execution, if it is valid in the model. */
-  #reject(rejected: Rejected, execution: Execution): Path {
+  /** Restarts checking at the last execution, if it is valid in the model. */
+  #reject(rejected: Rejected, written: readonly (WrittenStep | undefined)[]): Path {
     const { model } = this.checker;
     this.#checker = new Checker(model);
-    if (this.#checker.push(execution) !== undefined) this.#checker = new Checker(model);
-    this.#pendingFault = (at) => ({ kind: 'rejected', at, rejected });
+    if (this.#checker.push(this.#last!) !== undefined) this.#checker = new Checker(model);
+    const names = [written[0]?.name, written[1]?.name] as const;
+    const named = names.some((it) => it !== undefined) && { names };
+    this.#pendingFault = (at) => ({ kind: 'rejected', at, rejected, ...named });
     return rejected.fault.path;
   }
 
@@ -329,7 +353,7 @@ export class ChainJudge implements ChainSink {
 
   /** A checker that started after a fault makes no claim, so the end is checked here. */
   #endRejection(): Rejected | undefined {
-    if (this.#faults.length === 0) {
+    if (this.#faults.isEmpty) {
       const verdict = this.#verdict();
       return verdict.kind === 'rejected' ? verdict : undefined;
     }

@@ -13,6 +13,7 @@ import { problemFields } from '../../../model/problem/describe.js';
 import { chainProblem } from '../../../model/problem/problem.js';
 import { normalizeModel } from '../../../model/variant.js';
 import { count, plural } from '../../../text/count.js';
+import type { SuppliedModel } from '../format/result.js';
 
 /**
  * Requirements on a chain besides valid links. Without them, a chain with any model and any ends is
@@ -80,13 +81,52 @@ export function provesBoundUnder(
   return !modelFault(other) && areForcedApart(other, start, end);
 }
 
-/** The model that a chain must be for, if the demands specify all of it. It replaces the header. */
-export function knownModel(demands: ChainDemands): Model | undefined {
-  const { n, f, rounds, problem: stated, ...kind } = demands.model ?? {};
-  if (n === undefined || f === undefined || rounds === undefined) return undefined;
+/** What a caller asks of a chain, including the demands that depend on the chain's model. */
+export interface ChainQuestion {
+  readonly demands?: ChainDemands | undefined;
+  /** The number of processes, whichever one the text states. */
+  readonly processes?: number | undefined;
+  /**
+   * What happens if the text states another problem than the demands. By default, that is a fault.
+   * Without a required model, `text` uses the text's problem. `demands` always uses theirs.
+   */
+  readonly problemFrom?: 'text' | 'demands' | undefined;
+  /** The required ends, for a caller that has only their names. */
+  readonly ends?: ((model: Model) => Pick<ChainDemands, 'from' | 'to'>) | undefined;
+}
+
+/** What the question supplies if a chain's model line lacks it. */
+export function suppliedModel({ demands = {}, processes }: ChainQuestion): SuppliedModel {
+  const { problem: stated, ...size } = demands.model ?? {};
   const problem = chainProblem(stated ?? demands.problem);
-  const model = { n, f, rounds, ...kind, ...(problem && { problem }) };
-  return modelFault(model) ? undefined : model;
+  const override = processes !== undefined && { n: processes, overridesN: true };
+  return { ...size, ...(problem && { problem }), ...override };
+}
+
+/**
+ * The model in which a chain is checked and the demands on it, once its own model is known.
+ * @param isPartial whether the question has supplied n or f
+ */
+export function settleQuestion(
+  { demands = {}, problemFrom, ends }: ChainQuestion,
+  stated: Model,
+  isPartial: boolean,
+): { readonly model: Model; readonly demands: ChainDemands } {
+  const { problem: _, ...size } = stated;
+  const imposed = { ...size, ...(demands.model?.problem && { problem: demands.model.problem }) };
+  // A model that the problem does not fit is not the required model, and is rejected as such.
+  const model = problemFrom !== 'demands' ? stated : modelFault(imposed) ? size : imposed;
+  // An n that only completes the model line asks nothing of the line's other fields.
+  const asksOnlyN = isPartial && Object.keys(demands.model ?? {}).join() === 'n';
+  return {
+    model,
+    demands: {
+      ...demands,
+      ...(asksOnlyN && { model: { ...stated, ...demands.model } }),
+      ...(problemFrom === 'text' && !demands.model && { problem: undefined }),
+      ...ends?.(model),
+    },
+  };
 }
 
 /** Finds the first field in which the model differs from the required one. */

@@ -2,10 +2,10 @@ import { type Diagnostic, namingInstance } from '../../../input/diagnostic.js';
 import type { Rejected } from '../../../kernel/chain/verdict.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { Explanation } from '../../../model/notation/explain-execution.js';
-import type { ChainFault, FaultyChain } from './chain-judge.js';
 import { type ChainDemands, explainDemand, NO_GAPS } from './demands.js';
 import { explainRejection, linkHeadline, linkName, SMALLER_LINKS } from './explain-rejection.js';
 import { explainUnreadable } from './explain-unreadable.js';
+import type { ChainFault, FaultyChain } from './faults.js';
 
 /** With `few`, the reader is left to work out why a link is invalid. */
 export type Hints = 'all' | 'few';

@@ -1,5 +1,4 @@
 import { invalid } from '../../../input/diagnostic.js';
-import { indexValue } from '../../../model/notation/index-expression.js';
 import { grouped } from '../../../text/count.js';
 import type { ParsedTerm } from './parse-line.js';
 import type { ReadStop } from './result.js';
@@ -33,9 +32,8 @@ export class GeneralTurn {
   /** Reads every instance. In a chain with another end, i has no value, which is an error. */
   feed(feeder: StepFeeder): ReadStop | undefined {
     if (!isAlpha(this.terms.at(-1)!, 1)) return feeder.feed(this.terms.slice(0, 1));
-    for (let i = 0; i < feeder.model.n; i++) {
-      feeder.instance = i;
-      const stop = feeder.feed(this.terms);
+    for (let i = 0; i < feeder.definitions.model.n; i++) {
+      const stop = feeder.feed(this.terms, { i });
       if (stop) return stop;
     }
     return undefined;
@@ -44,8 +42,9 @@ export class GeneralTurn {
 
 /** Whether a term is α^(i+offset). Indices are linear, so two values of i settle that for all. */
 function isAlpha({ value }: ParsedTerm, offset: number): boolean {
-  if (value.kind !== 'name') return false;
-  const { letter, i: upper, j: lower = '0' } = value.name;
-  const ones = (i: number): number => indexValue(upper, { i }) + Number(letter === 'β');
-  return [0, 1].every((i) => indexValue(lower, { i }) === 0 && ones(i) === i + offset);
+  const { start, failures } = value.kind === 'pattern' ? value.pattern : {};
+  if (start?.kind !== 'name' || failures!.length > 0) return false;
+  const { letter, upper, lower } = start;
+  const ones = (i: number): number => (upper[0]?.valueIn({ i }) ?? -1) + Number(letter === 'β');
+  return [0, 1].every((i) => (lower[0]?.valueIn({ i }) ?? 0) === 0 && ones(i) === i + offset);
 }

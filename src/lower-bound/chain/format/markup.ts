@@ -1,31 +1,50 @@
+import { EditedText } from '../../../input/edited-text.js';
+import { type TextLine, textLine, typedPosition, typedSpan } from '../../../input/lines.js';
+import type { Reading } from '../../../input/reading.js';
 import { FAILURE_SIGN } from '../../../model/failures/omissions.js';
-import { NAME_LETTER, SUBSCRIPTS, SUPERSCRIPTS } from '../../../model/notation/textbook-name.js';
+import { NAME_LETTER, withPlainScripts } from '../../../model/notation/letters.js';
+import { type Sign, SPELLINGS, spellingsOf } from '../../../model/notation/signs.js';
 import { normalizeLine } from '../../../text/lookalike.js';
 
 /** Reports that text at an offset in the line was reinterpreted. */
 type Note = (offset: number, message: string) => void;
 
 /**
- * Turns a chain line that is written in LaTeX, as a list item or as a table row into plain
+ * Turns a chain line that is written in LaTeX or Typst, as a list item or as a table row into plain
  * notation. A line that holds only markup, such as a table rule, becomes blank.
  *
- * No rule drops a witness, an input or a failure: unknown markup stays and is a syntax error. Words
- * keep their columns, so diagnostics still point into the line as it was typed.
+ * No rule drops a witness, an input or a failure: unknown markup stays and is a syntax error.
  */
-export function plainNotation(text: string, note: Note = () => undefined): string {
-  let plain = text.replace(
-    NOTATION_OR_OTHER,
-    (found, notation: string | undefined, start: number) =>
-      notation ?? normalizeLine(found, (offset, message) => note(start + offset, message)),
+export function plainNotation(text: string): string {
+  return withoutMarkup(text, () => undefined).text;
+}
+
+/** Like `plainNotation`, but keeps the positions. Returns undefined if only markup is there. */
+export function plainLine(line: TextLine, reading: Reading): TextLine | undefined {
+  const note: Note = (offset, message) => reading.note(typedPosition(line, offset), message);
+  const { text, spanOf } = withoutMarkup(line.text, note);
+  const plain = textLine(text, line.number);
+  const typedAt: TextLine['typedAt'] = (offset) => {
+    const { from, to } = spanOf(offset);
+    return { ...typedSpan(line, from), to: typedSpan(line, to - 1).to };
+  };
+  return plain && { ...plain, comment: line.comment, wraps: line.wraps, typedAt };
+}
+
+function withoutMarkup(text: string, note: Note): EditedText {
+  let plain = withPlainScripts(new EditedText(text)).replace(
+    PRIMED_OR_OTHER,
+    ([found, primed], offset) =>
+      primed ?? normalizeLine(found, (at, message) => note(offset + at, message)),
   );
-  if (plain.length > MAX_MARKUP_LENGTH || UNMARKED.test(plain)) return plain;
+  if (text.length > MAX_MARKUP_LENGTH || UNMARKED.test(plain.text)) return plain;
   for (const { message, rules } of MARKUP)
     for (const [pattern, write] of rules)
-      plain = plain.replace(pattern, (found: string, ...rest: unknown[]) => {
-        note(rest.at(-2) as number, message);
-        return write(rest[0] as string, found).padEnd(found.length, GAP);
+      plain = plain.replace(pattern, ([found, group = ''], offset) => {
+        note(offset, message);
+        return write(group, found);
       });
-  return plain.replace(/[^ \t]+/g, (word) => word.replaceAll(GAP, '').padEnd(word.length));
+  return plain;
 }
 
 /**
@@ -35,41 +54,47 @@ export function plainNotation(text: string, note: Note = () => undefined): strin
 export function wrapSeparator(line: string, next: string): string | undefined {
   const [end, start] = [line.trim(), next.trim()];
   if (FAILURE.test(start)) return ' ';
-  if (/(?:[~≈](?:p\d+)?|=)$/.test(end)) return EXECUTION.test(start) ? ' ' : undefined;
+  if (TRAILING_SIGN.test(end)) return EXECUTION.test(start) ? ' ' : undefined;
   const isInList = /\d[,:-]$/.test(end) ? /^p\d/ : /^[,:-]p\d+(?:$|,|\s+p)/;
   return isInList.test(start) ? '' : undefined;
 }
 
-const FAILURE = new RegExp(String.raw`^p\d+${FAILURE_SIGN}\d`);
+const PROCESS = String.raw`p\d+|p_[a-z]|p_\{[\w +\-]+\}`;
+const FAILURE = new RegExp(String.raw`^(?:${PROCESS})${FAILURE_SIGN}[\da-z{]`);
+const TRAILING_SIGN = new RegExp(`(?:[~≈](?:${PROCESS})?|=)$`);
+const EXECUTION = new RegExp(String.raw`^(?:[\d…]|${NAME_LETTER})`, 'u');
 
-const EXECUTION = new RegExp(String.raw`^(?:\d|${NAME_LETTER})`);
-
-/** A name, without a full stop or a comma after it. */
-const NAME = String.raw`${NAME_LETTER}[\w^{}+\-${SUBSCRIPTS}${SUPERSCRIPTS}]{0,40}`;
-
-/** The sign ≈ and the indices of a name mean something, although they resemble other characters. */
-const NOTATION_OR_OTHER = new RegExp(
-  String.raw`(≈|${NAME}|\b[ab][${SUBSCRIPTS}${SUPERSCRIPTS}]+)|P[\d₀-₉]|[^\w ]`,
+/** A prime after a name is no quotation mark. */
+const PRIMED_OR_OTHER = new RegExp(
+  String.raw`((?<!['‘][^'‘’]{0,99})${NAME_LETTER}['′’]+)|P[\d₀-₉]|[^\w ]`,
   'gu',
 );
 
 /** The usual lines of a chain, which no rule would change. */
-const UNMARKED = /^ *(?:~[^\\$&_^.,]*)?$/;
+const UNMARKED = /^ *(?:~[\dp @:,!?/-]*\d)?$/;
 
 /** Some patterns take quadratic time, so longer lines keep their markup. */
 const MAX_MARKUP_LENGTH = 2000;
 
-/** A placeholder for a deleted character, kept until the end of its word. No line contains it. */
-const GAP = '\n';
-
 type Rule = readonly [pattern: RegExp, write: (group: string, found: string) => string];
 
-const blank = (_: string, found: string): string => ' '.repeat(found.length);
-const link = (process: string): string => `~${process.replaceAll(' ', '')} `;
-const sign = (_: string, found: string): string => (found.includes('approx') ? '≈' : '~');
+const rule = (source: string, write: Rule[1]): Rule => [new RegExp(source, 'gu'), write];
 
-const SIMILAR = String.raw`(?:[~≈]|\\(?:sim|approx|textasciitilde)(?![a-z]))`;
-const PROCESS = String.raw`(p\d+|p_[a-z]|p_\{[\w +-]+\})${GAP}*`;
+const blank = (_: string, found: string): string => ' '.repeat(found.length);
+const content = (group: string): string => group;
+const link = (process: string): string => `~${process.replaceAll(' ', '')} `;
+
+const SIGNS = Object.keys(SPELLINGS) as readonly Sign[];
+const SIMILAR = `(?:[~≈]|${spellingsOf('~', '≈')})`;
+
+/** A LaTeX command for ~ or ≈, with its witness. A `~` next to it is a non-breaking space. */
+const COMMAND = String.raw`(?=\\)${SIMILAR}(?:[_^](?:\{(?:[^\{\}]|\{[^\{\}]*\})*\}|\w+))?`;
+
+/** A witness may follow ~ and ≈ after a space, which LaTeX needs there. */
+function spelling(sign: Sign, start: string): Rule {
+  const space = sign === '~' || sign === '≈' ? String.raw`(?:\{\})?(?:\s+(?=p))?` : '';
+  return rule(start + spellingsOf(sign) + space, () => sign);
+}
 
 /** A row number, then a witness with or without its `~`, or a dash in the first execution's row. */
 function tableRow(_: string, row: string): string {
@@ -85,23 +110,31 @@ const MARKUP: readonly { readonly message: string; readonly rules: readonly Rule
   {
     message: 'LaTeX was read as plain notation',
     rules: [
-      [/p_\{(\d+)\}/g, (process) => `p${process}`],
+      [/p_[{(](\d+)[})]/g, (process) => `p${process}`],
       [/p_(\d+)/g, (process) => `p${process}`],
       [/\\(?:begin|end)\{[a-z]+\*?\}(?:\{[lcr| ]+\})?/g, blank],
-      [/\\(?:text(?:tt|rm|bf)?|math(?:tt|rm|bf))\{([^{}]*)\}/g, (content) => content],
-      [/\\[\\ ,;:!()[\]]|\\(?:q?quad|item|hline)(?![a-z])|(?<!\d)&|&(?!p)/g, blank],
+      [/\\(?:text(?:tt|rm|bf|it)?|math(?:tt|rm|bf|it|cal|rel)|mbox)\{([^{}]*)\}/g, content],
+      rule(String.raw`(?<![\w^\}])\{(${NAME_LETTER})\}`, content),
+      [/\\\\\*?\[-?[\d.]+ ?[a-z]{2}\]|\\[\\ ,;:!()[\]]|\\$/g, blank],
+      [/\\(?:q?quad|item|hline)(?![a-z])|(?<!\d)&|&(?!p)/g, blank],
       [/\\(?:label|tag)\{[^{}]*\}|\\(?:nonumber|notag)(?![a-z])|(?<==\s?)\{\}/g, blank],
       [/\$/g, () => ''],
-      [new RegExp(String.raw`\\(?:overset|stackrel)\{${PROCESS}\}\{${SIMILAR}\}`, 'g'), link],
-      [new RegExp(String.raw`${SIMILAR}\s*[_^]\{?${PROCESS}\}?`, 'g'), link],
-      [new RegExp(String.raw`(?=\\)${SIMILAR}(?:\{\})?\s*`, 'g'), sign],
+      rule(`~(?=${COMMAND}|:?=)|(?<=${COMMAND}|=)~`, blank),
+      rule(String.raw`\\(?:overset|stackrel)\{(${PROCESS})\}\{${SIMILAR}\}`, link),
+      rule(String.raw`${SIMILAR}\s*[_^][\{\(]?(${PROCESS})[\}\)]?`, link),
+      rule(String.raw`(?:~|${spellingsOf('~')})[_^][\{\(]?(\d+)[\}\)]?`, (it) => link(`p${it}`)),
+      ...SIGNS.map((sign) => spelling(sign, String.raw`(?=\\)`)),
     ],
   },
+  ...SIGNS.map((sign) => ({
+    message: `another spelling of ${sign} was read as that sign`,
+    rules: [spelling(sign, '')],
+  })),
   {
     message: 'a Markdown table was read row by row',
     rules: [
       // A header row has no digits, names, ellipses or question mark placeholders.
-      [/^(?!.*(?:[ⁿⁱ]|\.{3}))\s*\|[\p{L}\s|:().-]*$/gu, blank],
+      [/^\s*\|[\p{L}\s|:().-]*$/gu, blank],
       [/^\s*\|.*/gs, tableRow],
     ],
   },
@@ -110,7 +143,18 @@ const MARKUP: readonly { readonly message: string; readonly rules: readonly Rule
     rules: [[/^\s*(?:[-*+•◦‣·]|\(?(?:\d{1,3}|[a-z])\)|\d{1,3}[.:])(?:\s+|(?=[~≈]))/g, blank]],
   },
   {
+    message: 'an equation number was skipped',
+    rules: [
+      // After a sign, a number in parentheses may be meant as the inputs.
+      rule(
+        String.raw`\((?:[1-9]\d?(?:\.\d\d?)?[a-z]?|\*+)\)\s*$` +
+          String.raw`(?<=[^\s_^@:\-]\s+\(.*)(?<!(?:[~≈](?:${PROCESS})?|=)\s*\([^\(]*)`,
+        blank,
+      ),
+    ],
+  },
+  {
     message: 'the punctuation after a name was ignored',
-    rules: [[new RegExp(String.raw`[.,]\s*$(?<=${NAME}[\s\w+}^{-]*[.,]\s*)`, 'g'), blank]],
+    rules: [rule(String.raw`[.,]\s*$(?<=(?:${NAME_LETTER}|\^)[^~≈=]*[\w\}']\s*[.,]\s*)`, blank)],
   },
 ];

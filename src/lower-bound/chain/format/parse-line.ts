@@ -1,24 +1,28 @@
 import { type Invalid, invalid, toInvalid } from '../../../input/diagnostic.js';
-import type { TextLine } from '../../../input/lines.js';
+import { type TextLine, typedPosition, typedSpan } from '../../../input/lines.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { explainExecution } from '../../../model/notation/explain-execution.js';
+import { IndexSum } from '../../../model/notation/index-expression.js';
 import {
   type Notation,
   type NotationFault,
   parseExecution,
 } from '../../../model/notation/notation.js';
-import { parseTextbookName, type TextbookName } from '../../../model/notation/textbook-name.js';
+import { PatternFault, parsePattern } from '../../../model/notation/parse-pattern.js';
+import type { ExecutionPattern } from '../../../model/notation/pattern.js';
+import { ELLIPSIS } from '../../../model/notation/signs.js';
 import { quote } from '../../../text/json.js';
 import type { Unreadable } from './result.js';
-import { exampleFor, notALink, unexpected } from './syntax-hint.js';
-import { isEllipsis, type LineTerm, termsOf } from './terms.js';
+import { exampleFor, notALink, unexpected, unexpectedInPattern } from './syntax-hint.js';
+import { type LineTerm, termsOf } from './terms.js';
 
 /** A term of a line, and what its text stands for. */
-export interface ParsedTerm extends LineTerm {
+export interface ParsedTerm extends Omit<LineTerm, 'witness'> {
   readonly line: TextLine;
+  readonly witness: IndexSum | undefined;
   readonly value:
     | Extract<Notation, { readonly kind: 'parsed' }>
-    | { readonly kind: 'name'; readonly name: TextbookName }
+    | { readonly kind: 'pattern'; readonly pattern: ExecutionPattern }
     | { readonly kind: 'ellipsis' };
   /** The line's comment, if this is its last term. */
   readonly comment?: string | undefined;
@@ -31,55 +35,77 @@ export interface LineContext {
   readonly first: number;
   /** The number of executions so far. */
   readonly count: number;
+  /** Whether the line may be a single execution without a sign, although it is not the first. */
+  readonly mayStandAlone: boolean;
 }
 
 const MODEL_FIELD = /^\s*(?:rounds|failures|values|first|validity|uniform|deadline)\s*=/;
 
-/**
- * Parses one line of a chain. It has no effects, so a line that fails can be retried leniently.
- * @param typed the line before its markup was removed, for quoting in diagnostics
- */
-export function parseLine(
-  line: TextLine,
-  context: LineContext,
-  typed = line.text,
-): readonly ParsedTerm[] | Unreadable {
-  const parsed: ParsedTerm[] = [];
+const ONLY_ELLIPSIS = new RegExp(`^${ELLIPSIS}$`);
+
+/** The terms of a longer line are parsed a second time instead of being kept in memory. */
+const MAX_KEPT_TERMS = 1000;
+
+/** Parses one line of a chain. It has no effects, so a line that fails can be retried leniently. */
+export function parseLine(line: TextLine, context: LineContext): Iterable<ParsedTerm> | Unreadable {
+  const kept: ParsedTerm[] = [];
+  for (const term of parseTerms(line, context)) {
+    if ('kind' in term) return term;
+    if (kept.length <= MAX_KEPT_TERMS) kept.push(term);
+  }
+  return kept.length > MAX_KEPT_TERMS ? (parseTerms(line, context) as Iterable<ParsedTerm>) : kept;
+}
+
+function* parseTerms(line: TextLine, context: LineContext): Generator<ParsedTerm | Unreadable> {
+  let { count } = context;
   for (const term of termsOf(line.text)) {
     const value = valueIn(term, context);
     const isLast = term.textAt + term.text.length >= line.text.length;
-    if (parsed.length === 0) {
-      // A line may repeat the last execution before it goes on, as in `α^1 ≈ α^2`.
-      const needsNoSign = value.kind === 'ellipsis' || (value.kind !== 'invalid' && !isLast);
-      const fault = startFault(term, line, { ...context, needsNoSign }, typed);
-      if (fault) return fault;
-    }
-    const count = context.count + parsed.length;
+    const fault =
+      count === context.count &&
+      startFault(term, line, { ...context, needsNoSign: needsNoSign(value, isLast, context) });
+    if (fault) return yield fault;
     if (value.kind === 'invalid')
-      return notationFault(value.fault, { ...term, line }, { ...context, count }, typed);
-    parsed.push({ ...term, line, value, comment: isLast ? line.comment : undefined });
+      return yield notationFault(value.fault, term, line, { ...context, count });
+    const witness = term.witness === undefined ? undefined : new IndexSum(term.witness);
+    yield { ...term, witness, line, value, comment: isLast ? line.comment : undefined };
+    count++;
   }
-  return parsed;
+}
+
+type TermFault = NotationFault | PatternFault;
+type TermValue = ParsedTerm['value'] | { readonly kind: 'invalid'; readonly fault: TermFault };
+
+/** A line may repeat the last execution before it goes on, as in `α^1 ≈ α^2`. */
+function needsNoSign(value: TermValue, isLast: boolean, { mayStandAlone }: LineContext): boolean {
+  if (value.kind === 'ellipsis') return true;
+  const isExecution = value.kind !== 'invalid' || value.fault instanceof PatternFault;
+  return isExecution && (!isLast || mayStandAlone);
 }
 
 function valueIn(
   { text, textAt }: LineTerm,
-  { model, first }: LineContext,
-): ParsedTerm['value'] | Notation {
-  if (isEllipsis(text)) return { kind: 'ellipsis' };
-  const name = /^\d/.test(text) ? undefined : parseTextbookName(text);
-  return name ? { kind: 'name', name } : parseExecution(text, textAt, model.n, first);
+  { model, first }: Pick<LineContext, 'model' | 'first'>,
+): TermValue {
+  const notation = parseExecution(text, textAt, model.n, first);
+  if (notation.kind === 'parsed') return notation;
+  if (ONLY_ELLIPSIS.test(text)) return { kind: 'ellipsis' };
+  const pattern = parsePattern(text, textAt);
+  if (pattern instanceof PatternFault) return { kind: 'invalid', fault: pattern };
+  return pattern ? { kind: 'pattern', pattern } : notation;
 }
 
 /** Only the first line of a chain starts without a sign. */
 function startFault(
   { sign, witness }: LineTerm,
-  { text, indent, number }: TextLine,
+  line: TextLine,
   { count, needsNoSign }: LineContext & { readonly needsNoSign: boolean },
-  typed: string,
 ): Invalid | undefined {
-  const at = { line: number, column: indent + 1 };
-  if (count > 0) return sign || needsNoSign ? undefined : toInvalid(notALink(text, at, typed));
+  const { text, indent } = line;
+  if (count > 0 && (sign || needsNoSign)) return undefined;
+  const at = typedPosition(line, indent);
+  const { typed } = typedSpan(line, indent);
+  if (count > 0) return toInvalid(notALink(text, at, typed));
   if (MODEL_FIELD.test(text)) {
     const hint = `move ${quote(typed.trim())} to the end of the model line`;
     return invalid('format.syntax', at, 'the model must be on a single line', hint);
@@ -90,12 +116,13 @@ function startFault(
 }
 
 function notationFault(
-  fault: NotationFault,
-  { line, signAt, textAt, text }: LineTerm & { readonly line: TextLine },
+  fault: TermFault,
+  term: LineTerm,
+  line: TextLine,
   { model, first, count: index }: LineContext,
-  typed: string,
 ): Unreadable {
-  const at = { line: line.number, column: fault.column };
+  if (fault instanceof PatternFault) return toInvalid(unexpectedInPattern(fault, term, line));
+  const at = typedPosition(line, fault.column - 1);
   if (fault.kind === 'execution') {
     const { message, hint } = explainExecution(index, fault.fault, model);
     return {
@@ -107,7 +134,9 @@ function notationFault(
   const example = `"~${witness} ${execution}"${meaning}`;
   const format = `write the witness, the inputs and the failures, as in ${example}`;
   // The hint corrects one step. Text before an "=" may be a label, which it removes.
+  const { signAt, textAt, text } = term;
   const end = line.text.slice(textAt).search(/[~≈]|$/) + textAt;
   const step = text === '' ? line.text : line.text.slice(signAt, end).padStart(end);
-  return toInvalid(unexpected(fault, step, at, format, typed));
+  const { typed, from } = typedSpan(line, fault.column - 1);
+  return toInvalid(unexpected(fault, step, at, format, typed.slice(from)));
 }

@@ -1,15 +1,15 @@
 import type { Input, TextSource } from '../../../input/input.js';
 import { read } from '../../../input/reader.js';
 import { TextReader } from '../../../input/text-reader.js';
-import type { Model } from '../../../kernel/model/model.js';
-import type { ChainReader, ChainSink, ReadResult } from './result.js';
+import type { ChainReader, ChainSink, ReadResult, SuppliedModel } from './result.js';
 import { ChainGrammar } from './text.js';
 
-/**
- * Reads a chain in text, JSON or NDJSON as a stream, in constant memory. If the model is known, a
- * text may omit its header.
- */
-export function readChain(chunks: TextSource, sink: ChainSink, known?: Model): Promise<ReadResult> {
+/** Passes the steps of a chain in text, JSON or NDJSON to a sink, in constant memory. */
+export function parseChain(
+  chunks: TextSource,
+  sink: ChainSink,
+  known?: SuppliedModel,
+): Promise<ReadResult> {
   return read<ReadResult>(chunks, (input) => chainReader(input, sink, known));
 }
 
@@ -17,7 +17,7 @@ export function readChain(chunks: TextSource, sink: ChainSink, known?: Model): P
 export async function chainReader(
   { isJson, reading }: Input,
   sink: ChainSink,
-  known?: Model,
+  known?: SuppliedModel,
 ): Promise<ChainReader> {
   if (isJson) return new (await import('#chain-json')).JsonReader(sink);
   const grammar = new ChainGrammar(sink, known, reading);

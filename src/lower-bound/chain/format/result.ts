@@ -3,13 +3,17 @@ import type { Reader } from '../../../input/reader.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../../kernel/model/model.js';
 import { chainProblem } from '../../../model/problem/problem.js';
+import type { WrittenStep } from './written-step.js';
 
 /** Receives a chain while it is read. */
 export interface ChainSink {
   /** The problem of a chain that does not state one. */
   readonly defaultProblem?: AgreementProblem | undefined;
-  /** Receives the validated model, before any execution. `at` locates its fields. */
-  model(model: Model, at: (path: Path) => Position): void;
+  /**
+   * Receives the validated model, before any execution. `at` locates its fields. `isPartial` means
+   * that the model line lacks n or f, which the caller has supplied.
+   */
+  model(model: Model, at: (path: Path) => Position, isPartial?: boolean): void;
   /**
    * Receives the next execution and the witness that the file names for its link. To stop the
    * reader, return the path of the invalid part of the execution. A sink that ignores `leap` takes
@@ -23,6 +27,21 @@ export interface ChainSink {
   ): Path | undefined;
   /** Receives a name for the last execution, from the comment after another spelling of it. */
   rename?(name: string): void;
+  /**
+   * Receives the text of the next execution, unless that is JSON or is read by the fast path.
+   * @internal
+   */
+  announce?(written: WrittenStep): void;
+  /**
+   * Receives another spelling of the last execution.
+   * @internal
+   */
+  respell?(written: WrittenStep): void;
+  /**
+   * Whether `announce` must be called for the steps on a line, which takes longer.
+   * @internal
+   */
+  needsText?(line: number): boolean;
   /** True if `execution` needs the name: the comment of a line, or `name` in JSON. It is slower. */
   readonly needsNames?: boolean;
   /** True if `execution` never looks at the name. Comments are then skipped, which is faster. */
@@ -49,6 +68,12 @@ export interface Leap {
   readonly end: Position;
   /** Its two executions, by name if that is how the author wrote them. */
   readonly ends: readonly [from: string, to: string];
+}
+
+/** What the caller knows about a chain's model. It supplies whatever the text lacks. */
+export interface SuppliedModel extends Partial<Model> {
+  /** Whether `n` replaces the one in the text. */
+  readonly overridesN?: boolean | undefined;
 }
 
 /** The model that a file states, with the sink's problem if the file has none. */

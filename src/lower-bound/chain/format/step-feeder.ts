@@ -1,25 +1,25 @@
 import { type Invalid, invalid, type Position } from '../../../input/diagnostic.js';
-import { unwrapped } from '../../../input/lines.js';
 import type { Reading } from '../../../input/reading.js';
-import type { Execution } from '../../../kernel/model/execution.js';
-import type { Model, Path } from '../../../kernel/model/model.js';
+import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
+import type { Path } from '../../../kernel/model/model.js';
 import { PackedExecution } from '../../../kernel/model/packed-execution.js';
+import type { Definitions } from '../../../model/notation/definitions.js';
 import { type Explanation, explainExecution } from '../../../model/notation/explain-execution.js';
-import {
-  type IndexValues,
-  indexValue,
-  unknownVariable,
-} from '../../../model/notation/index-expression.js';
+import { type IndexValues, modelValues } from '../../../model/notation/index-expression.js';
+import { instantiate } from '../../../model/notation/instantiate.js';
 import { briefExecution, FROM_ONE } from '../../../model/notation/notation.js';
+import { type ExecutionPattern, formatPattern } from '../../../model/notation/pattern.js';
 import { isSame } from '../../../model/notation/same-execution.js';
-import {
-  askForNumber,
-  formatTextbookName,
-  resolveName,
-} from '../../../model/notation/textbook-name.js';
 import { OutlineReader } from './outline.js';
 import type { ParsedTerm } from './parse-line.js';
-import { type ChainSink, continuesAfterError, type Leap, type ReadStop } from './result.js';
+import {
+  type ChainSink,
+  continuesAfterError,
+  type Leap,
+  type ReadResult,
+  type ReadStop,
+} from './result.js';
+import { positionIn, WrittenStep } from './written-step.js';
 
 /**
  * Turns the terms of a text into the steps that a sink receives. It resolves names, checks each
@@ -29,25 +29,31 @@ export class StepFeeder {
   /** The number of executions so far, including invalid ones. */
   count = 0;
   lastAt: Position | undefined;
-  /** The value of i, while an instance of a chain from α^i to α^{i+1} is read. */
-  instance: number | undefined;
   /** Where an ellipsis starts that still lacks its next execution. */
   ellipsisAt: Position | undefined;
-  /** The last execution, unless it was unreadable, and the term that it came from. */
+  /** The values of the variables, and the same together with those of the model's letters. */
+  #variables: IndexValues | undefined;
+  #values: IndexValues;
+  /** The last execution, unless it was unreadable, and its text, unless it was only scanned. */
   #last: Execution | undefined;
-  #lastTerm: ParsedTerm | undefined;
+  #lastWritten: WrittenStep | undefined;
   /** The sink's objection to a scanned line. The parser then finds the column. */
   #rejectedPath: Path | undefined;
   readonly #outline = new OutlineReader();
 
   constructor(
     readonly sink: ChainSink,
-    readonly model: Model,
+    readonly definitions: Definitions,
     readonly reading: Reading,
-  ) {}
+  ) {
+    this.#values = modelValues(definitions.model);
+  }
 
   /** Reads terms in order. An error stops the reading, unless the sink asks to continue. */
-  feed(terms: readonly ParsedTerm[]): ReadStop | undefined {
+  feed(terms: Iterable<ParsedTerm>, variables?: IndexValues): ReadStop | undefined {
+    if (variables !== this.#variables)
+      this.#values = { ...modelValues(this.definitions.model), ...variables };
+    this.#variables = variables;
     for (const term of terms) {
       const error = this.#take(term);
       const stop = error && this.report(error);
@@ -65,7 +71,7 @@ export class StepFeeder {
     this.#rejectedPath = this.sink.execution(execution, witness, name, undefined);
     if (this.#rejectedPath !== undefined) return false;
     this.#last = execution;
-    this.#lastTerm = undefined;
+    this.#lastWritten = undefined;
     this.count++;
     return true;
   }
@@ -84,6 +90,12 @@ export class StepFeeder {
       : error;
   }
 
+  /** How the reading ends after the last term. `end` is the position of the end of the text. */
+  end(end: Position): ReadResult {
+    if (this.ellipsisAt) return looseEllipsis(this.ellipsisAt);
+    return { kind: 'complete', at: this.lastAt ?? end };
+  }
+
   /** An execution's name: its comment, with the enclosing headings if the sink needs them. */
   nameOf(comment: string | undefined): string | undefined {
     if (comment === undefined || this.sink.ignoresNames) return undefined;
@@ -94,12 +106,24 @@ export class StepFeeder {
   #take(term: ParsedTerm): ReadStop | undefined {
     const { sign, value } = term;
     if (value.kind === 'ellipsis') return this.#ellipsis(term);
-    const execution =
-      value.kind === 'name' ? resolveName(value.name, this.model, this.#values) : value.execution;
-    if ('message' in execution) return syntaxError(this.#at(term, term.textAt), execution);
+    const execution = value.kind === 'parsed' ? value.execution : this.#build(value.pattern, term);
+    if ('kind' in execution) return execution;
+    const written = new WrittenStep(term, execution, this.definitions, this.#variables);
+    if (this.ellipsisAt) return sign === '=' ? looseEllipsis(this.ellipsisAt) : this.#step(written);
     const isRepeated = sign === '=' || (sign === undefined && this.#last !== undefined);
-    if (!isRepeated) return this.#step(term, execution);
-    return this.ellipsisAt ? looseEllipsis(this.ellipsisAt) : this.#equal(term, execution);
+    return isRepeated ? this.#equal(written) : this.#step(written);
+  }
+
+  #build(pattern: ExecutionPattern, term: ParsedTerm): Execution | ReadStop {
+    const { start, at } = pattern;
+    const unknown = pattern.variables.find((it) => !(it in this.#values));
+    if (unknown) return this.#error(term, at, askForNumber(unknown, formatPattern(pattern)));
+    if (start.kind === 'name' && !this.definitions.has(start))
+      return this.#error(term, at, { message: `${formatPattern(pattern)} is not defined` });
+    const instance = instantiate(pattern, this.#values, this.definitions);
+    if (instance.kind === 'missing') return this.#error(term, instance.at, instance.why());
+    const built = instance.build();
+    return 'code' in built ? this.#error(term, at, built) : built;
   }
 
   #ellipsis(term: ParsedTerm): Invalid | undefined {
@@ -116,69 +140,74 @@ export class StepFeeder {
       this.reading.note(this.#at(term, term.signAt + 1), 'ignored the witness next to an ellipsis');
   }
 
-  #step(term: ParsedTerm, execution: Execution): ReadStop | undefined {
+  #step(written: WrittenStep): ReadStop | undefined {
+    const { term, execution } = written;
     const witness = this.ellipsisAt ? this.#ignoreWitness(term) : this.#witness(term);
     if (typeof witness === 'object') return witness;
-    const leap = this.#leap(term, execution);
+    const leap = this.#leap(written);
+    if (this.#rejectedPath === undefined) this.sink.announce?.(written);
     const path =
       this.#rejectedPath ??
       this.sink.execution(execution, witness, this.nameOf(term.comment), leap);
     this.#rejectedPath = undefined;
     this.ellipsisAt = undefined;
     this.count++;
-    this.#remember(term, execution);
+    this.#remember(written, execution);
     if (path === undefined) return undefined;
-    return { kind: 'stopped', at: leap && path.length === 0 ? leap.at : this.#locate(term, path) };
+    return { kind: 'stopped', at: leap && path.length === 0 ? leap.at : written.locate(path) };
   }
 
-  #witness(term: ParsedTerm): number | Invalid | undefined {
+  #witness(term: ParsedTerm): number | ReadStop | undefined {
     if (term.witness === undefined) return undefined;
-    const witness = indexValue(term.witness, this.#values) - this.reading.first;
-    const at = this.#locate(term, ['witness']);
-    const unknown = unknownVariable(term.witness, this.#values);
-    if (unknown) return syntaxError(at, askForNumber(unknown, 'this witness'));
+    const witness = term.witness.valueIn(this.#values) - this.reading.first;
+    const unknown = term.witness.variables.find((it) => !(it in this.#values));
+    if (unknown) return this.#error(term, term.signAt + 1, askForNumber(unknown, 'this witness'));
     const isZero = witness === -1 && this.reading.first === 1;
-    return isZero ? syntaxError(at, { message: `expected ${FROM_ONE}` }) : witness;
+    return isZero
+      ? this.#error(term, term.signAt + 1, { message: `expected ${FROM_ONE}` })
+      : witness;
   }
 
-  #leap(term: ParsedTerm, execution: Execution): Leap | undefined {
+  #leap(written: WrittenStep): Leap | undefined {
     const { ellipsisAt } = this;
+    const { term } = written;
     const isLeap = ellipsisAt !== undefined || (term.sign === '≈' && term.witness === undefined);
     if (!isLeap || this.#last === undefined) return undefined;
     return {
       isEllipsis: ellipsisAt !== undefined,
-      at: ellipsisAt ?? this.#at(term, term.signAt),
-      end: this.#at(term, term.textAt),
-      ends: [this.#spelling(this.#lastTerm, this.#last), this.#spelling(term, execution)],
+      at: ellipsisAt ?? written.at(term.signAt),
+      end: written.at(term.textAt),
+      ends: [this.#lastWritten?.spelling ?? this.#notation(this.#last), written.spelling],
     };
   }
 
   /** Checks another spelling of the last execution. The sink only sees the first one. */
-  #equal(term: ParsedTerm, execution: Execution): ReadStop | undefined {
-    const [last, index] = [this.#last, this.count - 1];
+  #equal(written: WrittenStep): ReadStop | undefined {
+    const { term, execution } = written;
+    const last = this.#last;
     if (last === undefined) return undefined;
-    const fault = new PackedExecution(this.model).load(execution);
-    if (fault) {
-      const { message, hint } = explainExecution(index, fault, this.model);
-      const at = this.#locate(term, fault.path);
-      return { ...invalid(fault.code, at, message, hint), cause: { index, fault } };
-    }
-    if (!isSame(last, execution, this.model.rounds)) return this.#notEqual(term, last, execution);
+    const { model } = this.definitions;
+    const fault = new PackedExecution(model).load(execution);
+    if (fault) return this.#invalid(written.locate(fault.path), fault, this.count - 1);
+    if (!isSame(last, execution, model.rounds)) return this.#notEqual(written, last);
     const name = this.nameOf(term.comment);
     if (name !== undefined) this.sink.rename?.(name);
-    this.#remember(term, last);
+    this.sink.respell?.(written);
+    this.#remember(written, last);
     return undefined;
   }
 
-  #notEqual(term: ParsedTerm, last: Execution, execution: Execution): Invalid {
-    const described = (source: ParsedTerm | undefined, it: Execution): string => {
-      const [name, notation] = [this.#spelling(source, it), this.#spelling(undefined, it)];
+  #notEqual(written: WrittenStep, last: Execution): Invalid {
+    const { term, execution } = written;
+    const described = (source: WrittenStep | undefined, it: Execution): string => {
+      const notation = this.#notation(it);
+      const name = source?.spelling ?? notation;
       return name === notation ? name : `${name} (${notation})`;
     };
     return invalid(
       term.sign ? 'execution.not-equal' : 'format.syntax',
-      this.#at(term, term.signAt),
-      `${described(this.#lastTerm, last)} and ${described(term, execution)} ` +
+      written.at(term.signAt),
+      `${described(this.#lastWritten, last)} and ${described(written, execution)} ` +
         'are different executions',
       term.sign
         ? 'write ~ for a link, or ≈ for a chain of links'
@@ -186,36 +215,33 @@ export class StepFeeder {
     );
   }
 
-  #remember(term: ParsedTerm, execution: Execution): void {
+  #remember(written: WrittenStep, execution: Execution): void {
     this.#last = execution;
-    this.#lastTerm = term;
-    this.lastAt = this.#at(term, term.textAt);
+    this.#lastWritten = written;
+    this.lastAt = written.at(written.term.textAt);
   }
 
-  #spelling(term: ParsedTerm | undefined, execution: Execution): string {
-    return term?.value.kind === 'name'
-      ? formatTextbookName(term.value.name)
-      : briefExecution(execution, this.reading.first);
+  #notation(execution: Execution): string {
+    return briefExecution(execution, this.reading.first);
   }
 
-  /** Points at the witness, at the whole step, or at a part of the execution. */
-  #locate(term: ParsedTerm, path: Path): Position {
-    const { value, signAt, textAt } = term;
-    if (path.length === 0 || path[0] === 'witness') return this.#at(term, signAt + path.length);
-    return this.#at(term, value.kind === 'parsed' ? value.columnOf(path) - 1 : textAt);
+  #error(term: ParsedTerm, offset: number, reason: ExecutionFault | Explanation): ReadStop {
+    const at = this.#at(term, offset);
+    if ('code' in reason) return this.#invalid(at, reason, this.count);
+    return invalid('format.syntax', at, reason.message, reason.hint);
   }
 
-  #at({ line }: ParsedTerm, offset: number): Position {
-    const at = unwrapped(line, { line: line.number, column: offset + 1 });
-    return this.instance === undefined ? at : { ...at, instance: this.instance };
+  #invalid(at: Position, fault: ExecutionFault, index: number): ReadStop {
+    const { message, hint } = explainExecution(index, fault, this.definitions.model);
+    return { ...invalid(fault.code, at, message, hint), cause: { index, fault } };
   }
 
-  get #values(): IndexValues {
-    return { n: this.model.n, ...(this.instance !== undefined && { i: this.instance }) };
+  #at(term: ParsedTerm, offset: number): Position {
+    return positionIn(term, offset, this.#variables);
   }
 }
 
-export function looseEllipsis(at: Position): Invalid {
+function looseEllipsis(at: Position): Invalid {
   const hint = 'write it as in "A ~ … ~ B", or delete it';
   return invalid(
     'format.syntax',
@@ -225,6 +251,11 @@ export function looseEllipsis(at: Position): Invalid {
   );
 }
 
-function syntaxError(at: Position, { message, hint }: Explanation): Invalid {
-  return invalid('format.syntax', at, message, hint);
+/** The error for a variable without a value in `where`. */
+function askForNumber(variable: string, where: string): Explanation {
+  const exception = variable === 'i' ? '; only a chain from α^i to α^{i+1} stands for every i' : '';
+  return {
+    message: `the variable ${variable} in ${where} has no value`,
+    hint: `replace ${variable} with a number${exception}`,
+  };
 }

@@ -1,20 +1,18 @@
 import { type Diagnostic, diagnosticOf, type Position } from '../../../input/diagnostic.js';
+import { type TextLine, typedPosition, typedSpan } from '../../../input/lines.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { FAILURE_SIGN as SIGN } from '../../../model/failures/omissions.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../../../model/notation/notation.js';
-import { NAME_LETTER, parseTextbookName } from '../../../model/notation/textbook-name.js';
+import { PatternFault, parsePattern } from '../../../model/notation/parse-pattern.js';
 import { quote } from '../../../text/json.js';
 import { lookalikeIn, withoutLookalikes } from '../../../text/lookalike.js';
+import type { LineTerm } from './terms.js';
 
 /*
  * Hints for mistyped lines of a chain. A valid link is `~p1 0000 p0@1-p2,p3`: the witness, the
  * inputs, and a round-1 crash of p0 that misses p2 and p3 (with `:`, it would reach only them).
  * SIGN matches the `@` of a crash, or the `!`, `?` or `/` of an omission.
  */
-
-const NAME_START = new RegExp(`^${NAME_LETTER}`);
-const NAME_HINT =
-  'write a name as in α^0, α_1^0 or β_{n-1}^0, or write the inputs and the failures';
 
 /** An execution of this model, with its meaning in parentheses and a witness for its link. */
 export function exampleFor(
@@ -38,14 +36,14 @@ export function exampleFor(
 /**
  * Describes a syntax error, naming the slip if it is a common one. The hint is the corrected line
  * where that is unambiguous, and `format` otherwise.
- * @param typed the line before its markup was removed, with the same columns
+ * @param rest the text from the error on, as it was typed
  */
 export function unexpected(
   { expected, column }: Extract<NotationFault, { readonly kind: 'syntax' }>,
   text: string,
   at: Position,
   format: string,
-  typed = text,
+  rest = text.slice(column - 1),
 ): Diagnostic {
   // The line uses p0 in a file that counts from p1. A corrected line would only repeat the p0.
   if (expected === FROM_ONE) return diagnosticOf('format.syntax', at, `expected ${FROM_ONE}`);
@@ -55,21 +53,45 @@ export function unexpected(
   if (mistake)
     return diagnosticOf(
       'format.syntax',
-      { ...at, column: mistake.offset + 1 },
+      { ...at, column: at.column + mistake.offset + 1 - column },
       mistake.message,
       hint,
     );
-  const rest = typed.slice(column - 1);
   const found = text.length < column ? 'the end of the line' : quote(rest);
-  if (NAME_START.test(text.slice(column - 1)))
-    return diagnosticOf(
-      'format.syntax',
-      at,
-      `expected the name of an execution, found ${found}`,
-      NAME_HINT,
-    );
   const advice = hint ?? roundHint(text, column - 1) ?? format;
   return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, advice);
+}
+
+/** Describes a syntax error in an execution with a name, a run, a range or a variable. */
+export function unexpectedInPattern(
+  { column, expected, hint = PATTERN_HINT }: PatternFault,
+  { text, textAt }: LineTerm,
+  line: TextLine,
+): Diagnostic {
+  const [, name, inputs] = /^(\S*[^\s:]):?\s+(\d\d.*)/.exec(text) ?? [];
+  if (name && !/^\d/.test(name) && isExecution(name) && isExecution(inputs!))
+    return diagnosticOf(
+      'format.syntax',
+      typedPosition(line, textAt),
+      `write either the name ${name} or the execution; a label goes in a # comment`,
+      `to keep both, write "${name} = ${inputs}"`,
+    );
+  const { typed, from } = typedSpan(line, column - 1);
+  const found = line.text.length < column ? 'the end of the line' : quote(typed.slice(from));
+  const at = typedPosition(line, column - 1);
+  const lookalike = /^[^\0-\x7f]/.test(line.text.slice(column - 1)) && lookalikeIn(typed[from]!);
+  if (lookalike) return diagnosticOf('format.syntax', at, lookalike.message);
+  return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, hint);
+}
+
+const PATTERN_HINT =
+  'write a name or the inputs, and then the failures, as in "α^i p_i@1-p_{n-1}"; ' +
+  'start a comment with #';
+
+/** Whether a text is an execution, with or without names and variables. */
+export function isExecution(text: string): boolean {
+  const pattern = parsePattern(text);
+  return pattern ? !(pattern instanceof PatternFault) : parseExecution(text).kind === 'parsed';
 }
 
 /** Shows where a missing round belongs in the user's own line. Only the user knows which round. */
@@ -86,10 +108,11 @@ function roundHint(text: string, offset: number): string | undefined {
  */
 export function notALink(text: string, at: Position, typed = text): Diagnostic {
   const [line, found] = [text.trim(), quote(typed.trim())];
-  const mistake = syntaxHintAt(text, at.column - 1)?.message;
-  const fixed = parseTextbookName(line)
-    ? line
-    : (corrected(line, true) ?? corrected(`~${line}`, true));
+  const mistake = syntaxHintAt(text, text.search(/\S/))?.message;
+  const fixed =
+    !/^\d/.test(line) && isExecution(line)
+      ? line
+      : (corrected(line, true) ?? corrected(`~${line}`, true));
   // A line is probably prose if it has a word before its first digit. A second model line is no
   // link either.
   if (fixed === undefined && /^(?:(?!p\d)\P{N}*\p{L}{2}|n\s*=)/iu.test(line)) {
@@ -171,7 +194,8 @@ const MISTAKES: readonly KnownMistake[] = [
       `arrows are not supported; write ${crash}:${to} to reach only ${to}, or ` +
       `${crash}-${to} to reach all but ${to}`,
   },
-  { pattern: /[()[\]{}"'`]/g, write: '' },
+  // Between two digits, removing a bracket would make another number.
+  { pattern: /(?<!\d)[()[\]{}"'`]|[()[\]{}"'`](?!\d)/g, write: '' },
   // `p0@round 1` → `p0@1`
   { pattern: new RegExp(failurePattern`(?<=${SIGN})\s*(?:round|r)\s*(?=\d)`, 'gi'), write: '' },
   {
@@ -236,12 +260,16 @@ function syntaxHintAt(line: string, offset: number): SyntaxHint | undefined {
       if (touches(match, offset)) return { offset, message: say!(match) };
   // Otherwise, look for a non-ASCII character that resembles a valid one, such as − for -.
   for (const match of line.matchAll(/[!-~]*[^\0-\x7f≈]/gu))
-    if (touches(match, offset)) return lookalikeIn(line.replaceAll('≈', '~'), match.index);
+    if (touches(match, offset)) return lookalikeIn(line.slice(0, end(match)), match.index);
   return undefined;
 }
 
-function touches({ 0: found, index = 0 }: RegExpMatchArray, offset: number): boolean {
-  return index <= offset && offset < index + found.length;
+function touches(match: RegExpExecArray, offset: number): boolean {
+  return match.index <= offset && offset < end(match);
+}
+
+function end({ 0: found, index }: RegExpExecArray): number {
+  return index + found.length;
 }
 
 /** Fixing one slip can reveal another. */
@@ -253,7 +281,7 @@ const MAX_PASSES = 4;
  */
 function corrected(line: string, mayBeLink: boolean): string | undefined {
   if (line.length > MAX_CORRECTION_LENGTH) return undefined;
-  let text = withoutLookalikes(line);
+  let text = withoutLookalikes(line).replace('≈', '~');
   for (let pass = 0; pass < MAX_PASSES; pass++) text = rewritten(text);
   const [, link = '', execution = ''] = /^(~(?:p\d+)?\s+)?(.*)/.exec(text) ?? [];
   if (parseExecution(execution).kind === 'invalid') return undefined;

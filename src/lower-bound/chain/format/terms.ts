@@ -1,4 +1,4 @@
-import { INDEX } from '../../../model/notation/index-expression.js';
+import { INDEX_TERM } from '../../../model/notation/index-expression.js';
 
 /**
  * One step of a line such as `α^0 ≈ α_2^0 ~p1 100 p0@1`: a sign, perhaps a witness, and the text up
@@ -9,6 +9,8 @@ export interface LineTerm {
   readonly sign: '~' | '≈' | '=' | undefined;
   /** The offset of the sign, or of the text if there is no sign. */
   readonly signAt: number;
+  /** The offset after the sign and its witness. */
+  readonly signEnd: number;
   /** The index of the witness as written, such as `1` or `n-1`. */
   readonly witness: string | undefined;
   /** An execution, a name or an ellipsis, unless it is mistyped. */
@@ -16,25 +18,29 @@ export interface LineTerm {
   readonly textAt: number;
 }
 
-const WITNESS = String.raw`p(\d+)|p_\{(?!\d+\})(${INDEX})\}|p_([a-z])`;
-
-const TERM = new RegExp(
-  String.raw`(?:([~≈])(?:${WITNESS})?[ \t]*|(=)[ \t]*|^\s*(?=[^\s~≈=]))([^~≈=]*)`,
-  'g',
-);
+const SUM = `${INDEX_TERM}(?: ?[+-] ?${INDEX_TERM}){0,4}`;
+const WITNESS = String.raw`p(\d+)|p_\{(?!\d+\})(${SUM})\}|p_([a-oq-z])`;
+const SIGN = new RegExp(`([~≈])(?:${WITNESS})?|=`, 'g');
 
 /** Splits a line without a comment at its signs. */
 export function* termsOf(line: string): Generator<LineTerm> {
-  for (const match of line.matchAll(TERM)) {
-    const [whole, relation, number, sum, variable, equals, text = ''] = match;
-    const sign = (relation ?? equals) as LineTerm['sign'];
-    const textAt = match.index + whole.length - text.length;
-    const witness = number ?? sum ?? variable;
-    yield { sign, signAt: sign ? match.index : textAt, witness, text: text.trimEnd(), textAt };
+  const start = line.search(/\S|$/);
+  let head: Omit<LineTerm, 'text' | 'textAt'> = {
+    sign: undefined,
+    signAt: start,
+    signEnd: start,
+    witness: undefined,
+  };
+  const termUpTo = (end: number): LineTerm => {
+    const text = line.slice(head.signEnd, end);
+    const indent = text.search(/[^ \t]|$/);
+    return { ...head, text: text.slice(indent).trimEnd(), textAt: head.signEnd + indent };
+  };
+  for (const match of line.matchAll(SIGN)) {
+    const { 0: whole, 1: sign = whole, 2: number, 3: sum, 4: variable, index: signAt } = match;
+    if (head.sign || signAt > start) yield termUpTo(signAt);
+    const witness = number ?? sum?.replaceAll(' ', '') ?? variable;
+    head = { sign: sign as LineTerm['sign'], signAt, signEnd: signAt + whole.length, witness };
   }
-}
-
-/** Whether a term's text stands for executions that are left out. */
-export function isEllipsis(text: string): boolean {
-  return /^(?:\.{3}|[…⋯⋮]|\\[clv]?dots[bc]?)$/.test(text);
+  if (start < line.length) yield termUpTo(line.length);
 }

@@ -1,15 +1,21 @@
-import { type Diagnostic, diagnosticOf, type Position } from '../../../input/diagnostic.js';
+import {
+  type Diagnostic,
+  diagnosticOf,
+  type Invalid,
+  invalid,
+  type Position,
+} from '../../../input/diagnostic.js';
 import { decode } from '../../../input/encoding.js';
 import type { ModelGrammar, ModelLine } from '../../../input/header.js';
-import { LINE_FEED, type TextLine, textLine, unwrapped } from '../../../input/lines.js';
+import { LINE_FEED, type TextLine, typedPosition, typedSpan } from '../../../input/lines.js';
 import { Reading } from '../../../input/reading.js';
 import type { FastPath, Normalizer, TextGrammar } from '../../../input/text-reader.js';
-import type { Failures, Model } from '../../../kernel/model/model.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { Definitions } from '../../../model/notation/definitions.js';
 import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
-import type { Validity } from '../../../model/problem/problem.js';
-import { questionOf, statedProblem } from '../../../model/problem/question.js';
 import { GeneralTurn } from './general-turn.js';
-import { plainNotation, wrapSeparator } from './markup.js';
+import { plainLine, plainNotation, wrapSeparator } from './markup.js';
+import { chainModel, completeModel, isPartial, modelGrammar } from './model-line.js';
 import { type ParsedTerm, parseLine } from './parse-line.js';
 import {
   type ChainSink,
@@ -17,25 +23,15 @@ import {
   modelForSink,
   type ReadResult,
   type ReadStop,
+  type SuppliedModel,
   type Unreadable,
 } from './result.js';
-import { looseEllipsis, StepFeeder } from './step-feeder.js';
+import { StepFeeder } from './step-feeder.js';
 import { TextScanner } from './text-scanner.js';
 
 const [HASH, TILDE] = [0x23, 0x7e];
 
-const PROBLEM_KEYS = ['validity', 'uniform', 'deadline'];
-
-const MODEL: ModelGrammar = {
-  needed: ['n', 'f'],
-  optional: ['rounds', 'failures', 'values', 'first', ...PROBLEM_KEYS],
-  words: ['failures', 'validity', 'uniform'],
-  lists: ['deadline'],
-  example: 'n=3 f=1 rounds=1',
-};
-
-/** The keys that versions 1 and 2 do not have. */
-const LATER_KEYS = [['failures', 'values', ...PROBLEM_KEYS], PROBLEM_KEYS];
+export const NO_MODEL = 'the chain has no model';
 
 /**
  * The text format of chains (docs/reference/notation.md). `TextReader` calls `modelLine` and
@@ -61,54 +57,64 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     beginsLine: (byte) => byte === TILDE || byte === HASH || byte === LINE_FEED,
   };
 
-  /** @param known the model, if the caller knows it without the text */
   constructor(
     readonly sink: ChainSink,
-    readonly known?: Model,
+    readonly supplied: SuppliedModel = {},
     readonly reading = new Reading(),
   ) {}
 
   get isModelKnown(): boolean {
-    return this.known !== undefined;
+    return completeModel(this.supplied) !== undefined;
   }
 
   modelLine(version: number): ModelGrammar {
-    return { ...MODEL, later: LATER_KEYS[version - 1] ?? [] };
+    return modelGrammar(version, this.supplied);
+  }
+
+  missingModel(lines: readonly TextLine[]): Invalid | undefined {
+    if (!lines.some(({ text }) => /[~≈]/.test(plainNotation(text)))) return undefined;
+    const [line] = lines as [TextLine];
+    const hint = 'add a line such as "n=4 f=1" above the chain';
+    return invalid('format.syntax', typedPosition(line, line.indent), NO_MODEL, hint);
   }
 
   model(line: ModelLine): Diagnostic | undefined {
     if (!/^(0*[01]|true|false)$/i.test(line.word('uniform') ?? '0'))
       return diagnosticOf('format.schema', line.at('uniform'), 'uniform must be 0 or 1');
-    const model = modelForSink({ ...modelOfLine(line), ...problemOfLine(line) }, this.sink);
+    const model = modelForSink(chainModel(line, this.supplied), this.sink);
     const fault = modelDiagnostic(model, line.at);
     if (fault) return fault;
     // `first` says whether the text numbers its processes from p0 or from p1.
     const first = line.number('first') ?? this.reading.first;
     if (first > 1) return diagnosticOf('format.schema', line.at('first'), 'first must be 0 or 1');
     this.reading.first = first;
-    this.#feeder = new StepFeeder(this.sink, model, this.reading);
-    this.sink.model(model, (path) => line.at(String(path[0])));
+    this.#start(model, (key) => line.at(key), isPartial(line));
     return undefined;
+  }
+
+  #start(model: Model, at: (key: string) => Position, isPartialLine: boolean): StepFeeder {
+    const definitions = new Definitions(model, this.reading.first);
+    this.#feeder = new StepFeeder(this.sink, definitions, this.reading);
+    this.sink.model(model, (path) => at(String(path[0])), isPartialLine);
+    return this.#feeder;
   }
 
   /** Reads the steps on a line. An error stops the reading, unless the sink asks to continue. */
   line(line: TextLine): ReadStop | undefined {
-    const feeder = this.#feeder ?? this.#startWithKnownModel(line);
-    const terms = this.#parseLeniently(line, feeder);
+    const feeder = this.#feeder ?? this.#startWithoutModelLine(line.number);
+    const parsed = this.#parseLeniently(line, feeder);
     // The instances of a general turn cannot be checked without one of its lines.
-    if ('kind' in terms)
-      return this.#turn ? located(terms, line) : feeder.report(located(terms, line));
-    if (terms.length === 0) return undefined;
-    if (feeder.count === 0 && GeneralTurn.startsWith(terms[0]!)) this.#turn ??= new GeneralTurn();
-    if (this.#turn) return this.#turn.add(terms);
-    this.#scanner ??= new TextScanner(feeder.model.n, this.reading.first);
-    return feeder.feed(terms);
+    if ('kind' in parsed) return this.#turn ? parsed : feeder.report(parsed);
+    if (Array.isArray(parsed) && parsed.length === 0) return undefined;
+    if (feeder.count === 0 && Array.isArray(parsed) && GeneralTurn.startsWith(parsed[0]))
+      this.#turn ??= new GeneralTurn();
+    if (this.#turn) return this.#turn.add([...parsed]);
+    this.#scanner ??= new TextScanner(feeder.definitions.model.n, this.reading.first);
+    return feeder.feed(parsed);
   }
 
-  #startWithKnownModel({ number }: TextLine): StepFeeder {
-    this.sink.model(this.known!, () => ({ line: number, column: 1 }));
-    this.#feeder = new StepFeeder(this.sink, this.known!, this.reading);
-    return this.#feeder;
+  #startWithoutModelLine(line: number): StepFeeder {
+    return this.#start(completeModel(this.supplied)!, () => ({ line, column: 1 }), false);
   }
 
   /** Joins a wrapped line with `next`. Returns undefined if `next` does not continue it. */
@@ -117,16 +123,17 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     const [head, tail] = [plainNotation(line.text), plainNotation(next.text)];
     const separator = wrapSeparator(head, tail);
     if (separator === undefined || head.trim() === '') return undefined;
-    const [first, second] = [this.#plain(line)!, this.#plain(next)!];
+    const [first, second] = [plainLine(line, this.reading)!, plainLine(next, this.reading)!];
     const { indent } = second;
-    this.reading.note({ line: next.number, column: indent + 1 }, 'a wrapped line was joined');
+    this.reading.note(typedPosition(second, indent), 'a wrapped line was joined');
     const start = first.text.length + separator.length;
-    const text = first.text + separator + second.text.slice(indent);
     return {
       ...first,
-      text,
+      text: first.text + separator + second.text.slice(indent),
       comment: next.comment,
-      wraps: [...(line.wraps ?? []), { start, indent }],
+      wraps: (line.wraps ?? 0) + 1,
+      typedAt: (offset) =>
+        offset < start ? typedSpan(first, offset) : typedSpan(second, offset - start + indent),
     };
   }
 
@@ -135,9 +142,9 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   }
 
   get linkSyntax(): LinkSyntax | undefined {
-    return (
-      this.#scanner && { model: this.#feeder!.model, isJson: false, first: this.reading.first }
-    );
+    if (this.#scanner === undefined) return undefined;
+    const { model, first } = this.#feeder!.definitions;
+    return { model, isJson: false, first };
   }
 
   /** Counts links that were checked elsewhere, and will not be read here. */
@@ -148,7 +155,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   /** Passes the scanned line to the sink. Returns false if the parser must read it, too. */
   #takeScanned(bytes: Uint8Array, end: number, line: number): boolean {
     const feeder = this.#feeder!;
-    if (feeder.ellipsisAt !== undefined) return false;
+    if (feeder.ellipsisAt !== undefined || this.sink.needsText?.(line)) return false;
     const { execution, witness, column, comment: hash } = this.#scanner!;
     const comment = hash < 0 || this.sink.ignoresNames ? undefined : commentIn(bytes, hash, end);
     const name = feeder.nameOf(comment);
@@ -158,37 +165,22 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   }
 
   /** Parses a line as it is, or else without its markup. */
-  #parseLeniently(line: TextLine, feeder: StepFeeder): readonly ParsedTerm[] | Unreadable {
+  #parseLeniently(line: TextLine, feeder: StepFeeder): Iterable<ParsedTerm> | Unreadable {
     const count = this.#turn?.terms.length ?? feeder.count;
-    const context = { model: feeder.model, first: this.reading.first, count };
+    const { model, first } = feeder.definitions;
+    const context = { model, first, count, mayStandAlone: feeder.ellipsisAt !== undefined };
     const result = parseLine(line, context);
     if (!('kind' in result && isSyntaxError(result)) || this.reading.isStrict) return result;
-    const plain = this.#plain(line);
-    if (plain) return parseLine({ ...line, ...plain, comment: line.comment }, context, line.text);
+    const plain = plainLine(line, this.reading);
+    if (plain) return parseLine(plain, context);
     // After the first execution, a table row of words is not a header and may represent a link.
     return count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : [];
   }
 
-  /** Returns the line in plain notation, or undefined if it holds only markup. */
-  #plain({ text, number }: TextLine): TextLine | undefined {
-    const note = (offset: number, message: string): void =>
-      this.reading.note({ line: number, column: offset + 1 }, message);
-    return textLine(plainNotation(text, note), number);
-  }
-
   end(end: Position): ReadResult {
-    const feeder = this.#feeder;
-    const stop = this.#turn?.feed(feeder!);
-    if (stop) return stop;
-    if (feeder?.ellipsisAt) return looseEllipsis(feeder.ellipsisAt);
-    return { kind: 'complete', at: feeder?.lastAt ?? end };
+    const feeder = this.#feeder ?? this.#startWithoutModelLine(end.line);
+    return this.#turn?.feed(feeder) ?? feeder.end(end);
   }
-}
-
-/** Moves an error's position from a joined line to the line of the file that it is in. */
-function located(error: Unreadable, line: TextLine): Unreadable {
-  const { diagnostic } = error;
-  return { ...error, diagnostic: { ...diagnostic, at: unwrapped(line, diagnostic.at!) } };
 }
 
 /** The comment after the `#` at `hash`, or undefined if it is not UTF-8 text. */
@@ -211,25 +203,4 @@ export function readNormalized<Result extends ReadResult>(
 
 function isSyntaxError(result: ReadResult | undefined): boolean {
   return result?.kind === 'invalid' && result.diagnostic.code === 'format.syntax';
-}
-
-export function modelOfLine(line: ModelLine): Model {
-  const [failures, values] = [line.word('failures') as Failures | undefined, line.number('values')];
-  return {
-    n: line.number('n')!,
-    f: line.number('f')!,
-    rounds: line.number('rounds') ?? line.number('f')!,
-    ...(failures === undefined ? {} : { failures }),
-    ...(values === undefined ? {} : { values }),
-  };
-}
-
-function problemOfLine(line: ModelLine): Pick<Model, 'problem'> {
-  if (PROBLEM_KEYS.every((key) => line.word(key) === undefined)) return {};
-  const question = questionOf({
-    validity: line.word('validity') as Validity | undefined,
-    uniform: /1|true/i.test(line.word('uniform') ?? ''),
-    deadline: line.numbers('deadline'),
-  });
-  return { problem: statedProblem(question) ?? { validity: 'weak' } };
 }

@@ -1,6 +1,7 @@
 import type { Input } from '../../../input/input.js';
-import type { ChainJudge, ChainJudgement } from '../check/chain-judge.js';
-import { chainReader } from '../format/read.js';
+import type { ChainJudge } from '../check/chain-judge.js';
+import { suppliedModel } from '../check/demands.js';
+import { chainReader, parseChain } from '../format/read.js';
 import type { ChainReader, LinkSyntax, ReadResult } from '../format/result.js';
 import type { CheckedBlock } from './check-block.js';
 import type { CheckPool } from './task.js';
@@ -9,7 +10,7 @@ import type { CheckPool } from './task.js';
 const BLOCKS_PER_THREAD = 4;
 
 /**
- * Like `judge.read`, with the same result, but the pool checks blocks of the input ahead of the
+ * Like `parseChain`, with the same result, but the pool checks blocks of the input ahead of the
  * reader. The reader skips only lines whose links the kernel has accepted. It reads everything else
  * itself, in order: the links between blocks, unusual lines, and any block with an error.
  */
@@ -18,9 +19,9 @@ export async function judgeInBlocks(
   judge: ChainJudge,
   pool: CheckPool,
   blockSize = 1 << 19,
-): Promise<ChainJudgement> {
-  if (input.fault) return judge.read(input);
-  const reader = await chainReader(input, judge, judge.knownModel);
+): Promise<ReadResult> {
+  if (input.fault) return parseChain(input, judge);
+  const reader = await chainReader(input, judge, suppliedModel(judge.options));
   let blocks: BlockReader | undefined;
   let result: ReadResult | undefined;
   for await (const chunk of input) {
@@ -29,8 +30,7 @@ export async function judgeInBlocks(
     result = blocks ? await blocks.write(chunk) : reader.write(chunk);
     if (result) break;
   }
-  result ??= (await blocks?.flush()) ?? reader.end();
-  return judge.conclude(result, input.reading.first);
+  return result ?? (await blocks?.flush()) ?? reader.end();
 }
 
 interface Block {

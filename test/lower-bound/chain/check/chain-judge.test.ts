@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeChain } from '../../../../src/lower-bound/chain/check/chain-judge.js';
+import { judgeChain } from '../../../../src/lower-bound/chain-file/library.js';
 import { randomWalks, smallModel } from '../../../arbitraries.js';
 import { draws, law } from '../../../law.js';
 import { judge, type Step } from '../../../oracle/judge.js';

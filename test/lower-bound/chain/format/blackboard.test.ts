@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { readChain } from '../../../../src/lower-bound/chain/format/read.js';
-import { judgeSketch } from '../../../../src/lower-bound/sketch/judge-sketch.js';
+import { judgeSketch, readChain } from '../../../../src/lower-bound/chain-file/library.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { draws, law } from '../../../law.js';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf } from '../../../../src/input/bytes.js';
-import { judgeChain } from '../../../../src/lower-bound/chain/check/chain-judge.js';
+import { judgeChain } from '../../../../src/lower-bound/chain-file/library.js';
 import { sameview } from '../../../cli/sameview.js';
 import { draws, law } from '../../../law.js';
 import { knownSpelling, spelled } from '../../../spellings.js';
@@ -57,7 +57,7 @@ test.each([
 test.each([
   ['1. ~p3 1111', '5:5: link.', 'a list marker was skipped'],
   ['| p3 | 1111 |', '5:3: link.', 'a Markdown table was read'],
-  ['\\sim_{p_2} 1000 p_0@x', '5:20: format.syntax', 'LaTeX was read'],
+  ['\\sim_{p_2} 1000 p_0@X', '5:21: format.syntax', 'LaTeX was read'],
   ['~p2 1000\n   p0@7', '6:7: execution.', 'a wrapped line was joined'],
   ['~p2\n1000\n p0@1:p1 x', '7:10: format.syntax', 'a wrapped line was joined'],
 ])(

@@ -2,12 +2,12 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { Checker } from '../../../../src/kernel/chain/checker.js';
-import { readChain } from '../../../../src/lower-bound/chain/format/read.js';
 import {
   type ChainFormat,
   type ChainWriter,
   chainWriter,
 } from '../../../../src/lower-bound/chain/format/write.js';
+import { readChain } from '../../../../src/lower-bound/chain-file/library.js';
 import { sampled } from '../../../law.js';
 import { x } from '../../../notation.js';
 

@@ -70,7 +70,7 @@ const SLIPS: readonly (readonly [line: string, column: number, message: string])
   ['~p1 ?', 5, 'the execution is missing; replace the ? with it'],
   ['~  p12 000 p0@1-p2', 4, 'unexpected space between ~ and p12'],
   ['~p1 000 // the same', 9, 'comments start with #, not //'],
-  ['~p1 000 p0@x', 12, 'expected a round number, found "x"'],
+  ['~p1 000 p0@X', 12, 'expected a round number, found "X"'],
   ['000 p0@1-p2', 1, 'expected "~" before "000 p0@1-p2"'],
 ];
 

@@ -8,7 +8,7 @@ import { TextWriter } from '../../../../src/lower-bound/chain/format/text-writer
 import { short } from '../../../../src/lower-bound/chain/generators/short/short.js';
 import { textbook } from '../../../../src/lower-bound/chain/generators/textbook.js';
 import { type ChainHeading, heading } from '../../../../src/lower-bound/chain/heading.js';
-import { readExcerpt } from '../../../../src/lower-bound/sketch/read-excerpt.js';
+import { readExcerpt } from '../../../../src/lower-bound/chain-file/read-excerpt.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { anyVariant, randomWalks } from '../../../arbitraries.js';
 import { sameview } from '../../../cli/sameview.js';
@@ -82,7 +82,11 @@ law([fc.constantFrom(...CHAINS), fc.bigInt(0n, 10n ** 40n), fc.nat(300)], { numR
     const to = from + 400n < last ? from + 400n : last;
     const first = BigInt(skipped) % (to - from + 1n);
     const { stdout } = await sameview(`generate ${options} --from ${from} --count 401`);
-    const read = await readExcerpt([Buffer.from(stdout)], first, undefined, 1000);
+    const read = await readExcerpt([Buffer.from(stdout)], {
+      from: first,
+      to: undefined,
+      limit: 1000,
+    });
     expect(read.kind === 'excerpt' && read.excerpt.steps.map((it) => it.name)).toEqual(
       excerpt(chain, from + first, to).steps.map((it) => it.name),
     );
@@ -100,7 +104,7 @@ law([fc.array(titles, { minLength: 1, maxLength: 20, size: 'max' })], { numRuns:
       const step = path.reduce<ChainHeading | undefined>((up, it) => heading(it, up), undefined);
       writer.outlined({ inputs: [0, 0], crashes: [] }, undefined, step);
     }
-    const read = await readExcerpt([writer.take()], 0n, undefined, 99);
+    const read = await readExcerpt([writer.take()], { from: 0n, to: undefined, limit: 99 });
     expect(read.kind === 'excerpt' && read.excerpt.steps.map((it) => it.name)).toEqual(
       paths.map((path) => path.join(' · ')),
     );
@@ -109,6 +113,6 @@ law([fc.array(titles, { minLength: 1, maxLength: 20, size: 'max' })], { numRuns:
 
 test('ordinary comment lines do not become part of a name', async () => {
   const text = 'sameview/chain 1\nn=3 f=1 rounds=1\n# Mine\n000 # a\n## Step\n~ 000 p0@1-p2 #  b\n';
-  const read = await readExcerpt([Buffer.from(text)], 0n, undefined, 9);
+  const read = await readExcerpt([Buffer.from(text)], { from: 0n, to: undefined, limit: 9 });
   expect(read.kind === 'excerpt' && read.excerpt.steps.map((it) => it.name)).toEqual(['a', 'b']);
 });

@@ -1,14 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { openInput } from '../../../../src/input/input.js';
+import { type Input, openInput } from '../../../../src/input/input.js';
 import {
   ChainJudge,
   type ChainJudgement,
-  judgeChain,
 } from '../../../../src/lower-bound/chain/check/chain-judge.js';
 import type { ChainDemands } from '../../../../src/lower-bound/chain/check/demands.js';
 import { explainFaults } from '../../../../src/lower-bound/chain/check/explain-fault.js';
 import { judgeInBlocks } from '../../../../src/lower-bound/chain/parallel/judge-in-blocks.js';
+import type { CheckPool } from '../../../../src/lower-bound/chain/parallel/task.js';
+import { judgeChain } from '../../../../src/lower-bound/chain-file/library.js';
 import { sameview } from '../../../cli/sameview.js';
 import { draws, law } from '../../../law.js';
 import { x } from '../../../notation.js';
@@ -74,6 +75,11 @@ function report(judgement: ChainJudgement, demands: ChainDemands) {
   return { ...judgement, faults: explainFaults(judgement, demands, 'all'), links };
 }
 
+async function inBlocks(input: Input, judge: ChainJudge, pool: CheckPool, blockSize: number) {
+  judge.finish(await judgeInBlocks(input, judge, pool, blockSize));
+  return judge.judgement(input.reading.first);
+}
+
 function* chunksOf(bytes: Buffer) {
   for (let at = 0; at < bytes.length; at += 333) yield bytes.subarray(at, at + 333);
 }
@@ -88,7 +94,7 @@ law(
   { numRuns: draws(600) },
 )('a parallel check matches a sequential one', async (bytes, demands, all, blockSize) => {
   const [one, other] = [await openInput(chunksOf(bytes)), await openInput(chunksOf(bytes))];
-  const split = await judgeInBlocks(one, new ChainJudge(demands, all), localPool(), blockSize);
+  const split = await inBlocks(one, new ChainJudge({ demands, all }), localPool(), blockSize);
   expect(report(split, demands)).toEqual(report(await judgeChain(other, demands, all), demands));
   expect(one.reading.notes).toEqual(other.reading.notes);
 });
@@ -98,7 +104,7 @@ test.each(FILES.map((text, i) => [i, text] as const))(
   async (_, text) => {
     const pool = localPool();
     const input = await openInput(chunksOf(Buffer.from(text)));
-    const judgement = await judgeInBlocks(input, new ChainJudge({}, false), pool, 2000);
+    const judgement = await inBlocks(input, new ChainJudge({}), pool, 2000);
     const checked = (pool.results as { verdict?: { links: number } }[]).reduce(
       (sum, it) => sum + (it?.verdict?.links ?? 0),
       0,
@@ -117,7 +123,7 @@ test('the main thread does not reread lines that the worker pool has accepted', 
     return result;
   };
   const input = await openInput(chunksOf(Buffer.from(TEXT)));
-  expect((await judgeInBlocks(input, new ChainJudge({}, false), pool, 3000)).kind).toBe('accepted');
+  expect((await inBlocks(input, new ChainJudge({}), pool, 3000)).kind).toBe('accepted');
 });
 
 test('reading stops soon after the first error, however long the input is', async () => {
@@ -126,9 +132,9 @@ test('reading stops soon after the first error, however long the input is', asyn
     yield Buffer.from('sameview/chain 1\nn=3 f=1 rounds=1\n000\n');
     for (; ; chunks++) yield Buffer.from(`~p1 ${chunks === 5 ? '010' : '000'}\n`.repeat(100));
   }
-  const judgement = await judgeInBlocks(
+  const judgement = await inBlocks(
     await openInput(endless()),
-    new ChainJudge({}, false),
+    new ChainJudge({}),
     localPool(),
     800,
   );

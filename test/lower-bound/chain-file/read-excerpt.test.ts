@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readExcerpt } from '../../../src/lower-bound/sketch/read-excerpt.js';
+import { readExcerpt } from '../../../src/lower-bound/chain-file/read-excerpt.js';
 import { x } from '../../notation.js';
 import { found, type RejectionCase, testRejections } from '../../refusals.js';
 
@@ -8,7 +8,7 @@ const LINES = ['000', '~p1 000 p0@1-p2', '~p1 000 p0@1', '~ 000 p0@1-p2'];
 const FILE = `${HEAD}${LINES.join('\n')}\n`;
 
 const read = (text: string, from: bigint, to?: bigint, most = 9) =>
-  readExcerpt([Buffer.from(text)], from, to, most);
+  readExcerpt([Buffer.from(text)], { from, to, limit: most });
 
 const ROWS: readonly RejectionCase<string>[] = [
   ['no model', 'sameview/chain 1\n', 'format.syntax', '1:17'],
@@ -23,7 +23,7 @@ testRejections('an excerpt is rejected for', ROWS, async (text) => {
 });
 
 test('an excerpt has the executions of its range, with their numbers and witnesses', async () => {
-  expect(await read(FILE, 1n, 2n)).toEqual({
+  expect(await read(FILE, 1n, 2n)).toMatchObject({
     kind: 'excerpt',
     excerpt: {
       model: { n: 3, f: 1, rounds: 1 },
@@ -41,7 +41,7 @@ test('an excerpt without an end index extends to the last execution', async () =
   expect(result.excerpt.steps.map(({ index }) => index)).toEqual([2n, 3n]);
 });
 
-test('the file is not read past the end of the excerpt', async () => {
+test('an error after the end of the excerpt does not prevent it', async () => {
   expect((await read(`${FILE}nonsense\n`, 1n, 3n)).kind).toBe('excerpt');
   expect((await read(`${FILE}nonsense\n`, 1n)).kind).toBe('invalid');
   expect((await read(`${FILE}nonsense\n`, 1n, 9n, 2)).kind).toBe('too-long');

@@ -1,0 +1,29 @@
+import { bytesOf } from '../../input/bytes.js';
+import { openInput } from '../../input/input.js';
+import { plainNotation } from '../../lower-bound/chain/format/markup.js';
+import { isExecution } from '../../lower-bound/chain/format/syntax-hint.js';
+import { termsOf } from '../../lower-bound/chain/format/terms.js';
+import { shellWord } from '../../text/shell.js';
+import type { Context } from '../framework/context.js';
+import { exists } from '../framework/files.js';
+import { type InputFile, openFile, readFrom } from '../framework/input.js';
+
+/** What diagnostics call a chain on the command line. */
+const ARGUMENT = 'the chain';
+
+/** Opens a file, or else the chain that the argument itself is, such as `α^0 ≈ α^1`. */
+export async function openFileOrChain(context: Context, path: string): Promise<InputFile> {
+  if (!isChain(path) || (await exists(context.files, path)))
+    return openFile(context, path, readFrom(context, path, true));
+  const name = context.argv.filter(isChain).length > 1 ? path : ARGUMENT;
+  context.addSource(name, path);
+  const input = await openInput(bytesOf(path), context.reading(name));
+  return { path, name, quoted: shellWord(path, context.shell), input };
+}
+
+/** Whether a text has a sign between two executions. */
+function isChain(text: string): boolean {
+  const terms = [...termsOf(plainNotation(text.replaceAll('\n', ' ')))];
+  const executions = terms.map((it) => it.text).filter((it) => it !== '…');
+  return executions.some((it, i) => i > 0 && isExecution(it) && isExecution(executions[i - 1]!));
+}

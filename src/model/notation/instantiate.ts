@@ -1,0 +1,187 @@
+import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { OMISSION_KINDS, OMISSION_SIGNS, withFailures } from '../failures/omissions.js';
+import type { Explanation } from './explain-execution.js';
+import type { IndexSum, IndexValues } from './index-expression.js';
+import type { ExecutionPattern, FailurePattern, IndexRange, NamePattern } from './pattern.js';
+
+/**
+ * What a pattern stands for with some values of its variables. Most values give no execution, so
+ * deciding that takes constant time, and the execution is only built on demand.
+ */
+export type PatternInstance = ExistingInstance | MissingInstance;
+
+export interface ExistingInstance {
+  readonly kind: 'existing';
+  readonly crashed: readonly number[];
+  /** An upper bound on the number of inputs and receivers that the execution holds. */
+  readonly size: number;
+  /** The execution may still be invalid in the model, for example if it has too many failures. */
+  readonly build: () => Execution | ExecutionFault;
+}
+
+export interface MissingInstance {
+  readonly kind: 'missing';
+  /** The offset of the part of the pattern that is outside the model. */
+  readonly at: number;
+  readonly why: () => ExecutionFault | Explanation;
+}
+
+/** What the numbers and names in a pattern refer to. */
+export interface PatternContext {
+  readonly model: Model;
+  /** The number of the first process in the text. */
+  readonly first: number;
+  member(name: NamePattern, values: IndexValues, at: number): PatternInstance;
+}
+
+/** @param values the values of the variables, and of the model's letters */
+export function instantiate(
+  pattern: ExecutionPattern,
+  values: IndexValues,
+  context: PatternContext,
+): PatternInstance {
+  let instance = startOf(pattern, values, context);
+  for (const failure of pattern.failures) {
+    if (instance.kind === 'missing') break;
+    instance = withFailure(instance, failure, values, context);
+  }
+  return instance;
+}
+
+function startOf(
+  { start, at }: ExecutionPattern,
+  values: IndexValues,
+  context: PatternContext,
+): PatternInstance {
+  const { n } = context.model;
+  if (start.kind === 'name') return context.member(start, values, at);
+  if (start.kind === 'literal') {
+    const { execution } = start;
+    const crashed = execution.crashes.map((it) => it.process);
+    const size = n * (1 + crashed.length + (execution.omissions?.length ?? 0));
+    return { kind: 'existing', crashed, size, build: () => execution };
+  }
+  const lengths = start.runs.map(({ length }) => length?.valueIn(values) ?? 1);
+  const negative = start.runs[lengths.findIndex((length) => length < 0)]?.length;
+  if (negative) return missing(negative, { message: 'this run has a negative length' });
+  const build = (): Execution | ExecutionFault => {
+    const found = lengths.reduce((sum, length) => sum + length, 0);
+    if (found !== n) return { code: 'execution.inputs-length', path: ['inputs'], found };
+    const inputs: number[] = [];
+    for (const [i, { value }] of start.runs.entries())
+      for (let left = lengths[i]!; left > 0; left--) inputs.push(value);
+    return { inputs, crashes: [] };
+  };
+  return { kind: 'existing', crashed: [], size: n, build };
+}
+
+type Interval = readonly [from: number, to: number];
+
+function withFailure(
+  before: ExistingInstance,
+  failure: FailurePattern,
+  values: IndexValues,
+  { model, first }: PatternContext,
+): PatternInstance {
+  const { n } = model;
+  const process = failure.process.valueIn(values) - first;
+  if (process < 0 || process >= n) return missing(failure.process, noProcess(process));
+  const rounds = intervalOf(failure.rounds, values, 0);
+  const noRound = outside(failure.rounds, rounds, [1, model.rounds], (found) => ({
+    code: 'execution.round-range',
+    path: [],
+    process,
+    found,
+  }));
+  if (noRound) return noRound;
+  const listed: Interval[] = [];
+  for (const range of failure.listed) {
+    const interval = intervalOf(range, values, first);
+    const noPeer = outside(range, interval, [0, n - 1], noProcess);
+    if (noPeer) return noPeer;
+    if (!range.to && interval[0] === process)
+      return missing(range.from, { code: 'execution.reaches-itself', path: [], process });
+    listed.push(interval);
+  }
+  const isCrash = failure.sign === '@';
+  if (isCrash && before.crashed.includes(process))
+    return missing(failure.process, { code: 'execution.crashed-twice', path: [], process });
+  return {
+    kind: 'existing',
+    crashed: isCrash ? [...before.crashed, process] : before.crashed,
+    size: before.size + n * (rounds[1] - rounds[0] + 1),
+    build() {
+      const execution = before.build();
+      if ('code' in execution) return execution;
+      // A crash stores the processes that it reaches, and an omission those that it misses.
+      const peers = peersOf(process, n, listed, (failure.listSign !== '-') === isCrash);
+      return isCrash
+        ? withCrash(execution, { process, round: rounds[0], reaches: peers })
+        : withOmissions(execution, failure.sign, rounds, { process, peers });
+    },
+  };
+}
+
+function intervalOf({ from, to = from }: IndexRange, values: IndexValues, shift: number): Interval {
+  return [from.valueIn(values) - shift, to.valueIn(values) - shift];
+}
+
+/** A range that ends one before its start is empty, even if one end is just outside the bounds. */
+function outside(
+  { from, to = from }: IndexRange,
+  [low, high]: Interval,
+  [least, greatest]: Interval,
+  faultOf: (found: number) => ExecutionFault,
+): MissingInstance | undefined {
+  if (low < least) return missing(from, faultOf(low));
+  if (high > greatest) return missing(to, faultOf(high));
+  return low > high + 1 ? missing(to, { message: 'this range ends before it starts' }) : undefined;
+}
+
+/** The processes other than `process` that are listed, or those that are not. */
+function peersOf(
+  process: number,
+  n: number,
+  listed: readonly Interval[],
+  wantsListed: boolean,
+): readonly number[] {
+  const peers: number[] = [];
+  for (let q = 0; q < n; q++)
+    if (q !== process && listed.some((it) => it[0] <= q && q <= it[1]) === wantsListed)
+      peers.push(q);
+  return peers;
+}
+
+function withCrash({ inputs, crashes, omissions = [] }: Execution, crash: Crash): Execution {
+  return withFailures(inputs, [...crashes, crash], omissions);
+}
+
+/** Adds to the messages that the process already loses in these rounds. */
+function withOmissions(
+  { inputs, crashes, omissions: earlier = [] }: Execution,
+  sign: string,
+  [from, to]: Interval,
+  { process, peers }: Pick<Omission, 'process' | 'peers'>,
+): Execution {
+  const kind = OMISSION_KINDS.find((it) => OMISSION_SIGNS[it] === sign)!;
+  const isReplaced = (it: Omission): boolean =>
+    it.process === process && it.kind === kind && from <= it.round && it.round <= to;
+  const replaced = new Map(earlier.filter(isReplaced).map((it) => [it.round, it.peers]));
+  const omissions = earlier.filter((it) => !isReplaced(it));
+  for (let round = from; round <= to; round++) {
+    const old = replaced.get(round);
+    const all = old ? [...new Set([...old, ...peers])].sort((p, q) => p - q) : peers;
+    // A process that omits nothing is still faulty, but a network that loses nothing is not.
+    if (all.length > 0 || kind !== 'network') omissions.push({ process, round, kind, peers: all });
+  }
+  return withFailures(inputs, crashes, omissions);
+}
+
+function noProcess(found: number): ExecutionFault {
+  return { code: 'execution.process-range', path: [], found };
+}
+
+function missing({ at }: IndexSum, reason: ExecutionFault | Explanation): MissingInstance {
+  return { kind: 'missing', at, why: () => reason };
+}

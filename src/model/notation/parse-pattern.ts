@@ -1,0 +1,202 @@
+import { EditedText } from '../../input/edited-text.js';
+import { FAILURE_SIGN } from '../failures/omissions.js';
+import { INDEX, INDEX_TERM, IndexSum, variablesOf } from './index-expression.js';
+import { NAME_LETTER, plainLetter, withPlainScripts } from './letters.js';
+import type { ExecutionPattern, FailurePattern, IndexRange, NamePattern } from './pattern.js';
+import { ELLIPSIS } from './signs.js';
+import { parseTextbookName } from './textbook-name.js';
+
+/** Why a text is no pattern. `column` counts from 1. */
+export class PatternFault {
+  constructor(
+    readonly column: number,
+    readonly expected: string,
+    readonly hint?: string,
+  ) {}
+}
+
+/**
+ * Parses an execution that has a name, a run, a range or a letter for a number. Returns undefined
+ * if the text has none of these before its first error, which leaves it to `parseExecution`.
+ * @param offset the number of columns before `text` in its line
+ */
+export function parsePattern(
+  text: string,
+  offset = 0,
+): ExecutionPattern | PatternFault | undefined {
+  // The textbook's names have some spellings of their own, such as `a^i`.
+  const name = parseTextbookName(text);
+  if (name) {
+    const lower = name.j === undefined ? [] : [new IndexSum(name.j, offset)];
+    const upper = [new IndexSum(name.i, offset)];
+    return patternOf({ kind: 'name', letter: name.letter, lower, upper }, [], offset);
+  }
+  const parser = new PatternParser(withPlainScripts(new EditedText(text)), offset);
+  try {
+    const pattern = parser.pattern();
+    return parser.isGeneral ? pattern : undefined;
+  } catch (error) {
+    if (!(error instanceof PatternFault)) throw error;
+    return parser.isGeneral ? error : undefined;
+  }
+}
+
+function patternOf(
+  start: Exclude<ExecutionPattern['start'], { readonly kind: 'literal' }>,
+  failures: readonly FailurePattern[],
+  at: number,
+): ExecutionPattern {
+  const ranges = failures.flatMap((it) => [{ from: it.process }, it.rounds, ...it.listed]);
+  const indices = [
+    ...(start.kind === 'name' ? [...start.lower, ...start.upper] : []),
+    ...(start.kind === 'inputs' ? start.runs.flatMap((it) => it.length ?? []) : []),
+    ...ranges.flatMap(({ from, to }: IndexRange) => (to ? [from, to] : from)),
+  ];
+  return { start, failures, variables: variablesOf(indices), at };
+}
+
+const sticky = (source: string): RegExp => new RegExp(source, 'uy');
+
+const LETTER = sticky(`${NAME_LETTER}|[ab](?=[_^])`);
+const SINGLE = sticky(String.raw`${INDEX_TERM}(?![a-oq-z\d])`);
+const BARE_SUM = sticky(String.raw`${INDEX}(?![a-z\d])`);
+const SPACED_SUM = sticky(String.raw`${INDEX_TERM}(?: *[+−–-] *${INDEX_TERM}){0,4}(?![a-z\d])`);
+const FAILURE_MARKER = sticky(FAILURE_SIGN);
+const TO = sticky(String.raw` *(?:, *${ELLIPSIS} *,?|${ELLIPSIS}|\.\.) *`);
+
+const AN_INDEX = 'a number, a variable, or a sum in braces';
+
+/** Parses one pattern, with a single call to `pattern`. @throws PatternFault */
+class PatternParser {
+  /** Whether the text has anything that plain notation lacks. */
+  isGeneral = false;
+  #at = 0;
+
+  constructor(
+    readonly edited: EditedText,
+    readonly offset: number,
+  ) {}
+
+  pattern(): ExecutionPattern {
+    const start = this.#name() ?? { kind: 'inputs', runs: this.#runs() };
+    const failures: FailurePattern[] = [];
+    while (this.#take(/[ \t]+/y) && !this.#isAtEnd) failures.push(this.#failure());
+    if (!this.#isAtEnd) throw this.#fault('a space and a failure, or a sign such as ~');
+    return patternOf(start, failures, this.offset);
+  }
+
+  #name(): NamePattern | undefined {
+    const typed = this.#take(LETTER);
+    if (typed === undefined) return undefined;
+    this.isGeneral = true;
+    const primes = (this.#take(/['′’]+/y) ?? '').replace(/./g, "'");
+    const letter = ({ a: 'α', b: 'β' }[typed] ?? plainLetter(typed)) + primes;
+    const attached = /\d/.test(this.edited.text[this.#at] ?? '') ? [this.#sum(SINGLE)] : undefined;
+    const before = attached ?? this.#script(/_/y);
+    const upper = this.#script(/\^/y) ?? [];
+    return { kind: 'name', letter, lower: before ?? this.#script(/_/y) ?? [], upper };
+  }
+
+  /** The indices of a name after `_` or `^`. A single sum needs no braces. */
+  #script(sign: RegExp): readonly IndexSum[] | undefined {
+    if (!this.#take(sign)) return undefined;
+    if (!this.#take(/[{(] */y)) return [this.#sum(BARE_SUM)];
+    const indices = [this.#sum(SPACED_SUM)];
+    while (this.#take(/ *, */y)) indices.push(this.#sum(SPACED_SUM));
+    this.#close();
+    return indices;
+  }
+
+  #runs(): { readonly value: number; readonly length: IndexSum | undefined }[] {
+    const runs = [];
+    // Inputs have no spaces between them, except next to a run.
+    let next = /\d/y;
+    for (let digit = this.#take(next); digit !== undefined; digit = this.#take(next)) {
+      const length = this.#take(/\^/y) ? this.#runLength() : undefined;
+      runs.push({ value: Number(digit), length });
+      next = length ? / *\d/y : /\d| +\d(?=\d*\^)/y;
+    }
+    if (runs.length === 0) throw this.#fault('the inputs or a name');
+    return runs;
+  }
+
+  #runLength(): IndexSum {
+    this.isGeneral = true;
+    const [ambiguous] = /^\d\d+(?![\d^])/.exec(this.edited.text.slice(this.#at)) ?? [];
+    if (ambiguous === undefined) return this.#index(sticky(String.raw`\d|[a-oq-z]`));
+    const hint = `write ^{${ambiguous}} for that many inputs, or put a space after the length`;
+    throw this.#fault('a single digit, or a length in braces', hint);
+  }
+
+  #failure(): FailurePattern {
+    const process = this.#process('a failure, as in "p_k@1:p_1..p_j", or a sign such as ~');
+    const sign = this.#take(FAILURE_MARKER);
+    if (sign === undefined) throw this.#fault('"@" and the round of the crash');
+    const from = this.#index();
+    if (sign === '@' && this.#sees(TO)) throw this.#fault('the single round of the crash');
+    const rounds = { from, to: this.#takeRange() ? this.#index() : undefined };
+    const listSign = this.#take(/[:-]/y) ?? '';
+    const listed: IndexRange[] = [];
+    const hasList = listSign === ':' || (listSign === '-' && this.#sees(/\S/y));
+    while (hasList && (listed.length === 0 || this.#take(/, */y))) {
+      const first = this.#process();
+      listed.push({ from: first, to: this.#takeRange() ? this.#process() : undefined });
+    }
+    return { process, sign, rounds, listSign, listed };
+  }
+
+  #takeRange(): boolean {
+    const isRange = this.#take(TO) !== undefined;
+    this.isGeneral ||= isRange;
+    return isRange;
+  }
+
+  #process(expected = 'a process, as in "p_1" or "p_{k+1}"'): IndexSum {
+    if (!this.#take(/[pP](?:_|(?=\d))/y)) throw this.#fault(expected);
+    return this.#index();
+  }
+
+  /** A number, a letter, or a sum in braces. */
+  #index(single = SINGLE): IndexSum {
+    if (!this.#take(/[{(] */y)) return this.#sum(single);
+    const index = this.#sum(SPACED_SUM);
+    this.#close();
+    return index;
+  }
+
+  #close(): void {
+    if (!this.#take(/ *[})]/y)) throw this.#fault('+, - or a closing brace');
+  }
+
+  #sum(pattern: RegExp): IndexSum {
+    const at = this.#typedOffset;
+    const text = this.#take(pattern);
+    if (text === undefined) throw this.#fault(AN_INDEX);
+    this.isGeneral ||= /\D/.test(text);
+    return new IndexSum(text.replaceAll(' ', '').replace(/[−–]/g, '-'), at);
+  }
+
+  #sees(pattern: RegExp): boolean {
+    pattern.lastIndex = this.#at;
+    return pattern.test(this.edited.text);
+  }
+
+  #take(pattern: RegExp): string | undefined {
+    if (!this.#sees(pattern)) return undefined;
+    const found = this.edited.text.slice(this.#at, pattern.lastIndex);
+    this.#at = pattern.lastIndex;
+    return found;
+  }
+
+  get #isAtEnd(): boolean {
+    return this.#at >= this.edited.text.length;
+  }
+
+  get #typedOffset(): number {
+    return this.offset + this.edited.spanOf(this.#at).from;
+  }
+
+  #fault(expected: string, hint?: string): PatternFault {
+    return new PatternFault(this.#typedOffset + 1, expected, hint);
+  }
+}

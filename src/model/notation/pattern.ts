@@ -1,0 +1,86 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { IndexSum, IndexValues } from './index-expression.js';
+
+/**
+ * An execution whose numbers may be indices, as in `C_{k-1} p_k@1:p_1..p_j`: a name or the inputs,
+ * followed by failures. `Definitions` turns it into an execution, given the values of its variables.
+ */
+export interface ExecutionPattern {
+  readonly start: NamePattern | InputsPattern | LiteralStart;
+  readonly failures: readonly FailurePattern[];
+  /** In the order in which they first occur. */
+  readonly variables: readonly string[];
+  /** The offset in its line. */
+  readonly at: number;
+}
+
+export interface NamePattern {
+  readonly kind: 'name';
+  /** A capital or Greek letter, with its primes. */
+  readonly letter: string;
+  readonly lower: readonly IndexSum[];
+  readonly upper: readonly IndexSum[];
+}
+
+/** Inputs such as `1^k 0^{n-k}`. A run without a length is one input. */
+interface InputsPattern {
+  readonly kind: 'inputs';
+  readonly runs: readonly { readonly value: number; readonly length: IndexSum | undefined }[];
+}
+
+/** An execution in plain notation, where a pattern is needed. */
+interface LiteralStart {
+  readonly kind: 'literal';
+  readonly execution: Execution;
+  readonly text: string;
+}
+
+/** One number, or the numbers from `from` to `to`. */
+export interface IndexRange {
+  readonly from: IndexSum;
+  readonly to?: IndexSum | undefined;
+}
+
+export interface FailurePattern {
+  readonly process: IndexSum;
+  /** `@` for a crash, or the sign of an omission. */
+  readonly sign: string;
+  readonly rounds: IndexRange;
+  /** Whether the failure reaches the listed processes (`:`), all others (`-`), or none. */
+  readonly listSign: string;
+  readonly listed: readonly IndexRange[];
+}
+
+/** Writes a pattern with the indices that its author wrote, or else with their values. */
+export function formatPattern({ start, failures }: ExecutionPattern, values?: IndexValues): string {
+  const text = (index: IndexSum): string => (values ? String(index.valueIn(values)) : index.text);
+  const script = (sign: string, indices: readonly IndexSum[]): string =>
+    indices.length === 0 ? '' : sign + braced(indices.map(text).join(','));
+  const process = (index: IndexSum): string =>
+    /\D/.test(text(index)) ? `p${script('_', [index])}` : `p${text(index)}`;
+  const round = (index: IndexSum): string => script('', [index]);
+  const range = ({ from, to }: IndexRange, write: (index: IndexSum) => string): string =>
+    to ? `${write(from)}..${write(to)}` : write(from);
+  const written = failures.map(
+    (it) =>
+      `${process(it.process)}${it.sign}${range(it.rounds, round)}` +
+      `${it.listSign}${it.listed.map((peers) => range(peers, process)).join(',')}`,
+  );
+  if (start.kind === 'literal') return start.text;
+  const head =
+    start.kind === 'name'
+      ? start.letter + script('_', start.lower) + script('^', start.upper)
+      : start.runs
+          .map(({ value, length }) => (length ? `${value}^${runLength(text(length))} ` : value))
+          .join('')
+          .trimEnd();
+  return [head, ...written].join(' ');
+}
+
+function braced(indices: string): string {
+  return /[+,-]/.test(indices) ? `{${indices}}` : indices;
+}
+
+function runLength(index: string): string {
+  return index.length > 1 ? `{${index}}` : index;
+}

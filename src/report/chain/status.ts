@@ -1,0 +1,35 @@
+import type { Position } from '../../input/diagnostic.js';
+import { positionOf } from '../../lower-bound/chain/check/faults.js';
+import type { CheckedChain } from '../../lower-bound/chain-file/checked-chain.js';
+
+/* How a figure or a document says that the chain in it is no finished proof. */
+
+export const SKETCH_CAPTION =
+  'This is a sketch, in which each ≈ stands for a chain of links that is left out.';
+
+/** For a figure that shows the links which sameview put into the gaps. */
+export const FILLED_SKETCH_CAPTION =
+  'This is a sketch and not a finished proof, because sameview had to fill its gaps.';
+
+/** A line for standard error. A proof needs none, and neither does the start of a long chain. */
+export function statusNote(status: CheckedChain['status'], at?: Position): string {
+  const place = at ? ` on line ${at.line}` : '';
+  switch (status) {
+    case 'sketch':
+      return 'note: this is a sketch and not a finished proof, because it leaves out links\n';
+    case 'undecided':
+      return at ? `note: this is at best a sketch, because its gap${place} is undecided\n` : '';
+    case 'unfinished':
+      return 'note: this chain is unfinished, because its ends do not prove the lower bound\n';
+    case 'rejected':
+      return `note: this chain is rejected${place}; "sameview check" shows why\n`;
+    default:
+      return '';
+  }
+}
+
+/** Where a chain is rejected or cannot be decided. */
+export function placeOf(checked: CheckedChain): Position | undefined {
+  if (checked.status === 'undecided') return checked.diagnostic.at;
+  return checked.status === 'rejected' ? positionOf(checked.faulty.faults[0]) : undefined;
+}
