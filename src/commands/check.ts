@@ -2,14 +2,18 @@ import type { Command } from '@commander-js/extra-typings';
 import type { FormatName } from '../input/format.js';
 import { type Answer, combineAnswers } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
+import type { SizeRange } from '../report/chain/conclusion.js';
+import { sizesAnswer } from '../report/chain/sizes-answer.js';
 import { openFileOrChain } from './check/chain-argument.js';
 import { checkChainFile } from './check/chain-file.js';
 import type { CheckFile, CheckOptions } from './check/options.js';
 import { CHECK_RESULT } from './check/result.js';
+import { processCountOrRange, rereadable, sizesIn, withSize } from './check/size-range.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import type { InputFile } from './framework/input.js';
 import { option, pathArgument } from './framework/option.js';
 import { assertApplicable } from './framework/option-rules.js';
 import { otherCommand } from './framework/other-command.js';
@@ -47,6 +51,10 @@ A chain in which ≈ leaves out links is a sketch. It exits with 0, so use --cla
 const EXAMPLES: readonly HelpExample[] = [
   ['Check a chain from a file or a pipe', 'generate -n 4 -f 2 | sameview check -'],
   ['Check one claim', 'check "alpha^0 ~ ... ~ alpha^1" -n 4 -f 1'],
+  [
+    'Check a proof for several sizes',
+    'generate -n 3 -f 1 --format proof | sameview check - -n 3..9',
+  ],
   ['Require a proof of the lower bound', 'generate -n 3 -f 1 | sameview check - --claim bound'],
   ['Generate a chain, check it and explain the verdict', 'check -n 4 -f 2 --why'],
   ['Check the third of eight shards of a long chain', 'check -n 6 -f 4 --shard 3/8'],
@@ -64,7 +72,11 @@ export const declare: Declare = (command, context, toAction) => {
         'chain, proof, simplices or windows files (- for standard input), or a chain in quotes',
       ),
     )
-    .addOption(processesOption())
+    .addOption(
+      processesOption('number of processes, or a range such as 3..20').argParser(
+        processCountOrRange,
+      ),
+    )
     .addOption(faultyOption())
     .addOption(roundsOption())
     .addOption(failuresOrByzantineOption())
@@ -131,7 +143,44 @@ function withShard<A extends unknown[], O extends Record<string, unknown>>(comma
     );
 }
 
-async function check(
+type GivenOptions = Omit<OrByzantine<CheckOptions>, 'processes'> & {
+  readonly processes?: number | SizeRange | undefined;
+};
+
+function check(context: Context, files: readonly string[], given: GivenOptions): Promise<Answer> {
+  const { processes, ...options } = given;
+  if (typeof processes !== 'object')
+    return checkOneSize(context, files, given as OrByzantine<CheckOptions>);
+  if ((options.shard ?? options.result) !== undefined)
+    throw usageError('--shard and --result accept only one number of processes');
+  return checkSizes(context, files, processes, options);
+}
+
+async function checkSizes(
+  context: Context,
+  paths: readonly string[],
+  sizes: SizeRange,
+  options: OrByzantine<CheckOptions>,
+): Promise<Answer> {
+  const combined: Answer[] = [];
+  for (const path of paths.length > 0 ? paths : [undefined]) {
+    if (path !== undefined) assertApplicable(options, 'file');
+    const reopen =
+      path === undefined ? undefined : await rereadable(await openFileOrChain(context, path));
+    const answers: Answer[] = [];
+    for (const size of sizesIn(sizes)) {
+      const file = await reopen?.();
+      const sized = withSize(options, size, file);
+      answers.push(
+        await (file ? checkFile(context, file, sized) : checkOneSize(context, [], sized)),
+      );
+    }
+    combined.push(sizesAnswer(answers, sizes, options));
+  }
+  return combineAnswers(combined as [Answer, ...Answer[]]);
+}
+
+async function checkOneSize(
   context: Context,
   files: readonly string[],
   options: OrByzantine<CheckOptions>,
@@ -144,8 +193,7 @@ async function check(
   if ((options.shard ?? options.result) !== undefined) assertApplicable(options, 'shard');
   if (files.length > 1 && (options.shard ?? options.result) !== undefined)
     throw usageError('--shard and --result accept only one input file');
-  const [first, ...others] = files;
-  if (first === undefined)
+  if (files.length === 0)
     return (await import('./check/generated-chain.js')).checkGeneratedChain(context, options);
   assertApplicable(options, 'file');
   if (options.result !== undefined) {
@@ -153,17 +201,17 @@ async function check(
     // Opening it now reveals whether another command writes to it during this check.
     await context.files.resultFile(options.result);
   }
-  const answers: [Answer, ...Answer[]] = [await checkFile(context, first, options)];
-  for (const file of others) answers.push(await checkFile(context, file, options));
-  return combineAnswers(answers);
+  const answers: Answer[] = [];
+  for (const path of files)
+    answers.push(await checkFile(context, await openFileOrChain(context, path), options));
+  return combineAnswers(answers as [Answer, ...Answer[]]);
 }
 
 async function checkFile(
   context: Context,
-  path: string,
+  file: InputFile,
   given: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
-  const file = await openFileOrChain(context, path);
   const diagnostic = otherCommand(file, 'check');
   const expected = 'a chain, a proof, simplices or windows';
   if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });

@@ -2,6 +2,7 @@ import type { Option } from '@commander-js/extra-typings';
 import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
+import { isExecution as isExecutionText } from '../lower-bound/chain/format/syntax-hint.js';
 import { inNames } from '../lower-bound/chain/name.js';
 import { withPlainCharacters } from '../model/notation/forgery-notation.js';
 import { parseTextbookName, textbookNameOf } from '../model/notation/textbook-name.js';
@@ -26,7 +27,13 @@ import { problemChain } from './chain/problem-chain.js';
 import { animationOf, assertAnimatable, assertShort, drawAnimation } from './draw/animation.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
 import { blankIndicesIn, looksLikeName, namedExcerpt, rangeIn } from './draw/named.js';
-import { type DrawOptions, drawnNames, type GivenOptions, selectionOf } from './draw/options.js';
+import {
+  type DrawOptions,
+  drawnNames,
+  type GivenOptions,
+  parsePlace,
+  selectionOf,
+} from './draw/options.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';
@@ -83,7 +90,7 @@ export const declare: Declare = (command, context, toAction) => {
         '[what...]',
         'executions such as "0000 p0@1-p3", names such as alpha_1^2 or a ' +
           'family such as alpha_j^2 ' +
-          '(with -n), or a chain file (- for standard input)',
+          '(with -n), or a chain file (- for standard input), perhaps followed by names that it defines',
       ),
     )
     .addOption(processesOption())
@@ -94,11 +101,15 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(strategyOption())
     .addOption(withTraits(firstOption(), { notFor: [] }))
     .addOption(
-      option('--at <index>', 'draw only this execution (counted from 0)', {
-        group: 'chain',
-        notFor: ['executions', 'windows'],
-      })
-        .argParser(parseBigInt)
+      option(
+        '--at <execution>',
+        'draw only this execution: its index (counted from 0) or its name',
+        {
+          group: 'chain',
+          notFor: ['executions', 'windows'],
+        },
+      )
+        .argParser((text) => parsePlace(text) ?? parseBigInt(text))
         .conflicts(['link', 'strip']),
     )
     .addOption(
@@ -300,7 +311,8 @@ async function drawFile(
 ): Promise<Drawn> {
   if (given.processes === undefined && looksLikeName(path) && !(await exists(context.files, path)))
     throw usageError(`${visible(path)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
-  if (others.length > 0) throw usageError('cannot draw several files', 'draw one file at a time');
+  if (!others.every((it) => isExecutionText(it.replaceAll('$', ''))))
+    throw usageError('cannot draw several files', 'draw one file at a time');
   const selection = selectionOf(given);
   const file = await openFor(context, path, given.levels ? 'draw --levels' : 'draw');
   const format = file.input.format?.name;
@@ -308,9 +320,14 @@ async function drawFile(
   // `windows` is the file format of the Byzantine proof.
   if (format === 'windows' || options === undefined)
     return drawByzantineProof(context, given, file);
+  file.input.reading.first = options.first ?? 0;
+  if (others.length > 0) {
+    const { familyExcerpt } = await import('./draw/family.js');
+    const { excerpt, checked } = await familyExcerpt(context, file, others, options);
+    return drawGiven(context, excerpt, { ...options, first: checked.first });
+  }
   if (options.levels)
     return (await import('./draw/levels.js')).drawFileLevels(context, file, options);
-  file.input.reading.first = options.first ?? 0;
   const { arrangement = 'strip', from = 0n, to } = selection ?? {};
   const { excerpt, checked } = await fileExcerpt(context, file, { from, to }, options);
   const { status } = checked;

@@ -10,7 +10,7 @@ const TOKENS: readonly (readonly [RegExp, string])[] = [
   [/^"(?:[^"\\]|\\.)*"?/, 'string'],
   [/^sameview\/\w+/, 'keyword'],
   [/^(?:lemma|theorem|for|each|other|if|let|be|from|to|undo|remove|restore|witness)\b/, 'keyword'],
-  [/^[~≈]\s*p?\d*/, 'labelName'],
+  [/^(?:[~≈]\s*p?\d*|:=)/, 'labelName'],
   [new RegExp(String.raw`^p\d+(?:${FAILURE_SIGN}\d+)?`), 'typeName'],
   [/^-?\d+/, 'number'],
   [/^[\p{L}\w]+/u, 'name'],

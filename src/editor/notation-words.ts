@@ -13,6 +13,7 @@ const CHAIN: readonly Meaning[] = [
   [/^rounds=(\d+)$/, (round) => `The processes decide after round ${round}.`],
   [/^~(p\d+)$/, (p) => `Claims that ${p} has the same view here as in the previous execution.`],
   [/^≈$/, () => 'Claims that a chain of links connects the two executions.'],
+  [/^:=$/, () => 'Defines a name, for all values of its indices.'],
   [/^(\d+)$/, (inputs) => `The inputs, in process order, are ${list([...inputs])}.`],
   [/^(p\d+)@(\d+)$/, (p, k) => `${p} crashes in round ${k} before sending any message.`],
   [/^(p\d+)@(\d+)-$/, (p, k) => `${p} crashes in round ${k} after sending all its messages.`],

@@ -51,7 +51,7 @@ export function embeddedExecution(notation: string): Execution {
   return result.execution;
 }
 
-function writtenChain({ model, executions, witnesses, gaps }: GivenChain): Chain {
+function writtenChain({ model, executions, witnesses, gaps, ownNames }: GivenChain): Chain {
   const all = executions.map(embeddedExecution);
   const [paths, gapEnds] = [crashPathsIn(model), new Set(gaps)];
   const steps = all.slice(1).map((execution, i): Derivation => {
@@ -61,5 +61,5 @@ function writtenChain({ model, executions, witnesses, gaps }: GivenChain): Chain
     return { kind: 'link', changes: changesBetween(all[i]!, execution), witness };
   });
   const derivation = groupSteps(all[0]!, steps);
-  return { model, start: all[0]!, derivation, name: () => '', spelling: paths?.spelling };
+  return { model, start: all[0]!, derivation, name: () => '', spelling: paths?.spelling, ownNames };
 }

@@ -19,22 +19,21 @@ export function indexChain(chain: Chain, first = 0n): IndexedChain {
   const whole = new ProofLevel(chain, first);
   const parts = Array.from({ length: whole.size || 1 }, (_, i) => whole.descend([i]));
   const milestones = [endsOf(whole)[0], ...parts.map((it) => endsOf(it)[1])].flatMap(
-    ({ index, name, execution }) => (name && execution.crashes.length === 0 ? { index, name } : []),
+    ({ index, execution }) => {
+      const name = execution.crashes.length === 0 && textbookNameOf(execution);
+      return name ? { index, name } : [];
+    },
   );
   const at = (index: bigint): NumberedStep => endsOf(whole.link(index))[index > first ? 1 : 0];
   return { model: chain.model, first, last: whole.to, whole, milestones, at };
 }
 
-/** The two ends of a level, with their textbook names if they have any. */
-export function endsOf({
-  from,
-  to,
-  first,
-  last,
-  witness,
-}: ProofLevel): readonly [NumberedStep, NumberedStep] {
+/** The two ends of a level, with their author's or the textbook's names if they have any. */
+export function endsOf(level: ProofLevel): readonly [NumberedStep, NumberedStep] {
+  const { from, to, first, last, witness } = level;
+  const [start, end] = [first, last].map((it) => level.nameOf(it) ?? textbookNameOf(it));
   return [
-    { index: from, execution: first, witness: undefined, name: textbookNameOf(first) },
-    { index: to, execution: last, witness, name: textbookNameOf(last) },
+    { index: from, execution: first, witness: undefined, name: start },
+    { index: to, execution: last, witness, name: end },
   ];
 }

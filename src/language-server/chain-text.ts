@@ -1,13 +1,16 @@
 import type { Position, Range, TextDocument } from 'vscode-languageserver-textdocument';
+import { openInput } from '../input/input.js';
 import { typedSpan } from '../input/lines.js';
 import { type Similarity, similarity } from '../kernel/chain/similarity.js';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Path } from '../kernel/model/model.js';
+import { lookAhead } from '../lower-bound/chain/format/look-ahead.js';
 import { parseChain } from '../lower-bound/chain/format/read.js';
 import type { ChainSink, Leap } from '../lower-bound/chain/format/result.js';
 import type { WrittenStep } from '../lower-bound/chain/format/written-step.js';
 import { checkChain } from '../lower-bound/chain-file/check-chain.js';
 import type { CheckedChain } from '../lower-bound/chain-file/checked-chain.js';
+import { feedExample } from '../lower-bound/statements/instances.js';
 import { executionFault } from '../model/failures/execution-fault.js';
 import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
 
@@ -51,7 +54,13 @@ export async function stepsAround(
   signal: AbortSignal,
 ): Promise<LineSteps> {
   const sink = new LineSteps(line + 1);
-  await parseChain(timeSlicedChunks(text, signal), sink);
+  const { input, hasStatements } = await lookAhead(
+    await openInput(timeSlicedChunks(text, signal)),
+    {},
+  );
+  const parsed = await parseChain(input, sink, {}, hasStatements);
+  if (parsed.kind === 'statements')
+    await runTimeSliced(feedExample(parsed, line + 1, sink), signal);
   return sink;
 }
 
@@ -103,7 +112,7 @@ class LineSteps implements ChainSink {
   #add(written: WrittenStep, leap: Leap | undefined): void {
     const from = (leap?.at ?? written.locate([])).line;
     const to = written.at(written.term.textAt + written.term.text.length - 1).line;
-    this.#isPast ||= from > this.line || this.onLine.some((it) => it.written.term === written.term);
+    this.#isPast ||= from > this.line;
     if (this.#isPast || executionFault(written.definitions.model, written.execution)) return;
     if (to < this.line) this.above = written;
     else this.onLine.push({ written, leap, ...this.#last });

@@ -65,6 +65,8 @@ export interface Screen {
   readonly width?: PictureWidth;
   /** Whether the text is one of several, so that its verdict must say what it is about. */
   readonly isOneOfSeveral?: boolean;
+  /** The size that the verdict is for, such as `n=4`, if a file was checked for several. */
+  readonly size?: string;
 }
 
 /**
@@ -105,7 +107,7 @@ export function combineAnswers(answers: readonly [Answer, ...Answer[]]): Answer 
     outcome: WORST_FIRST.find((it) => outcomes.includes(it)) ?? 'holds',
     text: (screen) =>
       answers.map((it) => it.text?.({ ...screen, isOneOfSeveral: true }) ?? '').join(''),
-    data: { files: answers.map((it) => it.data) },
+    data: { files: answers.flatMap(({ data }) => (data && 'files' in data ? data.files : [data])) },
     findings: answers.flatMap((it) => it.findings ?? []),
   };
 }

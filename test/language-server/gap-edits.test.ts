@@ -14,6 +14,7 @@ test.each([
   'n=4 f=2 first=1\nα^0 ~ … # mine\n~ 1111',
   'n=3 f=1\nα^0 ≈ α^1\nα^1 ≈ α^2 # mine\nα^2 ≈ α^3',
   'n=3 f=1\n$\\alpha^0 \\approx \\texttt{111}$ # mine',
+  'n=3 f=1\nα^i ≈ α^{i+1} # mine',
   'n=3 f=1\nα^0 # mine\n...\nα^n',
 ])('filling the gaps of %j gives a proof, and keeps the comment', async (text) => {
   let document = documentOf(text);

@@ -25,6 +25,8 @@ import { checkProof, proofModel } from '../proof/check-proof.js';
 export interface DescribedChain {
   readonly chain: Chain;
   readonly status: ValidChain['status'];
+  /** The executions that the file writes out, with their labels. */
+  readonly steps: ValidChain['steps'];
   /** The number of the first process in the file. */
   readonly first?: number | undefined;
 }
@@ -65,7 +67,7 @@ async function expandProof(
   if (result.kind !== 'accepted') return result.diagnostic;
   const { verdict } = result;
   const status = claimOf(model, verdict.start, verdict.end) === 'bound' ? 'proof' : 'unfinished';
-  return { chain: expand(read.proof, verdict), status, first: options.first };
+  return { chain: expand(read.proof, verdict), status, steps: [], first: options.first };
 }
 
 async function expandSketch(
@@ -83,8 +85,7 @@ async function expandSketch(
     throw error instanceof LimitReached ? new CommandError(TOO_MANY, name) : error;
   });
   if (checked.status === 'undecided') return checked.diagnostic;
-  if (checked.status !== 'rejected')
-    return { chain: expansionOf(checked), status: checked.status, first: checked.first };
+  if (checked.status !== 'rejected') return { ...checked, chain: expansionOf(checked) };
   const [diagnostic] = await diagnosticsOf(checked);
   if (isUnparsed(checked.faulty)) throw new CommandError(diagnostic, name);
   return diagnostic;

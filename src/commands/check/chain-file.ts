@@ -42,6 +42,7 @@ export const checkChainFile: CheckFile = async (source, options, context) => {
   const checked = await checkChain(source.input, {
     demands: { ...demands, claim },
     ends,
+    processes: options.size,
     all,
     gaps: allowsGaps(options) ? 'check' : 'reject',
     perform: (task, work) => perform(context, task, work),
@@ -49,6 +50,12 @@ export const checkChainFile: CheckFile = async (source, options, context) => {
   }).finally(() => pool?.close());
   if (checked.model?.problem && (shard ?? options.result) !== undefined)
     throw usageError('a chain that states a problem cannot be checked in shards');
+  const { statements } = checked;
+  if (statements && !statements.isOneChain && (shard ?? options.result) !== undefined)
+    throw usageError(
+      '--shard and --result require a chain that is written out',
+      `run "sameview expand ${source.quoted}" first`,
+    );
   if (checked.status === 'undecided')
     return faultAnswer({ kind: 'incomplete', file, diagnostic: checked.diagnostic });
   if (checked.status === 'rejected') return rejectedAnswer(context, file, checked, options);
@@ -57,9 +64,9 @@ export const checkChainFile: CheckFile = async (source, options, context) => {
   const links = Number(chain.links);
   const diagnostic = question.isByzantine && faultyVoteError(chain, first);
   if (diagnostic) return faultAnswer({ kind: 'rejected', file, diagnostic, model, links });
-  if (chain.kind === 'sketch') return sketchAnswer(file, chain);
+  if (chain.kind === 'sketch') return sketchAnswer(file, chain, { statements, why: options.why });
   await saveResult(context, options, model, chain);
-  return provenAnswer(file, { ...chain, shard, question }, first, options.why);
+  return provenAnswer(file, { ...chain, shard, question, statements }, first, options.why);
 };
 
 async function rejectedAnswer(
@@ -86,7 +93,8 @@ async function rejectedAnswer(
     model,
     links: faulty.right,
   };
-  return firstFaultAnswer({ ...result, isSketch: gaps.length > 0 }, step, first);
+  const form = checked.statements?.isPath ? 'statements' : gaps.length > 0 ? 'sketch' : 'chain';
+  return firstFaultAnswer({ ...result, form }, step, first);
 }
 
 /** The library's diagnostics do not mention options. */

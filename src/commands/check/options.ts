@@ -11,6 +11,8 @@ import type { RequirementOptions } from '../options/requirements.js';
 import type { Reporter } from '../reporters/report.js';
 
 export interface CheckOptions extends Partial<ModelOptions>, RequirementOptions {
+  /** One n of a range. It replaces the n of a chain's model line. */
+  readonly size?: number | undefined;
   readonly claim?: Claim | undefined;
   readonly strategy?: Strategy | undefined;
   readonly shard?: Shard | undefined;

@@ -4,16 +4,12 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import type { CheckedChain } from '../../lower-bound/chain-file/checked-chain.js';
-import {
-  type ChainPlace,
-  type ExcerptRequest,
-  readExcerpt,
-} from '../../lower-bound/chain-file/read-excerpt.js';
+import type { ChainPlace } from '../../lower-bound/chain-file/places.js';
+import { type ExcerptRequest, readExcerpt } from '../../lower-bound/chain-file/read-excerpt.js';
 import { failureFields } from '../../model/failures/adversary.js';
 import { FAILURES, failuresOf } from '../../model/failures/failure-kinds.js';
 import { FAILURE_SIGN, OMISSION_KINDS, OMISSION_SIGNS } from '../../model/failures/omissions.js';
 import { formatNamed } from '../../model/notation/notation.js';
-import { formatTextbookName } from '../../model/notation/textbook-name.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
@@ -25,6 +21,7 @@ import { executionArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
 import { assertSameProblem, withRequiredProblem } from '../options/problem.js';
 import { modelRequirements } from '../options/requirements.js';
+import { placeName } from './named.js';
 import type { DrawOptions, GivenOptions } from './options.js';
 import { drawnNames } from './options.js';
 
@@ -44,8 +41,14 @@ export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerp
   return excerpt(chain, from, to);
 }
 
+/** Executions from a file, and the result of checking the file. */
+export interface FileExcerpt {
+  readonly excerpt: Excerpt;
+  readonly checked: CheckedChain;
+}
+
 /**
- * The executions `from` to `to` of a chain file, and the result of checking it.
+ * The executions `from` to `to` of a chain file.
  * @throws CommandError if the executions are out of range or do not fit in one diagram
  */
 export async function fileExcerpt(
@@ -53,7 +56,7 @@ export async function fileExcerpt(
   { name, input }: InputFile,
   { from, to }: Omit<ExcerptRequest, 'limit'>,
   options: DrawOptions,
-): Promise<{ readonly excerpt: Excerpt; readonly checked: CheckedChain }> {
+): Promise<FileExcerpt> {
   const read = await readExcerpt(
     input,
     { from, to, limit: MAX_EXECUTIONS },
@@ -81,7 +84,7 @@ export async function fileExcerpt(
 function outOfRangeError(asked: ChainPlace, last: bigint): CommandError {
   if (typeof asked !== 'bigint')
     return usageError(
-      `the chain has no execution ${formatTextbookName(asked)}`,
+      `the chain has no execution ${placeName(asked)}`,
       `its executions have the indices 0 to ${last}`,
     );
   return usageError(`there is no execution ${asked}, because the chain ends at execution ${last}`);

@@ -7,6 +7,7 @@ import { formatExecution } from '../../model/notation/notation.js';
 import type { Facts } from '../../report/answer.js';
 import { statusNote } from '../../report/chain/status.js';
 import { levelsPicture } from '../../report/pictures/levels-picture.js';
+import { ownNamesOf } from '../../report/pictures/step-titles.js';
 import { groupedCount } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
 import { describedChain, isProof } from '../chain/described-chain.js';
@@ -64,10 +65,14 @@ export async function drawFileLevels(
 ): Promise<DrawnLevels> {
   const described = await describedChain(context, file, { ...options, values: options.valueCount });
   if (!('chain' in described)) throw new CommandError(described, file.name);
-  const { chain, status, first } = described;
+  const { chain, status, steps, first } = described;
   const derivation = isProof(file)
     ? chain.derivation
     : groupSteps(chain.start, children(chain.derivation));
-  const drawn = drawLevels({ ...chain, derivation }, { ...options, first }, status === 'sketch');
+  const drawn = drawLevels(
+    { ...chain, derivation, ownNames: ownNamesOf(steps) },
+    { ...options, first },
+    status === 'sketch',
+  );
   return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note: statusNote(status) };
 }

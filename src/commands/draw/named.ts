@@ -3,14 +3,16 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { findMilestone } from '../../lower-bound/chain/find-milestone.js';
-import { type ChainPlace, isAt } from '../../lower-bound/chain-file/read-excerpt.js';
+import { type ChainPlace, isAt } from '../../lower-bound/chain-file/places.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
+import { Definitions } from '../../model/notation/definitions.js';
 import {
   familyMembers,
   formatTextbookName,
   parseTextbookName,
   textbookNameOf,
 } from '../../model/notation/textbook-name.js';
+import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
 import { assertChainDrawable } from '../framework/drawable.js';
@@ -60,10 +62,11 @@ export function namedExcerpt(
 export function rangeIn(chain: Chain, selection: Selection): readonly [bigint, bigint] {
   const indexOf = (place: ChainPlace): bigint => {
     if (typeof place === 'bigint') return place;
-    const index = findMilestone(chain, namedExecution(place, chain.model));
+    const name = parseTextbookName(place);
+    const index = name && findMilestone(chain, namedExecution(name, chain.model));
     if (index !== undefined) return index;
     throw usageError(
-      `this chain has no execution ${formatTextbookName(place)}`,
+      `this chain has no execution ${placeName(place)}`,
       `use an index from 0 to ${length(chain.derivation)}`,
     );
   };
@@ -74,7 +77,7 @@ export function rangeIn(chain: Chain, selection: Selection): readonly [bigint, b
 
 /** The indices of the executions in the list of `--blank-executions`. */
 export function blankIndicesIn(excerpt: Excerpt, listed: string): ReadonlySet<bigint> {
-  const indices = itemsOf(listed).flatMap((item) => {
+  const indices = placesIn(listed).flatMap((item) => {
     const ends = item.split('..').map(parsePlace);
     if (ends.length > 2 || ends.includes(undefined))
       throw usageError(
@@ -87,13 +90,26 @@ export function blankIndicesIn(excerpt: Excerpt, listed: string): ReadonlySet<bi
   return new Set(indices);
 }
 
+/** The items of a list, in which a comma between braces belongs to a name such as `A_{1,2}`. */
+function placesIn(listed: string): readonly string[] {
+  const hidden = listed.replace(/\{[^{}]*\}/g, (indices) =>
+    indices.replace(/\s/g, '').replaceAll(',', '\0'),
+  );
+  return itemsOf(hidden).map((it) => it.replaceAll('\0', ','));
+}
+
 /** @throws CommandError if the excerpt has no such execution */
-function positionIn({ model, steps }: Excerpt, place: ChainPlace): number {
-  const isWanted = isAt(place, model);
-  const position = steps.findIndex(({ index, execution }) => isWanted(index, execution));
+function positionIn({ model, steps, definitions }: Excerpt, place: ChainPlace): number {
+  const isWanted = isAt(place, definitions ?? new Definitions(model, 0));
+  const position = steps.findIndex((step) => isWanted({ ...step, label: step.name }));
   if (position >= 0) return position;
   throw usageError(
-    `the figure has no execution ${typeof place === 'bigint' ? place : formatTextbookName(place)}`,
+    `the figure has no execution ${placeName(place)}`,
     `its executions have the indices ${steps[0]!.index} to ${steps.at(-1)!.index}`,
   );
+}
+
+export function placeName(place: ChainPlace): string {
+  const name = parseTextbookName(String(place));
+  return name ? formatTextbookName(name) : visible(String(place));
 }

@@ -1,8 +1,7 @@
 import type { Failures } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
-import type { ChainPlace } from '../../lower-bound/chain-file/read-excerpt.js';
+import type { ChainPlace } from '../../lower-bound/chain-file/places.js';
 import type { AlgorithmModel } from '../../model/failures/adversary.js';
-import { parseTextbookName } from '../../model/notation/textbook-name.js';
 import { namesFor } from '../../model/problem/describe.js';
 import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
 import type { PictureFormat } from '../../report/pictures/render.js';
@@ -44,7 +43,7 @@ export interface Selection {
 }
 
 export interface SelectionOptions {
-  readonly at?: bigint | undefined;
+  readonly at?: ChainPlace | undefined;
   readonly link?: bigint | undefined;
   readonly strip?: string | undefined;
 }
@@ -73,8 +72,10 @@ function parseStrip(text: string): Selection {
   return { arrangement: 'strip', from, to };
 }
 
+/** An index, or a name or label. Anything else that starts like a number is a mistyped index. */
 export function parsePlace(text: string): ChainPlace | undefined {
-  return /^\d{1,1000}$/.test(text) ? BigInt(text) : parseTextbookName(text);
+  if (/^\d{1,1000}$/.test(text)) return BigInt(text);
+  return /^\s*[^\s\d.+-]/.test(text) ? text : undefined;
 }
 
 /** A diagram numbers processes as its input does, and names values as its problem does. */

@@ -2,7 +2,7 @@ import { openInput } from '../../input/input.js';
 import type { Reading } from '../../input/reading.js';
 import { type ChainDemands, claimOf } from '../../lower-bound/chain/check/demands.js';
 import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
-import type { AcceptedChain, RejectedChain } from '../../lower-bound/chain-file/checked-chain.js';
+import type { CheckedChain } from '../../lower-bound/chain-file/checked-chain.js';
 import { needsStandardValidity } from '../../report/chain/conclusion.js';
 
 /**
@@ -17,7 +17,7 @@ export async function judgeAnswer(
   const judged = await checkAnswer(bytes, reading, demands, all);
   if (judged.status !== 'rejected' || demands.claim !== 'bound') return judged;
   const result = await checkAnswer(bytes, reading, { ...demands, claim: 'similar' }, false);
-  if (result.status === 'rejected') return judged;
+  if (!('verdict' in result)) return judged;
   const { verdict } = result;
   // Similarity is symmetric, so the reversed chain is valid too.
   if (claimOf(verdict.model, verdict.end, verdict.start) === 'bound') return result;
@@ -26,8 +26,8 @@ export async function judgeAnswer(
     : judged;
 }
 
-/** Gaps are rejected, so an answer is never a sketch and never undecided. */
-type JudgedAnswer = AcceptedChain | RejectedChain;
+/** Gaps are rejected, so an answer is never a sketch. */
+type JudgedAnswer = Exclude<CheckedChain, { readonly status: 'sketch' }>;
 
 /** The part chooses the problem, whichever one the chain's header names. */
 async function checkAnswer(
@@ -38,7 +38,6 @@ async function checkAnswer(
 ): Promise<JudgedAnswer> {
   const options = { demands, all, gaps: 'reject', problemFrom: 'demands' } as const;
   const checked = await checkChain(await openInput([bytes], reading), options);
-  if (checked.status === 'sketch' || checked.status === 'undecided')
-    throw new Error('a gap was not rejected');
+  if (checked.status === 'sketch') throw new Error('a gap was not rejected');
   return checked;
 }

@@ -12,6 +12,7 @@ import { explainFaults } from '../../lower-bound/chain/check/explain-fault.js';
 import type { ChainFault, FaultyChain } from '../../lower-bound/chain/check/faults.js';
 import { plainNotation } from '../../lower-bound/chain/format/markup.js';
 import type { ChainSink } from '../../lower-bound/chain/format/result.js';
+import type { RejectedChain } from '../../lower-bound/chain-file/checked-chain.js';
 import { readChain } from '../../lower-bound/chain-file/library.js';
 import { briefExecution, formatExecution, parseExecution } from '../../model/notation/notation.js';
 import { hasSameMessages, isSame } from '../../model/notation/same-execution.js';
@@ -30,17 +31,19 @@ import { judgeAnswer } from './judge-answer.js';
  */
 export async function markChain(
   { bytes, text, isAnswer }: Attempt,
-  { demands, isPartial, mayLackMinimum }: ChainTask,
+  task: ChainTask,
   reading: Reading,
 ): Promise<Marking> {
   // Diagnosing every line of a long text that is not a chain would slow down grading.
   const wantsAll = isAnswer || text.length <= MAX_TEXT_LENGTH;
-  const checked = await judgeAnswer(bytes, demands, { reading, all: wantsAll });
+  const checked = await judgeAnswer(bytes, task.demands, { reading, all: wantsAll });
   if (checked.status === 'standard-validity')
     return {
       ...simpleMarking('open', 'claim.end', `the chain ${ONLY_STANDARD_VALIDITY}`),
       review: WHICH_VALIDITY,
     };
+  if (checked.status === 'undecided')
+    return simpleMarking('open', checked.diagnostic.code, checked.diagnostic.message);
   if (checked.status !== 'rejected') {
     const { links } = checked.verdict;
     return {
@@ -51,12 +54,22 @@ export async function markChain(
       content: contentHash(text),
     };
   }
-  const { faulty } = checked;
+  return markFaulty(checked, text, task, reading);
+}
+
+async function markFaulty(
+  { faulty, statements }: RejectedChain,
+  text: string,
+  { demands, isPartial, mayLackMinimum }: ChainTask,
+  reading: Reading,
+): Promise<Marking> {
   const { model, right, links } = faulty;
   const codes = faulty.faults.map(codeOf);
   if (mayLackMinimum && codes.every((it) => it === 'claim.links'))
     return { ...tooShort(demands), tally: { unit: 'links', right, of: links } };
-  const isOpen = !reading.isStrict && isUnreadable(faulty, text);
+  // Counting valid links says little about how far statements get.
+  const needsJudgement = isPartial && statements !== undefined && !statements.isOneChain;
+  const isOpen = needsJudgement || (!reading.isStrict && isUnreadable(faulty, text));
   const earned =
     isPartial && !isOpen && model && !codes.some((it) => OTHER_TASK.test(it))
       ? creditedLinks(await stepsIn(text, model, reading), model, demands)
@@ -142,7 +155,7 @@ async function stepsIn(text: string, model: Model, reading: Reading): Promise<re
 function contentHash(text: string): string {
   const lines = text.replace(/[#%].*|>/g, '').split('\n');
   const plain = lines.map((it) => plainNotation(it).replace(/\s/g, '').replaceAll('≈', '~'));
-  const chain = plain.filter((it) => /~|^(?:\d|[,:-]?p\d)/.test(it));
+  const chain = plain.filter((it) => /~|:=|^(?:\d|[,:-]?p\d)/.test(it));
   const content = (chain.length > 0 ? chain : plain).join('');
   return createHash('sha256').update(content).digest('base64');
 }

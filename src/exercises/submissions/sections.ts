@@ -1,4 +1,6 @@
 import { plainNotation, wrapSeparator } from '../../lower-bound/chain/format/markup.js';
+import { isExecution } from '../../lower-bound/chain/format/syntax-hint.js';
+import { termsOf } from '../../lower-bound/chain/format/terms.js';
 import { NAME_LETTER } from '../../model/notation/letters.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';
@@ -22,7 +24,12 @@ const LINK = /^[~≈]|^[^\w#]{0,3}p\d+\s+\d\d/;
 const NAMED = new RegExp(String.raw`^${NAME_LETTER}[^\sa-z]\S*\s*(?:[~≈=]|$)`, 'u');
 
 /** The kinds of line in a chain, in order: header, model, first execution, link. */
-const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|[#~≈]|$)/, LINK];
+const CHAIN_LINES = [
+  /^sameview\/chain/i,
+  /^n\s*=\s*\d|^f(?:irst)?=\d/i,
+  /^[0-2]{2,}\s*(?:p\d|[#~≈]|$)/,
+  LINK,
+];
 const FIRST_EXECUTION = 2;
 
 /** Texts that exceed these limits are not split. */
@@ -36,6 +43,8 @@ interface ChainBlock {
   to: number;
   /** The kind of the block's last line, as an index into `CHAIN_LINES`. */
   stage: number;
+  /** Whether it has a definition or a variable, so that a line may start a new statement. */
+  hasStatements?: boolean;
 }
 
 /** A text, split into its answers and the lines that belong to none of them. */
@@ -128,19 +137,45 @@ function chainsIn(lines: readonly string[], names: PartNames): readonly ChainBlo
   const plain = lines.map((it) => plainNotation(it.replace(/[#%].*/s, '')).trim());
   for (const [i, line] of lines.entries()) {
     const last = blocks.at(-1);
-    // A long line may have been wrapped, in which case this is the rest of it.
-    const isWrapped = last?.to === i - 1 && wrapSeparator(plain[i - 1]!, plain[i]!) !== undefined;
-    const stage = isWrapped ? last.stage : stageOf(plain, i, last, currentHeading);
+    const { stage, isContinuation, isStatement } = roleOf(plain, i, last, currentHeading);
     if (stage < 0) {
       currentHeading = FORM_LINE.test(line) ? undefined : (names.inHeading(line) ?? currentHeading);
       continue;
     }
-    const isContinuation = isWrapped || continues(last, stage, currentHeading);
     if (last && isContinuation) Object.assign(last, { to: i, stage });
     else blocks.push({ part: currentHeading, from: i, to: i, stage });
+    blocks.at(-1)!.hasStatements ||= isStatement;
     currentHeading = undefined;
   }
   return joinStrayExecutions(blocks).filter((it) => it.to > it.from);
+}
+
+/** What line `i` is to the block above it. */
+function roleOf(
+  lines: readonly string[],
+  i: number,
+  last: ChainBlock | undefined,
+  heading: string | undefined,
+): { readonly stage: number; readonly isContinuation: boolean; readonly isStatement: boolean } {
+  // A long line may have been wrapped, in which case this is the rest of it.
+  if (last?.to === i - 1 && wrapSeparator(lines[i - 1]!, lines[i]!) !== undefined)
+    return { stage: last.stage, isContinuation: true, isStatement: false };
+  if (startsStatement(lines[i]!, heading ? undefined : last))
+    return { stage: FIRST_EXECUTION, isContinuation: !heading, isStatement: true };
+  const stage = stageOf(lines, i, last, heading);
+  return { stage, isContinuation: continues(last, stage, heading), isStatement: false };
+}
+
+/**
+ * Whether a line is a definition, or a statement of the block above it. A line with a variable may
+ * also be a remark, so it only counts directly below a model or among other statements.
+ */
+function startsStatement(line: string, above: ChainBlock | undefined): boolean {
+  const terms = [...termsOf(line)].filter(({ sign, text }) => sign !== 'for' && text !== '…');
+  if (terms.length < 2 || !terms.every(({ text }) => isExecution(text))) return false;
+  if (above?.hasStatements || terms.some(({ sign }) => sign === ':=')) return true;
+  const hasVariable = terms.some(({ text }) => /[_^{+-][a-eg-moqs-z]/.test(text));
+  return hasVariable && above !== undefined && above.stage < FIRST_EXECUTION;
 }
 
 /**

@@ -23,6 +23,8 @@ export interface Draft {
   /** The number of the first process in the text. */
   readonly first: number;
   readonly steps: readonly DraftStep[];
+  /** Whether the text has definitions or variables, so that `steps` is not its chain. */
+  readonly hasStatements: boolean;
 }
 
 export interface DraftStep extends Step {
@@ -39,6 +41,7 @@ export function readDraft(
   const steps: DraftStep[] = [];
   let model: Model | undefined;
   let signAt: Position | undefined;
+  let hasStatements = false;
   const sink: ChainSink = {
     defaultProblem: demands.problem,
     model(it) {
@@ -54,13 +57,16 @@ export function readDraft(
       steps.push({ execution, witness, at, isGap: leap !== undefined });
       return undefined;
     },
+    foundStatement() {
+      hasStatements = true;
+    },
     continueAfterError: () => true,
   };
   const grammar = new ChainGrammar(sink, suppliedModel({ demands }));
   grammar.reading.first = first;
   const reader = new TextReader(grammar, undefined, grammar.reading);
   if (!reader.write(bytesOf(`${text}\n`))) reader.end();
-  return model && { model, first: grammar.reading.first, steps };
+  return model && { model, first: grammar.reading.first, steps, hasStatements };
 }
 
 /** The execution after a tap, or the reason why the model does not allow it. */

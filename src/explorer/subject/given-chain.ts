@@ -18,6 +18,7 @@ import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
 import { sketchConclusion } from '../../report/chain/sketch.js';
+import { ownNamesOf } from '../../report/pictures/step-titles.js';
 import { type GivenChain, refused, type SubjectResult } from './subject.js';
 
 /** The maximum number of executions on a page, and their maximum total length in characters. */
@@ -63,9 +64,11 @@ export async function givenChainSubject(
   const executions = shown.map((it) => it.text);
   const witnesses = shown.map((it) => it.witness ?? null);
   const model = checked.model!;
+  const ownNames = ownNamesOf(kept.steps);
+  const named = Object.keys(ownNames).length > 0 && { ownNames };
   return {
     kind: 'subject',
-    subject: { kind: 'given', file, model, ...part, executions, witnesses, names },
+    subject: { kind: 'given', file, model, ...part, executions, witnesses, names, ...named },
   };
 }
 

@@ -62,6 +62,8 @@ export interface GivenChain {
   readonly executions: readonly string[];
   /** For each execution, the witness that the file names for the link leading to it. */
   readonly witnesses: readonly (number | null)[];
+  /** The author's names for executions, by their notation. */
+  readonly ownNames?: Readonly<Record<string, string>>;
   /** The positions of the executions that follow a gap, which the page fills on demand. */
   readonly gaps?: readonly number[];
   /** A proof with lemmas has no `executions`, because the page expands it on demand. */

@@ -1,16 +1,21 @@
+import { once } from '../../collections/lazy.js';
+import { isIncomplete } from '../../input/code-kinds.js';
 import { diagnosticOf, namingInstance } from '../../input/diagnostic.js';
-import { type Input, openInput, type TextSource } from '../../input/input.js';
+import { openInput, type TextSource } from '../../input/input.js';
 import { Reading } from '../../input/reading.js';
 import type { Accepted } from '../../kernel/chain/verdict.js';
 import { nameOrNotation } from '../../model/notation/textbook-name.js';
 import { runToEnd, type TaskDescription, type Work } from '../../work.js';
 import { ChainJudge, type JudgeOptions } from '../chain/check/chain-judge.js';
 import { claimOf, suppliedModel } from '../chain/check/demands.js';
-import { lookAhead } from '../chain/format/look-ahead.js';
+import type { FaultyChain } from '../chain/check/faults.js';
+import { type ChainPreview, lookAhead } from '../chain/format/look-ahead.js';
 import { parseChain } from '../chain/format/read.js';
 import type { ReadResult } from '../chain/format/result.js';
 import type { CheckPool } from '../chain/parallel/task.js';
+import type { Connector } from '../connect/connector.js';
 import type { DecidedGap } from '../sketch/fill-gaps.js';
+import type { StatementsSummary } from '../statements/statements-chain.js';
 import type { ChainContents, CheckedChain } from './checked-chain.js';
 
 export interface ChainCheckOptions extends Omit<JudgeOptions, 'assumesGaps'> {
@@ -37,20 +42,37 @@ export async function checkChain(
   source: TextSource,
   options: ChainCheckOptions,
 ): Promise<CheckedChain> {
-  const { input, whole } = await lookAhead(await openInput(source), suppliedModel(options));
+  const preview = await lookAhead(await openInput(source), suppliedModel(options));
+  const { reading } = preview.input;
   const judge = new ChainJudge({ ...options, assumesGaps: options.gaps !== 'reject' });
-  judge.finish(await readInto(judge, input, options.pool));
-  const { first, isStrict } = input.reading;
-  const gaps = await decidedGaps(judge, first, options);
-  for (const { noChain, ...gap } of gaps)
-    if (noChain?.code === 'chain.not-connected')
-      judge.rejectGap(gap, { ...noChain, code: noChain.code, path: [] });
-  const contents = { first, demands: judge.demands, steps: judge.keeper?.steps ?? [], gaps };
-  const judgement = judge.judgement(first);
+  // The generators are loaded only if they are needed, so that they do not slow down every start.
+  const connector = once(async () => {
+    const { Connector } = await import('../connect/connector.js');
+    return new Connector(judge.checker.model);
+  });
+  const { outcome, summary } = await readInto(judge, preview, connector, options);
+  const { first, isStrict } = reading;
+  if (outcome.kind !== 'faulty') judge.finish(outcome);
+  const gaps =
+    judge.gaps.length > 0 ? await decidedGaps(judge, await connector(), first, options) : [];
+  const { demands, definitions, keeper } = judge;
+  const contents = {
+    first,
+    demands,
+    steps: keeper?.steps ?? [],
+    gaps,
+    definitions,
+    statements: summary,
+  };
+  const judgement = outcome.kind === 'faulty' ? outcome : judge.judgement(first);
   if (judgement.kind === 'faulty') {
+    const { model } = judgement;
+    const [fault] = judgement.faults;
+    if (model && fault.kind === 'unreadable' && isIncomplete(fault.diagnostic.code))
+      return { ...contents, status: 'undecided', model, diagnostic: fault.diagnostic };
+    const { whole } = preview;
     const holdsFromOne = async (): Promise<boolean> =>
       first === 0 && whole !== undefined && holdsWith(new Reading(isStrict, 1), whole, options);
-    const { model } = judgement;
     return { ...contents, status: 'rejected', model, faulty: judgement, holdsFromOne };
   }
   const { verdict } = judgement;
@@ -63,35 +85,60 @@ export async function checkChain(
 
 const UNREAD = diagnosticOf('chain.too-large', undefined, 'only the start of the chain was read');
 
+/** Passes the chain's steps to the judge, as they are written or as its statements give them. */
 async function readInto(
   judge: ChainJudge,
-  input: Input,
-  pool: CheckPool | undefined,
-): Promise<ReadResult> {
-  if (pool === undefined) return parseChain(input, judge, suppliedModel(judge.options));
-  const { judgeInBlocks } = await import('../chain/parallel/judge-in-blocks.js');
-  return judgeInBlocks(input, judge, pool);
+  { input, hasStatements }: ChainPreview,
+  connector: () => Promise<Connector>,
+  options: ChainCheckOptions,
+): Promise<{ readonly outcome: ReadResult | FaultyChain; readonly summary?: StatementsSummary }> {
+  const { pool, all = false } = options;
+  const parsed =
+    pool && !hasStatements
+      ? await (await import('../chain/parallel/judge-in-blocks.js')).judgeInBlocks(
+          input,
+          judge,
+          pool,
+        )
+      : await parseChain(input, judge, suppliedModel(options), hasStatements);
+  if (parsed.kind !== 'statements') return { outcome: parsed };
+  if (judge.isOver) return { outcome: { kind: 'stopped', at: parsed.end } };
+  judge.definitions = parsed.definitions;
+  const { feedStatements } = await import('../statements/statements-chain.js');
+  const { demands } = judge;
+  const request = {
+    sink: judge,
+    reading: input.reading,
+    connector: await connector(),
+    demands,
+    all,
+  };
+  return run(options, 'checking statements', feedStatements(parsed, request));
 }
 
 async function run<T>(options: ChainCheckOptions, doing: string, work: Work<T>): Promise<T> {
   return options.perform ? options.perform({ doing }, work) : runToEnd(work);
 }
 
-/** The generators are loaded only for a sketch, so that they do not slow down every start. */
+/** Decides the gaps that the judge has assumed, and tells it about the false ones. */
 async function decidedGaps(
-  { gaps, statedModel }: ChainJudge,
+  judge: ChainJudge,
+  connector: Connector,
   first: number,
   options: ChainCheckOptions,
 ): Promise<readonly DecidedGap[]> {
-  if (gaps.length === 0) return [];
   const { decideGaps } = await import('../sketch/fill-gaps.js');
   const names = { first: options.shownFirst ?? first };
-  const shown = gaps.map((gap) => {
+  const shown = judge.gaps.map((gap) => {
     if (names.first === first) return gap;
     const ends = [nameOrNotation(gap.from, names), nameOrNotation(gap.to, names)] as const;
-    return { ...gap, ends };
+    return { ...gap, ends, names: ends };
   });
-  return run(options, 'filling gaps', decideGaps(statedModel!, shown, names.first));
+  const gaps = await run(options, 'filling gaps', decideGaps(connector, shown, names.first));
+  for (const { noChain, ...gap } of gaps)
+    if (noChain?.code === 'chain.not-connected')
+      judge.rejectGap(gap, { ...noChain, code: noChain.code, path: [] });
+  return gaps;
 }
 
 /** @param verdict the verdict if all gaps hold, none of which is known to be false */

@@ -1,11 +1,14 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
+import type { Definitions } from '../../model/notation/definitions.js';
 import type { ChainDemands } from '../chain/check/demands.js';
 import { explainFaults, type Hints } from '../chain/check/explain-fault.js';
 import type { FaultyChain } from '../chain/check/faults.js';
 import type { ChainStep } from '../chain/check/step-keeper.js';
 import type { DecidedGap, Sketch } from '../sketch/fill-gaps.js';
+import { breakOffText } from '../statements/chain-ends.js';
+import type { StatementsSummary } from '../statements/statements-chain.js';
 
 /**
  * A chain file and all that is known about it.
@@ -27,6 +30,10 @@ export interface ChainContents {
   /** The steps that the caller's keeper has kept. */
   readonly steps: readonly ChainStep[];
   readonly gaps: readonly DecidedGap[];
+  /** Undefined only if the model is. */
+  readonly definitions: Definitions | undefined;
+  /** Set if the text has definitions or variables. */
+  readonly statements: StatementsSummary | undefined;
 }
 
 export interface AcceptedChain extends ChainContents {
@@ -63,9 +70,17 @@ export const NUMBER_FROM_ONE =
 
 /** One diagnostic for each fault, with processes numbered as in the text. */
 export async function diagnosticsOf(
-  { faulty, demands, holdsFromOne }: RejectedChain,
+  checked: RejectedChain,
   hints: Hints = 'all',
 ): Promise<readonly [Diagnostic, ...Diagnostic[]]> {
-  const [first, ...others] = explainFaults(faulty, demands, hints);
-  return [(await holdsFromOne()) ? { ...first!, hint: NUMBER_FROM_ONE } : first!, ...others];
+  const [first, ...others] = explainFaults(checked.faulty, checked.demands, hints);
+  const isWrongEnd = first!.code === 'claim.end' && first!.hint === undefined;
+  const hint = (await checked.holdsFromOne()) ? NUMBER_FROM_ONE : isWrongEnd && breakOffIn(checked);
+  return [hint ? { ...first!, hint } : first!, ...others];
+}
+
+/** Says where a file's statements break off, if it has any and they do. */
+export function breakOffIn({ model, statements }: CheckedChain): string | undefined {
+  const k = statements?.breaksOff();
+  return k === undefined ? undefined : breakOffText(model!, k);
 }

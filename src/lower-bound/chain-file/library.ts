@@ -1,8 +1,11 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
-import type { TextSource } from '../../input/input.js';
+import { type Diagnostic, toInvalid } from '../../input/diagnostic.js';
+import { openInput, type TextSource } from '../../input/input.js';
 import type { Model } from '../../kernel/model/model.js';
+import { runToEnd } from '../../work.js';
 import type { ChainJudgement } from '../chain/check/chain-judge.js';
 import type { ChainDemands } from '../chain/check/demands.js';
+import { explainFault } from '../chain/check/explain-fault.js';
+import { lookAhead } from '../chain/format/look-ahead.js';
 import { parseChain } from '../chain/format/read.js';
 import type { ChainSink, ReadResult } from '../chain/format/result.js';
 import type { Sketch } from '../sketch/fill-gaps.js';
@@ -13,10 +16,24 @@ import type { CheckedChain } from './checked-chain.js';
 
 /**
  * Reads a chain in text, JSON or NDJSON as a stream, in constant memory. If the model is known, a
- * text may omit its header.
+ * text may omit its header. For definitions and statements, the sink gets the chain that they give.
  */
-export function readChain(chunks: TextSource, sink: ChainSink, known?: Model): Promise<ReadResult> {
-  return parseChain(chunks, sink, known);
+export async function readChain(
+  chunks: TextSource,
+  sink: ChainSink,
+  known?: Model,
+): Promise<ReadResult> {
+  const { input, hasStatements } = await lookAhead(await openInput(chunks), known ?? {});
+  const parsed = await parseChain(input, sink, known, hasStatements);
+  if (parsed.kind !== 'statements') return parsed;
+  const { Connector } = await import('../connect/connector.js');
+  const { feedStatements } = await import('../statements/statements-chain.js');
+  const { model, first } = parsed.definitions;
+  const connector = new Connector(model);
+  const request = { sink, reading: input.reading, connector, demands: {}, all: false };
+  const { outcome } = runToEnd(feedStatements(parsed, request));
+  if (outcome.kind !== 'faulty') return outcome;
+  return toInvalid(explainFault(outcome.faults[0], model, {}, 'all', first));
 }
 
 /**
@@ -29,7 +46,12 @@ export async function judgeChain(
   demands: ChainDemands,
   all = false,
 ): Promise<ChainJudgement> {
-  return judgementOf(await checkChain(chunks, { demands, all, gaps: 'reject' })) as ChainJudgement;
+  const checked = await checkChain(chunks, { demands, all, gaps: 'reject' });
+  if (checked.status !== 'undecided') return judgementOf(checked) as ChainJudgement;
+  // Statements that are too large to check prove nothing.
+  const { model, diagnostic } = checked;
+  const faults = [{ kind: 'unreadable', diagnostic }] as const;
+  return { kind: 'faulty', model, faults, more: 0, links: 0, right: 0 };
 }
 
 /** `undecided` means that no step is known to be false, but a gap is beyond the limits. */

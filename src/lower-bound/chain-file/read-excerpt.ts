@@ -1,35 +1,19 @@
+import { once } from '../../collections/lazy.js';
 import { type Invalid, namingInstance, toInvalid } from '../../input/diagnostic.js';
 import type { TextSource } from '../../input/input.js';
 import { forcedValue } from '../../kernel/chain/problem.js';
-import type { Execution, Value } from '../../kernel/model/execution.js';
+import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import {
-  resolveName,
-  type TextbookName,
-  textbookNameOf,
-} from '../../model/notation/textbook-name.js';
+import type { Definitions } from '../../model/notation/definitions.js';
 import { explainFault } from '../chain/check/explain-fault.js';
 import type { ChainFault } from '../chain/check/faults.js';
 import type { ChainStep, StepKeeper } from '../chain/check/step-keeper.js';
 import type { Excerpt, NumberedStep } from '../chain/excerpt.js';
 import type { ForcedDecision } from '../chain/forced-decision.js';
-import { FIRST_STEPS } from '../chain/format/look-ahead.js';
+import { FIRST_STEPS } from '../chain/format/step-feeder.js';
 import { type ChainCheckOptions, checkChain } from './check-chain.js';
 import type { CheckedChain } from './checked-chain.js';
-
-/** An execution of a chain: its index, counted from 0, or its name. */
-export type ChainPlace = bigint | TextbookName;
-
-/** A test for the execution at a place. No execution has a name that the model does not define. */
-export function isAt(
-  place: ChainPlace,
-  model: Model,
-): (index: bigint, execution: Execution) => boolean {
-  if (typeof place === 'bigint') return (index) => index === place;
-  const named = resolveName(place, model);
-  const wanted = 'message' in named ? '' : textbookNameOf(named);
-  return (_, execution) => textbookNameOf(execution) === wanted;
-}
+import { type ChainPlace, isAt } from './places.js';
 
 /**
  * Executions `from` to `to` of a chain file, or up to the end without `to`. `too-long` means that
@@ -56,16 +40,18 @@ export async function readExcerpt(
   options: Pick<ChainCheckOptions, 'demands' | 'perform'> = {},
 ): Promise<ReadExcerpt> {
   let keeper: ExcerptKeeper | undefined;
-  const keep = (model: Model): StepKeeper => {
-    keeper = new ExcerptKeeper(model, request);
+  const keep = (model: Model, definitions: () => Definitions): StepKeeper => {
+    keeper = new ExcerptKeeper(model, request, definitions);
     return keeper;
   };
   const reading = { ...options, problemFrom: 'text', gaps: 'decide', all: true, keep } as const;
   const checked = await checkChain(source, reading);
   const { model, demands, first, steps, gaps } = checked;
-  const fault =
-    keeper || checked.status !== 'rejected' ? keeper!.obstacle : checked.faulty.faults[0];
+  // Statements that give no chain have nothing to show.
+  const isEmpty = checked.status === 'rejected' && !keeper?.count;
+  const fault = isEmpty ? checked.faulty.faults[0] : keeper!.obstacle;
   if (fault) return toInvalid(explainFault(fault, model, demands, 'all', first));
+  if (checked.status === 'undecided' && keeper!.count === 0) return toInvalid(checked.diagnostic);
   const unmet = keeper!.unmet;
   if (unmet) return unmet;
   const inside = gaps.filter(
@@ -82,6 +68,7 @@ export async function readExcerpt(
     }),
     forced: keeper!.forced(gaps.flatMap((it) => (it.noChain ? it.index : []))),
     hasLabels: true,
+    definitions: checked.definitions,
     isSketch: gaps.some((it) => it.connection.kind === 'connected'),
   };
   return { kind: 'excerpt', excerpt, checked };
@@ -99,15 +86,17 @@ class ExcerptKeeper implements StepKeeper {
   /** The first execution with a forced decision after the last invalid link, and after each gap. */
   #anchors: { readonly index: number; readonly value: Value }[] = [];
   #needsAnchor = true;
-  readonly #isFirst: ReturnType<typeof isAt>;
-  readonly #isLast: ReturnType<typeof isAt> | undefined;
+  readonly #isFirst: () => ReturnType<typeof isAt>;
+  readonly #isLast: () => ReturnType<typeof isAt> | undefined;
 
   constructor(
     readonly model: Model,
     readonly request: ExcerptRequest,
+    definitions: () => Definitions,
   ) {
-    this.#isFirst = isAt(request.from, model);
-    this.#isLast = request.to === undefined ? undefined : isAt(request.to, model);
+    const { from, to } = request;
+    this.#isFirst = once(() => isAt(from, definitions()));
+    this.#isLast = once(() => (to === undefined ? undefined : isAt(to, definitions())));
   }
 
   get needsOutline(): boolean {
@@ -119,10 +108,9 @@ class ExcerptKeeper implements StepKeeper {
     const { steps } = this;
     this.count++;
     if (this.isComplete) return step.index < steps.at(-1)!.index + FIRST_STEPS;
-    const index = BigInt(step.index);
     if (steps.length === 0) this.#track(step);
-    if (steps.length > 0 || this.#isFirst(index, step.execution)) steps.push(step);
-    if (this.#isLast?.(index, step.execution)) {
+    if (steps.length > 0 || this.#isFirst()(step)) steps.push(step);
+    if (this.#isLast()?.(step)) {
       this.isComplete = steps.length > 0;
       this.hasPassedEnd = steps.length === 0;
     }

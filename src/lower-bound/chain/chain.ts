@@ -41,6 +41,11 @@ export interface Chain {
    * @internal
    */
   readonly names?: Names | undefined;
+  /**
+   * The short names that an author gave to executions, by their notation.
+   * @internal
+   */
+  readonly ownNames?: Readonly<Record<string, string>> | undefined;
   /** How to write an execution in a model that forbids some notations. */
   readonly spelling?: ((execution: Execution) => Execution) | undefined;
 }

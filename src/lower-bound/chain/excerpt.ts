@@ -1,5 +1,6 @@
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Model } from '../../kernel/model/model.js';
+import type { Definitions } from '../../model/notation/definitions.js';
 import { type Chain, type Step, Walk } from './chain.js';
 import type { ForcedDecision } from './forced-decision.js';
 
@@ -9,6 +10,8 @@ export interface Excerpt {
   readonly steps: readonly NumberedStep[];
   /** Whether the names are the labels of a file, instead of sameview's own wording. */
   readonly hasLabels?: true;
+  /** The names that the file can use. */
+  readonly definitions?: Definitions | undefined;
   /** Whether the chain has a gap, even if that is outside the excerpt. */
   readonly isSketch?: boolean | undefined;
   /** The decision that the chain up to the first execution forces in it, if that is known. */

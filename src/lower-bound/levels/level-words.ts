@@ -16,7 +16,10 @@ import type { ProofLevel } from './level.js';
 
 /** `α^1 ≈ α^2` if no process fails at either end, and otherwise what the level changes. */
 export function levelTitle(level: ProofLevel, names: Names): string {
-  const ends = level.faulty.length === 0 ? [level.first, level.last].map(textbookNameOf) : [];
+  const ends =
+    level.faulty.length === 0
+      ? [level.first, level.last].map((it) => level.nameOf(it) ?? textbookNameOf(it))
+      : [];
   return ends[0] && ends[1] ? ends.join(level.isLink ? ' ~ ' : ' ≈ ') : levelAction(level, names);
 }
 

@@ -1,7 +1,9 @@
 import { BoundedCache } from '../../collections/bounded-cache.js';
 import { once } from '../../collections/lazy.js';
 import type { Execution } from '../../kernel/index.js';
-import { faultyIn, withFailures } from '../../model/failures/omissions.js';
+import { faultyIn, isFailureFree, withFailures } from '../../model/failures/omissions.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { type Chain, changesSoFar } from '../chain/chain.js';
 import { withChange } from '../chain/changes-between.js';
 import {
@@ -33,7 +35,7 @@ export class ProofLevel {
    * @param index the level's position among the parts of `parent`, from 0
    */
   constructor(
-    readonly chain: Pick<Chain, 'model' | 'start' | 'derivation' | 'spelling'>,
+    readonly chain: Pick<Chain, 'model' | 'start' | 'derivation' | 'spelling' | 'ownNames'>,
     readonly from = 0n,
     readonly parent?: ProofLevel,
     readonly index = 0,
@@ -55,6 +57,12 @@ export class ProofLevel {
 
   get last(): Execution {
     return this.chain.spelling?.(this.#end()) ?? this.#end();
+  }
+
+  /** The author's name for an execution, or else the textbook's if nothing fails in it. */
+  nameOf(execution: Execution): string | undefined {
+    const own = this.chain.ownNames?.[formatExecution(execution)];
+    return own ?? (isFailureFree(execution) ? textbookNameOf(execution) : undefined);
   }
 
   get claim(): LevelClaim {

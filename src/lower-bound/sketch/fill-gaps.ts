@@ -8,7 +8,7 @@ import { scaleProgress, type Work } from '../../work.js';
 import { type Chain, Walk } from '../chain/chain.js';
 import type { Gap } from '../chain/check/chain-judge.js';
 import { length } from '../chain/derivation.js';
-import { type Connection, Connector } from '../connect/connector.js';
+import type { Connection, Connector } from '../connect/connector.js';
 import { explainNoChain, type NoChain } from '../connect/explain.js';
 
 /*
@@ -42,17 +42,20 @@ export interface Sketch {
 }
 
 /** @param first the number of the first process in messages */
-export function* decideGaps(model: Model, gaps: readonly Gap[], first: number): Work<DecidedGap[]> {
-  const connector = new Connector(model);
+export function* decideGaps(
+  connector: Connector,
+  gaps: readonly Gap[],
+  first: number,
+): Work<DecidedGap[]> {
   const decided: DecidedGap[] = [];
   for (const [i, gap] of gaps.entries()) {
-    const { from, to, ends } = gap;
+    const { from, to, names: ends = gap.ends } = gap;
     yield i / gaps.length;
     const connection = yield* scaleProgress(connector.connect(from, to), i / gaps.length, 1);
     const noChain =
       connection.kind === 'connected'
         ? undefined
-        : explainNoChain(connection, model, { ends, first });
+        : explainNoChain(connection, connector.model, { ends, first });
     decided.push({ ...gap, connection, noChain });
   }
   return decided;

@@ -1,43 +1,202 @@
+import { once } from '../../collections/lazy.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { IndexValues } from './index-expression.js';
-import type { PatternContext, PatternInstance } from './instantiate.js';
-import { formatPattern, type NamePattern } from './pattern.js';
+import { Assignments } from './assignments.js';
+import type { Condition } from './clause.js';
+import { type IndexSum, type IndexValues, modelValues, variablesOf } from './index-expression.js';
+import {
+  type ExistingInstance,
+  instantiate,
+  type PatternContext,
+  type PatternInstance,
+} from './instantiate.js';
+import { type ExecutionPattern, formatName, type NamePattern } from './pattern.js';
 import { hasTextbookExecution, namesHint, textbookExecution } from './textbook-name.js';
 
-/** The names that a chain can use, which are the textbook's α and β. */
+/** `A_{k,j} := C_{k-1} p_k@1:p_1..p_j`. Each index of the name is one variable, or has none. */
+export interface Definition {
+  readonly name: NamePattern;
+  readonly body: ExecutionPattern;
+  readonly conditions: readonly Condition[];
+  /** Counted from 1. */
+  readonly line: number;
+}
+
+/** A definition, which sees only the `order` definitions before it. */
+interface OrderedDefinition extends Definition {
+  readonly order: number;
+  readonly context: PatternContext;
+  /** The members that were asked for, by their indices. Null means that there is none. */
+  readonly members: Map<number | string, ExistingInstance | null>;
+}
+
+/** How many inputs and receivers the remembered members may hold together. */
+const MAX_REMEMBERED = 10_000_000;
+
+/**
+ * The names that a chain can use: the author's own, and the textbook's α and β unless those hide
+ * them. A family is a letter with a number of lower and of upper indices. It may have several
+ * definitions, such as `X_0` and `X_1`, as long as no member has two.
+ */
 export class Definitions implements PatternContext {
+  readonly assignments: Assignments = new Assignments(this);
+  readonly #families = new Map<string, OrderedDefinition[]>();
+  #count = 0;
+  #remembered = 0;
+
   /** @param first the number of the first process in the text */
   constructor(
     readonly model: Model,
     readonly first: number,
   ) {}
 
-  /** Whether there is a family with this letter and as many indices. */
+  /** The number of the author's definitions. */
+  get size(): number {
+    return this.#count;
+  }
+
+  /** Whether a name belongs to a family, even if that has no member with its indices. */
   has(name: NamePattern): boolean {
-    return isTextbookName(name);
+    return isTextbookName(name) || this.isOwn(name);
+  }
+
+  isOwn(name: NamePattern): boolean {
+    return this.#families.has(familyOf(name));
+  }
+
+  /** The defined names with a letter. */
+  namesWith(letter: string): readonly NamePattern[] {
+    return [...this.#families.values()]
+      .map(([it]) => it!.name)
+      .filter((it) => it.letter === letter);
+  }
+
+  add(definition: Definition): void {
+    const order = this.#count++;
+    const { model, first } = this;
+    const member: PatternContext['member'] = (...given) => this.#member(order, ...given);
+    const family = this.#families.get(familyOf(definition.name)) ?? [];
+    family.push({ ...definition, order, context: { model, first, member }, members: new Map() });
+    this.#families.set(familyOf(definition.name), family);
+  }
+
+  /**
+   * An earlier definition of a member that a new one would define too.
+   * @throws LimitReached
+   */
+  overlap({ name, body, conditions }: Definition): Definition | undefined {
+    const family = this.#families.get(familyOf(name));
+    if (family === undefined) return undefined;
+    const variables = variablesOf(indicesOf(name));
+    // The body of `C_k = C_{k+1}` says nothing about whether C_k has a meaning.
+    const patterns = body.variables.every((it) => variables.includes(it)) ? [body] : [];
+    const isUsable = body.start.kind !== 'name' || this.has(body.start);
+    const constraints = { variables, conditions, patterns: isUsable ? patterns : [] };
+    for (const own of this.assignments.of(constraints)) {
+      const indices = own && valuesOf(name, { ...modelValues(this.model), ...own });
+      const earlier = indices && family.find((it) => this.#memberOf(it, indices));
+      if (earlier) return earlier;
+    }
+    return undefined;
   }
 
   member(name: NamePattern, values: IndexValues, at: number): PatternInstance {
-    const { model } = this;
-    const letter = name.letter as 'α' | 'β';
-    const indices = {
-      letter,
-      i: name.upper[0]!.valueIn(values),
-      j: name.lower[0]?.valueIn(values),
-    };
-    if (hasTextbookExecution(indices, model)) {
-      const crashed = indices.j && model.failures !== 'message-loss' ? [indices.i] : [];
-      const build = () => textbookExecution(indices, model);
-      return { kind: 'existing', crashed, size: 2 * model.n, build };
-    }
-    const why = () => {
-      const text = formatPattern({ start: name, failures: [], variables: [], at });
-      return { message: `there is no execution ${text} with n=${model.n}`, hint: namesHint(model) };
-    };
-    return { kind: 'missing', at, why };
+    return this.#member(this.#count, name, values, at);
   }
+
+  /** @param visible the number of definitions that the name can see */
+  #member(visible: number, name: NamePattern, values: IndexValues, at: number): PatternInstance {
+    const { model } = this;
+    const family = this.#families.get(familyOf(name)) ?? [];
+    const isOwn = family.length > 0 && family[0]!.order < visible;
+    const indices = valuesOf(name, values);
+    for (const definition of family) {
+      const found = definition.order < visible && this.#memberOf(definition, indices);
+      if (found) return found;
+    }
+    const found = isOwn ? undefined : textbookMember(name, indices, model);
+    const why = () => ({
+      message: `there is no execution ${formatName(name)} with n=${model.n}`,
+      hint: isOwn ? `see its definition on line ${family[0]!.line}` : namesHint(model),
+    });
+    return found ?? { kind: 'missing', at, why };
+  }
+
+  #memberOf(definition: OrderedDefinition, indices: readonly number[]): ExistingInstance | null {
+    const key = keyOf(indices);
+    const known = definition.members.get(key);
+    if (known !== undefined) return known;
+    const values = this.#bind(definition.name, indices);
+    if (values === undefined) return null;
+    const instance = definition.conditions.every((it) => it.holds(values))
+      ? instantiate(definition.body, values, definition.context)
+      : undefined;
+    const member =
+      instance?.kind === 'existing' ? { ...instance, build: once(instance.build) } : null;
+    this.#remember(100 + (member?.size ?? 0));
+    definition.members.set(key, member);
+    return member;
+  }
+
+  /** The values that make a definition's name have these indices, if there are any. */
+  #bind(name: NamePattern, indices: readonly number[]): IndexValues | undefined {
+    const values = modelValues(this.model) as Record<string, number>;
+    for (const [i, index] of indicesOf(name).entries()) {
+      if (index.variables.length > 0) values[index.text] ??= indices[i]!;
+      if (index.valueIn(values) !== indices[i]) return undefined;
+    }
+    return values;
+  }
+
+  #remember(size: number): void {
+    this.#remembered += size;
+    if (this.#remembered <= MAX_REMEMBERED) return;
+    for (const family of this.#families.values()) for (const it of family) it.members.clear();
+    this.#remembered = 0;
+  }
+}
+
+export function indicesOf({ lower, upper }: NamePattern): readonly IndexSum[] {
+  return upper.length === 0 ? lower : [...lower, ...upper];
+}
+
+function valuesOf({ lower, upper }: NamePattern, values: IndexValues): readonly number[] {
+  const indices: number[] = [];
+  for (const index of lower) indices.push(index.valueIn(values));
+  for (const index of upper) indices.push(index.valueIn(values));
+  return indices;
+}
+
+/** A number is much faster to look up than a string, and nearly all indices fit into one. */
+function keyOf(indices: readonly number[]): number | string {
+  let key = 0;
+  for (const index of indices)
+    key = index >= -1 && index < 1023 ? 1024 * key + index + 1 : Number.NaN;
+  return Number.isSafeInteger(key) ? key : indices.join();
+}
+
+const FAMILIES = new WeakMap<NamePattern, string>();
+
+function familyOf(name: NamePattern): string {
+  const known = FAMILIES.get(name);
+  if (known !== undefined) return known;
+  const family = `${name.letter}_${name.lower.length}^${name.upper.length}`;
+  FAMILIES.set(name, family);
+  return family;
 }
 
 function isTextbookName({ letter, lower, upper }: NamePattern): boolean {
   return (letter === 'α' || letter === 'β') && upper.length === 1 && lower.length <= 1;
+}
+
+function textbookMember(
+  { letter, lower }: NamePattern,
+  values: readonly number[],
+  model: Model,
+): ExistingInstance | undefined {
+  const j = lower.length > 0 ? values[0] : undefined;
+  const indices = { letter: letter as 'α' | 'β', i: values.at(-1)!, j };
+  if (!hasTextbookExecution(indices, model)) return undefined;
+  const crashed = j && model.failures !== 'message-loss' ? [indices.i] : [];
+  const build = (): ReturnType<ExistingInstance['build']> => textbookExecution(indices, model);
+  return { kind: 'existing', crashed, size: 2 * model.n, build };
 }

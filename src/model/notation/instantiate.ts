@@ -2,7 +2,7 @@ import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/mo
 import type { Model } from '../../kernel/model/model.js';
 import { OMISSION_KINDS, OMISSION_SIGNS, withFailures } from '../failures/omissions.js';
 import type { Explanation } from './explain-execution.js';
-import type { IndexSum, IndexValues } from './index-expression.js';
+import { type IndexSum, type IndexValues, modelValues } from './index-expression.js';
 import type { ExecutionPattern, FailurePattern, IndexRange, NamePattern } from './pattern.js';
 
 /**
@@ -49,6 +49,17 @@ export function instantiate(
   return instance;
 }
 
+/** The execution of a pattern for some values of its variables, if there is one. */
+export function executionOf(
+  pattern: ExecutionPattern,
+  variables: IndexValues | undefined,
+  context: PatternContext,
+): Execution | undefined {
+  const instance = instantiate(pattern, { ...modelValues(context.model), ...variables }, context);
+  const built = instance.kind === 'existing' ? instance.build() : undefined;
+  return built && 'inputs' in built ? built : undefined;
+}
+
 function startOf(
   { start, at }: ExecutionPattern,
   values: IndexValues,
@@ -88,18 +99,17 @@ function withFailure(
   const process = failure.process.valueIn(values) - first;
   if (process < 0 || process >= n) return missing(failure.process, noProcess(process));
   const rounds = intervalOf(failure.rounds, values, 0);
-  const noRound = outside(failure.rounds, rounds, [1, model.rounds], (found) => ({
-    code: 'execution.round-range',
-    path: [],
-    process,
-    found,
-  }));
-  if (noRound) return noRound;
+  if (!isWithin(rounds, 1, model.rounds))
+    return outside(failure.rounds, rounds, [1, model.rounds], (found) => ({
+      code: 'execution.round-range',
+      path: [],
+      process,
+      found,
+    }));
   const listed: Interval[] = [];
   for (const range of failure.listed) {
     const interval = intervalOf(range, values, first);
-    const noPeer = outside(range, interval, [0, n - 1], noProcess);
-    if (noPeer) return noPeer;
+    if (!isWithin(interval, 0, n - 1)) return outside(range, interval, [0, n - 1], noProcess);
     if (!range.to && interval[0] === process)
       return missing(range.from, { code: 'execution.reaches-itself', path: [], process });
     listed.push(interval);
@@ -128,15 +138,20 @@ function intervalOf({ from, to = from }: IndexRange, values: IndexValues, shift:
 }
 
 /** A range that ends one before its start is empty, even if one end is just outside the bounds. */
+function isWithin(interval: Interval, least: number, greatest: number): boolean {
+  return interval[0] >= least && interval[1] <= greatest && interval[0] <= interval[1] + 1;
+}
+
+/** Why a range is not within its bounds. */
 function outside(
   { from, to = from }: IndexRange,
   [low, high]: Interval,
   [least, greatest]: Interval,
   faultOf: (found: number) => ExecutionFault,
-): MissingInstance | undefined {
+): MissingInstance {
   if (low < least) return missing(from, faultOf(low));
   if (high > greatest) return missing(to, faultOf(high));
-  return low > high + 1 ? missing(to, { message: 'this range ends before it starts' }) : undefined;
+  return missing(to, { message: 'this range ends before it starts' });
 }
 
 /** The processes other than `process` that are listed, or those that are not. */
@@ -147,9 +162,11 @@ function peersOf(
   wantsListed: boolean,
 ): readonly number[] {
   const peers: number[] = [];
-  for (let q = 0; q < n; q++)
-    if (q !== process && listed.some((it) => it[0] <= q && q <= it[1]) === wantsListed)
-      peers.push(q);
+  for (let q = 0; q < n; q++) {
+    let isListed = false;
+    for (const interval of listed) isListed ||= interval[0] <= q && q <= interval[1];
+    if (q !== process && isListed === wantsListed) peers.push(q);
+  }
   return peers;
 }
 

@@ -77,6 +77,10 @@ export function formatPattern({ start, failures }: ExecutionPattern, values?: In
   return [head, ...written].join(' ');
 }
 
+export function formatName(name: NamePattern): string {
+  return formatPattern({ start: name, failures: [], variables: [], at: 0 });
+}
+
 function braced(indices: string): string {
   return /[+,-]/.test(indices) ? `{${indices}}` : indices;
 }

@@ -21,7 +21,8 @@ export function hasSameMessages(one: Execution, other: Execution, rounds: number
   return isSame(withoutLateCrashes(one, rounds), withoutLateCrashes(other, rounds), rounds);
 }
 
-function canonical(execution: Execution, rounds: number): Execution {
+/** One spelling for each execution, in which a crash is as late as it can be. */
+export function canonical(execution: Execution, rounds: number): Execution {
   const crashes = execution.crashes.map((crash) =>
     reachesAll(crash, execution) && crash.round < rounds
       ? { ...crash, round: crash.round + 1, reaches: [] }

@@ -114,7 +114,7 @@ export function textbookExecution(
 ): Execution {
   const inputs = new Array<number>(n).fill(0).fill(1, 0, i + Number(letter === 'β'));
   if (j === 0) return { inputs, crashes: [] };
-  const receivers = [...inputs.keys()].filter((q) => q !== i);
+  const receivers = inputs.slice(1).map((_, q) => (q < i ? q : q + 1));
   return failures === 'message-loss'
     ? {
         inputs,

@@ -3,6 +3,7 @@ import type { FirstDifference, ProcessComparison } from '../../kernel/chain/proc
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { heard } from '../../kernel/model/view.js';
+import { claimOf } from '../../lower-bound/chain/check/demands.js';
 import { linkHeadline } from '../../lower-bound/chain/check/explain-rejection.js';
 import type { ChainFault, FaultyChain } from '../../lower-bound/chain/check/faults.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
@@ -26,6 +27,7 @@ import {
   validityRemarks,
 } from './conclusion.js';
 import { renderComparisons } from './similarity.js';
+import { breakOffSentence, instanceCounts, statementsData } from './statements.js';
 import { typedLink } from './typed-link.js';
 
 /*
@@ -36,7 +38,12 @@ import { typedLink } from './typed-link.js';
 
 /** The start of a verdict's line. Among several verdicts, it names the file. */
 export function verdictHead(verdict: string, file: string, screen: Screen): string {
-  return screen.isOneOfSeveral ? `${verdict}: ${visible(file)}: ` : `${verdict}: `;
+  const subject = subjectOf(file, screen);
+  return subject ? `${verdict}: ${subject}: ` : `${verdict}: `;
+}
+
+function subjectOf(file: string, { isOneOfSeveral, size }: Screen): string | undefined {
+  return isOneOfSeveral ? [visible(file), size].filter(Boolean).join(', ') : size;
 }
 
 /** The answer for an accepted file of any format: what it proves, one sentence per line. */
@@ -62,10 +69,10 @@ export type NotAccepted = { readonly file: string; readonly diagnostic: Diagnost
 export function faultAnswer(result: NotAccepted): Answer {
   const { kind: verdict, file, diagnostic, ...details } = result;
   const lastLine = (screen: Screen): string => {
-    const { style, isOneOfSeveral } = screen;
+    const { style } = screen;
     if (result.kind !== 'invalid')
       return verdictHead(style[verdict === 'rejected' ? 'bad' : 'warning'](verdict), file, screen);
-    const input = isOneOfSeveral ? visible(file) : 'the input';
+    const input = (screen.isOneOfSeveral && subjectOf(file, screen)) || 'the input';
     return `${style.bad(`could not read ${input} as ${result.expected}`)}; `;
   };
   return {
@@ -83,15 +90,20 @@ export function faultAnswer(result: NotAccepted): Answer {
  * @param why whether to add the argument and its corollary to the verdict
  */
 export function provenAnswer(file: string, proven: ProvenChain, first = 0, why = false): Answer {
-  const { claim, model, links, start, end, shard } = proven;
+  const { claim, model, links, start, end, shard, statements } = proven;
   const [result, ...meaning] = [
     ...conclusion(proven, { first }),
     ...validityRemarks(proven, first),
     ...byzantineCorollary(proven),
+    ...(claimOf(model, start, end) === 'bound' ? [] : breakOffSentence(model, statements)),
   ];
   const isBound = claim === 'bound';
   const details = why
-    ? [...reasoning(proven), ...(isBound ? [randomisedBoundText(model, links)] : [])]
+    ? [
+        ...instanceCounts(statements),
+        ...reasoning(proven),
+        ...(isBound ? [randomisedBoundText(model, links)] : []),
+      ]
     : [];
   // The verdict line has no full stop.
   const lines = [result.slice(0, -1), ...meaning, ...(why ? ['', ...details] : [])];
@@ -106,6 +118,7 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
       conclusion: [...conclusion(proven), ...byzantineCorollary(proven), ...reasoning(proven)].join(
         ' ',
       ),
+      ...statementsData(statements),
       ...(isBound && { chance: randomisedBoundData(links) }),
     }),
     findings: [{ source: file, conclusion: [result, ...meaning, ...details].join(' ') }],
@@ -121,16 +134,17 @@ type FirstFault = Readonly<{ file: string; diagnostic: Diagnostic; model: Model;
  * Without `rejected`, the reader is left to work out why a link is invalid.
  */
 export function firstFaultAnswer(
-  { isSketch, ...result }: FirstFault & { readonly isSketch?: boolean },
+  { form = 'chain', ...result }: FirstFault & { readonly form?: keyof typeof UNNUMBERED | 'chain' },
   rejected: RejectedStep | undefined,
   first = 0,
 ): Answer {
   const { file, diagnostic, links } = result;
   const several = `links 1 ${links === 2 ? 'and' : 'to'} ${links} are`;
   const valid = ` (${links === 1 ? 'link 1 is' : several} valid)`;
-  const verdict = isSketch
-    ? sketchSummary(diagnostic)
-    : rejectionSummary(diagnostic, links) + (links === 0 ? '' : valid);
+  const verdict =
+    form === 'chain'
+      ? rejectionSummary(diagnostic, links) + (links === 0 ? '' : valid)
+      : UNNUMBERED[form][diagnostic.code.startsWith('claim.') ? 'unmet' : 'invalid'];
   const report = (style: Style): string => {
     const link = rejected && brokenLink(rejected, result, style, first);
     if (link === undefined) return renderDiagnostic(diagnostic, file, style);
@@ -153,12 +167,17 @@ function rejectedHead(file: string, screen: Screen): string {
   return verdictHead(screen.style.bad('rejected'), file, screen);
 }
 
-/** The links of a sketch have no numbers until its gaps are filled. */
-function sketchSummary({ code }: Diagnostic): string {
-  return code.startsWith('claim.')
-    ? 'the sketch does not meet the requirements'
-    : 'the sketch has an invalid step';
-}
+/** The verdicts on files whose links have no numbers, because they are not written in order. */
+const UNNUMBERED = {
+  sketch: {
+    unmet: 'the sketch does not meet the requirements',
+    invalid: 'the sketch has an invalid step',
+  },
+  statements: {
+    unmet: 'the statements do not meet the requirements',
+    invalid: 'a statement is false',
+  },
+} as const;
 
 function rejectionSummary({ code }: Diagnostic, validLinks: number): string {
   if (code === 'chain.empty') return 'the chain is empty';

@@ -8,6 +8,7 @@ import { describeWrongEnd } from '../../lower-bound/chain/check/explain-rejectio
 import type { AcceptedLong, Merged } from '../../lower-bound/chain/shard/merge.js';
 import { formatShard, type Shard } from '../../lower-bound/chain/shard/shard.js';
 import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
+import type { StatementsSummary } from '../../lower-bound/statements/statements-chain.js';
 import { failureFields } from '../../model/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../../model/failures/bounds.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
@@ -34,7 +35,14 @@ export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   readonly shard?: Shard | undefined;
   /** The verdict is about this question, even if the chain has a weaker model or problem. */
   readonly question?: ProblemQuestion | undefined;
+  readonly statements?: StatementsSummary | undefined;
 };
+
+/** The numbers of processes from `from` to `to`. */
+export interface SizeRange {
+  readonly from: number;
+  readonly to: number;
+}
 
 type ChainEnds = Pick<ProvenChain, 'model' | 'start' | 'end' | 'shard'>;
 
@@ -73,14 +81,14 @@ export const ONLY_STANDARD_VALIDITY =
   'forces a decision only in executions without failures';
 
 /** The chain's model, with the failures and the problem that the user asked about. */
-function askedModel({ model, question }: ProvenChain): Model {
+export function askedModel({ model, question }: Pick<ProvenChain, 'model' | 'question'>): Model {
   const problem = question && statedProblem(question);
   const failures = question?.isByzantine && failureFields('byzantine');
   return { ...model, ...failures, ...(problem && { problem }) };
 }
 
 /** Why the verdict on a chain for crashes may speak of Byzantine failures. */
-export function byzantineCorollary({ question }: ProvenChain): readonly string[] {
+export function byzantineCorollary({ question }: Pick<ProvenChain, 'question'>): readonly string[] {
   return question?.isByzantine ? [CRASH_IS_BYZANTINE] : [];
 }
 
@@ -159,18 +167,17 @@ export function whatIsMissing({ model, start, end, shard }: ChainEnds, first: nu
   return `Both ends have the same decision; the bound needs a chain from ${zeros} to ${ones}.`;
 }
 
-/** The theorem for one model. */
-export function impossibility(model: Model): string {
+/** The theorem for one model, or for that model with each of several sizes. */
+export function impossibility(model: Model, sizes?: SizeRange): string {
   const condition = deadlineClause(model.problem);
-  return `no algorithm solves ${problemName(model)} ${modelPhrase(model)}${condition}.`;
+  return `no algorithm solves ${problemName(model)} ${modelPhrase(model, sizes)}${condition}.`;
 }
 
 /** A phrase such as `in 1 round with n=3 processes and up to 1 crash`. */
-export function modelPhrase(model: Model): string {
-  return (
-    `in ${count(model.rounds, 'round')} with n=${count(model.n, 'process')} and ` +
-    failuresOf(model).budget(model.f)
-  );
+export function modelPhrase(model: Model, sizes?: SizeRange): string {
+  const size = sizes ? `${sizes.from} to ${sizes.to} processes` : `n=${count(model.n, 'process')}`;
+  const failures = failuresOf(model).budget(model.f);
+  return `in ${count(model.rounds, 'round')} with ${size} and ${failures}`;
 }
 
 /*

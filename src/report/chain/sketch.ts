@@ -2,8 +2,9 @@ import { groupBy } from '../../collections/groups.js';
 import { claimOf } from '../../lower-bound/chain/check/demands.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { FilledGap, Sketch } from '../../lower-bound/sketch/fill-gaps.js';
+import type { StatementsSummary } from '../../lower-bound/statements/statements-chain.js';
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
-import { count, groupedCount } from '../../text/count.js';
+import { count, grouped, groupedCount } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
 import type { Answer } from '../answer.js';
 import { columns } from '../table.js';
@@ -14,14 +15,26 @@ import {
   validityRemarks,
   whatIsMissing,
 } from './conclusion.js';
+import { breakOffSentence, instanceCounts, statementsData } from './statements.js';
 
 /** The maximum number of gaps that the text lists. JSON has all of them. */
 const MAX_LISTED = 20;
 
 /** The answer for a sketch whose gaps were filled and checked. It never claims the bound. */
-export function sketchAnswer(file: string, sketch: Sketch): Answer {
+export function sketchAnswer(
+  file: string,
+  sketch: Sketch,
+  {
+    statements,
+    why,
+  }: { readonly statements?: StatementsSummary | undefined; readonly why?: true | undefined } = {},
+): Answer {
   const { model, links, start, end, gaps } = sketch;
-  const [result, ...meaning] = sketchConclusion(sketch);
+  const [result, ...meaning] = [
+    ...sketchConclusion(sketch),
+    ...(claimOf(model, start, end) === 'bound' ? [] : breakOffSentence(model, statements)),
+    ...(why ? instanceCounts(statements) : []),
+  ];
   const written = writtenGaps(sketch);
   const rows = written
     .slice(0, MAX_LISTED)
@@ -50,6 +63,7 @@ export function sketchAnswer(file: string, sketch: Sketch): Answer {
         to: formatExecution(to),
         links: exactNumber(length(chain.derivation)),
       })),
+      ...statementsData(statements),
       conclusion,
       diagnostics: [],
     },
@@ -78,20 +92,23 @@ function adviceOnEnds(sketch: Sketch): string {
     : whatIsMissing(sketch, sketch.first);
 }
 
-/** The gaps as the author wrote them, each with its instances for all values of i. */
+/** The gaps as the author wrote them, each with its instances. Shorter ones come first. */
 export function writtenGaps({ gaps }: Sketch): readonly (readonly FilledGap[])[] {
-  return [...groupBy(gaps, ({ at }) => `${at.line}:${at.column}`).values()];
+  const shortestFirst = gaps.toSorted(
+    (a, b) => Number(linksIn(a) - linksIn(b)) || a.at.line - b.at.line,
+  );
+  return [...groupBy(shortestFirst, ({ at }) => `${at.line}:${at.column}`).values()];
 }
 
-/** The number of links that fill the instances of one gap. */
+/** The number of links that fill a gap, or the shortest of its instances. */
 export function filledLinksText(instances: readonly FilledGap[]): string {
-  const links = instances.reduce((sum, { chain }) => sum + length(chain.derivation), 0n);
-  const { at, chain } = instances[0]!;
-  if (at.instance === undefined) return groupedCount(links, 'link');
-  const each = length(chain.derivation);
-  const isAlike =
-    instances.filter((it) => length(it.chain.derivation) === each).length === chain.model.n;
-  return isAlike
-    ? `${groupedCount(each, 'link')} for each i`
-    : `${groupedCount(links, 'link')} for ${count(instances.length, 'value')} of i`;
+  const [gap] = instances as [FilledGap];
+  const links = groupedCount(linksIn(gap), 'link');
+  if (gap.names === undefined || gap.at.variables === undefined) return links;
+  const share = instances.length > 1 ? `, one of ${grouped(instances.length)} instances` : '';
+  return `${links} for ${gap.names.join(' ≈ ')}${share}`;
+}
+
+function linksIn({ chain }: FilledGap): bigint {
+  return length(chain.derivation);
 }

@@ -19,7 +19,6 @@ import {
 } from '../../lower-bound/levels/level-words.js';
 import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
 import { formatNamed } from '../../model/notation/notation.js';
-import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { FILLED_SKETCH_CAPTION } from '../chain/status.js';
 import { type DecisionOptions, supposition } from './chain-decisions.js';
@@ -109,7 +108,7 @@ function cellsOf(
     const witness = first?.index === last?.index ? first?.witness : undefined;
     return {
       run: unfold(execution, opened.chain.model.rounds),
-      name: failuresIn(execution) === 0 ? textbookNameOf(execution) : undefined,
+      name: opened.nameOf(execution),
       relation: first && { kind: witness === undefined ? 'connected' : 'similar', witness },
     };
   });

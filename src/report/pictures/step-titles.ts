@@ -1,9 +1,11 @@
 import type { Model } from '../../kernel/model/model.js';
+import type { ChainStep } from '../../lower-bound/chain/check/step-keeper.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { shortNotation } from '../../lower-bound/link/execution-summary.js';
 import { type LinkChange, linkReason } from '../../lower-bound/link/link-reason.js';
-import { textbookNameOf } from '../../model/notation/textbook-name.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { parseTextbookName, textbookNameOf } from '../../model/notation/textbook-name.js';
 import { type Names, processName, valueName } from '../../text/names.js';
 
 /** A longer name, such as a path through the lemmas, is not used as a title. */
@@ -45,6 +47,22 @@ export function numberedTitle(
   const change = before && !step.gap ? changeText(model, before, step, names) : undefined;
   const words = change ?? shortNotation(step.execution, names);
   return words === undefined ? String(step.index) : `${step.index}: ${words}`;
+}
+
+/** The labels that an author gave and that fit above a diagram, by their executions' notation. */
+export function ownNamesOf(steps: readonly ChainStep[]): Readonly<Record<string, string>> {
+  const names: Record<string, string> = {};
+  for (const { execution, label } of steps) {
+    const name = label?.trim() ?? '';
+    if (
+      name !== '' &&
+      name.length <= MAX_NAME_LENGTH &&
+      !isGeneratedComment(name) &&
+      !parseTextbookName(name)
+    )
+      names[formatExecution(execution)] ??= name;
+  }
+  return names;
 }
 
 /** The endings of the comments in which `generate` says what a link changes. */

@@ -26,7 +26,7 @@ const SIGN = /^[~≈](p\d+)?(?=\s)/;
 
 const NO_START = 'To tap, begin with three lines such as “sameview/chain 1”, “n=3 f=1” and “000”.';
 const TOO_LARGE = `The diagram is limited to ${MAX_SIZE} processes and ${MAX_SIZE} rounds.`;
-const GENERAL = 'Tapping is off, because each line stands for one execution for every i.';
+const GENERAL = 'Tapping is off for definitions and variables, so edit the text instead.';
 
 /**
  * The execution at the editor's cursor, as a board on which a tap writes the next line. The text is
@@ -65,9 +65,9 @@ export class ChainBuilder {
       this.draft = typeof options === 'object' ? readDraft(this.editor.text, options) : undefined;
     this.#key = key;
     const { draft } = this;
-    if (!draft?.steps[0]) this.#disable(typeof options === 'string' ? options : NO_START);
+    if (draft?.hasStatements) this.#disable(GENERAL);
+    else if (!draft?.steps[0]) this.#disable(typeof options === 'string' ? options : NO_START);
     else if (Math.max(draft.model.n, draft.model.rounds) > MAX_SIZE) this.#disable(TOO_LARGE);
-    else if (draft.steps[0].at.instance !== undefined) this.#disable(GENERAL);
     // With the cursor in the header, the index is -1, and the chain is continued at its end.
     else
       this.#showStep(

@@ -5,7 +5,6 @@ import type { ProofLevel } from '../../../lower-bound/levels/level.js';
 import { failureCount, levelAction, levelTitle } from '../../../lower-bound/levels/level-words.js';
 import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../../model/failures/omissions.js';
-import { textbookNameOf } from '../../../model/notation/textbook-name.js';
 import { grouped, plural } from '../../../text/count.js';
 import { processNames } from '../../../text/list.js';
 import type { Names } from '../../../text/names.js';
@@ -144,14 +143,17 @@ export class LevelNavigator {
     const [from, to] = [Math.max(0, index - NEARBY), Math.min(parent.size, index + NEARBY + 1)];
     const parts = Array.from({ length: to - from }, (_, i) => parent.part(from + i));
     const buttons = parts.map((it) => this.#part(it));
-    const steps = parts.map((it, i) => [buttons[i], executionBox(it.last, this.names)]);
+    const steps = parts.map((it, i) => [
+      buttons[i],
+      executionBox(this.#level, it.last, this.names),
+    ]);
     const more = (count: number, nearest: number): readonly Child[] =>
       count > 0
         ? [textButton(`${grouped(count)} more`, () => this.#showParts(parent.part(nearest)))]
         : [];
     const items = [
       ...more(from, from - 1),
-      executionBox(parts[0]!.first, this.names),
+      executionBox(this.#level, parts[0]!.first, this.names),
       ...steps,
       ...more(parent.size - to, to),
     ];
@@ -176,8 +178,8 @@ export class LevelNavigator {
   }
 }
 
-function executionBox(execution: Execution, names: Names): HTMLElement {
-  const name = execution.crashes.length === 0 ? textbookNameOf(execution) : undefined;
+function executionBox(level: ProofLevel, execution: Execution, names: Names): HTMLElement {
+  const name = level.nameOf(execution);
   const faulty = [...faultyIn(execution)];
   const isFew = faulty.length > 0 && faulty.length <= 3;
   const words = isFew ? `${groupName(faulty, names)} faulty` : failureCount(execution);

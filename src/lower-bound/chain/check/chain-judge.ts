@@ -4,7 +4,9 @@ import { forcedValue } from '../../../kernel/chain/problem.js';
 import type { Accepted, Rejected, Verdict } from '../../../kernel/chain/verdict.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../../kernel/model/model.js';
+import { Definitions } from '../../../model/notation/definitions.js';
 import { hasSameMessages, isSame } from '../../../model/notation/same-execution.js';
+import { LinkTest } from '../../link/link-test.js';
 import type { ChainSink, InvalidExecution, Leap, ReadResult } from '../format/result.js';
 import type { WrittenStep } from '../format/written-step.js';
 import {
@@ -36,8 +38,8 @@ export interface JudgeOptions extends ChainQuestion {
   readonly all?: boolean | undefined;
   /** Whether to list the gaps and assume that they hold. Otherwise, a gap is a fault. */
   readonly assumesGaps?: boolean | undefined;
-  /** Chooses the steps to keep, once the model is known. */
-  readonly keep?: ((model: Model) => StepKeeper) | undefined;
+  /** Chooses the steps to keep. The definitions are complete once the first step arrives. */
+  readonly keep?: ((model: Model, definitions: () => Definitions) => StepKeeper) | undefined;
 }
 
 /**
@@ -54,6 +56,8 @@ export class ChainJudge implements ChainSink {
   demands: ChainDemands;
   readonly gaps: Gap[] = [];
   keeper: StepKeeper | undefined;
+  /** The names that the text can use. */
+  definitions: Definitions | undefined;
   /** Whether the keeper has stopped the reading. */
   isCut = false;
   readonly #faults = new FaultList();
@@ -71,6 +75,9 @@ export class ChainJudge implements ChainSink {
   #start: Execution | undefined;
   /** Whether `append` or a gap has replaced the checker that knew the first execution. */
   #isAppended = false;
+  /** After a gap, the execution at which the checker has to restart when it is needed next. */
+  #gapEnd: Execution | undefined;
+  #linkTest: LinkTest | undefined;
   /** The fault in the last execution, held until its position is known. */
   #pendingFault: ((at: Position) => ChainFault) | undefined;
   /** The last step, held until no further spelling can give it a label. */
@@ -95,7 +102,8 @@ export class ChainJudge implements ChainSink {
   model(stated: Model, at: (path: Path) => Position, isPartial = false): void {
     const { model, demands } = settleQuestion(this.options, stated, isPartial);
     this.demands = demands;
-    this.keeper = this.options.keep?.(model);
+    this.keeper = this.options.keep?.(model, () => this.definitions!);
+    this.definitions = new Definitions(model, 0);
     this.#checker = new Checker(model, demands.claim);
     const fault = modelMismatch(model, demands);
     if (fault === undefined) return;
@@ -118,25 +126,53 @@ export class ChainJudge implements ChainSink {
     this.#lastWritten = this.#announced;
     this.#announced = undefined;
     // The checker is empty at the start, and after an invalid or unreadable execution.
-    const isLinked = this.checker.count > 0;
+    const isLinked = this.#gapEnd !== undefined || this.#checker!.count > 0;
+    const isKnown =
+      isLinked && (leap || this.#gapEnd) ? this.#testStep(before!, witness, leap) : undefined;
     // A link that follows an invalid execution cannot be checked.
     const named = isLinked || index === 0 ? witness : undefined;
-    const rejected = this.checker.push(execution, named);
-    const isLeftOut = leap !== undefined && isLinked && isGap(leap, rejected);
-    if (this.keeper && !rejected?.fault.code.startsWith('execution.')) {
-      const holds = isLinked && (isLeftOut || !rejected);
-      this.#pendingStep = {
-        index,
-        execution,
-        witness,
-        label,
-        isLinked: holds,
-        isAfterGap: isLeftOut,
-      };
-    }
-    if (isLeftOut) return this.#gap({ ...leap, from: before!, to: execution, index }, rejected);
+    const rejected = isKnown === undefined ? this.checker.push(execution, named) : undefined;
+    const isLeftOut =
+      leap !== undefined && isLinked && (isKnown === 'gap' || isGap(leap, rejected));
+    if (this.keeper)
+      this.#hold({ index, execution, witness, label }, isLinked, isLeftOut, rejected);
+    if (isLeftOut) return this.#gap(this.#gapTo(leap, before!, writtenBefore), rejected);
     if (rejected) return this.#reject({ ...rejected, index }, [writtenBefore, this.#lastWritten]);
     return this.#accept(execution, witness, isLinked ? before : undefined);
+  }
+
+  /**
+   * Recognises the last step as a gap, or as a link of a chain that has a gap, without the checker.
+   * Restarting that after each of a thousand gaps would take much longer than the rest.
+   */
+  #testStep(
+    before: Execution,
+    witness: number | undefined,
+    leap: Leap | undefined,
+  ): 'gap' | 'link' | undefined {
+    if (!this.options.assumesGaps) return undefined;
+    this.#linkTest ??= new LinkTest(this.#checker!.model);
+    const isLink = this.#linkTest.isLink(before, this.#last!, witness);
+    if (isLink === false && leap) return 'gap';
+    if (!isLink || this.#gapEnd === undefined) return undefined;
+    this.#gapEnd = this.#last;
+    return 'link';
+  }
+
+  #hold(
+    step: Omit<ChainStep, 'isLinked' | 'isAfterGap'>,
+    isLinked: boolean,
+    isAfterGap: boolean,
+    rejected: Rejected | undefined,
+  ): void {
+    if (rejected?.fault.code.startsWith('execution.')) return;
+    this.#pendingStep = { ...step, isLinked: isLinked && (isAfterGap || !rejected), isAfterGap };
+  }
+
+  #gapTo(leap: Leap, from: Execution, before: WrittenStep | undefined): Gap {
+    const names = [before?.name ?? leap.ends[0], this.#lastWritten?.name ?? leap.ends[1]] as const;
+    const named = leap.at.variables && { names };
+    return { ...named, ...leap, from, to: this.#last!, index: this.#count - 1 };
   }
 
   /** Checks the demands on the last step. `before` is the execution that it is linked to. */
@@ -161,6 +197,7 @@ export class ChainJudge implements ChainSink {
   }
 
   announce(written: WrittenStep): void {
+    this.definitions = written.definitions;
     this.#announced = written;
   }
 
@@ -181,12 +218,17 @@ export class ChainJudge implements ChainSink {
   /** @param rejected why the gap is not a single link, unless it is one */
   #gap(gap: Gap, rejected: Rejected | undefined): Path | undefined {
     const { from, to, index } = gap;
-    this.#continueFrom(to);
+    this.#gapEnd = to;
     if (this.options.assumesGaps) {
       this.gaps.push(gap);
-      if (!this.#isSame(from, to)) this.#distinctLinks++;
+      if (this.demands.links !== undefined && !this.#isSame(from, to)) this.#distinctLinks++;
       const fault = this.#demandFault(to, undefined, index);
       return fault && fault.code !== 'claim.witness' ? this.#miss(fault) : undefined;
+    }
+    if (gap.isStatement) {
+      const message = `no stated links connect ${(gap.names ?? gap.ends).join(' to ')}`;
+      const hint = 'gaps are not allowed here, so state the links between these executions';
+      return this.#miss({ code: 'claim.gap', path: [], explanation: { message, hint } });
     }
     if (gap.isEllipsis) return this.#miss({ code: 'claim.gap', path: [] });
     this.#pendingFault = (at) => ({
@@ -201,7 +243,8 @@ export class ChainJudge implements ChainSink {
   /** Replaces the checker with one that starts at this valid execution. */
   #continueFrom(execution: Execution): void {
     this.#isAppended = true;
-    this.#checker = new Checker(this.checker.model);
+    this.#gapEnd = undefined;
+    this.#checker = new Checker(this.#checker!.model);
     this.#checker.push(execution);
   }
 
@@ -267,6 +310,7 @@ export class ChainJudge implements ChainSink {
   #skip(diagnostic: Diagnostic, cause: InvalidExecution | undefined): void {
     if (this.#checker) {
       this.#count++;
+      this.#gapEnd = undefined;
       this.#checker = new Checker(this.#checker.model);
     }
     this.#last = undefined;
@@ -303,12 +347,8 @@ export class ChainJudge implements ChainSink {
 
   get checker(): Checker {
     if (this.#checker === undefined) throw new Error('a chain was read without its model');
+    if (this.#gapEnd) this.#continueFrom(this.#gapEnd);
     return this.#checker;
-  }
-
-  /** The model, unless the reading ended before it. */
-  get statedModel(): Model | undefined {
-    return this.#checker?.model;
   }
 
   /** Whether checking can stop. */
@@ -382,13 +422,13 @@ export class ChainJudge implements ChainSink {
   }
 
   #isSame(one: Execution, other: Execution): boolean {
-    return isSame(one, other, this.checker.model.rounds);
+    return isSame(one, other, this.#checker!.model.rounds);
   }
 }
 
 /** Whether a leap is a gap, given the kernel's answer when it is taken for a single link. */
-function isGap({ isEllipsis }: Leap, rejected: Rejected | undefined): boolean {
-  return rejected ? rejected.fault.code === 'link.no-witness' : isEllipsis;
+function isGap({ isEllipsis, isStatement }: Leap, rejected: Rejected | undefined): boolean {
+  return rejected ? rejected.fault.code === 'link.no-witness' : isEllipsis || isStatement === true;
 }
 
 function wrongEnd(index: number, execution: Execution): Rejected {

@@ -46,7 +46,11 @@ export interface ChainDemands {
 }
 
 /** A requirement that a chain misses, even though its links may be valid. */
-export type DemandFault = { readonly path: Path } & (
+export type DemandFault = {
+  readonly path: Path;
+  /** Replaces the usual words for its code. */
+  readonly explanation?: Explanation;
+} & (
   | { readonly code: 'claim.model'; readonly key: keyof Model; readonly found: Model }
   | {
       readonly code: 'claim.start' | 'claim.end';
@@ -150,6 +154,7 @@ const KEYS = ['n', 'f', 'rounds', 'failures', 'values', 'problem'] as const;
 export const NO_GAPS = 'gaps are not allowed here, so write out every link of this step';
 
 export function explainDemand(fault: DemandFault, demands: ChainDemands, first = 0): Explanation {
+  if (fault.explanation) return fault.explanation;
   switch (fault.code) {
     case 'claim.model': {
       const { key } = fault;

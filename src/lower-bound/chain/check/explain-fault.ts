@@ -2,8 +2,16 @@ import { type Diagnostic, namingInstance } from '../../../input/diagnostic.js';
 import type { Rejected } from '../../../kernel/chain/verdict.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { Explanation } from '../../../model/notation/explain-execution.js';
+import { briefExecution } from '../../../model/notation/notation.js';
+import { grouped } from '../../../text/count.js';
 import { type ChainDemands, explainDemand, NO_GAPS } from './demands.js';
-import { explainRejection, linkHeadline, linkName, SMALLER_LINKS } from './explain-rejection.js';
+import {
+  explainNamedRejection,
+  explainRejection,
+  linkHeadline,
+  linkName,
+  SMALLER_LINKS,
+} from './explain-rejection.js';
 import { explainUnreadable } from './explain-unreadable.js';
 import type { ChainFault, FaultyChain } from './faults.js';
 
@@ -37,6 +45,19 @@ export function explainFault(
   hints: Hints,
   first = 0,
 ): Diagnostic {
+  const diagnostic = explainInstance(fault, model, demands, hints, first);
+  if (fault.instances === undefined) return diagnostic;
+  const message = `${diagnostic.message} (${grouped(fault.instances)} instances of this line fail)`;
+  return { ...diagnostic, message };
+}
+
+function explainInstance(
+  fault: ChainFault,
+  model: Model | undefined,
+  demands: ChainDemands,
+  hints: Hints,
+  first: number,
+): Diagnostic {
   if (fault.kind === 'unreadable') return explainUnreadable(fault, model, first);
   if (fault.kind === 'demand')
     return namingInstance({
@@ -46,11 +67,28 @@ export function explainFault(
     });
   if (model === undefined) throw new Error('a chain was rejected without a model');
   const { at, rejected } = fault;
-  const explain = hints === 'all' ? explainRejection : studentHint;
+  const explain = hints === 'all' ? explainNamedRejection : studentHint;
   const explanation = fault.isGap
     ? { message: 'this ≈ is a gap, because no single link joins its executions', hint: NO_GAPS }
-    : explain(rejected, model, first);
+    : explain(rejected, model, first, nameOfLink(fault, first));
   return namingInstance({ code: rejected.fault.code, at, ...explanation });
+}
+
+/** A link in a statement has no number, and is called by the author's names. */
+function nameOfLink(
+  {
+    rejected,
+    names = [undefined, undefined],
+    isStatement,
+  }: Extract<ChainFault, { readonly kind: 'rejected' }>,
+  first: number,
+): string {
+  if (!isStatement) return linkName(rejected, first);
+  const ends = [rejected.before, rejected.execution].map((execution, i) => {
+    const notation = execution ? briefExecution(execution, first) : 'nothing';
+    return names[i] === undefined ? notation : `${names[i]} (${notation})`;
+  });
+  return `the link ${ends.join(' ~ ')}`;
 }
 
 /** Returns the out-of-range process number that caused the fault, if there is one. */
@@ -65,26 +103,26 @@ function unknownProcess(fault: ChainFault): number | undefined {
  * Tells a student which link is invalid and what to look at, without revealing the round, the cause
  * or a valid witness. Other faults are explained in full.
  */
-function studentHint(rejected: Rejected, model: Model, first: number): Explanation {
+function studentHint(rejected: Rejected, model: Model, first: number, name: string): Explanation {
   const { fault } = rejected;
   switch (fault.code) {
     case 'link.view-differs':
       return {
-        message: `${linkName(rejected, first)}: ${linkHeadline(fault, first)}`,
+        message: `${name}: ${linkHeadline(fault, first)}`,
         hint:
           `compare the executions round by round: which messages does p${fault.witness + first} ` +
           'receive, and what do their senders know?',
       };
     case 'link.witness-faulty':
       return {
-        message: `${linkName(rejected, first)}: the witness p${fault.witness + first} is faulty`,
+        message: `${name}: the witness p${fault.witness + first} is faulty`,
         hint: model.problem?.uniform
           ? 'a witness must be correct in one execution, and reach that deadline with the same view'
           : 'choose a witness that is correct in both executions',
       };
     case 'link.no-witness':
       return {
-        message: `${linkName(rejected, first)} has no witness`,
+        message: `${name} has no witness`,
         hint: SMALLER_LINKS,
       };
     default:

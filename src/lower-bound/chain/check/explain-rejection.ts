@@ -26,13 +26,23 @@ const MAX_SHOWN = 6;
  * @param first the number to print for the first process
  */
 export function explainRejection(rejected: Rejected, model: Model, first = 0): Explanation {
+  return explainNamedRejection(rejected, model, first, linkName(rejected, first));
+}
+
+/** Like `explainRejection`, for a link that is called `name`. */
+export function explainNamedRejection(
+  rejected: Rejected,
+  model: Model,
+  first: number,
+  name: string,
+): Explanation {
   const { fault, index, before, execution } = rejected;
   if (isClaimFault(fault)) return explainClaimFault(fault.code, execution, model, first);
   if (!isLinkFault(fault)) return explainExecution(index, fault, model, first);
   const reason = explainLinkFault(fault, model, first, before && execution && [before, execution]);
   if (fault.code === 'link.first') return reason;
   const predicate = fault.code === 'link.no-witness' ? ' has no witness' : '';
-  return { ...reason, message: `${linkName(rejected, first)}${predicate}: ${reason.message}` };
+  return { ...reason, message: `${name}${predicate}: ${reason.message}` };
 }
 
 /** `link 3, 0000 ~ 0000 p0@1-p3`. */

@@ -14,6 +14,8 @@ export type ChainFault = (
       readonly isGap?: true;
       /** What the author calls the link's two executions, where that is not plain notation. */
       readonly names?: readonly [before: string | undefined, after: string | undefined];
+      /** Whether the link is part of a statement, and so has no number in a chain. */
+      readonly isStatement?: true;
     }
   | { readonly kind: 'demand'; readonly at: Position; readonly fault: DemandFault }
   | {

@@ -1,6 +1,7 @@
 import { type Invalid, invalid, toInvalid } from '../../../input/diagnostic.js';
 import { type TextLine, typedPosition, typedSpan } from '../../../input/lines.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { type Condition, parseClause } from '../../../model/notation/clause.js';
 import { explainExecution } from '../../../model/notation/explain-execution.js';
 import { IndexSum } from '../../../model/notation/index-expression.js';
 import {
@@ -23,6 +24,7 @@ export interface ParsedTerm extends Omit<LineTerm, 'witness'> {
   readonly value:
     | Extract<Notation, { readonly kind: 'parsed' }>
     | { readonly kind: 'pattern'; readonly pattern: ExecutionPattern }
+    | { readonly kind: 'clause'; readonly conditions: readonly Condition[] }
     | { readonly kind: 'ellipsis' };
   /** The line's comment, if this is its last term. */
   readonly comment?: string | undefined;
@@ -84,9 +86,14 @@ function needsNoSign(value: TermValue, isLast: boolean, { mayStandAlone }: LineC
 }
 
 function valueIn(
-  { text, textAt }: LineTerm,
+  { sign, text, textAt }: LineTerm,
   { model, first }: Pick<LineContext, 'model' | 'first'>,
 ): TermValue {
+  if (sign === 'for') {
+    const clause = parseClause(text, textAt);
+    if (clause instanceof PatternFault) return { kind: 'invalid', fault: clause };
+    return { kind: 'clause', conditions: clause };
+  }
   const notation = parseExecution(text, textAt, model.n, first);
   if (notation.kind === 'parsed') return notation;
   if (ONLY_ELLIPSIS.test(text)) return { kind: 'ellipsis' };
@@ -110,7 +117,7 @@ function startFault(
     const hint = `move ${quote(typed.trim())} to the end of the model line`;
     return invalid('format.syntax', at, 'the model must be on a single line', hint);
   }
-  if (sign === undefined || witness !== undefined) return undefined;
+  if (sign === undefined || sign === 'for' || witness !== undefined) return undefined;
   const hint = `remove the "${sign}", or add an execution before this one`;
   return invalid('format.syntax', at, 'the first execution has no link', hint);
 }

@@ -1,16 +1,20 @@
 import type { Input, TextSource } from '../../../input/input.js';
 import { read } from '../../../input/reader.js';
 import { TextReader } from '../../../input/text-reader.js';
-import type { ChainReader, ChainSink, ReadResult, SuppliedModel } from './result.js';
+import type { ChainReader, ChainSink, ParsedChain, SuppliedModel } from './result.js';
 import { ChainGrammar } from './text.js';
 
-/** Passes the steps of a chain in text, JSON or NDJSON to a sink, in constant memory. */
+/**
+ * Passes the steps of a plain chain in text, JSON or NDJSON to a sink, in constant memory. For a
+ * text with statements, which `lookAhead` detects, the sink only gets the model.
+ */
 export function parseChain(
   chunks: TextSource,
   sink: ChainSink,
   known?: SuppliedModel,
-): Promise<ReadResult> {
-  return read<ReadResult>(chunks, (input) => chainReader(input, sink, known));
+  hasStatements = false,
+): Promise<ParsedChain> {
+  return read<ParsedChain>(chunks, (input) => chainReader(input, sink, known, hasStatements));
 }
 
 /** The reader for an input's format. */
@@ -18,9 +22,10 @@ export async function chainReader(
   { isJson, reading }: Input,
   sink: ChainSink,
   known?: SuppliedModel,
+  hasStatements = false,
 ): Promise<ChainReader> {
   if (isJson) return new (await import('#chain-json')).JsonReader(sink);
-  const grammar = new ChainGrammar(sink, known, reading);
+  const grammar = new ChainGrammar(sink, known, reading, hasStatements);
   const reader = new TextReader(grammar, undefined, reading);
   return {
     limit: reader.limit,

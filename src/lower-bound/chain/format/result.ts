@@ -3,6 +3,7 @@ import type { Reader } from '../../../input/reader.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../../kernel/model/model.js';
 import { chainProblem } from '../../../model/problem/problem.js';
+import type { StatementText } from './statement-reader.js';
 import type { WrittenStep } from './written-step.js';
 
 /** Receives a chain while it is read. */
@@ -42,6 +43,11 @@ export interface ChainSink {
    * @internal
    */
   needsText?(line: number): boolean;
+  /**
+   * Hears of a definition, a variable or an unknown name in a text that is read as a plain chain.
+   * @internal
+   */
+  foundStatement?(): void;
   /** True if `execution` needs the name: the comment of a line, or `name` in JSON. It is slower. */
   readonly needsNames?: boolean;
   /** True if `execution` never looks at the name. Comments are then skipped, which is faster. */
@@ -68,6 +74,10 @@ export interface Leap {
   readonly end: Position;
   /** Its two executions, by name if that is how the author wrote them. */
   readonly ends: readonly [from: string, to: string];
+  /** The same with the values of their variables, if they have any. */
+  readonly names?: readonly [from: string, to: string];
+  /** Set if the links that a file's statements give do not connect the two. */
+  readonly isStatement?: true;
 }
 
 /** What the caller knows about a chain's model. It supplies whatever the text lacks. */
@@ -102,17 +112,20 @@ export type ReadResult =
   | { readonly kind: 'stopped'; readonly at: Position }
   | (Invalid & { readonly cause?: InvalidExecution });
 
+/** The steps of a plain chain have gone to the sink, but statements have yet to. */
+export type ParsedChain = ReadResult | StatementText;
+
 /** A result that ends reading early. */
 export type ReadStop = Exclude<ReadResult, { readonly kind: 'complete' }>;
 
 export type Unreadable = Extract<ReadResult, Invalid>;
 
 /** A reader that can skip lines which were checked elsewhere. */
-export interface ChainReader extends Reader<ReadResult> {
+export interface ChainReader extends Reader<ParsedChain> {
   /** Defined once the header is read, if each remaining line can be read on its own. */
   readonly linkSyntax: LinkSyntax | undefined;
   /** Reads the last line now, instead of waiting to see whether the next line continues it. */
-  flush?(): ReadResult | undefined;
+  flush?(): ParsedChain | undefined;
   /** Counts whole lines, and the links in them, that are not passed to `write`. */
   skip(lines: number, links: number): void;
 }

@@ -8,8 +8,9 @@ import { type Explanation, explainExecution } from '../../../model/notation/expl
 import { type IndexValues, modelValues } from '../../../model/notation/index-expression.js';
 import { instantiate } from '../../../model/notation/instantiate.js';
 import { briefExecution, FROM_ONE } from '../../../model/notation/notation.js';
-import { type ExecutionPattern, formatPattern } from '../../../model/notation/pattern.js';
+import type { ExecutionPattern } from '../../../model/notation/pattern.js';
 import { isSame } from '../../../model/notation/same-execution.js';
+import { grouped } from '../../../text/count.js';
 import { OutlineReader } from './outline.js';
 import type { ParsedTerm } from './parse-line.js';
 import {
@@ -21,6 +22,9 @@ import {
 } from './result.js';
 import { positionIn, WrittenStep } from './written-step.js';
 
+/** A text has statements if a definition or a variable occurs within this many steps. */
+export const FIRST_STEPS = 10_000;
+
 /**
  * Turns the terms of a text into the steps that a sink receives. It resolves names, checks each
  * `=`, and joins an ellipsis with the execution after it.
@@ -28,12 +32,13 @@ import { positionIn, WrittenStep } from './written-step.js';
 export class StepFeeder {
   /** The number of executions so far, including invalid ones. */
   count = 0;
+  /** The position of the last execution, if it was only scanned. */
   lastAt: Position | undefined;
   /** Where an ellipsis starts that still lacks its next execution. */
   ellipsisAt: Position | undefined;
   /** The values of the variables, and the same together with those of the model's letters. */
   #variables: IndexValues | undefined;
-  #values: IndexValues;
+  readonly #values: IndexValues;
   /** The last execution, unless it was unreadable, and its text, unless it was only scanned. */
   #last: Execution | undefined;
   #lastWritten: WrittenStep | undefined;
@@ -51,8 +56,7 @@ export class StepFeeder {
 
   /** Reads terms in order. An error stops the reading, unless the sink asks to continue. */
   feed(terms: Iterable<ParsedTerm>, variables?: IndexValues): ReadStop | undefined {
-    if (variables !== this.#variables)
-      this.#values = { ...modelValues(this.definitions.model), ...variables };
+    if (variables) Object.assign(this.#values, variables);
     this.#variables = variables;
     for (const term of terms) {
       const error = this.#take(term);
@@ -60,6 +64,14 @@ export class StepFeeder {
       if (stop) return stop;
     }
     return undefined;
+  }
+
+  /** Makes the next term start a new chain. */
+  restart(): void {
+    this.count = 0;
+    this.#last = undefined;
+    this.#lastWritten = undefined;
+    this.ellipsisAt = undefined;
   }
 
   /** Passes on a link from the fast path. If this returns false, `feed` must get the same link. */
@@ -93,7 +105,8 @@ export class StepFeeder {
   /** How the reading ends after the last term. `end` is the position of the end of the text. */
   end(end: Position): ReadResult {
     if (this.ellipsisAt) return looseEllipsis(this.ellipsisAt);
-    return { kind: 'complete', at: this.lastAt ?? end };
+    const last = this.#lastWritten;
+    return { kind: 'complete', at: last?.at(last.term.textAt) ?? this.lastAt ?? end };
   }
 
   /** An execution's name: its comment, with the enclosing headings if the sink needs them. */
@@ -105,25 +118,42 @@ export class StepFeeder {
 
   #take(term: ParsedTerm): ReadStop | undefined {
     const { sign, value } = term;
+    if (value.kind === 'clause' || !this.#hasMeaning(term)) return this.#misplaced(term);
     if (value.kind === 'ellipsis') return this.#ellipsis(term);
     const execution = value.kind === 'parsed' ? value.execution : this.#build(value.pattern, term);
     if ('kind' in execution) return execution;
     const written = new WrittenStep(term, execution, this.definitions, this.#variables);
-    if (this.ellipsisAt) return sign === '=' ? looseEllipsis(this.ellipsisAt) : this.#step(written);
-    const isRepeated = sign === '=' || (sign === undefined && this.#last !== undefined);
+    const isEquation = sign === '=' || sign === ':=';
+    if (this.ellipsisAt) return isEquation ? looseEllipsis(this.ellipsisAt) : this.#step(written);
+    const isRepeated = isEquation || (sign === undefined && this.#last !== undefined);
     return isRepeated ? this.#equal(written) : this.#step(written);
   }
 
+  /** Whether a term's names and variables are known. In a statement, they always are. */
+  #hasMeaning({ sign, witness, value }: ParsedTerm): boolean {
+    if (this.#variables) return true;
+    const { start, variables = [] } = value.kind === 'pattern' ? value.pattern : {};
+    if (start?.kind === 'name' && !this.definitions.has(start)) return false;
+    const isDefined = sign !== ':=' || this.definitions.size > 0;
+    return isDefined && variables.length === 0 && !witness?.variables.length;
+  }
+
+  /** The error for what belongs in a file with statements. */
+  #misplaced(term: ParsedTerm): Invalid {
+    this.sink.foundStatement?.();
+    return invalid(
+      'format.syntax',
+      this.#at(term, term.textAt),
+      'a plain chain cannot have definitions or variables',
+      `put one of them within the first ${grouped(FIRST_STEPS)} steps, or write this step out`,
+    );
+  }
+
   #build(pattern: ExecutionPattern, term: ParsedTerm): Execution | ReadStop {
-    const { start, at } = pattern;
-    const unknown = pattern.variables.find((it) => !(it in this.#values));
-    if (unknown) return this.#error(term, at, askForNumber(unknown, formatPattern(pattern)));
-    if (start.kind === 'name' && !this.definitions.has(start))
-      return this.#error(term, at, { message: `${formatPattern(pattern)} is not defined` });
     const instance = instantiate(pattern, this.#values, this.definitions);
     if (instance.kind === 'missing') return this.#error(term, instance.at, instance.why());
     const built = instance.build();
-    return 'code' in built ? this.#error(term, at, built) : built;
+    return 'code' in built ? this.#error(term, pattern.at, built) : built;
   }
 
   #ellipsis(term: ParsedTerm): Invalid | undefined {
@@ -147,8 +177,7 @@ export class StepFeeder {
     const leap = this.#leap(written);
     if (this.#rejectedPath === undefined) this.sink.announce?.(written);
     const path =
-      this.#rejectedPath ??
-      this.sink.execution(execution, witness, this.nameOf(term.comment), leap);
+      this.#rejectedPath ?? this.sink.execution(execution, witness, this.#labelOf(written), leap);
     this.#rejectedPath = undefined;
     this.ellipsisAt = undefined;
     this.count++;
@@ -157,12 +186,17 @@ export class StepFeeder {
     return { kind: 'stopped', at: leap && path.length === 0 ? leap.at : written.locate(path) };
   }
 
+  /** A defined name takes precedence over a comment that is the same for all instances. */
+  #labelOf(written: WrittenStep): string | undefined {
+    if (this.sink.ignoresNames) return undefined;
+    const comment = this.nameOf(written.term.comment);
+    return this.#variables ? (written.ownName ?? comment) : (comment ?? written.ownName);
+  }
+
   #witness(term: ParsedTerm): number | ReadStop | undefined {
     if (term.witness === undefined) return undefined;
     const witness = term.witness.valueIn(this.#values) - this.reading.first;
-    const unknown = term.witness.variables.find((it) => !(it in this.#values));
-    if (unknown) return this.#error(term, term.signAt + 1, askForNumber(unknown, 'this witness'));
-    const isZero = witness === -1 && this.reading.first === 1;
+    const isZero = witness === -1 && this.reading.first === 1 && !this.#variables;
     return isZero
       ? this.#error(term, term.signAt + 1, { message: `expected ${FROM_ONE}` })
       : witness;
@@ -173,24 +207,26 @@ export class StepFeeder {
     const { term } = written;
     const isLeap = ellipsisAt !== undefined || (term.sign === '≈' && term.witness === undefined);
     if (!isLeap || this.#last === undefined) return undefined;
+    const before = this.#lastWritten;
+    const ends = [before?.spelling ?? this.#notation(this.#last), written.spelling] as const;
     return {
       isEllipsis: ellipsisAt !== undefined,
       at: ellipsisAt ?? written.at(term.signAt),
       end: written.at(term.textAt),
-      ends: [this.#lastWritten?.spelling ?? this.#notation(this.#last), written.spelling],
+      ends,
     };
   }
 
   /** Checks another spelling of the last execution. The sink only sees the first one. */
   #equal(written: WrittenStep): ReadStop | undefined {
-    const { term, execution } = written;
+    const { execution } = written;
     const last = this.#last;
     if (last === undefined) return undefined;
     const { model } = this.definitions;
     const fault = new PackedExecution(model).load(execution);
     if (fault) return this.#invalid(written.locate(fault.path), fault, this.count - 1);
     if (!isSame(last, execution, model.rounds)) return this.#notEqual(written, last);
-    const name = this.nameOf(term.comment);
+    const name = this.#labelOf(written);
     if (name !== undefined) this.sink.rename?.(name);
     this.sink.respell?.(written);
     this.#remember(written, last);
@@ -201,7 +237,7 @@ export class StepFeeder {
     const { term, execution } = written;
     const described = (source: WrittenStep | undefined, it: Execution): string => {
       const notation = this.#notation(it);
-      const name = source?.spelling ?? notation;
+      const name = (this.#variables ? source?.name : source?.spelling) ?? notation;
       return name === notation ? name : `${name} (${notation})`;
     };
     return invalid(
@@ -218,7 +254,6 @@ export class StepFeeder {
   #remember(written: WrittenStep, execution: Execution): void {
     this.#last = execution;
     this.#lastWritten = written;
-    this.lastAt = written.at(written.term.textAt);
   }
 
   #notation(execution: Execution): string {
@@ -241,7 +276,7 @@ export class StepFeeder {
   }
 }
 
-function looseEllipsis(at: Position): Invalid {
+export function looseEllipsis(at: Position): Invalid {
   const hint = 'write it as in "A ~ … ~ B", or delete it';
   return invalid(
     'format.syntax',
@@ -249,13 +284,4 @@ function looseEllipsis(at: Position): Invalid {
     'an ellipsis needs a link to an execution on each side',
     hint,
   );
-}
-
-/** The error for a variable without a value in `where`. */
-function askForNumber(variable: string, where: string): Explanation {
-  const exception = variable === 'i' ? '; only a chain from α^i to α^{i+1} stands for every i' : '';
-  return {
-    message: `the variable ${variable} in ${where} has no value`,
-    hint: `replace ${variable} with a number${exception}`,
-  };
 }

@@ -1,9 +1,21 @@
-import { type Diagnostic, diagnosticOf, type Position } from '../../../input/diagnostic.js';
+import {
+  type Diagnostic,
+  diagnosticOf,
+  type Invalid,
+  invalid,
+  type Position,
+} from '../../../input/diagnostic.js';
 import { type TextLine, typedPosition, typedSpan } from '../../../input/lines.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { FAILURE_SIGN as SIGN } from '../../../model/failures/omissions.js';
+import type { Definitions } from '../../../model/notation/definitions.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../../../model/notation/notation.js';
 import { PatternFault, parsePattern } from '../../../model/notation/parse-pattern.js';
+import {
+  type ExecutionPattern,
+  formatName,
+  type NamePattern,
+} from '../../../model/notation/pattern.js';
 import { quote } from '../../../text/json.js';
 import { lookalikeIn, withoutLookalikes } from '../../../text/lookalike.js';
 import type { LineTerm } from './terms.js';
@@ -82,6 +94,24 @@ export function unexpectedInPattern(
   const lookalike = /^[^\0-\x7f]/.test(line.text.slice(column - 1)) && lookalikeIn(typed[from]!);
   if (lookalike) return diagnosticOf('format.syntax', at, lookalike.message);
   return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, hint);
+}
+
+/** The error for a name that has no definition, at least with as many indices. */
+export function undefinedName(
+  { start }: ExecutionPattern,
+  at: Position,
+  definitions: Definitions,
+): Invalid {
+  const name = start as NamePattern;
+  const written = formatName(name);
+  const [similar] = definitions.namesWith(name.letter);
+  const isTextbook = name.letter === 'α' || name.letter === 'β';
+  const hint = similar
+    ? `give it the same indices as in its definition, ${formatName(similar)}`
+    : isTextbook
+      ? "write the textbook's names as in α^0, α_1^0 or β_{n-1}^0"
+      : `define it first, as in "${written} := ${'0'.repeat(Math.min(definitions.model.n, 12))}"`;
+  return invalid('format.syntax', at, `${written} is not defined`, hint);
 }
 
 const PATTERN_HINT =

@@ -1,3 +1,4 @@
+import { CLAUSE_START } from '../../../model/notation/clause.js';
 import { INDEX_TERM } from '../../../model/notation/index-expression.js';
 
 /**
@@ -5,8 +6,8 @@ import { INDEX_TERM } from '../../../model/notation/index-expression.js';
  * to the next sign. Offsets count from 0.
  */
 export interface LineTerm {
-  /** Undefined for the text before a line's first sign. */
-  readonly sign: '~' | '≈' | '=' | undefined;
+  /** Undefined for the text before a line's first sign. The text of a clause includes its `for`. */
+  readonly sign: '~' | '≈' | '=' | ':=' | 'for' | undefined;
   /** The offset of the sign, or of the text if there is no sign. */
   readonly signAt: number;
   /** The offset after the sign and its witness. */
@@ -20,10 +21,25 @@ export interface LineTerm {
 
 const SUM = `${INDEX_TERM}(?: ?[+-] ?${INDEX_TERM}){0,4}`;
 const WITNESS = String.raw`p(\d+)|p_\{(?!\d+\})(${SUM})\}|p_([a-oq-z])`;
-const SIGN = new RegExp(`([~≈])(?:${WITNESS})?|=`, 'g');
+const SIGN = new RegExp(`([~≈])(?:${WITNESS})?|:?=`, 'g');
 
 /** Splits a line without a comment at its signs. */
 export function* termsOf(line: string): Generator<LineTerm> {
+  const at = line.search(CLAUSE_START);
+  if (at < 0) return yield* stepsOf(line);
+  const steps = line.slice(0, at).trimEnd();
+  yield* stepsOf(/[,;]$/.test(steps) ? steps.slice(0, -1).trimEnd() : steps);
+  yield {
+    sign: 'for',
+    signAt: at,
+    signEnd: at,
+    witness: undefined,
+    text: line.slice(at),
+    textAt: at,
+  };
+}
+
+function* stepsOf(line: string): Generator<LineTerm> {
   const start = line.search(/\S|$/);
   let head: Omit<LineTerm, 'text' | 'textAt'> = {
     sign: undefined,

@@ -13,7 +13,6 @@ import type { FastPath, Normalizer, TextGrammar } from '../../../input/text-read
 import type { Model } from '../../../kernel/model/model.js';
 import { Definitions } from '../../../model/notation/definitions.js';
 import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
-import { GeneralTurn } from './general-turn.js';
 import { plainLine, plainNotation, wrapSeparator } from './markup.js';
 import { chainModel, completeModel, isPartial, modelGrammar } from './model-line.js';
 import { type ParsedTerm, parseLine } from './parse-line.js';
@@ -21,11 +20,13 @@ import {
   type ChainSink,
   type LinkSyntax,
   modelForSink,
+  type ParsedChain,
   type ReadResult,
   type ReadStop,
   type SuppliedModel,
   type Unreadable,
 } from './result.js';
+import { StatementReader } from './statement-reader.js';
 import { StepFeeder } from './step-feeder.js';
 import { TextScanner } from './text-scanner.js';
 
@@ -41,12 +42,12 @@ export const NO_MODEL = 'the chain has no model';
  * Lines in plain notation can bypass `line` through `fastPath`, which scans their bytes. If the
  * sink rejects such a line, `line` parses it again to locate the error.
  */
-export class ChainGrammar implements TextGrammar<ReadResult> {
+export class ChainGrammar implements TextGrammar<ParsedChain> {
   readonly format = 'chain';
   readonly hasPercentComments = true;
   /** Created once the model is known. */
   #feeder: StepFeeder | undefined;
-  #turn: GeneralTurn | undefined;
+  #statements: StatementReader | undefined;
   /** Created at the first execution, because it reads only links. */
   #scanner: TextScanner | undefined;
 
@@ -57,10 +58,12 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     beginsLine: (byte) => byte === TILDE || byte === HASH || byte === LINE_FEED,
   };
 
+  /** @param hasStatements whether to collect the steps instead; see `lookAhead` */
   constructor(
     readonly sink: ChainSink,
     readonly supplied: SuppliedModel = {},
     readonly reading = new Reading(),
+    readonly hasStatements = false,
   ) {}
 
   get isModelKnown(): boolean {
@@ -95,6 +98,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   #start(model: Model, at: (key: string) => Position, isPartialLine: boolean): StepFeeder {
     const definitions = new Definitions(model, this.reading.first);
     this.#feeder = new StepFeeder(this.sink, definitions, this.reading);
+    if (this.hasStatements) this.#statements = new StatementReader(definitions);
     this.sink.model(model, (path) => at(String(path[0])), isPartialLine);
     return this.#feeder;
   }
@@ -103,12 +107,10 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   line(line: TextLine): ReadStop | undefined {
     const feeder = this.#feeder ?? this.#startWithoutModelLine(line.number);
     const parsed = this.#parseLeniently(line, feeder);
-    // The instances of a general turn cannot be checked without one of its lines.
-    if ('kind' in parsed) return this.#turn ? parsed : feeder.report(parsed);
+    // Statements cannot be checked without one of their lines.
+    if (this.#statements) return 'kind' in parsed ? parsed : this.#statements.add(parsed);
+    if ('kind' in parsed) return feeder.report(parsed);
     if (Array.isArray(parsed) && parsed.length === 0) return undefined;
-    if (feeder.count === 0 && Array.isArray(parsed) && GeneralTurn.startsWith(parsed[0]))
-      this.#turn ??= new GeneralTurn();
-    if (this.#turn) return this.#turn.add([...parsed]);
     this.#scanner ??= new TextScanner(feeder.definitions.model.n, this.reading.first);
     return feeder.feed(parsed);
   }
@@ -166,9 +168,10 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
 
   /** Parses a line as it is, or else without its markup. */
   #parseLeniently(line: TextLine, feeder: StepFeeder): Iterable<ParsedTerm> | Unreadable {
-    const count = this.#turn?.terms.length ?? feeder.count;
+    const count = (this.#statements ?? feeder).count;
     const { model, first } = feeder.definitions;
-    const context = { model, first, count, mayStandAlone: feeder.ellipsisAt !== undefined };
+    const mayStandAlone = this.hasStatements || feeder.ellipsisAt !== undefined;
+    const context = { model, first, count, mayStandAlone };
     const result = parseLine(line, context);
     if (!('kind' in result && isSyntaxError(result)) || this.reading.isStrict) return result;
     const plain = plainLine(line, this.reading);
@@ -177,9 +180,9 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : [];
   }
 
-  end(end: Position): ReadResult {
+  end(end: Position): ParsedChain {
     const feeder = this.#feeder ?? this.#startWithoutModelLine(end.line);
-    return this.#turn?.feed(feeder) ?? feeder.end(end);
+    return (this.#statements ?? feeder).end(end);
   }
 }
 

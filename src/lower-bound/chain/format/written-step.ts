@@ -8,6 +8,9 @@ import { briefExecution } from '../../../model/notation/notation.js';
 import { formatPattern } from '../../../model/notation/pattern.js';
 import type { ParsedTerm } from './parse-line.js';
 
+/** A term with variables has the same spelling in each of its many instances. */
+const SPELLINGS = new WeakMap<object, string>();
+
 /** An execution of a chain, together with the text that it was read from. */
 export class WrittenStep {
   /** @param variables the values of the variables, if the text has any */
@@ -21,9 +24,10 @@ export class WrittenStep {
   /** The execution with the author's names and variables, such as `α_{n-1}^i`. */
   get spelling(): string {
     const { value } = this.term;
-    return value.kind === 'pattern'
-      ? formatPattern(value.pattern)
-      : briefExecution(this.execution, this.definitions.first);
+    if (value.kind !== 'pattern') return briefExecution(this.execution, this.definitions.first);
+    const spelling = SPELLINGS.get(value) ?? formatPattern(value.pattern);
+    if (this.variables) SPELLINGS.set(value, spelling);
+    return spelling;
   }
 
   /** The same with numbers for its indices, such as `α_3^0`. Plain notation has no name. */
@@ -32,6 +36,20 @@ export class WrittenStep {
     if (value.kind !== 'pattern') return undefined;
     const values = { ...modelValues(this.definitions.model), ...this.variables };
     return formatPattern(value.pattern, values);
+  }
+
+  /** The name, if it starts with one that the author has defined. */
+  get ownName(): string | undefined {
+    const { value } = this.term;
+    const start = value.kind === 'pattern' ? value.pattern.start : undefined;
+    return start?.kind === 'name' && this.definitions.isOwn(start) ? this.name : undefined;
+  }
+
+  /** The execution written out, after its name if it has one. */
+  get described(): string {
+    const { name } = this;
+    const notation = briefExecution(this.execution, this.definitions.first);
+    return name === undefined || name === notation ? notation : `${name} (${notation})`;
   }
 
   /** The position of the witness, of the whole step for an empty path, or of a part of it. */
@@ -55,5 +73,9 @@ export function positionIn(
 ): Position {
   const at = typedPosition(line, offset);
   if (variables === undefined) return at;
-  return { ...at, ...('i' in variables && { instance: variables['i']! }), variables };
+  const { line: number, column } = at;
+  const instance = variables['i'];
+  return instance === undefined
+    ? { line: number, column, variables }
+    : { line: number, column, instance, variables };
 }

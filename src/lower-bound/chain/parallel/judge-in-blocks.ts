@@ -2,7 +2,7 @@ import type { Input } from '../../../input/input.js';
 import type { ChainJudge } from '../check/chain-judge.js';
 import { suppliedModel } from '../check/demands.js';
 import { chainReader, parseChain } from '../format/read.js';
-import type { ChainReader, LinkSyntax, ReadResult } from '../format/result.js';
+import type { ChainReader, LinkSyntax, ParsedChain } from '../format/result.js';
 import type { CheckedBlock } from './check-block.js';
 import type { CheckPool } from './task.js';
 
@@ -19,11 +19,11 @@ export async function judgeInBlocks(
   judge: ChainJudge,
   pool: CheckPool,
   blockSize = 1 << 19,
-): Promise<ReadResult> {
+): Promise<ParsedChain> {
   if (input.fault) return parseChain(input, judge);
   const reader = await chainReader(input, judge, suppliedModel(judge.options));
   let blocks: BlockReader | undefined;
-  let result: ReadResult | undefined;
+  let result: ParsedChain | undefined;
   for await (const chunk of input) {
     const syntax = reader.linkSyntax;
     if (syntax) blocks ??= new BlockReader(reader, judge, pool, syntax, blockSize);
@@ -54,7 +54,7 @@ class BlockReader {
     this.#bytes = this.#allocate();
   }
 
-  async write(chunk: Uint8Array): Promise<ReadResult | undefined> {
+  async write(chunk: Uint8Array): Promise<ParsedChain | undefined> {
     for (let start = 0; start < chunk.length; ) {
       const piece = chunk.subarray(start, start + this.blockSize - this.#length);
       this.#bytes.set(piece, this.#length);
@@ -72,7 +72,7 @@ class BlockReader {
   }
 
   /** Reads all remaining blocks. */
-  async flush(): Promise<ReadResult | undefined> {
+  async flush(): Promise<ParsedChain | undefined> {
     this.#submit();
     for (const { bytes, checked } of this.#queue) {
       const result = this.#read(bytes, await checked);
@@ -94,7 +94,7 @@ class BlockReader {
     this.#length = 0;
   }
 
-  #read(bytes: Uint8Array, checked: CheckedBlock | undefined): ReadResult | undefined {
+  #read(bytes: Uint8Array, checked: CheckedBlock | undefined): ParsedChain | undefined {
     if (checked === undefined) return this.reader.write(bytes);
     const { from, to, lines, verdict } = checked;
     const result = this.reader.write(bytes.subarray(0, from)) ?? this.reader.flush?.();

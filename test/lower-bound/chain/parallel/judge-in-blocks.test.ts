@@ -7,6 +7,7 @@ import {
 } from '../../../../src/lower-bound/chain/check/chain-judge.js';
 import type { ChainDemands } from '../../../../src/lower-bound/chain/check/demands.js';
 import { explainFaults } from '../../../../src/lower-bound/chain/check/explain-fault.js';
+import type { ReadResult } from '../../../../src/lower-bound/chain/format/result.js';
 import { judgeInBlocks } from '../../../../src/lower-bound/chain/parallel/judge-in-blocks.js';
 import type { CheckPool } from '../../../../src/lower-bound/chain/parallel/task.js';
 import { judgeChain } from '../../../../src/lower-bound/chain-file/library.js';
@@ -76,7 +77,7 @@ function report(judgement: ChainJudgement, demands: ChainDemands) {
 }
 
 async function inBlocks(input: Input, judge: ChainJudge, pool: CheckPool, blockSize: number) {
-  judge.finish(await judgeInBlocks(input, judge, pool, blockSize));
+  judge.finish((await judgeInBlocks(input, judge, pool, blockSize)) as ReadResult);
   return judge.judgement(input.reading.first);
 }
 

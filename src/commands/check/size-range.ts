@@ -1,0 +1,54 @@
+import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { GrowingBuffer } from '../../input/bytes.js';
+import { openInput } from '../../input/input.js';
+import { MAX_LINE_BYTES, tooLong } from '../../input/lines.js';
+import { MAX_PROCESSES } from '../../kernel/model/model.js';
+import type { SizeRange } from '../../report/chain/conclusion.js';
+import { CommandError } from '../framework/command-error.js';
+import type { InputFile } from '../framework/input.js';
+import type { OrByzantine } from '../options/model.js';
+import { processCount } from '../options/number.js';
+import type { CheckOptions } from './options.js';
+
+/* `check -n 3..20`, which checks a file once for each number of processes. */
+
+/** Parses a number of processes, or a range of them such as `3..20`. */
+export function processCountOrRange(text: string): number | SizeRange {
+  const [, from, to] = /^(\d+)\.{2,3}(\d+)$/.exec(text)?.map(Number) ?? [];
+  if (from === undefined || to === undefined) return processCount(text);
+  if (from > to) throw new InvalidArgumentError('The range must not end before it starts.');
+  if (from < 1 || to > MAX_PROCESSES)
+    throw new InvalidArgumentError(`The range must be within 1..${MAX_PROCESSES}.`);
+  return { from, to };
+}
+
+export function sizesIn({ from, to }: SizeRange): readonly number[] {
+  return Array.from({ length: to - from + 1 }, (_, i) => from + i);
+}
+
+/** The options for one size. For a chain in text, the size asks nothing of the other fields. */
+export function withSize(
+  options: OrByzantine<CheckOptions>,
+  size: number,
+  file: InputFile | undefined,
+): OrByzantine<CheckOptions> {
+  const isText = file && !file.input.isJson && (file.input.format?.name ?? 'chain') === 'chain';
+  const isRequired = !isText || options.faulty !== undefined;
+  return { ...options, size, ...(isRequired && { processes: size }) };
+}
+
+/**
+ * Reads a whole file, and returns a function that opens it again, because standard input can be
+ * read only once.
+ * @throws CommandError if it is far too long to hold for several sizes
+ */
+export async function rereadable(file: InputFile): Promise<() => Promise<InputFile>> {
+  const { input, name } = file;
+  if (input.fault) return async () => file;
+  const text = new GrowingBuffer();
+  for await (const chunk of input) {
+    text.add(chunk);
+    if (text.length > MAX_LINE_BYTES) throw new CommandError(tooLong({ line: 1, column: 1 }), name);
+  }
+  return async () => ({ ...file, input: await openInput(text.bytes, input.reading) });
+}

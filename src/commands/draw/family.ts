@@ -1,0 +1,75 @@
+import { isUnparsed } from '../../lower-bound/chain/check/faults.js';
+import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
+import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
+import { diagnosticsOf } from '../../lower-bound/chain-file/checked-chain.js';
+import { knownPattern } from '../../lower-bound/chain-file/places.js';
+import { executionFault } from '../../model/failures/execution-fault.js';
+import type { Definitions } from '../../model/notation/definitions.js';
+import { explainExecutionFault } from '../../model/notation/explain-execution.js';
+import { modelValues } from '../../model/notation/index-expression.js';
+import { executionOf } from '../../model/notation/instantiate.js';
+import { formatPattern } from '../../model/notation/pattern.js';
+import { quote } from '../../text/json.js';
+import { LimitReached } from '../../work.js';
+import { CommandError, usageError } from '../framework/command-error.js';
+import type { Context } from '../framework/context.js';
+import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
+import type { InputFile } from '../framework/input.js';
+import { assertApplicable } from '../framework/option-rules.js';
+import { perform } from '../framework/perform.js';
+import { modelRequirements } from '../options/requirements.js';
+import type { FileExcerpt } from './excerpt.js';
+import type { DrawOptions } from './options.js';
+
+/**
+ * The executions that some names stand for in a file, such as the family `A_{2,j}`.
+ * @throws CommandError if the file cannot be read, or a name has no execution in it
+ */
+export async function familyExcerpt(
+  context: Context,
+  { name, input }: InputFile,
+  texts: readonly string[],
+  options: DrawOptions,
+): Promise<FileExcerpt> {
+  const { at, link, strip, levels } = options;
+  assertApplicable({ at, link, strip, levels }, 'executions');
+  const checked = await checkChain(input, {
+    demands: modelRequirements({ ...options, values: options.valueCount }),
+    gaps: 'decide',
+    perform: (task, work) => perform(context, task, work),
+  });
+  if (checked.status === 'rejected') {
+    const [diagnostic] = await diagnosticsOf(checked);
+    if (isUnparsed(checked.faulty) || diagnostic.code === 'claim.model')
+      throw new CommandError(diagnostic, name);
+  }
+  const definitions = checked.definitions!;
+  const members = texts.flatMap((text) => membersOf(text, definitions));
+  assertChainDrawable(definitions.model, members.length);
+  const steps = members.map((it, i) => ({ ...it, index: BigInt(i), witness: undefined }));
+  return { excerpt: { model: definitions.model, steps }, checked };
+}
+
+type Member = Pick<NumberedStep, 'execution' | 'name'>;
+
+function membersOf(text: string, definitions: Definitions): readonly Member[] {
+  const pattern = knownPattern(text, definitions);
+  if (pattern === undefined) throw usageError(`the file does not define ${quote(text)}`);
+  const { model, first, assignments } = definitions;
+  const members: Member[] = [];
+  try {
+    for (const values of assignments.of({ ...pattern, conditions: [], patterns: [pattern] })) {
+      if (values === undefined) continue;
+      const name = formatPattern(pattern, { ...modelValues(model), ...values });
+      const execution = executionOf(pattern, values, definitions);
+      const fault = execution && executionFault(model, execution);
+      if (fault) throw usageError(`${name}: ${explainExecutionFault(fault, model, first).message}`);
+      if (execution === undefined) throw usageError(`${name} does not have ${model.n} inputs`);
+      if (members.push({ execution, name }) > MAX_EXECUTIONS) throw tooManyExecutions();
+    }
+  } catch (error) {
+    throw error instanceof LimitReached ? tooManyExecutions() : error;
+  }
+  if (members.length > 0) return members;
+  throw usageError(`there is no execution ${formatPattern(pattern)} with n=${model.n}`);
+}

@@ -1,0 +1,181 @@
+import { INDEX_TERM, IndexSum, type IndexValues, variablesOf } from './index-expression.js';
+import { PatternFault } from './parse-pattern.js';
+import { type ClauseSign, clauseSign, ELLIPSIS } from './signs.js';
+
+/** One requirement of a `for` clause, such as `i < n`. */
+export interface Condition {
+  readonly variables: readonly string[];
+  /** The offset in its line. */
+  readonly at: number;
+  readonly holds: (values: IndexValues) => boolean;
+  /** The variables that it bounds from below, and from above. */
+  readonly lower: readonly string[];
+  readonly upper: readonly string[];
+}
+
+/** Where a clause starts in a line. */
+export const CLAUSE_START = new RegExp(clauseSign('for'));
+
+/**
+ * Parses a clause such as `for 0 ≤ i < n`, `for i = 1, …, n`, `for q ≠ k` or `for all i and j`.
+ * @param offset the number of columns before `text` in its line
+ */
+export function parseClause(text: string, offset: number): readonly Condition[] | PatternFault {
+  try {
+    return new ClauseParser(text.replace(/[\s.,;]+$/, ''), offset).clause();
+  } catch (error) {
+    if (error instanceof PatternFault) return error;
+    throw error;
+  }
+}
+
+type Relation = Exclude<ClauseSign, 'for'>;
+
+const RELATIONS: Readonly<Record<Relation, (a: number, b: number) => boolean>> = {
+  '≤': (a, b) => a <= b,
+  '≥': (a, b) => a >= b,
+  '≠': (a, b) => a !== b,
+  '<': (a, b) => a < b,
+  '>': (a, b) => a > b,
+  '=': (a, b) => a === b,
+};
+
+const token = (source: string): RegExp => new RegExp(String.raw`\s*(${source})`, 'y');
+
+const RELATION_TOKENS = (Object.keys(RELATIONS) as Relation[]).map(
+  (relation) => [relation, token(clauseSign(relation))] as const,
+);
+const QUANTIFIER = token(String.raw`${clauseSign('for')}(?:\s*(?:all|each|every))?`);
+const SUM = token(String.raw`${INDEX_TERM}(?: *[+−–-] *${INDEX_TERM}){0,4}(?![a-z\d])`);
+const SEPARATOR = token(
+  String.raw`(?:,\s*)?(?:and|with|where)(?![a-z])|[,;]|(?=${CLAUSE_START.source})`,
+);
+const TO = token(String.raw`,?\s*${ELLIPSIS}\s*,?|\.\.|to(?![a-z])`);
+const OPEN = token(String.raw`\\?\{`);
+const CLOSE = token(String.raw`\\?\}`);
+
+/** A further value of a list. With a relation after it, it would start another condition. */
+const NEXT_VALUE = token(
+  String.raw`,(?=\s*${INDEX_TERM}(?: *[+−–-] *${INDEX_TERM})*\s*(?:$|[,;]|\\?\}|\.\.|and|with))`,
+);
+
+const CLAUSE_HINT = 'write a clause as in "for 0 ≤ i < n", "for i = 1, …, n" or "for q ≠ k"';
+
+/** Parses one clause, with a single call to `clause`. @throws PatternFault */
+class ClauseParser {
+  readonly #conditions: Condition[] = [];
+  #at = 0;
+
+  constructor(
+    readonly text: string,
+    readonly offset: number,
+  ) {}
+
+  clause(): readonly Condition[] {
+    // In `i, j < n`, the i waits for the relation after j.
+    let waiting: IndexSum[] = [];
+    do {
+      this.#take(QUANTIFIER);
+      waiting.push(this.#sum());
+      if (this.#chain(waiting)) waiting = [];
+    } while (this.#take(SEPARATOR) !== undefined);
+    if (this.#at < this.text.length) throw this.#fault('a comparison, or the end of the line');
+    for (const index of waiting) this.#requireVariable([index]);
+    return this.#conditions;
+  }
+
+  /** Parses comparisons such as `≤ i, j < n`. Returns false if there is none. */
+  #chain(start: readonly IndexSum[]): boolean {
+    let left = start;
+    for (let relation = this.#relation(); relation; relation = this.#relation()) {
+      if (relation === '=') return this.#list(left);
+      // After `0 ≤ i, j`, the j is bounded too. After `0 ≤ i < n, j`, it starts something new.
+      const right = this.#operands(relation, left === start && variablesOf(left).length === 0);
+      for (const a of left) for (const b of right) this.#compare(a, relation, b);
+      left = right;
+    }
+    return left !== start;
+  }
+
+  #operands(relation: Relation, mayBeSeveral: boolean): readonly IndexSum[] {
+    const operands = [this.#sum()];
+    if (relation !== '≠' && !mayBeSeveral) return operands;
+    while (this.#take(relation === '≠' ? NEXT_VALUE : /\s*(,)(?=\s*[a-z]\b)/y))
+      operands.push(this.#sum());
+    return operands;
+  }
+
+  #compare(a: IndexSum, relation: Relation, b: IndexSum): void {
+    this.#requireVariable([a, b]);
+    const [smaller, greater] = relation === '<' || relation === '≤' ? [a, b] : [b, a];
+    const isBound = relation !== '≠';
+    this.#conditions.push({
+      variables: variablesOf([a, b]),
+      at: (a.variables.length > 0 ? a : b).at,
+      holds: (values) => RELATIONS[relation](a.valueIn(values), b.valueIn(values)),
+      lower: isBound ? [greater.text] : [],
+      upper: isBound ? [smaller.text] : [],
+    });
+  }
+
+  /** Parses the values after `=` or `∈`, as in `0, 1` or `{1, …, n}`. */
+  #list(subjects: readonly IndexSum[]): true {
+    const hasBraces = this.#take(OPEN) !== undefined;
+    const ranges: (readonly [from: IndexSum, to: IndexSum])[] = [];
+    do {
+      const from = this.#sum();
+      if (this.#take(TO) === undefined) ranges.push([from, from]);
+      else ranges.push([this.#rangeStart(from, ranges), this.#sum()]);
+    } while (this.#take(NEXT_VALUE));
+    if (hasBraces && !this.#take(CLOSE)) throw this.#fault('a closing brace');
+    for (const subject of subjects) {
+      this.#requireVariable([subject]);
+      const isIn = (value: number, values: IndexValues): boolean =>
+        ranges.some(([from, to]) => from.valueIn(values) <= value && value <= to.valueIn(values));
+      this.#conditions.push({
+        variables: variablesOf([subject, ...ranges.flat()]),
+        at: subject.at,
+        holds: (values) => isIn(subject.valueIn(values), values),
+        lower: [subject.text],
+        upper: [subject.text],
+      });
+    }
+    return true;
+  }
+
+  /** A range goes up in steps of one, so `0, 2, …, n` must not be read as one. */
+  #rangeStart(from: IndexSum, earlier: readonly (readonly IndexSum[])[]): IndexSum {
+    const step = Number(from.text) - Number(earlier.at(-1)?.[1]?.text);
+    if (Number.isNaN(step) || step === 1) return from;
+    throw new PatternFault(from.at + 1, 'a range that goes up in steps of one', CLAUSE_HINT);
+  }
+
+  #requireVariable(indices: readonly IndexSum[]): void {
+    if (variablesOf(indices).length > 0) return;
+    const hint = 'n, f and r come from the model, so a clause cannot bind them';
+    throw new PatternFault(indices[0]!.at + 1, 'a variable', hint);
+  }
+
+  #relation(): Relation | undefined {
+    return RELATION_TOKENS.find(([, pattern]) => this.#take(pattern) !== undefined)?.[0];
+  }
+
+  #sum(): IndexSum {
+    const text = this.#take(SUM);
+    if (text === undefined) throw this.#fault('a variable or a number');
+    const at = this.offset + this.#at - text.length;
+    return new IndexSum(text.replaceAll(' ', '').replace(/[−–]/g, '-'), at);
+  }
+
+  #take(pattern: RegExp): string | undefined {
+    pattern.lastIndex = this.#at;
+    const found = pattern.exec(this.text)?.[1];
+    if (found !== undefined) this.#at = pattern.lastIndex;
+    return found;
+  }
+
+  #fault(expected: string): PatternFault {
+    const at = this.#at + this.text.slice(this.#at).search(/\S|$/);
+    return new PatternFault(this.offset + at + 1, expected, CLAUSE_HINT);
+  }
+}

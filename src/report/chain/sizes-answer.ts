@@ -1,0 +1,56 @@
+import type { Model } from '../../kernel/model/model.js';
+import type { ProblemQuestion } from '../../model/problem/question.js';
+import { capitalize } from '../../text/capitalize.js';
+import { abbreviated } from '../../text/count.js';
+import { type Answer, combineAnswers, type Screen } from '../answer.js';
+import { verdictHead } from './check-answer.js';
+import { askedModel, byzantineCorollary, impossibility, type SizeRange } from './conclusion.js';
+
+/** The fields of `check`'s JSON that say what a file shows for one size. */
+interface SizeReport {
+  readonly verdict: string;
+  readonly file: string;
+  readonly claim?: string;
+  readonly model?: Model;
+  readonly links?: number | string;
+}
+
+/**
+ * Combines the answers for one file and each n of a range. If all have the same result, the text is
+ * one verdict, which claims only those sizes.
+ * @param why whether the text gives every verdict, each with its argument
+ */
+export function sizesAnswer(
+  answers: readonly Answer[],
+  sizes: SizeRange,
+  { question, why }: { readonly question: ProblemQuestion; readonly why?: true | undefined },
+): Answer {
+  const named = answers.map((answer, i): Answer => {
+    const size = `n=${sizes.from + i}`;
+    return {
+      ...answer,
+      text: (screen) => answer.text?.({ ...screen, size }) ?? '',
+      findings: (answer.findings ?? []).map((it) => ({ ...it, name: `${it.source} (${size})` })),
+    };
+  });
+  const [head, ...others] = named as [Answer, ...Answer[]];
+  const combined = combineAnswers([head, ...others]);
+  const reports = answers.map((it) => it.data as SizeReport);
+  const [first] = reports as [SizeReport];
+  const isAlike = reports.every((it) => it.verdict === first.verdict && it.claim === first.claim);
+  if (combined.outcome !== 'holds' || !isAlike || why || others.length === 0) return combined;
+  const each = `each n from ${sizes.from} to ${sizes.to}`;
+  const text = (screen: Screen): string => {
+    if (first.claim !== 'bound')
+      return `${head.text?.(screen)}The verdict is the same for ${each}.\n`;
+    const [fewest, most] = [first, reports.at(-1)!].map((it) => abbreviated(BigInt(it.links!)));
+    const proven = { model: first.model!, question };
+    const lines = [
+      `a proof for ${each}, with ${fewest} to ${most} links`,
+      capitalize(impossibility(askedModel(proven), sizes)),
+      ...byzantineCorollary(proven),
+    ];
+    return `${verdictHead(screen.style.good('accepted'), first.file, screen)}${lines.join('\n')}\n`;
+  };
+  return { ...combined, text };
+}
