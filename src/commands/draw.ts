@@ -334,7 +334,7 @@ async function drawFile(
   // The decision before the excerpt would appear out of nowhere in a single execution or link.
   const shown = arrangement === 'strip' ? excerpt : { ...excerpt, forced: undefined };
   const drawn = await drawGiven(context, shown, { ...options, first: checked.first }, arrangement);
-  const isEvident = status === 'rejected' && brokenLink(excerpt) !== undefined;
+  const isEvident = status === 'rejected' && !options.blank && brokenLink(excerpt) !== undefined;
   const note = isEvident ? '' : statusNote(status, placeOf(checked));
   return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note };
 }

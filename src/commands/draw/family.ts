@@ -31,8 +31,7 @@ export async function familyExcerpt(
   texts: readonly string[],
   options: DrawOptions,
 ): Promise<FileExcerpt> {
-  const { at, link, strip, levels } = options;
-  assertApplicable({ at, link, strip, levels }, 'executions');
+  assertApplicable(options, 'executions');
   const checked = await checkChain(input, {
     demands: modelRequirements({ ...options, values: options.valueCount }),
     gaps: 'decide',

@@ -79,7 +79,7 @@ export function sketchConclusion(sketch: Sketch): readonly [result: string, ...m
   const isBound = claimOf(model, start, end) === 'bound';
   return [
     `every step holds, but sameview had to fill ${gaps}, so this is not a finished proof.`,
-    `Written out, its ${groupedCount(links, 'link')} from ${from} to ${to} would ` +
+    `Written out, the sketch's ${groupedCount(links, 'link')} from ${from} to ${to} would ` +
       `${isBound ? '' : 'not yet '}prove the lower bound.`,
     ...(isBound ? [] : [adviceOnEnds(sketch)]),
     ...validityRemarks(sketch, first),

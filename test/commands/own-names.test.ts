@@ -1,0 +1,103 @@
+import { expect, test } from 'vitest';
+import { TextDocument } from 'vscode-languageserver-textdocument';
+import { sameview } from '../../src/cli/index.js';
+import { hover } from '../../src/language-server/hover.js';
+import { quickFixLink } from '../../src/language-server/witness-edits.js';
+
+const DEFINITIONS = `sameview/chain 1
+n=3 f=1 first=1
+C_k := 1^k 0^{n-k}
+A_{k,j} := C_{k-1} p_k@1:p_1..p_j
+B_{k,j} := C_k p_k@1:p_1..p_j
+`;
+const PROOF = `${DEFINITIONS}A_{k,j} ~ A_{k,j+1}
+B_{k,j} ~ B_{k,j+1}
+C_{k-1} ~ A_{k,n} ≈ A_{k,0} ~ B_{k,0} ≈ B_{k,n} ~ C_k
+`;
+const LABELLED =
+  'sameview/chain 1\nn=3 f=1\n000 # $F_0$\n~ α_1^0 # F_1\n~ α_2^0\n= 000 p0@1 # silent\n';
+
+const run = (words: readonly string[], stdin: string) => sameview([...words], { stdin });
+const titles = (text: string) => text.match(/\b(?:[A-F]_(?:\{[\d,]+\}|\d)|silent)/g);
+
+test.each([
+  [['--at', 'B_{2,0}'], PROOF, ['B_{2,0}']],
+  [['--strip', 'C1..A_{2,1}'], PROOF, ['C_1', 'A_{2,3}', 'A_{2,2}']],
+  [['A_{2,j}'], DEFINITIONS, ['A_{2,0}', 'A_{2,1}', 'A_{2,2}', 'A_{2,3}']],
+  [['--strip', 'F1..silent'], LABELLED, ['F_1', 'silent']],
+])('draw %j selects and titles executions by the author’s names', async (words, text, names) => {
+  const { exit, stdout } = await run(['draw', '-', ...words, '--no-legend'], text);
+  expect([exit, [...new Set(titles(stdout))]]).toEqual([0, names]);
+});
+
+test('a list of blank executions may have names with two indices', async () => {
+  const blank = (list: string) => run(['draw', '-', '--blank-executions', list], PROOF);
+  expect((await blank('A_{1,3},B_{1,0}')).stdout).toBe((await blank('1,4')).stdout);
+  expect((await blank('D_1')).stderr).toContain('no execution D_1');
+});
+
+test('expand, the levels and the explorer use the author’s names', async () => {
+  expect((await run(['expand', '-'], PROOF)).stdout).toMatch(/^~p\d 000 p1@1- +# A_\{1,3\}$/m);
+  expect((await run(['draw', '-', '--levels'], PROOF)).stdout).toContain('C_0 ≈ C_3');
+  expect((await run(['explore', '-', '-o', '-'], PROOF)).stdout).toContain('"000 p0@1-":"A_{1,3}"');
+});
+
+test('a file’s names never state a requirement', async () => {
+  const cheat = 'n=3 f=1\nα^k := 000\nα^0 ~ α^n';
+  expect((await run(['check', '-', '--to', 'α^n'], cheat)).exit).toBe(1);
+  expect((await run(['check', '-', '--to', 'C_3'], PROOF)).exit).toBe(2);
+});
+
+test('a range of sizes gives one verdict, which claims only those sizes', async () => {
+  const { exit, stdout } = await run(['check', '-', '-n', '3..6', '--claim', 'bound'], PROOF);
+  expect([exit, stdout]).toEqual([
+    0,
+    'accepted: a proof for each n from 3 to 6, with 21 to 78 links\n' +
+      'No algorithm solves consensus in 1 round with 3 to 6 processes and up to 1 crash.\n',
+  ]);
+  const { files } = JSON.parse((await run(['check', '-', '-n', '2..3', '--json'], PROOF)).stdout);
+  expect(files).toMatchObject([{ verdict: 'rejected' }, { verdict: 'accepted', model: { n: 3 } }]);
+});
+
+test('shards and result files ask for expand first', async () => {
+  const { exit, stderr } = await run(['check', '-', '--shard', '1/1'], PROOF);
+  expect([exit, stderr]).toEqual([2, expect.stringContaining('sameview expand')]);
+});
+
+const GAP = PROOF.replace('B_{k,j} ~ B_{k,j+1}\n', '');
+
+test.each([
+  ['a proof', 'proof.chain', PROOF, false, 1],
+  ['a proof among other text', 'answers.txt', `Hello!\n\nproof:\n${PROOF}\nBye`, false, 1],
+  ['a sketch', 'proof.chain', GAP, false, 0],
+  ['a sketch, with partial credit,', 'proof.chain', GAP, true, null],
+])('%s in %s gets its grade', async (_, name, text, partial, points) => {
+  const part = { name: 'proof', partial, model: { n: 3, f: 1, rounds: 1 }, claim: 'bound' };
+  const assignment = { format: 'sameview/assignment', version: 1, title: 'T', parts: [part] };
+  const files = { 'hw.json': JSON.stringify(assignment), [`ada/${name}`]: text };
+  const { stdout } = await sameview('grade hw.json ada --single --json', { files });
+  expect(JSON.parse(stdout).students[0].points ?? null).toBe(points);
+});
+
+const { signal } = new AbortController();
+
+test('a hover shows the first instance of a name and of a link', async () => {
+  const document = TextDocument.create('a.chain', 'sameview', 1, PROOF);
+  const at = async (line: number, character: number) =>
+    JSON.stringify(await hover(document, { line, character }, signal));
+  expect(await at(3, 1)).toContain('For k=1, j=0:\\nA_{1,0} = 000 p1@1');
+  expect(await at(7, 28)).toMatch(/A_\{1,0\} = 000 p1@1.*B_\{1,0\} = 100 p1@1.*cannot distinguish/);
+});
+
+test.each([
+  ['000 \\sim_{p_{2}} \\texttt{000 p0@1-p2}', '000 \\sim_{p_{1}} \\texttt{000 p0@1-p2}'],
+  ['000 \\sim α_1^0', '000 \\sim_{p_1} α_1^0'],
+  ['000 ~α_1^0', '000 ~p1 α_1^0'],
+])('the quick fix for %s keeps its notation', async (line, fixed) => {
+  const document = TextDocument.create('a.chain', 'sameview', 1, `n=3 f=1\n${line}`);
+  const start = { line: 1, character: 5 };
+  const [action] = await quickFixLink(document, { start, end: start }, signal);
+  expect(TextDocument.applyEdits(document, action!.edit!.changes!['a.chain']!)).toBe(
+    `n=3 f=1\n${fixed}`,
+  );
+});
