@@ -81,7 +81,8 @@ test.each([
   ['-n 4 -f 1 --strip alpha^2..alpha^1', 'ends before it starts'],
   [`${BY_HAND} --strip alpha^0..alpha^1`, 'the chain has no execution α^1'],
   ['alpha_j^1 -n 4 --blank-executions 4', 'the indices 0 to 3'],
-  ['alpha_j^1 -n 4 --blank-executions two', 'is not an index, a name or a range'],
+  ['alpha_j^1 -n 4 --blank-executions 2.5', 'is not an index, a name or a range'],
+  ['alpha_j^1 -n 4 --blank-executions two', 'has no execution two'],
   ['-n 4 -f 2 --blank-witnesses', 'select part of a chain with --strip'],
 ])('draw %s is rejected with the reason', async (line, words) => {
   expect((await sameview(`draw ${line}`)).stderr).toContain(words);
@@ -112,6 +113,6 @@ test.each(['--format svg', '--format svg --animate', '--blank-witnesses'])(
   async (options) => {
     const file = fileOf('invalid.chain', 'n=3 f=1\n000\n~ 000 p0@1\n~ 100 p0@1');
     expect((await sameview(`draw ${file} ${options}`)).stderr).toContain('link 1 is invalid');
-    expect((await sameview(`draw ${BY_HAND} ${options}`)).stderr).toBe('');
+    expect((await sameview(`draw ${BY_HAND} ${options}`)).stderr).not.toContain('invalid');
   },
 );

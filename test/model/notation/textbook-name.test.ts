@@ -74,7 +74,7 @@ test.each([
   ['n=4 f=1\nα_4^0', /no execution α_4\^0.*j up to 3/s],
   ['n=4 f=1\nα^{n-5}', /no execution α\^\{n-5\}/],
   ['n=2 f=0\nα_1^0', /need at least one round/],
-  ['n=4 f=1\nα^0 ~ α_1', /expected the name of an execution/],
+  ['n=4 f=1\nα^0 ~ α_1', /α_1 is not defined.*as in α\^0/s],
   ['n=4 f=1\nα^0\n...', /an ellipsis needs a link/],
   ['n=4 f=1\nα^0\nn=4 f=1', /delete this line/],
   ['n=4 f=1\nα^0: 0000', /either the name α\^0 or the execution/],
