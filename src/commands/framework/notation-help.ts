@@ -3,7 +3,6 @@ export const NOTATION_HELP = `\
 An execution is one input digit per process, p0 first, followed by its failures.
 Quote it on the command line, as in: sameview draw '0110 p0@1-p3'
 ":" lists who gets the message and "-" who misses it, so they are opposites.
-
   0110         p1 and p2 have input 1, and no process fails
   p0@2         p0 crashes in round 2, and no process receives its last message
   p0@2:p3      p0 crashes in round 2, and only p3 receives its message
@@ -24,4 +23,5 @@ A chain file has a header, the model, and the executions:
   ≈ 100 = α^1        # ≈ leaves out links, which makes the chain a sketch
 α^i has no failures, and input 1 for the first i processes. In α_j^i, p_i misses
 the j highest others; β_j^i also gives it input 1. Chain files accept the names.
+Define your own with C_k := 1^k 0^{n-k}, and state links as in α_j^i ~ α_{j+1}^i
 `;
