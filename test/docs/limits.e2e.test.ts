@@ -58,6 +58,12 @@ const proof = (n: number): string =>
           remove a→b in round 1
           restore a→b in round 1\n`;
 
+/** Definitions of which each uses the one before it. */
+const nestedDefinitions = (count: number): string => {
+  const definitions = Array.from({ length: count - 1 }, (_, i) => `C_{${i + 1}} := C_{${i}}`);
+  return `sameview/chain 1\nn=3 f=1\nC_0 := 000\n${definitions.join('\n')}\nC_0 ~ C_1`;
+};
+
 const zeros = (n: number): string => '0'.repeat(n);
 
 const LIMITS: readonly Limit[] = [
@@ -108,9 +114,25 @@ const LIMITS: readonly Limit[] = [
     past: { line: 'check -', stdin: 'sameview/chain 1\nn=9 f=7\nα^0 ≈ α^n' },
   },
   {
-    what: 'Steps in a chain with i',
+    what: 'Steps in statements',
     maximum: '10,000',
     past: { line: 'check -', stdin: `sameview/chain 1\nn=3 f=1\nα^i${' ~ α^i'.repeat(10_000)}` },
+  },
+  {
+    what: 'Nested definitions',
+    maximum: '500',
+    past: { line: 'check -', stdin: nestedDefinitions(501) },
+    within: { line: 'check -', stdin: nestedDefinitions(500) },
+  },
+  {
+    what: 'Assignments of variables',
+    maximum: '10,000,000',
+    past: { line: 'check -', stdin: 'sameview/chain 1\nn=100 f=1\nα_j^i ~ α_l^k' },
+  },
+  {
+    what: 'Executions in instances',
+    maximum: '1,000,000 (fewer if large)',
+    past: { line: 'check -', stdin: 'sameview/chain 1\nn=300 f=1\nα_j^i ~ α_{j+1}^i' },
   },
   {
     what: 'Processes in a shortest chain',
