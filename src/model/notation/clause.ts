@@ -61,6 +61,13 @@ const NEXT_VALUE = token(
 
 const CLAUSE_HINT = 'write a clause as in "for 0 ≤ i < n", "for i = 1, …, n" or "for q ≠ k"';
 
+/** Whether `next` is one more variable of a list, unlike in `i with j < n` or `i, 0 < j`. */
+function continuesList(list: readonly IndexSum[], separator: string, next: IndexSum): boolean {
+  const isNewVariable =
+    next.variables[0] === next.text && list.every((it) => it.text !== next.text);
+  return isNewVariable && /(?:,|and)$/.test(separator);
+}
+
 /** Parses one clause, with a single call to `clause`. @throws PatternFault */
 class ClauseParser {
   readonly #conditions: Condition[] = [];
@@ -74,11 +81,18 @@ class ClauseParser {
   clause(): readonly Condition[] {
     // In `i, j < n`, the i waits for the relation after j.
     let waiting: IndexSum[] = [];
-    do {
+    let separator: string | undefined = '';
+    while (separator !== undefined) {
       this.#take(QUANTIFIER);
-      waiting.push(this.#sum());
+      const next = this.#sum();
+      if (!continuesList(waiting, separator, next)) {
+        for (const index of waiting) this.#requireVariable([index]);
+        waiting = [];
+      }
+      waiting.push(next);
       if (this.#chain(waiting)) waiting = [];
-    } while (this.#take(SEPARATOR) !== undefined);
+      separator = this.#take(SEPARATOR);
+    }
     if (this.#at < this.text.length) throw this.#fault('a comparison, or the end of the line');
     for (const index of waiting) this.#requireVariable([index]);
     return this.#conditions;
