@@ -7,13 +7,15 @@ import {
   type Definitions,
   indicesOf,
 } from '../../../model/notation/definitions.js';
-import { modelValues, variablesOf } from '../../../model/notation/index-expression.js';
+import { variablesOf } from '../../../model/notation/index-expression.js';
+import { executionOf } from '../../../model/notation/instantiate.js';
 import {
   type ExecutionPattern,
   formatName,
   formatPattern,
   type NamePattern,
 } from '../../../model/notation/pattern.js';
+import { isSame } from '../../../model/notation/same-execution.js';
 import { grouped } from '../../../text/count.js';
 import { LimitReached } from '../../../work.js';
 import type { ParsedTerm } from './parse-line.js';
@@ -90,21 +92,20 @@ export class StatementReader {
     return !isDefinition && second?.sign !== ':=' && this.#isRepeated(previous, next);
   }
 
-  /** The textbook's names also count if they differ only in their spelling, as β_0^i and α^{i+1}. */
+  /**
+   * In a chain from α^i to α^{i+1}, another spelling also counts, such as β_0^i for α^{i+1}, or 000
+   * for α^0.
+   */
   #isRepeated(previous: ExecutionPattern, next: ExecutionPattern): boolean {
     if (formatPattern(previous) === formatPattern(next)) return true;
-    const [one, other] = [previous, next].map(bareNameOf);
-    if (!one || !other || this.definitions.size > 0) return false;
-    const meaning = ({ letter, lower, upper }: NamePattern, i: number): readonly number[] => {
-      const values = { ...modelValues(this.definitions.model), i };
-      const j = lower[0]?.valueIn(values) ?? 0;
-      const turn = upper[0]?.valueIn(values) ?? Number.NaN;
-      return [turn + Number(letter === 'β'), j, j === 0 ? 0 : turn];
-    };
-    const isSameAt = (i: number): boolean =>
-      meaning(one, i).every((it, k) => it === meaning(other, i)[k]);
-    // Indices are linear, so three values of i settle that for all.
-    return [one, other].every((it) => this.definitions.has(it)) && [0, 1, 2].every(isSameAt);
+    const { definitions } = this;
+    const { n, rounds } = definitions.model;
+    if (definitions.size > 0 || ![previous, next].every(mayBeInTurn)) return false;
+    // Indices are linear, so the first and the last value of i settle this for all.
+    return [0, n - 1].every((i) => {
+      const [one, other] = [previous, next].map((it) => executionOf(it, { i }, definitions));
+      return one && other && isSame(one, other, rounds);
+    });
   }
 
   /** Ends the current statement. */
@@ -205,6 +206,11 @@ export function patternOf({ value, text, textAt }: ParsedTerm): ExecutionPattern
     text: text.replace(/\s+/g, ' '),
   } as const;
   return { start, failures: [], variables: [], at: textAt };
+}
+
+/** Whether a pattern is plain notation, or a name with no variable but i. */
+function mayBeInTurn({ start, failures, variables }: ExecutionPattern): boolean {
+  return start.kind !== 'inputs' && failures.length === 0 && variables.every((it) => it === 'i');
 }
 
 function bareNameOf(pattern: ExecutionPattern | undefined): NamePattern | undefined {
