@@ -160,7 +160,7 @@ function sizeOf(
   variables: IndexValues | undefined,
   definitions: Definitions,
 ): number {
-  const values = { ...modelValues(definitions.model), ...variables };
+  const values = Object.assign(modelValues(definitions.model), variables);
   let size = 0;
   for (const term of terms) {
     const pattern = patternOf(term);
@@ -170,17 +170,17 @@ function sizeOf(
   return size;
 }
 
-/** The error for instances that would not all fit in memory, going by the first and the last. */
+/** The error for instances that would not all fit in memory. */
 export function sizeFault(
   all: readonly StatementInstances[],
   definitions: Definitions,
 ): Invalid | undefined {
   let room = MAX_EXECUTIONS;
-  for (const { statement, instances } of all) {
-    const sizes = [0, -1].map((i) => sizeOf(statement, instances.at(i), definitions));
-    room -= instances.length * Math.max(...sizes);
-    if (room < 0) return tooManyExecutions(statement);
-  }
+  for (const { statement, instances } of all)
+    for (const variables of instances) {
+      room -= sizeOf(statement, variables, definitions);
+      if (room < 0) return tooManyExecutions(statement);
+    }
   return undefined;
 }
 

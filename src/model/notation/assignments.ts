@@ -72,6 +72,11 @@ export class Assignments {
     }
   }
 
+  /** Counts work that an attempt has caused, such as looking through many definitions. */
+  charge(attempts: number): void {
+    this.#attempts += attempts;
+  }
+
   #satisfies(
     { conditions, patterns }: Omit<Constraints, 'variables'>,
     values: IndexValues,

@@ -25,12 +25,17 @@ export interface Definition {
 interface OrderedDefinition extends Definition {
   readonly order: number;
   readonly context: PatternContext;
+  /** The value of each index of the name, or undefined if it is a variable. */
+  readonly fixed: readonly (number | undefined)[];
   /** The members that were asked for, by their indices. Null means that there is none. */
   readonly members: Map<number | string, ExistingInstance | null>;
 }
 
 /** How many inputs and receivers the remembered members may hold together. */
 const MAX_REMEMBERED = 10_000_000;
+
+/** Working out a member takes about as long as this many attempts at an assignment. */
+const MEMBER_COST = 40;
 
 /**
  * The names that a chain can use: the author's own, and the textbook's α and β unless those hide
@@ -70,13 +75,18 @@ export class Definitions implements PatternContext {
       .filter((it) => it.letter === letter);
   }
 
-  add(definition: Definition): void {
+  add({ name, body, conditions, line }: Definition): void {
     const order = this.#count++;
     const { model, first } = this;
     const member: PatternContext['member'] = (...given) => this.#member(order, ...given);
-    const family = this.#families.get(familyOf(definition.name)) ?? [];
-    family.push({ ...definition, order, context: { model, first, member }, members: new Map() });
-    this.#families.set(familyOf(definition.name), family);
+    const family = this.#families.get(familyOf(name)) ?? [];
+    const fixed = indicesOf(name).map((it) =>
+      it.variables.length > 0 ? undefined : it.valueIn(modelValues(model)),
+    );
+    const context = { model, first, member };
+    // Spreading the definition would make a large family several times as slow to look through.
+    family.push({ name, body, conditions, line, order, context, fixed, members: new Map() });
+    this.#families.set(familyOf(name), family);
   }
 
   /**
@@ -122,9 +132,11 @@ export class Definitions implements PatternContext {
   }
 
   #memberOf(definition: OrderedDefinition, indices: readonly number[]): ExistingInstance | null {
+    if (definition.fixed.some((it, i) => it !== undefined && it !== indices[i])) return null;
     const key = keyOf(indices);
     const known = definition.members.get(key);
     if (known !== undefined) return known;
+    this.assignments.charge(MEMBER_COST);
     const values = this.#bind(definition.name, indices);
     if (values === undefined) return null;
     const instance = definition.conditions.every((it) => it.holds(values))
