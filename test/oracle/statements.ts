@@ -1,0 +1,244 @@
+import type { Crash, Execution, Omission } from '../../src/kernel/model/execution.js';
+import { isCorrect, Names, viewsOf } from './views.js';
+
+/*
+ * Whether definitions and statements are a finished proof, by trying every assignment and comparing
+ * full views. It reads one strict spelling: every index is in braces, signs have spaces around
+ * them, and a clause has the form `for a ≤ i ≤ b`. It takes every ≈ to be true, so use it only in
+ * models in which all executions are connected. An = never defines a name here.
+ */
+
+export interface Setting {
+  readonly n: number;
+  readonly f: number;
+  readonly rounds: number;
+  readonly first: number;
+}
+
+type Values = Readonly<Record<string, number>>;
+
+interface Definition {
+  readonly head: string;
+  readonly body: string;
+}
+
+interface Statement {
+  readonly terms: string[];
+  readonly signs: string[];
+  readonly clauses: string[];
+}
+
+export function isFinishedProof(setting: Setting, lines: readonly string[]): boolean {
+  const file = read(lines, setting);
+  if (file === undefined) return false;
+  const { key, isLink } = comparison(setting);
+  const all = file.statements.map((it) => instancesOf(it, file.definitions, setting));
+  const isWellFormed = all.every((it) => it.length > 0);
+  if (!isWellFormed || !all.flat(2).every((it) => isValid(it, setting))) return false;
+  const steps = file.statements.flatMap(({ signs }, k) =>
+    signs.map((sign, i) => {
+      const pairs = all[k]!.map((it) => [it[i]!, it[i + 1]!] as const);
+      const holds = pairs.every(([a, b]) => (sign === '=' ? key(a) === key(b) : isLink(a, b)));
+      return { sign, pairs, isStated: holds && sign !== '~ … ~' };
+    }),
+  );
+  if (steps.some(({ sign, isStated }) => !isStated && (sign === '=' || sign === '~'))) return false;
+  const [zeros, ones] = [0, 1].map((v) => key({ inputs: Array(setting.n).fill(v), crashes: [] }));
+  const ends = all.flat().map((it) => [key(it[0]!), key(it.at(-1)!)]);
+  if (ends.every(([start], i) => i === 0 || start === ends[i - 1]![1]))
+    return steps.every((it) => it.isStated) && ends[0]?.[0] === zeros && ends.at(-1)![1] === ones;
+  const edges = steps.flatMap((it) => (it.isStated ? it.pairs : [])).map((it) => it.map(key));
+  return reachedFrom(zeros!, edges).has(ones!);
+}
+
+function reachedFrom(start: string, edges: readonly (readonly string[])[]): ReadonlySet<string> {
+  const reached = new Set([start]);
+  for (let size = 0; size < reached.size; ) {
+    size = reached.size;
+    for (const [a, b] of edges) if (reached.has(a!) || reached.has(b!)) reached.add(a!).add(b!);
+  }
+  return reached;
+}
+
+/** Undefined if a name is unknown or defined twice, or if a definition has a free variable. */
+function read(lines: readonly string[], setting: Setting) {
+  const definitions: Definition[] = [];
+  const statements: Statement[] = [];
+  const isDefined = (term: string) => definitions.some((it) => it.head[0] === term[0]);
+  const isKnown = (term: string) => /^[01αβ]/.test(term) || isDefined(term);
+  let open: Statement | undefined;
+  for (const line of lines) {
+    const [head, body] = line.split(' := ') as [string, string?];
+    if (body !== undefined) {
+      const isClosed = variablesIn(body).every((it) => variablesIn(head).includes(it));
+      if (!isClosed || !isKnown(body) || isDefined(head)) return undefined;
+      definitions.push({ head, body });
+      open = undefined;
+      continue;
+    }
+    const [chain, ...clauses] = line.split(' for ');
+    const [start, ...rest] = chain!.split(/ (~ … ~|[~≈=]) /);
+    const last = open?.terms.at(-1);
+    if (!open || (last !== start && !isRespelled(last!, start!, setting))) {
+      open = { terms: [start!], signs: [], clauses: [] };
+      statements.push(open);
+    }
+    open.signs.push(...rest.filter((_, i) => i % 2 === 0));
+    open.terms.push(...rest.filter((_, i) => i % 2 === 1));
+    open.clauses.push(...clauses);
+  }
+  return statements.every((it) => it.terms.every(isKnown))
+    ? { definitions, statements }
+    : undefined;
+}
+
+/** Whether two built-in names agree for each i below n, like β_0^i and α^{i+1}. */
+function isRespelled(one: string, other: string, setting: Setting): boolean {
+  const { n } = setting;
+  const names = [one, other];
+  if (!names.every((it) => /^[αβ]/.test(it) && variablesIn(it).every((v) => v === 'i')))
+    return false;
+  return between(0, n - 1).every((i) => {
+    const [a, b] = names.map((it) => JSON.stringify(build(it, { i, n }, [], setting)));
+    return a !== undefined && a === b;
+  });
+}
+
+function variablesIn(text: string): readonly string[] {
+  return [...new Set(text.match(/[a-z]/g))].filter((it) => !'pnfr'.includes(it));
+}
+
+function sum(index: string, values: Values): number {
+  let total = 0;
+  for (const [, sign, term] of index.matchAll(/([+-]?)(\w+)/g))
+    total += (sign === '-' ? -1 : 1) * (values[term!] ?? Number(term));
+  return total;
+}
+
+function indicesIn(text: string, values: Values): number[] {
+  return (text.match(/(?<=[{,])[\w+-]+(?=[,}])/g) ?? []).map((it) => sum(it, values));
+}
+
+/** Empty if the statement is an error. */
+function instancesOf(
+  { terms, clauses }: Statement,
+  definitions: readonly Definition[],
+  setting: Setting,
+): readonly (readonly Execution[])[] {
+  const { n, f, rounds } = setting;
+  const variables = variablesIn(terms.join());
+  if (!variablesIn(clauses.join()).every((it) => variables.includes(it))) return [];
+  let all: Values[] = [{ n, f, r: rounds }];
+  for (const variable of variables)
+    all = all.flatMap((values) =>
+      Array.from({ length: Math.max(n, rounds) + 2 }, (_, v) => ({ ...values, [variable]: v })),
+    );
+  const subjects = clauses.map((it) => it.split(' ')[2]!);
+  for (const clause of clauses)
+    all = all.filter((values) => {
+      const [low, value, high] = clause.split(' ≤ ').map((it) => sum(it, values));
+      return low! <= value! && value! <= high!;
+    });
+  const instances = all.map((it) => terms.map((term) => build(term, it, definitions, setting)));
+  const existing = instances.filter((it): it is Execution[] => !it.includes(undefined));
+  const isBounded = variables.every((it) => subjects.includes(it));
+  return isBounded && existing.length < instances.length ? [] : existing;
+}
+
+/** Undefined if the execution does not exist. */
+function build(
+  term: string,
+  values: Values,
+  definitions: readonly Definition[],
+  setting: Setting,
+): Execution | undefined {
+  const [start, ...failures] = term.split(/ (?=p)/);
+  let execution = startOf(start!, values, definitions, setting);
+  for (const failure of failures) execution &&= withFailure(execution, failure, values, setting);
+  return execution;
+}
+
+function startOf(
+  text: string,
+  values: Values,
+  definitions: readonly Definition[],
+  setting: Setting,
+): Execution | undefined {
+  const indices = indicesIn(text, values);
+  if (/^[01]/.test(text)) {
+    if (indices.some((it) => it < 0)) return undefined;
+    const inputs = text.split(' ').flatMap((run, i) => Array(indices[i]).fill(Number(run[0])));
+    return { inputs, crashes: [] };
+  }
+  const definition = definitions.find((it) => it.head[0] === text[0]);
+  if (definition) {
+    const own = variablesIn(definition.head).map((it, i) => [it, indices[i]]);
+    return build(definition.body, { ...values, ...Object.fromEntries(own) }, definitions, setting);
+  }
+  const { n } = setting;
+  const [i, j = 0] = indices.toReversed() as [number, number?];
+  const ones = i + Number(text[0] === 'β');
+  if (i < 0 || ones > n || j < 0 || j >= n || (j > 0 && i >= n)) return undefined;
+  const reaches = between(0, n - 1).filter((q) => q !== i);
+  return {
+    inputs: between(0, n - 1).map((p) => Number(p < ones)),
+    crashes: j === 0 ? [] : [{ process: i, round: 1, reaches: reaches.slice(0, -j) }],
+  };
+}
+
+/** Reads `p@k`, `p@k:a..b`, `p/k` or `p/k..l`. */
+function withFailure(
+  execution: Execution,
+  text: string,
+  values: Values,
+  { n, rounds, first }: Setting,
+): Execution | undefined {
+  const [number, round, ...rest] = indicesIn(text, values) as [number, number, ...number[]];
+  const process = number - first;
+  const others = between(0, n - 1).filter((q) => q !== process);
+  if (others.length === n) return undefined;
+  if (text.includes('/')) {
+    const last = rest[0] ?? round;
+    if (round < 1 || last > rounds || round > last + 1) return undefined;
+    const lost = between(round, last).map(
+      (it): Omission => ({ process, round: it, kind: 'network', peers: others }),
+    );
+    return { ...execution, omissions: [...(execution.omissions ?? []), ...lost] };
+  }
+  const [low = 0, high = -1] = rest.map((it) => it - first);
+  if (round < 1 || round > rounds || low < 0 || high >= n || low > high + 1) return undefined;
+  if (!isCorrect(execution, process)) return undefined;
+  const reaches = others.filter((q) => low <= q && q <= high);
+  return { ...execution, crashes: [...execution.crashes, { process, round, reaches }] };
+}
+
+function between(from: number, to: number): number[] {
+  return Array.from({ length: to - from + 1 }, (_, i) => from + i);
+}
+
+function isValid({ inputs, crashes }: Execution, { n, f }: Setting): boolean {
+  return inputs.length === n && crashes.length <= f;
+}
+
+function comparison({ n, rounds }: Setting) {
+  const names = new Names();
+  const known = new Map<string, readonly (number | undefined)[]>();
+  const crashKey = ({ process, round, reaches }: Crash): string =>
+    reaches.length === n - 1 && round < rounds
+      ? `${process}@${round + 1}:`
+      : `${process}@${round}:${reaches}`;
+  const key = ({ inputs, crashes, omissions = [] }: Execution): string => {
+    const lost = new Set(omissions.map((it) => `${it.process}/${it.round}`));
+    return [inputs.join(''), ...[...crashes.map(crashKey), ...lost].sort()].join(' ');
+  };
+  const lastViews = (execution: Execution) => {
+    const id = key(execution);
+    if (!known.has(id)) known.set(id, viewsOf(execution, rounds, names)[rounds]!);
+    return known.get(id)!;
+  };
+  const isLink = (a: Execution, b: Execution): boolean => {
+    const [one, other] = [lastViews(a), lastViews(b)];
+    return one.some((view, p) => isCorrect(a, p) && isCorrect(b, p) && view === other[p]);
+  };
+  return { key, isLink };
+}
