@@ -90,7 +90,8 @@ export const declare: Declare = (command, context, toAction) => {
         '[what...]',
         'executions such as "0000 p0@1-p3", names such as alpha_1^2 or a ' +
           'family such as alpha_j^2 ' +
-          '(with -n), or a chain file (- for standard input), perhaps followed by names that it defines',
+          '(with -n), or a chain file (- for standard input), ' +
+          'perhaps followed by names that it defines',
       ),
     )
     .addOption(processesOption())

@@ -13,6 +13,9 @@ export interface ReadingNote {
 export class Reading {
   readonly #notes = new Map<string, ReadingNote>();
 
+  /** Whether a missing header is worth a note. It is not in a command-line argument. */
+  expectsHeader = true;
+
   /** @param first the number of the first process, unless the input declares it */
   constructor(
     readonly isStrict = false,

@@ -217,10 +217,11 @@ export class TextReader<Result> implements Reader<Result> {
     if (this.reading.isStrict) return this.#takeHeader(lines[0]!);
     if (!hasModel && !isModelKnown)
       return this.grammar.missingModel?.(lines) ?? this.#takeHeader(lines[0]!);
-    this.reading.note(
-      { line: number, column: indent + 1 },
-      `assumed the missing header "${firstLine(format)}"`,
-    );
+    if (this.reading.expectsHeader)
+      this.reading.note(
+        { line: number, column: indent + 1 },
+        `assumed the missing header "${firstLine(format)}"`,
+      );
     if (hasModel) this.#expectedModel = model;
     for (const line of lines) {
       const result = this.#take(line);

@@ -22,7 +22,7 @@ import { modelRequirements } from '../options/requirements.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
 
 /** A valid chain without gaps, and the status of the file that describes it. */
-export interface DescribedChain {
+interface DescribedChain {
   readonly chain: Chain;
   readonly status: ValidChain['status'];
   /** The executions that the file writes out, with their labels. */

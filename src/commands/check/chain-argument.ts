@@ -17,7 +17,8 @@ export async function openFileOrChain(context: Context, path: string): Promise<I
     return openFile(context, path, readFrom(context, path, true));
   const name = context.argv.filter(isChain).length > 1 ? path : ARGUMENT;
   context.addSource(name, path);
-  const input = await openInput(bytesOf(path), context.reading(name));
+  const reading = Object.assign(context.reading(name), { expectsHeader: false });
+  const input = await openInput(bytesOf(path), reading);
   return { path, name, quoted: shellWord(path, context.shell), input };
 }
 

@@ -3,7 +3,7 @@ import type { FormatName } from '../../input/format.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import type { ChainDemands, ChainQuestion } from '../../lower-bound/chain/check/demands.js';
+import type { ChainDemands, ChainRequest } from '../../lower-bound/chain/check/demands.js';
 import { parseTextbookName } from '../../model/notation/textbook-name.js';
 import { option, withTraits } from '../framework/option.js';
 import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';
@@ -60,7 +60,7 @@ export function withRequirements<
 /** Converts the options. @throws CommandError if `--from` or `--to` is invalid in the model */
 export function requirementsFrom(
   options: RequirementOptions & Partial<ModelOptions>,
-): Pick<ChainQuestion, 'demands' | 'ends'> {
+): Pick<ChainRequest, 'demands' | 'ends'> {
   const { first, requireWitnesses: witnesses, minLinks: links } = options;
   const { model, problem } = modelRequirements(options);
   // A name needs the size of the chain's own model, unless the options give one.

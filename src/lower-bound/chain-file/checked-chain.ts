@@ -36,13 +36,13 @@ export interface ChainContents {
   readonly statements: StatementsSummary | undefined;
 }
 
-export interface AcceptedChain extends ChainContents {
+interface AcceptedChain extends ChainContents {
   readonly status: 'proof' | 'unfinished';
   readonly model: Model;
   readonly verdict: Accepted;
 }
 
-export interface SketchedChain extends ChainContents {
+interface SketchedChain extends ChainContents {
   readonly status: 'sketch';
   readonly model: Model;
   readonly sketch: Sketch;
@@ -80,7 +80,7 @@ export async function diagnosticsOf(
 }
 
 /** Says where a file's statements break off, if it has any and they do. */
-export function breakOffIn({ model, statements }: CheckedChain): string | undefined {
+function breakOffIn({ model, statements }: CheckedChain): string | undefined {
   const k = statements?.breaksOff();
   return k === undefined ? undefined : breakOffText(model!, k);
 }

@@ -13,9 +13,9 @@ import { explainNoChain, type NoChain } from '../connect/explain.js';
 
 /*
  * A sketch is a chain with gaps. It is checked in three passes: `ChainJudge` checks the author's
- * links and lists the gaps, `decideGaps` finds out whether a chain fills each gap, and `checkFilled`
- * passes those chains to the kernel. The first two are quick, so a false step never waits for a
- * long gap.
+ * links and lists the gaps, `decideGaps` finds out whether a chain fills each gap, and
+ * `checkFilled` passes those chains to the kernel. The first two are quick, so a false step never
+ * waits for a long gap.
  */
 
 export interface DecidedGap extends Gap {

@@ -4,7 +4,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { briefExecution } from '../../model/notation/notation.js';
 import { textbookExecution } from '../../model/notation/textbook-name.js';
 import type { ChainDemands } from '../chain/check/demands.js';
-import type { ExecutionGraph } from './execution-graph.js';
+import type { StatedGraph } from './stated-graph.js';
 
 /** The nodes at which a file's chain may start, and those at which it may end. */
 export type EndNodes = readonly [starts: readonly number[], ends: readonly number[]];
@@ -14,7 +14,7 @@ export type EndNodes = readonly [starts: readonly number[], ends: readonly numbe
  * then those of the last statement's first instance. A file's names have no say in this.
  */
 export function endsToTry(
-  graph: ExecutionGraph,
+  graph: StatedGraph,
   model: Model,
   { from, to, claim }: ChainDemands,
   last: readonly [Execution, Execution],

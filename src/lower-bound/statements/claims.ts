@@ -5,7 +5,7 @@ import { length } from '../chain/derivation.js';
 import type { Leap } from '../chain/format/result.js';
 import type { Connector } from '../connect/connector.js';
 import { explainNoChain } from '../connect/explain.js';
-import type { ExecutionGraph } from './execution-graph.js';
+import type { StatedGraph } from './stated-graph.js';
 import type { StatedClaim } from './stated-links.js';
 
 /*
@@ -24,7 +24,7 @@ export interface DecidedClaims {
 /** Adds the false claims to `faults`, and stops at the first one unless `all` is set. */
 export function* decideClaims(
   claims: readonly StatedClaim[],
-  graph: ExecutionGraph,
+  graph: StatedGraph,
   { connector, faults, all }: { connector: Connector; faults: FaultList; all: boolean },
 ): Work<DecidedClaims> {
   const linked = graph.components();
@@ -66,7 +66,7 @@ export function* decideClaims(
  */
 export function* addGaps(
   { open, undecided }: DecidedClaims,
-  graph: ExecutionGraph,
+  graph: StatedGraph,
   connector: Connector,
 ): Work<void> {
   const measured = [];

@@ -1,12 +1,12 @@
 import type { Work } from '../../work.js';
 import { type ChainSink, continuesAfterError, type ReadResult } from '../chain/format/result.js';
 import type { WrittenStep } from '../chain/format/written-step.js';
-import type { ExecutionGraph, StatedEdge, StatedPath } from './execution-graph.js';
+import type { StatedEdge, StatedGraph, StatedPath } from './stated-graph.js';
 
 /** Passes a path to a sink, as if its steps had been written one after another. */
 export function* feedPath(
   { start, edges }: StatedPath,
-  graph: ExecutionGraph,
+  graph: StatedGraph,
   sink: ChainSink,
 ): Work<ReadResult> {
   let last = edges[0]?.source ?? graph.nodes[start]!;

@@ -10,16 +10,16 @@ import { executionOf, instantiate } from '../../model/notation/instantiate.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached, type Work } from '../../work.js';
-import type { ParsedTerm } from '../chain/format/parse-line.js';
 import type { ChainSink } from '../chain/format/result.js';
 import {
+  type ChainStatement,
   patternOf,
   placeOf,
-  type Statement,
   type StatementText,
   tooManyAssignments,
 } from '../chain/format/statement-reader.js';
 import { StepFeeder } from '../chain/format/step-feeder.js';
+import type { ParsedTerm } from '../chain/format/terms.js';
 
 /** The maximum number of executions in all instances. They take about half a gigabyte. */
 const MAX_EXECUTIONS = 1_000_000;
@@ -29,7 +29,7 @@ const USUAL_SIZE = 40;
 
 /** A statement and the values of its variables. One without variables has undefined for them. */
 export interface StatementInstances {
-  readonly statement: Statement;
+  readonly statement: ChainStatement;
   readonly instances: readonly (IndexValues | undefined)[];
 }
 
@@ -52,7 +52,7 @@ export function* instancesOf({
 
 function* instancesUpTo(
   limit: number,
-  statement: Statement,
+  statement: ChainStatement,
   definitions: Definitions,
 ): Work<StatementInstances['instances'] | Invalid> {
   const hasVariables = statement.variables.length > 0;
@@ -74,7 +74,7 @@ function* instancesUpTo(
  * variable, the author has asked for each assignment, and reading it will report the error.
  */
 function assignmentsOf(
-  { terms, variables, conditions }: Statement,
+  { terms, variables, conditions }: ChainStatement,
   { assignments }: Definitions,
 ): Generator<IndexValues | undefined> {
   const isBounded = variables.every((variable) =>
@@ -109,7 +109,7 @@ export function* feedExample(
   }
 }
 
-function noInstance({ terms, variables }: Statement, definitions: Definitions): Invalid {
+function noInstance({ terms, variables }: ChainStatement, definitions: Definitions): Invalid {
   const { model, first, assignments } = definitions;
   const { pattern, instance } = assignments.missing ?? {};
   const term = terms.find((it) => it.value.kind === 'pattern' && it.value.pattern === pattern);
@@ -156,7 +156,7 @@ export function executionIn(
 
 /** The number of executions in an instance, in which a large one counts as several. */
 function sizeOf(
-  { terms }: Statement,
+  { terms }: ChainStatement,
   variables: IndexValues | undefined,
   definitions: Definitions,
 ): number {
@@ -184,7 +184,7 @@ export function sizeFault(
   return undefined;
 }
 
-function tooManyExecutions({ terms }: Statement): Invalid {
+function tooManyExecutions({ terms }: ChainStatement): Invalid {
   return invalid(
     'chain.too-large',
     placeOf(terms[0]!),

@@ -4,11 +4,11 @@ import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import type { ChainFault, FaultList } from '../chain/check/faults.js';
-import type { ParsedTerm } from '../chain/format/parse-line.js';
 import type { ChainSink, InvalidExecution, Leap } from '../chain/format/result.js';
+import type { ParsedTerm } from '../chain/format/terms.js';
 import type { WrittenStep } from '../chain/format/written-step.js';
 import { LinkTest } from '../link/link-test.js';
-import { ExecutionGraph, type StatedStep } from './execution-graph.js';
+import { StatedGraph, type StatedStep } from './stated-graph.js';
 
 /** A ≈ or an ellipsis in one instance. */
 export interface StatedClaim extends StatedStep {
@@ -28,7 +28,7 @@ interface PlacedNode {
  */
 export class StatedLinks implements ChainSink {
   readonly ignoresNames = true;
-  readonly graph = new ExecutionGraph();
+  readonly graph = new StatedGraph();
   /** The number of instances of ~, and of those that are valid. */
   links = 0;
   validLinks = 0;

@@ -14,7 +14,6 @@ import { StepFeeder } from '../chain/format/step-feeder.js';
 import type { Connector } from '../connect/connector.js';
 import { breakOff, breakOffText, endsToTry, milestone } from './chain-ends.js';
 import { addGaps, type DecidedClaims, decideClaims } from './claims.js';
-import type { ExecutionGraph, StatedPath } from './execution-graph.js';
 import { feedPath } from './feed-path.js';
 import {
   continueOneAnother,
@@ -23,13 +22,14 @@ import {
   type StatementInstances,
   sizeFault,
 } from './instances.js';
+import type { StatedGraph, StatedPath } from './stated-graph.js';
 import { StatedLinks } from './stated-links.js';
 
 /*
  * Turns definitions and statements into a plain chain (docs/reference/statements.md). If their
  * instances continue one another, they are that chain. Otherwise the stated links form a graph, and
- * the chain is a path in it. Either way it goes to a sink, and so through the kernel, like any other.
- * Nothing here is trusted for an accepted verdict.
+ * the chain is a path in it. Either way it goes to a sink, and so through the kernel, like any
+ * other. Nothing here is trusted for an accepted verdict.
  */
 
 export interface StatementsRequest {
@@ -178,7 +178,7 @@ function* feedPathAmong(
 
 /** The path with the fewest links between the best ends, without a gap if that is possible. */
 function* pathAmong(
-  graph: ExecutionGraph,
+  graph: StatedGraph,
   claims: DecidedClaims,
   last: readonly [Execution, Execution],
   { connector, demands }: StatementsRequest,
@@ -198,7 +198,7 @@ function* pathAmong(
 }
 
 function breakOffAmong(
-  graph: ExecutionGraph,
+  graph: StatedGraph,
   { components }: DecidedClaims,
   model: Model,
 ): number | undefined {
@@ -209,6 +209,8 @@ function breakOffAmong(
   const start = componentOf(milestone(model, 0));
   return breakOff(model, (it) => start !== undefined && componentOf(it) === start);
 }
+
+const OPPOSITE_ENDS = ' between executions with different forced decisions';
 
 function unreachedEnd(
   model: Model,
@@ -221,7 +223,7 @@ function unreachedEnd(
   const message =
     ends === '' && breaksOff !== undefined
       ? breakOffText(model, breaksOff)
-      : `the statements give no chain${ends || ' between executions with different forced decisions'}`;
+      : `the statements give no chain${ends || OPPOSITE_ENDS}`;
   return {
     code: 'claim.end',
     path: [],

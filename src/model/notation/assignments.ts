@@ -1,5 +1,5 @@
 import { LimitReached } from '../../work.js';
-import type { Condition } from './clause.js';
+import type { ClauseCondition } from './clause.js';
 import { type IndexValues, modelValues } from './index-expression.js';
 import { instantiate, type MissingInstance, type PatternContext } from './instantiate.js';
 import type { ExecutionPattern } from './pattern.js';
@@ -10,7 +10,7 @@ export const MAX_ASSIGNMENTS = 10_000_000;
 /** Variables, and what their values must satisfy. */
 export interface Constraints {
   readonly variables: readonly string[];
-  readonly conditions: readonly Condition[];
+  readonly conditions: readonly ClauseCondition[];
   /** Each must stand for an execution. */
   readonly patterns: readonly ExecutionPattern[];
 }

@@ -3,7 +3,7 @@ import { PatternFault } from './parse-pattern.js';
 import { type ClauseSign, clauseSign, ELLIPSIS } from './signs.js';
 
 /** One requirement of a `for` clause, such as `i < n`. */
-export interface Condition {
+export interface ClauseCondition {
   readonly variables: readonly string[];
   /** The offset in its line. */
   readonly at: number;
@@ -20,7 +20,10 @@ export const CLAUSE_START = new RegExp(clauseSign('for'));
  * Parses a clause such as `for 0 ≤ i < n`, `for i = 1, …, n`, `for q ≠ k` or `for all i and j`.
  * @param offset the number of columns before `text` in its line
  */
-export function parseClause(text: string, offset: number): readonly Condition[] | PatternFault {
+export function parseClause(
+  text: string,
+  offset: number,
+): readonly ClauseCondition[] | PatternFault {
   try {
     return new ClauseParser(text.replace(/[\s.,;]+$/, ''), offset).clause();
   } catch (error) {
@@ -70,7 +73,7 @@ function continuesList(list: readonly IndexSum[], separator: string, next: Index
 
 /** Parses one clause, with a single call to `clause`. @throws PatternFault */
 class ClauseParser {
-  readonly #conditions: Condition[] = [];
+  readonly #conditions: ClauseCondition[] = [];
   #at = 0;
 
   constructor(
@@ -78,7 +81,7 @@ class ClauseParser {
     readonly offset: number,
   ) {}
 
-  clause(): readonly Condition[] {
+  clause(): readonly ClauseCondition[] {
     // In `i, j < n`, the i waits for the relation after j.
     let waiting: IndexSum[] = [];
     let separator: string | undefined = '';

@@ -1,7 +1,7 @@
 import { once } from '../../collections/lazy.js';
 import type { Model } from '../../kernel/model/model.js';
 import { Assignments } from './assignments.js';
-import type { Condition } from './clause.js';
+import type { ClauseCondition } from './clause.js';
 import { type IndexSum, type IndexValues, modelValues, variablesOf } from './index-expression.js';
 import {
   type ExistingInstance,
@@ -16,7 +16,7 @@ import { hasTextbookExecution, namesHint, textbookExecution } from './textbook-n
 export interface Definition {
   readonly name: NamePattern;
   readonly body: ExecutionPattern;
-  readonly conditions: readonly Condition[];
+  readonly conditions: readonly ClauseCondition[];
   /** Counted from 1. */
   readonly line: number;
 }

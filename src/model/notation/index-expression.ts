@@ -4,7 +4,7 @@
 export type IndexValues = Readonly<Record<string, number>>;
 
 /** The letters whose values come from the model. Every other one but p is a variable. */
-export const MODEL_LETTERS: readonly string[] = ['n', 'f', 'r'];
+const MODEL_LETTERS: readonly string[] = ['n', 'f', 'r'];
 
 /** The pattern of a number or a letter in an index. */
 export const INDEX_TERM = String.raw`(?:\d{1,4}|[a-oq-z])`;

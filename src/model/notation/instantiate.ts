@@ -3,7 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { OMISSION_KINDS, OMISSION_SIGNS, withFailures } from '../failures/omissions.js';
 import type { Explanation } from './explain-execution.js';
 import { type IndexSum, type IndexValues, modelValues } from './index-expression.js';
-import type { ExecutionPattern, FailurePattern, IndexRange, NamePattern } from './pattern.js';
+import type { ExecutionPattern, FailureTemplate, IndexRange, NamePattern } from './pattern.js';
 
 /**
  * What a pattern stands for with some values of its variables. Most values give no execution, so
@@ -91,7 +91,7 @@ type Interval = readonly [from: number, to: number];
 
 function withFailure(
   before: ExistingInstance,
-  failure: FailurePattern,
+  failure: FailureTemplate,
   values: IndexValues,
   { model, first }: PatternContext,
 ): PatternInstance {

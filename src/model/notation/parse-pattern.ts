@@ -2,7 +2,7 @@ import { EditedText } from '../../input/edited-text.js';
 import { FAILURE_SIGN } from '../failures/omissions.js';
 import { INDEX, INDEX_TERM, IndexSum, variablesOf } from './index-expression.js';
 import { NAME_LETTER, plainLetter, withPlainScripts } from './letters.js';
-import type { ExecutionPattern, FailurePattern, IndexRange, NamePattern } from './pattern.js';
+import type { ExecutionPattern, FailureTemplate, IndexRange, NamePattern } from './pattern.js';
 import { ELLIPSIS } from './signs.js';
 import { parseTextbookName } from './textbook-name.js';
 
@@ -43,7 +43,7 @@ export function parsePattern(
 
 function patternOf(
   start: Exclude<ExecutionPattern['start'], { readonly kind: 'literal' }>,
-  failures: readonly FailurePattern[],
+  failures: readonly FailureTemplate[],
   at: number,
 ): ExecutionPattern {
   const ranges = failures.flatMap((it) => [{ from: it.process }, it.rounds, ...it.listed]);
@@ -79,7 +79,7 @@ class PatternParser {
 
   pattern(): ExecutionPattern {
     const start = this.#name() ?? { kind: 'inputs', runs: this.#runs() };
-    const failures: FailurePattern[] = [];
+    const failures: FailureTemplate[] = [];
     while (this.#take(/[ \t]+/y) && !this.#isAtEnd) failures.push(this.#failure());
     if (!this.#isAtEnd) throw this.#fault('a space and a failure, or a sign such as ~');
     return patternOf(start, failures, this.offset);
@@ -128,7 +128,7 @@ class PatternParser {
     throw this.#fault('a single digit, or a length in braces', hint);
   }
 
-  #failure(): FailurePattern {
+  #failure(): FailureTemplate {
     const process = this.#process('a failure, as in "p_k@1:p_1..p_j", or a sign such as ~');
     const sign = this.#take(FAILURE_MARKER);
     if (sign === undefined) throw this.#fault('"@" and the round of the crash');

@@ -3,11 +3,11 @@ import type { IndexSum, IndexValues } from './index-expression.js';
 
 /**
  * An execution whose numbers may be indices, as in `C_{k-1} p_k@1:p_1..p_j`: a name or the inputs,
- * followed by failures. `Definitions` turns it into an execution, given the values of its variables.
+ * followed by failures. `Definitions` turns it into an execution, given its variables' values.
  */
 export interface ExecutionPattern {
   readonly start: NamePattern | InputsPattern | LiteralStart;
-  readonly failures: readonly FailurePattern[];
+  readonly failures: readonly FailureTemplate[];
   /** In the order in which they first occur. */
   readonly variables: readonly string[];
   /** The offset in its line. */
@@ -41,7 +41,7 @@ export interface IndexRange {
   readonly to?: IndexSum | undefined;
 }
 
-export interface FailurePattern {
+export interface FailureTemplate {
   readonly process: IndexSum;
   /** `@` for a crash, or the sign of an omission. */
   readonly sign: string;

@@ -33,7 +33,7 @@ function anyOf(spellings: readonly string[]): string {
 export const ELLIPSIS = `(?:…|${spellingsOf('…')})`;
 
 /** The signs of a `for` clause. They mean nothing elsewhere, so only its parser reads them. */
-export const CLAUSE_SPELLINGS = {
+const CLAUSE_SPELLINGS = {
   for: ['\\forall', '∀', 'forall'],
   '≤': ['<=', '\\leqslant', '\\leq', '\\le', '⩽', 'lt.eq'],
   '≥': ['>=', '\\geqslant', '\\geq', '\\ge', '⩾', 'gt.eq'],

@@ -49,7 +49,8 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
           { picture: conclusion, shown, ...last },
         ]
       : links;
-  const title = `An animated ${excerpt.isSketch ? 'sketch' : 'chain'} of ${count(steps.length, 'execution')}`;
+  const kind = excerpt.isSketch ? 'sketch' : 'chain';
+  const title = `An animated ${kind} of ${count(steps.length, 'execution')}`;
   return { title, description: decided.caption ?? title, scenes, decisions };
 }
 

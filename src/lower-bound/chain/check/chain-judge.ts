@@ -11,7 +11,7 @@ import type { ChainSink, InvalidExecution, Leap, ReadResult } from '../format/re
 import type { WrittenStep } from '../format/written-step.js';
 import {
   type ChainDemands,
-  type ChainQuestion,
+  type ChainRequest,
   claimOf,
   type DemandFault,
   modelMismatch,
@@ -33,7 +33,7 @@ export interface Gap extends Leap {
   readonly index: number;
 }
 
-export interface JudgeOptions extends ChainQuestion {
+export interface JudgeOptions extends ChainRequest {
   /** Whether to go on after a fault, as if a new chain started there. */
   readonly all?: boolean | undefined;
   /** Whether to list the gaps and assume that they hold. Otherwise, a gap is a fault. */

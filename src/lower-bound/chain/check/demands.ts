@@ -86,7 +86,7 @@ export function provesBoundUnder(
 }
 
 /** What a caller asks of a chain, including the demands that depend on the chain's model. */
-export interface ChainQuestion {
+export interface ChainRequest {
   readonly demands?: ChainDemands | undefined;
   /** The number of processes, whichever one the text states. */
   readonly processes?: number | undefined;
@@ -100,7 +100,7 @@ export interface ChainQuestion {
 }
 
 /** What the question supplies if a chain's model line lacks it. */
-export function suppliedModel({ demands = {}, processes }: ChainQuestion): SuppliedModel {
+export function suppliedModel({ demands = {}, processes }: ChainRequest): SuppliedModel {
   const { problem: stated, ...size } = demands.model ?? {};
   const problem = chainProblem(stated ?? demands.problem);
   const override = processes !== undefined && { n: processes, overridesN: true };
@@ -112,7 +112,7 @@ export function suppliedModel({ demands = {}, processes }: ChainQuestion): Suppl
  * @param isPartial whether the question has supplied n or f
  */
 export function settleQuestion(
-  { demands = {}, problemFrom, ends }: ChainQuestion,
+  { demands = {}, problemFrom, ends }: ChainRequest,
   stated: Model,
   isPartial: boolean,
 ): { readonly model: Model; readonly demands: ChainDemands } {

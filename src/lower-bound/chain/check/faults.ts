@@ -56,7 +56,7 @@ export function positionOf(fault: ChainFault): Position | undefined {
 }
 
 /** Maximum number of faults to keep. More would not help the reader. */
-export const MAX_KEPT = 100;
+const MAX_KEPT = 100;
 
 interface ListedFault {
   readonly fault: ChainFault;

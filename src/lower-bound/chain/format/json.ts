@@ -16,15 +16,9 @@ import type { Crash, Execution, Omission } from '../../../kernel/model/execution
 import type { Model, Path } from '../../../kernel/model/model.js';
 import { withFailures } from '../../../model/failures/omissions.js';
 import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
+import type { ChainReader, LinkSyntax } from './chain-reader.js';
 import { closed, DocumentSplitter, type HeaderText, type Unclosed } from './document-splitter.js';
-import {
-  type ChainReader,
-  type ChainSink,
-  continuesAfterError,
-  type LinkSyntax,
-  modelForSink,
-  type ReadResult,
-} from './result.js';
+import { type ChainSink, continuesAfterError, modelForSink, type ReadResult } from './result.js';
 import { ExecutionScanner } from './scan.js';
 import { executionSchema, headerSchemas } from './schema.js';
 

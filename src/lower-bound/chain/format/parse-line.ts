@@ -1,34 +1,16 @@
 import { type Invalid, invalid, toInvalid } from '../../../input/diagnostic.js';
 import { type TextLine, typedPosition, typedSpan } from '../../../input/lines.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { type Condition, parseClause } from '../../../model/notation/clause.js';
+import { parseClause } from '../../../model/notation/clause.js';
 import { explainExecution } from '../../../model/notation/explain-execution.js';
 import { IndexSum } from '../../../model/notation/index-expression.js';
-import {
-  type Notation,
-  type NotationFault,
-  parseExecution,
-} from '../../../model/notation/notation.js';
+import { type NotationFault, parseExecution } from '../../../model/notation/notation.js';
 import { PatternFault, parsePattern } from '../../../model/notation/parse-pattern.js';
-import type { ExecutionPattern } from '../../../model/notation/pattern.js';
 import { ELLIPSIS } from '../../../model/notation/signs.js';
 import { quote } from '../../../text/json.js';
 import type { Unreadable } from './result.js';
 import { exampleFor, notALink, unexpected, unexpectedInPattern } from './syntax-hint.js';
-import { type LineTerm, termsOf } from './terms.js';
-
-/** A term of a line, and what its text stands for. */
-export interface ParsedTerm extends Omit<LineTerm, 'witness'> {
-  readonly line: TextLine;
-  readonly witness: IndexSum | undefined;
-  readonly value:
-    | Extract<Notation, { readonly kind: 'parsed' }>
-    | { readonly kind: 'pattern'; readonly pattern: ExecutionPattern }
-    | { readonly kind: 'clause'; readonly conditions: readonly Condition[] }
-    | { readonly kind: 'ellipsis' };
-  /** The line's comment, if this is its last term. */
-  readonly comment?: string | undefined;
-}
+import { type LineTerm, type ParsedTerm, termsOf } from './terms.js';
 
 /** What the lines above say about a line. */
 export interface LineContext {

@@ -1,7 +1,8 @@
 import type { Input, TextSource } from '../../../input/input.js';
 import { read } from '../../../input/reader.js';
 import { TextReader } from '../../../input/text-reader.js';
-import type { ChainReader, ChainSink, ParsedChain, SuppliedModel } from './result.js';
+import type { ChainReader, ParsedChain } from './chain-reader.js';
+import type { ChainSink, SuppliedModel } from './result.js';
 import { ChainGrammar } from './text.js';
 
 /**

@@ -1,9 +1,7 @@
 import type { Diagnostic, Invalid, Position } from '../../../input/diagnostic.js';
-import type { Reader } from '../../../input/reader.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../../kernel/model/model.js';
 import { chainProblem } from '../../../model/problem/problem.js';
-import type { StatementText } from './statement-reader.js';
 import type { WrittenStep } from './written-step.js';
 
 /** Receives a chain while it is read. */
@@ -112,28 +110,7 @@ export type ReadResult =
   | { readonly kind: 'stopped'; readonly at: Position }
   | (Invalid & { readonly cause?: InvalidExecution });
 
-/** The steps of a plain chain have gone to the sink, but statements have yet to. */
-export type ParsedChain = ReadResult | StatementText;
-
 /** A result that ends reading early. */
 export type ReadStop = Exclude<ReadResult, { readonly kind: 'complete' }>;
 
 export type Unreadable = Extract<ReadResult, Invalid>;
-
-/** A reader that can skip lines which were checked elsewhere. */
-export interface ChainReader extends Reader<ParsedChain> {
-  /** Defined once the header is read, if each remaining line can be read on its own. */
-  readonly linkSyntax: LinkSyntax | undefined;
-  /** Reads the last line now, instead of waiting to see whether the next line continues it. */
-  flush?(): ParsedChain | undefined;
-  /** Counts whole lines, and the links in them, that are not passed to `write`. */
-  skip(lines: number, links: number): void;
-}
-
-/** The context needed to parse a line from the middle of a chain. */
-export interface LinkSyntax {
-  readonly model: Model;
-  readonly isJson: boolean;
-  /** The number of the first process in the text. */
-  readonly first: number;
-}

@@ -1,7 +1,7 @@
 import { type Invalid, invalid, type Position } from '../../../input/diagnostic.js';
 import { typedPosition } from '../../../input/lines.js';
 import { MAX_ASSIGNMENTS } from '../../../model/notation/assignments.js';
-import type { Condition } from '../../../model/notation/clause.js';
+import type { ClauseCondition } from '../../../model/notation/clause.js';
 import {
   type Definition,
   type Definitions,
@@ -18,9 +18,9 @@ import {
 import { isSame } from '../../../model/notation/same-execution.js';
 import { grouped } from '../../../text/count.js';
 import { LimitReached } from '../../../work.js';
-import type { ParsedTerm } from './parse-line.js';
 import { looseEllipsis } from './step-feeder.js';
 import { undefinedName } from './syntax-hint.js';
+import type { ParsedTerm } from './terms.js';
 
 /** The maximum number of steps in a file with statements. They are all kept in memory. */
 export const MAX_STATEMENT_STEPS = 10_000;
@@ -29,11 +29,11 @@ export const MAX_STATEMENT_STEPS = 10_000;
 const MAX_DEPTH = 500;
 
 /** One chain of ~, ≈ and =, which stands for each assignment of its variables. */
-export interface Statement {
+export interface ChainStatement {
   readonly terms: readonly ParsedTerm[];
   /** In the order in which they first occur. */
   readonly variables: readonly string[];
-  readonly conditions: readonly Condition[];
+  readonly conditions: readonly ClauseCondition[];
   /** Whether it only defines a name, and claims nothing. */
   readonly isDefinition: boolean;
 }
@@ -42,7 +42,7 @@ export interface Statement {
 export interface StatementText {
   readonly kind: 'statements';
   readonly definitions: Definitions;
-  readonly statements: readonly Statement[];
+  readonly statements: readonly ChainStatement[];
   /** The position of the end of the text. */
   readonly end: Position;
 }
@@ -51,7 +51,7 @@ export interface StatementText {
 export class StatementReader {
   /** The number of steps so far. */
   count = 0;
-  readonly #statements: Statement[] = [];
+  readonly #statements: ChainStatement[] = [];
   /** The statement that the next line may continue, and its clauses. */
   #terms: ParsedTerm[] = [];
   #clauses: ParsedTerm[] = [];
@@ -141,7 +141,7 @@ export class StatementReader {
   #define(
     left: ParsedTerm,
     right: ParsedTerm,
-    conditions: readonly Condition[],
+    conditions: readonly ClauseCondition[],
   ): Invalid | undefined {
     if (right.sign !== ':=' && right.sign !== '=') return undefined;
     const [forwards, backwards] = [
@@ -223,7 +223,7 @@ function bareNameOf(pattern: ExecutionPattern | undefined): NamePattern | undefi
 function definitionOf(
   head: ParsedTerm,
   bodyTerm: ParsedTerm,
-  conditions: readonly Condition[],
+  conditions: readonly ClauseCondition[],
 ): Definition | undefined {
   const name = bareNameOf(patternOf(head));
   const body = patternOf(bodyTerm);

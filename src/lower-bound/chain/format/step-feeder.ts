@@ -12,7 +12,6 @@ import type { ExecutionPattern } from '../../../model/notation/pattern.js';
 import { isSame } from '../../../model/notation/same-execution.js';
 import { grouped } from '../../../text/count.js';
 import { OutlineReader } from './outline.js';
-import type { ParsedTerm } from './parse-line.js';
 import {
   type ChainSink,
   continuesAfterError,
@@ -20,6 +19,7 @@ import {
   type ReadResult,
   type ReadStop,
 } from './result.js';
+import type { ParsedTerm } from './terms.js';
 import { positionIn, WrittenStep } from './written-step.js';
 
 /** A text has statements if a definition or a variable occurs within this many steps. */

@@ -1,5 +1,8 @@
-import { CLAUSE_START } from '../../../model/notation/clause.js';
-import { INDEX_TERM } from '../../../model/notation/index-expression.js';
+import type { TextLine } from '../../../input/lines.js';
+import { CLAUSE_START, type ClauseCondition } from '../../../model/notation/clause.js';
+import { INDEX_TERM, type IndexSum } from '../../../model/notation/index-expression.js';
+import type { Notation } from '../../../model/notation/notation.js';
+import type { ExecutionPattern } from '../../../model/notation/pattern.js';
 
 /**
  * One step of a line such as `α^0 ≈ α_2^0 ~p1 100 p0@1`: a sign, perhaps a witness, and the text up
@@ -17,6 +20,19 @@ export interface LineTerm {
   /** An execution, a name or an ellipsis, unless it is mistyped. */
   readonly text: string;
   readonly textAt: number;
+}
+
+/** A term of a line, and what its text stands for. */
+export interface ParsedTerm extends Omit<LineTerm, 'witness'> {
+  readonly line: TextLine;
+  readonly witness: IndexSum | undefined;
+  readonly value:
+    | Extract<Notation, { readonly kind: 'parsed' }>
+    | { readonly kind: 'pattern'; readonly pattern: ExecutionPattern }
+    | { readonly kind: 'clause'; readonly conditions: readonly ClauseCondition[] }
+    | { readonly kind: 'ellipsis' };
+  /** The line's comment, if this is its last term. */
+  readonly comment?: string | undefined;
 }
 
 const SUM = `${INDEX_TERM}(?: ?[+-] ?${INDEX_TERM}){0,4}`;

@@ -13,14 +13,13 @@ import type { FastPath, Normalizer, TextGrammar } from '../../../input/text-read
 import type { Model } from '../../../kernel/model/model.js';
 import { Definitions } from '../../../model/notation/definitions.js';
 import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
+import type { LinkSyntax, ParsedChain } from './chain-reader.js';
 import { plainLine, plainNotation, wrapSeparator } from './markup.js';
 import { chainModel, completeModel, isPartial, modelGrammar } from './model-line.js';
-import { type ParsedTerm, parseLine } from './parse-line.js';
+import { parseLine } from './parse-line.js';
 import {
   type ChainSink,
-  type LinkSyntax,
   modelForSink,
-  type ParsedChain,
   type ReadResult,
   type ReadStop,
   type SuppliedModel,
@@ -28,6 +27,7 @@ import {
 } from './result.js';
 import { StatementReader } from './statement-reader.js';
 import { StepFeeder } from './step-feeder.js';
+import type { ParsedTerm } from './terms.js';
 import { TextScanner } from './text-scanner.js';
 
 const [HASH, TILDE] = [0x23, 0x7e];

@@ -6,7 +6,7 @@ import type { Definitions } from '../../../model/notation/definitions.js';
 import { type IndexValues, modelValues } from '../../../model/notation/index-expression.js';
 import { briefExecution } from '../../../model/notation/notation.js';
 import { formatPattern } from '../../../model/notation/pattern.js';
-import type { ParsedTerm } from './parse-line.js';
+import type { ParsedTerm } from './terms.js';
 
 /** A term with variables has the same spelling in each of its many instances. */
 const SPELLINGS = new WeakMap<object, string>();

@@ -2,7 +2,7 @@ import { LINE_FEED } from '../../../input/lines.js';
 import { Checker } from '../../../kernel/chain/checker.js';
 import type { Accepted } from '../../../kernel/chain/verdict.js';
 import type { Execution } from '../../../kernel/model/execution.js';
-import type { LinkSyntax } from '../format/result.js';
+import type { LinkSyntax } from '../format/chain-reader.js';
 import { ExecutionScanner } from '../format/scan.js';
 import { TextScanner } from '../format/text-scanner.js';
 

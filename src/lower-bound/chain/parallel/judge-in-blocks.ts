@@ -1,8 +1,8 @@
 import type { Input } from '../../../input/input.js';
 import type { ChainJudge } from '../check/chain-judge.js';
 import { suppliedModel } from '../check/demands.js';
+import type { ChainReader, LinkSyntax, ParsedChain } from '../format/chain-reader.js';
 import { chainReader, parseChain } from '../format/read.js';
-import type { ChainReader, LinkSyntax, ParsedChain } from '../format/result.js';
 import type { CheckedBlock } from './check-block.js';
 import type { CheckPool } from './task.js';
 

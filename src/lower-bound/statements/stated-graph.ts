@@ -15,10 +15,10 @@ export interface StatedStep {
 }
 
 /**
- * The kinds of edge, from the best to the worst. `respelled` joins `p0@1-` and `p0@2`, which are the
- * same execution even if no statement says so.
+ * The kinds of edge, from the best to the worst. `respelled` joins `p0@1-` and `p0@2`, which are
+ * the same execution even if no statement says so.
  */
-export const EDGE_KINDS = ['equal', 'link', 'respelled', 'gap', 'undecided'] as const;
+const EDGE_KINDS = ['equal', 'link', 'respelled', 'gap', 'undecided'] as const;
 export type EdgeKind = (typeof EDGE_KINDS)[number];
 
 export interface StatedEdge extends StatedStep {
@@ -36,7 +36,7 @@ export interface StatedPath {
 }
 
 /** The executions of a file's statements, and the undirected edges between them. */
-export class ExecutionGraph {
+export class StatedGraph {
   /** The text in which each execution first occurs. */
   readonly nodes: WrittenStep[] = [];
   readonly #ids = new Map<string, number>();
