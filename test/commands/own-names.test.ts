@@ -59,6 +59,19 @@ test('a range of sizes gives one verdict, which claims only those sizes', async 
   expect(files).toMatchObject([{ verdict: 'rejected' }, { verdict: 'accepted', model: { n: 3 } }]);
 });
 
+test('the error for a word as a name is printed once for a whole range', async () => {
+  const { stdout } = await run(['check', '-', '-n', '3..8'], 'f=1\nGood_m := 0^m 1^{n-m}');
+  expect(stdout.match(/one capital or Greek letter/g)).toHaveLength(1);
+});
+
+test.each(['p_k@1 : \\{p_1, \\dots, p_j\\}', 'p_k@1:{p_1..p_j}', 'p_k@1 - p_{j+1}..p_n'])(
+  'the receivers may be written as in %s',
+  async (failure) => {
+    const text = PROOF.replaceAll('p_k@1:p_1..p_j', failure);
+    expect((await run(['check', '-', '--claim', 'bound'], text)).stdout).toContain('21 links');
+  },
+);
+
 test('shards and result files ask for expand first', async () => {
   const { exit, stderr } = await run(['check', '-', '--shard', '1/1'], PROOF);
   expect([exit, stderr]).toEqual([2, expect.stringContaining('sameview expand')]);

@@ -135,14 +135,21 @@ class PatternParser {
     const from = this.#index();
     if (sign === '@' && this.#sees(TO)) throw this.#fault('the single round of the crash');
     const rounds = { from, to: this.#takeRange() ? this.#index() : undefined };
-    const listSign = this.#take(/[:-]/y) ?? '';
-    const listed: IndexRange[] = [];
+    // Mathematics has spaces around the sign, and braces around a set.
+    const listSign = this.#take(/ *[:-] *(?=\\?\{|[pP][^\s@!?/]*(?![^\s,]))|[:-]/y)?.trim() ?? '';
     const hasList = listSign === ':' || (listSign === '-' && this.#sees(/\S/y));
-    while (hasList && (listed.length === 0 || this.#take(/, */y))) {
-      const first = this.#process();
-      listed.push({ from: first, to: this.#takeRange() ? this.#process() : undefined });
-    }
-    return { process, sign, rounds, listSign, listed };
+    return { process, sign, rounds, listSign, listed: hasList ? this.#list() : [] };
+  }
+
+  #list(): readonly IndexRange[] {
+    const isSet = this.#take(/\\?\{ */y) !== undefined;
+    const listed: IndexRange[] = [];
+    do {
+      const from = this.#process();
+      listed.push({ from, to: this.#takeRange() ? this.#process() : undefined });
+    } while (this.#take(/, */y));
+    if (isSet && !this.#take(/ *\\?\}/y)) throw this.#fault('a comma or a closing brace');
+    return listed;
   }
 
   #takeRange(): boolean {

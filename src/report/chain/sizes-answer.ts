@@ -38,6 +38,10 @@ export function sizesAnswer(
   const reports = answers.map((it) => it.data as SizeReport);
   const [first] = reports as [SizeReport];
   const isAlike = reports.every((it) => it.verdict === first.verdict && it.claim === first.claim);
+  // A text that cannot be read has the same error for every size.
+  const errors = new Set(answers.map((it) => JSON.stringify(it.findings)));
+  if (first.verdict === 'invalid' && errors.size === 1)
+    return { ...combined, text: answers[0]!.text! };
   if (combined.outcome !== 'holds' || !isAlike || why || others.length === 0) return combined;
   const each = `each n from ${sizes.from} to ${sizes.to}`;
   const text = (screen: Screen): string => {

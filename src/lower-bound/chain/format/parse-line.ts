@@ -43,7 +43,7 @@ export function parseLine(line: TextLine, context: LineContext): Iterable<Parsed
 function* parseTerms(line: TextLine, context: LineContext): Generator<ParsedTerm | Unreadable> {
   let { count } = context;
   for (const term of termsOf(line.text)) {
-    const value = valueIn(term, context);
+    const value = wordAsName(term, line) ?? valueIn(term, context);
     const isLast = term.textAt + term.text.length >= line.text.length;
     const fault =
       count === context.count &&
@@ -65,6 +65,14 @@ function needsNoSign(value: TermValue, isLast: boolean, { mayStandAlone }: LineC
   if (value.kind === 'ellipsis') return true;
   const isExecution = value.kind !== 'invalid' || value.fault instanceof PatternFault;
   return isExecution && (!isLast || mayStandAlone);
+}
+
+/** The error for a definition of a word, such as `Good_m := …`. */
+function wordAsName({ text, textAt }: LineTerm, line: TextLine): TermValue | undefined {
+  const isDefined = /^[A-Za-z]/.test(text) && /^\s*:=/.test(line.text.slice(textAt + text.length));
+  if (!isDefined || parsePattern(text) !== undefined) return undefined;
+  const hint = 'a name is one capital or Greek letter other than P, as in G_m or A_{k,j}';
+  return { kind: 'invalid', fault: new PatternFault(textAt + 1, 'a name', hint) };
 }
 
 function valueIn(
