@@ -64,9 +64,9 @@ const FAILURE = new RegExp(String.raw`^(?:${PROCESS})${FAILURE_SIGN}[\da-z{]`);
 const TRAILING_SIGN = new RegExp(`(?:[~≈](?:${PROCESS})?|=)$`);
 const EXECUTION = new RegExp(String.raw`^(?:[\d…]|${NAME_LETTER})`, 'u');
 
-/** A prime after a name is no quotation mark. */
+/** A prime after a name is no quotation mark, unless it closes one. */
 const PRIMED_OR_OTHER = new RegExp(
-  String.raw`((?<!['‘][^'‘’]{0,99})${NAME_LETTER}['′’]+)|P[\d₀-₉]|[^\w ]`,
+  String.raw`((?<!(?:^|[\s~≈=])['‘][^'‘’]{0,99})${NAME_LETTER}['′’]+)|P[\d₀-₉]|[^\w ]`,
   'gu',
 );
 

@@ -44,6 +44,7 @@ test.each([
     '$alpha^0 tilde_(p_1) alpha_1^0 approx alpha_(n-1)^0 \\\n tilde dots.c tilde alpha^n$',
     'α^0 ~p1 α_1^0 ≈ α_3^0 ~ … ~ α^n',
   ],
+  ["A' := 0000 \\\\\nA' \\sim A' \\approx '1111'", '0000 ~ 0000 ≈ 1111'],
   ['1²0ⁿ⁻² ≈ 1^3 0', '1100 ≈ 1110'],
 ])('%j is read as %s', async (pasted, plain) => {
   const expected = await stepsIn(plain);
