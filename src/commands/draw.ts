@@ -9,6 +9,7 @@ import { parseTextbookName, textbookNameOf } from '../model/notation/textbook-na
 import type { Facts } from '../report/answer.js';
 import { placeOf, statusNote } from '../report/chain/status.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
+import { asksSimilarity } from '../report/pictures/blanks.js';
 import {
   type Arrangement,
   brokenLink,
@@ -164,9 +165,9 @@ export const declare: Declare = (command, context, toAction) => {
       ).conflicts(['at', 'link', 'ends', 'animate']),
     )
     .addOption(
-      option('--blank-witnesses', 'leave a gap for the witness of each link', {
+      option('--blank-witnesses', 'leave a gap for each witness, or for the sign of a pair', {
         group: 'diagram',
-      }).conflicts(['at', 'link', 'ends', 'animate']),
+      }).conflicts(['at', 'ends', 'animate']),
     )
     .action(
       toAction(OWN_FACTS, async (what, options) => {
@@ -177,7 +178,7 @@ export const declare: Declare = (command, context, toAction) => {
         if ('animation' in drawn)
           return { ...answer, document: drawAnimation(drawn.animation, options) };
         if (options.animate) throw usageError('--animate requires a chain');
-        if ((options.blankExecutions ?? options.blankWitnesses) !== undefined && !drawn.isStrip)
+        if ((options.blankExecutions ?? options.blankWitnesses) !== undefined && !drawn.takesBlanks)
           throw usageError(
             '--blank-executions and --blank-witnesses require a row of executions',
             'select part of a chain with --strip, or give at least three executions',
@@ -188,7 +189,7 @@ export const declare: Declare = (command, context, toAction) => {
 };
 
 type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimation }) & {
-  readonly isStrip?: boolean;
+  readonly takesBlanks?: boolean;
   readonly facts: () => Facts;
   /** Says that the chain in a file is no finished proof. */
   readonly note?: string;
@@ -391,5 +392,6 @@ async function drawExcerpt(
   const blankIndices = listed === undefined ? undefined : blankIndicesIn(excerpt, listed);
   const work = chainPicture(excerpt, arrangement, { ...style, blankIndices });
   const picture = await perform(context, task, work);
-  return { picture, isStrip: arrangement === 'strip', facts };
+  const isQuestion = asksSimilarity(excerpt, { ...options, blankIndices });
+  return { picture, takesBlanks: arrangement === 'strip' || isQuestion, facts };
 }

@@ -19,8 +19,8 @@ test.each([
   ['-n 4 -f 1 --strip alpha_2^1..beta_3^1', 'α_2^1 α_3^1 β_3^1'],
   [BY_HAND, 'α^0 α_1^0 α_2^0 β_2^0 β_1^0'],
   [`${BY_HAND} --strip 1..beta_2^0`, 'α_1^0 α_2^0 β_2^0'],
-  [`${BY_HAND} --blank-executions alpha_1^0,3`, 'α^0 α_2^0 β_1^0'],
-  ['alpha_j^1 -n 4 --blank-executions 1..2', 'α^1 α_3^1'],
+  [`${BY_HAND} --blank-executions alpha_1^0,3`, 'α^0 α_1^0 α_2^0 β_2^0 β_1^0'],
+  ['alpha_j^1 -n 4 --blank-executions 1..2', 'α^1 α_1^1 α_2^1 α_3^1'],
 ])('draw %s has the titles %s', async (line, titles) => {
   expect(namesIn(await drawn(line))).toBe(titles);
 });
@@ -35,7 +35,7 @@ test('an unnamed execution is titled by its change, unless that reveals a blank'
   const line = '-n 4 -f 2 --strip 1..3';
   expect(await drawn(line)).toContain('3: p0→p1 lost in round 2');
   const asked = await drawn(`${line} --blank-executions 2`);
-  expect(asked).toContain('3: 0000 p0@2');
+  expect(asked).toMatch(/2: \? +3$/m);
   expect(asked).not.toMatch(/3: .* lost/);
 });
 
@@ -44,16 +44,41 @@ async function layoutOf(line: string) {
   return { svg, size: /viewBox="(.*?)"/.exec(svg)![1] };
 }
 
-test.each([
-  ['-n 4 -f 1 --strip 0..7', '1..3,7'],
-  ['-n 3 -f 1', '0,5,14'],
-  ['-n 4 -f 2 --strip 2..7', '3,4'],
-])('%s has the size of its solution with the blanks %s', async (line, blanks) => {
-  const solution = await layoutOf(line);
-  const question = await layoutOf(`${line} --blank-executions ${blanks} --blank-witnesses`);
-  expect(question.size).toBe(solution.size);
-  expect(question.svg.length).toBeLessThan(solution.svg.length);
+test.each(['-n 4 -f 1 --strip 0..7', '-n 3 -f 1', '-n 4 -f 2 --strip 2..7'])(
+  '%s has the size of its solution with blank witnesses',
+  async (line) => {
+    expect((await layoutOf(`${line} --blank-witnesses`)).size).toBe((await layoutOf(line)).size);
+  },
+);
+
+test('a row with a blank execution is taller, to leave room for drawing', async () => {
+  const heightOf = async (line: string) => Number((await layoutOf(line)).size!.split(' ')[3]);
+  const line = 'alpha_j^1 -n 4';
+  expect(await heightOf(`${line} --blank-executions 1`)).toBeGreaterThan(
+    30 + (await heightOf(line)),
+  );
 });
+
+test('a blank execution loses a title that spells it out', async () => {
+  const text = await drawn("000 '000 p0@1-p2' '000 p0@1' --blank-executions 1");
+  expect(text).toContain('1: ?');
+  expect(text).not.toContain('p0@1-p2');
+});
+
+test.each(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid'])(
+  'a pair with blank witnesses is the same in %s, whether its link is valid or not',
+  async (format) => {
+    const figureWith = async (witness: string, options: string) => {
+      const file = fileOf('pair.chain', `n=3 f=1\n000\n~${witness} 000 p0@1-p2`);
+      return (await sameview(`draw ${file} --blank-witnesses ${options} --format ${format}`))
+        .stdout;
+    };
+    const valid = await figureWith('p1', '');
+    expect(valid).toContain('round 1');
+    expect(valid).not.toMatch(/[∼≁]|~p|\\sim|same view|differs|decides|changed/);
+    expect(await figureWith('p2', '--link 1')).toBe(valid);
+  },
+);
 
 test('a figure does not depend on the executions and witnesses that are blank', async () => {
   const figureWith = async (middle: string, format: string) => {

@@ -36,6 +36,16 @@ const SQUEEZED: readonly Metrics[] = [48, 44, 40, 36].map((round) => ({
   pad: 4,
 }));
 
+/** Compact diagrams whose lines are far enough apart, at 8 mm, to draw arrows between by hand. */
+const TO_DRAW_IN: Metrics = {
+  ...METRICS.compact,
+  row: 30,
+  crowdedRow: 24,
+  pill: 8,
+  roundMin: 70,
+  roundMax: 70,
+};
+
 /** The maximum ratio of a squeezed round's height to its width. */
 const MAX_SLOPE = 1.6;
 
@@ -55,12 +65,14 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
     isCompactChain,
     slot: slotWidth(solved, size) + (isCompactChain ? 2 : 0),
   };
-  const natural = new RowLayout(shape, METRICS[size]);
+  const isEnlarged = picture.hasRoomToDraw === true && size === 'compact';
+  const natural = new RowLayout(shape, isEnlarged ? TO_DRAW_IN : METRICS[size]);
   const tight = { ...shape, slot: shape.slot - 2 * OVERHANG };
   const { rows = [], columns = [] } = cells[0]?.diagram ?? {};
   const squeezed = SQUEEZED.filter(
     (it) =>
       isCompactChain &&
+      !isEnlarged &&
       columns.length === 1 &&
       (rows.length - 1) * it.row <= MAX_SLOPE * it.roundMin,
   );
@@ -232,6 +244,10 @@ export function relationBlock(
   height: number,
 ): Block {
   const sizes = SIZES[size];
+  if (relation.kind === 'asked' && relation.isSignBlank) {
+    const y = (height + sizes.relation) / 2;
+    return { width, height, items: [line({ x: 2, y }, { x: width - 4, y }, 'blank')] };
+  }
   const { sign, witness } = symbolOf(relation);
   const widths = relationWidths(relation, size);
   const x = (width - widths.whole) / 2 - 1 + widths.sign;

@@ -40,6 +40,8 @@ export interface Picture {
   readonly showsTitle?: boolean | undefined;
   /** Whether to lay out the cells as a chain, in rows of equal length that name processes once. */
   readonly isChain?: boolean | undefined;
+  /** Whether small diagrams are enlarged, so that a student can draw in the blank ones. */
+  readonly hasRoomToDraw?: boolean | undefined;
   /** For part of a chain: one briefly captioned picture per link, for slides. */
   readonly links?: (() => readonly Picture[]) | undefined;
 }
@@ -246,7 +248,7 @@ export function withCaption(original: Picture, caption: string | false): Picture
  * How an execution relates to the previous one.
  * - `similar`: the witness has the same view in both.
  * - `different`: the named process (or else every correct process) can distinguish them.
- * - `asked`: a blank is left for the witness.
+ * - `asked`: a blank is left for the witness or, with `isSignBlank`, for the whole symbol.
  * - `connected`: a chain connects them.
  */
 export type DrawnRelation =
@@ -256,16 +258,17 @@ export type DrawnRelation =
       /** A custom name for the witness. */
       readonly name?: string | undefined;
     }
-  | { readonly kind: 'asked' };
+  | { readonly kind: 'asked'; readonly isSignBlank?: boolean | undefined };
 
 const SYMBOLS = { similar: '~', different: '≁', connected: '≈' } as const;
 
 /** The symbol between two executions, and the process in its subscript. */
 export function symbolOf(relation: DrawnRelation): {
-  readonly sign: '~' | '≁' | '≈';
+  readonly sign: '~' | '≁' | '≈' | '___';
   readonly witness: string;
 } {
-  if (relation.kind === 'asked') return { sign: '~', witness: 'p_' };
+  if (relation.kind === 'asked')
+    return relation.isSignBlank ? { sign: '___', witness: '' } : { sign: '~', witness: 'p_' };
   return {
     sign: SYMBOLS[relation.kind],
     witness: relation.witness === undefined ? '' : (relation.name ?? `p${relation.witness}`),

@@ -1,7 +1,7 @@
-import type { DrawnStep, PictureOptions } from '../../draw/model/picture.js';
+import type { DrawnStep } from '../../draw/model/picture.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
-import { DEFAULT_NAMES } from '../../text/names.js';
-import { isGeneratedComment, numberedTitle, rowNames } from './step-titles.js';
+import { FAILURE_SIGN } from '../../model/failures/omissions.js';
+import { isGeneratedComment, rowNames } from './step-titles.js';
 
 /** The parts of a row of executions that are left for a student to fill in. */
 export interface Blanks {
@@ -14,11 +14,22 @@ export function hasBlanks({ blankIndices, blankWitnesses }: Blanks): boolean {
   return blankIndices !== undefined || blankWitnesses === true;
 }
 
+/** Whether the blanks ask if two executions are similar at all, and not only for a witness. */
+export function asksSimilarity(
+  { steps }: Excerpt,
+  { blankIndices, blankWitnesses }: Blanks,
+): boolean {
+  return steps.length === 2 && blankWitnesses === true && blankIndices === undefined;
+}
+
+/** A name such as `A_1 p3@2` spells out a part of its execution. */
+const FAILURE = new RegExp(`p\\d+${FAILURE_SIGN}\\d`);
+
 /** The steps of a solution, without the blank parts and without anything that reveals them. */
 export function withBlanks(
   steps: readonly DrawnStep[],
   excerpt: Excerpt,
-  { blankIndices, blankWitnesses, names = DEFAULT_NAMES }: Blanks & PictureOptions,
+  { blankIndices, blankWitnesses }: Blanks,
 ): readonly DrawnStep[] {
   const isBlank = (i: number): boolean =>
     blankIndices?.has(excerpt.steps[i]?.index ?? -1n) ?? false;
@@ -26,13 +37,16 @@ export function withBlanks(
   return steps.map((step, i): DrawnStep => {
     const hasWitness = step.relation && step.relation.kind !== 'connected';
     const relation = blankWitnesses && hasWitness ? { kind: 'asked' as const } : step.relation;
-    if (isBlank(i)) return { run: step.run, name: '?', blank: true, relation };
-    const describesChange = titles[i] === undefined || isGeneratedComment(titles[i]);
-    if (!isBlank(i - 1) || !describesChange) return { ...step, relation };
-    const numbered = excerpt.steps[i]!;
-    const name = step.blank
-      ? String(numbered.index)
-      : numberedTitle(excerpt.model, undefined, numbered, names);
-    return { ...step, relation, name };
+    const { index, isNotation } = excerpt.steps[i]!;
+    const title = titles[i];
+    const isName = title !== undefined && !isGeneratedComment(title);
+    if (isBlank(i)) {
+      const isKept = isName && !isNotation && !FAILURE.test(title);
+      return { run: step.run, name: isKept ? title : `${index}: ?`, blank: true, relation };
+    }
+    // Any other title says what has changed since the previous execution.
+    return isBlank(i - 1) && !isName
+      ? { ...step, relation, name: String(index) }
+      : { ...step, relation };
   });
 }

@@ -38,7 +38,7 @@ import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { Work } from '../../work.js';
 import { impossibility } from '../chain/conclusion.js';
 import { SKETCH_CAPTION } from '../chain/status.js';
-import { type Blanks, hasBlanks, withBlanks } from './blanks.js';
+import { asksSimilarity, type Blanks, hasBlanks, withBlanks } from './blanks.js';
 import { type ChainDecisions, chainDecisions, type DecisionOptions } from './chain-decisions.js';
 import { MAX_NAME_LENGTH, numberedTitle, ownName, rowNames, shortName } from './step-titles.js';
 
@@ -63,6 +63,7 @@ export function* chainPicture(
   arrangement: Arrangement,
   given: ChainPictureOptions = {},
 ): Work<Picture> {
+  if (asksSimilarity(excerpt, given)) return similarityQuestion(excerpt, given);
   if (arrangement === 'strip') return yield* stripPicture(excerpt, given);
   return withStatus(smallPicture(excerpt, arrangement, given), excerpt);
 }
@@ -71,6 +72,25 @@ export function* chainPicture(
 export function withStatus(shown: Picture, { isSketch }: Excerpt): Picture {
   const caption = [shown.caption, 'The chain is a sketch, because it leaves out links.'];
   return isSketch ? { ...shown, caption: caption.filter(Boolean).join(' ') } : shown;
+}
+
+/** Two executions with a blank between them. Nothing in it depends on whether they are similar. */
+function similarityQuestion({ model, steps }: Excerpt, options: ChainPictureOptions): Picture {
+  const { names = DEFAULT_NAMES, blank } = options;
+  const shown = steps.map(
+    (step, i): DrawnStep => ({
+      run: unfold(step.execution, model.rounds),
+      name: titleOf(step),
+      relation: i === 0 ? undefined : { kind: 'asked', isSignBlank: true },
+      blank,
+    }),
+  );
+  const [one, two] = steps.map(({ execution }) => description(execution, model, names));
+  return {
+    ...strip(shown, { ...options, marks: false }),
+    title: 'Are these two executions similar?',
+    description: `First: ${one} Second: ${two}`,
+  };
 }
 
 function smallPicture(
@@ -113,7 +133,8 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
     yield 0;
   }
   const cells = yield* stripCells(steps, excerpt, options);
-  if (blank && !hasBlanks(options)) return stripOf(steps, cells, options);
+  const hasRoomToDraw = blank || options.blankIndices !== undefined;
+  if (blank && !hasBlanks(options)) return { ...stripOf(steps, cells, options), hasRoomToDraw };
   const caption = [
     excerpt.isSketch && SKETCH_CAPTION,
     invalidLinkText(excerpt, steps, names),
@@ -121,7 +142,7 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   ]
     .filter(Boolean)
     .join(' ');
-  const chain = { caption: caption || undefined, isChain: true };
+  const chain = { caption: caption || undefined, isChain: true, hasRoomToDraw };
   if (hasBlanks(options)) {
     const asked = withBlanks(steps, excerpt, options);
     const askedCells = yield* stripCells(asked, excerpt, options);
