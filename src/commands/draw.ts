@@ -21,7 +21,12 @@ import {
 } from '../report/pictures/chain-picture.js';
 import { excerptFacts, ringFacts } from '../report/pictures/facts.js';
 import { type Drawable, PICTURE_FORMATS } from '../report/pictures/render.js';
-import { withoutStaleLabels } from '../report/pictures/step-titles.js';
+import {
+  MAX_LABEL_LENGTH,
+  omittedLabels,
+  withLabels,
+  withoutStaleLabels,
+} from '../report/pictures/step-titles.js';
 import { visible } from '../text/escape.js';
 import { exactNumber } from '../text/json.js';
 import { problemChain } from './chain/problem-chain.js';
@@ -356,7 +361,12 @@ async function drawGiven(
   options: Omit<DrawOptions, 'failures'>,
   arrangement: Arrangement = (['single', 'link'] as const)[excerpt.steps.length - 1] ?? 'strip',
 ): Promise<Drawn> {
-  const drawn = await drawExcerpt(context, excerpt, arrangement, options);
+  const drawn = await drawExcerpt(context, withLabels(excerpt), arrangement, options);
+  for (const index of omittedLabels(excerpt))
+    await context.note(
+      `note: execution ${index}'s label is left out, ` +
+        `because it has more than ${MAX_LABEL_LENGTH} characters\n`,
+    );
   const { output, format = 'text', blankExecutions, blankWitnesses } = options;
   const isOnScreen = output === '-' && (format === 'text' || format === 'ascii');
   const isEvident = isOnScreen && (blankExecutions ?? blankWitnesses) === undefined;

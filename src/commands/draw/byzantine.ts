@@ -47,9 +47,9 @@ export function byzantinePicture(
   assertChainDrawable(model, read.length);
   const names = drawnNames(model, options);
   const steps = executions.map(
-    (execution): DrawnStep => ({
+    (execution, i): DrawnStep => ({
       run: withForgedTexts(unfold(execution, model.rounds), execution),
-      name: quotedNamed(execution, names),
+      name: names.processes ? `execution ${i}` : quotedNamed(execution, names),
       relation: undefined,
       blank: options.blank,
     }),

@@ -90,6 +90,9 @@ function outOfRangeError(asked: ChainPlace, last: bigint): CommandError {
   return usageError(`there is no execution ${asked}, because the chain ends at execution ${last}`);
 }
 
+/** Longer notation is too hard to read as a title. */
+const MAX_NOTATION_LENGTH = 40;
+
 /**
  * The executions on the command line, in the smallest model that contains them unless the
  * options specify another. An execution's comment is used as its name.
@@ -111,10 +114,14 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
   if (read.some((it) => it.model.n !== model.n))
     throw usageError('the executions have different numbers of processes');
   const names = drawnNames(model, options);
-  const isAsTyped = !options.first && !names.first && !names.processes;
-  const steps = read.map(({ text, execution }, i): NumberedStep => {
+  const isAsTyped = !options.first && !names.first;
+  const notations = read.map((it) => (isAsTyped ? it.text : formatNamed(it.execution, names)));
+  // Notation titles all executions or none, and has no place for the names of processes.
+  const showsNotation =
+    !names.processes && notations.every((it) => it.length <= MAX_NOTATION_LENGTH);
+  const steps = read.map(({ execution }, i): NumberedStep => {
     const comment = parsed[i]?.comment?.trim();
-    const name = comment || (isAsTyped ? text : formatNamed(execution, names));
+    const name = comment || (showsNotation ? notations[i] : undefined);
     return { index: BigInt(i), execution, witness: undefined, name, isNotation: !comment };
   });
   return { model, steps };

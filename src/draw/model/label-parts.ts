@@ -20,6 +20,8 @@ export type LabelPart =
 
 /** Splits a label into symbols, such as `α_1^0`, `\hat{C}` and `p2`, and the text between them. */
 export function labelParts(label: string): readonly LabelPart[] {
+  const [, name, failures] = NAME_WITH_FAILURES.exec(label) ?? [];
+  if (name && failures) return [...partsOf(name, SYMBOL_IN_FORMULA), ...partsOf(failures, PROCESS)];
   // Layout measures every label many times, and most have no TeX.
   if (!/[$\\]/.test(label)) return partsOf(visible(label), SYMBOL_IN_TEXT);
   return visible(label)
@@ -84,6 +86,14 @@ const SYMBOL_IN_FORMULA = new RegExp(
   `(^[~≁]|)([A-Za-z${GREEK}]${ACCENT}?${FORMULA_SCRIPTS}?|[0-9)${SIGN}]${FORMULA_SCRIPTS})`,
   'gu',
 );
+
+/** A defined name that failures follow, such as `E_{1,2}^0 p3@2`, is mathematics as a whole. */
+const NAME_WITH_FAILURES = new RegExp(
+  `^([A-Z${GREEK}]${FORMULA_SCRIPTS}?)((?: p[0-9]+${FAILURE_SIGN}[0-9][-0-9p:,.]*)+)$`,
+  'u',
+);
+const PROCESS = /()(p[0-9]+)/g;
+
 const BETWEEN_SYMBOLS = new RegExp(String.raw`^[0-9 ${SIGN}+−*/=<>|()[\],.:;]*$`, 'u');
 
 const IN_DOLLARS = String.raw`\$(?! )[^$]{1,80}(?<! )\$(?![\w$])`;

@@ -17,6 +17,7 @@ export const SIGNS: Readonly<Record<string, string>> = {
   '∈': '\\in',
   '→': '\\to',
   '⊥': '\\bot',
+  '∅': '\\emptyset',
   '·': '\\cdot',
   '×': '\\times',
   '±': '\\pm',
@@ -35,7 +36,7 @@ export const ACCENTS: Readonly<Record<string, string>> = {
 
 /** The characters that have a subscript form, which a script within a script needs. */
 export const LOWERED: Readonly<Record<string, string>> = Object.fromEntries(
-  [...'0123456789ijkn'].map((it, i) => [it, '₀₁₂₃₄₅₆₇₈₉ᵢⱼₖₙ'[i]!]),
+  [...'0123456789aehijklmnoprstuvx'].map((it, i) => [it, '₀₁₂₃₄₅₆₇₈₉ₐₑₕᵢⱼₖₗₘₙₒₚᵣₛₜᵤᵥₓ'[i]!]),
 );
 
 /** How math mode spells a character. */
@@ -56,6 +57,7 @@ function alphabet(first: number, names: string): Readonly<Record<string, string>
 const CHARACTERS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ ...MATH, ...ACCENTS }).map(([it, command]) => [command, it] as const),
   ['\\varepsilon', 'ε'],
+  ['\\varnothing', '∅'],
   ['\\varphi', 'φ'],
   ['\\leq', '≤'],
   ['\\geq', '≥'],

@@ -27,6 +27,8 @@ export interface NumberedStep extends Step {
   readonly name: string | undefined;
   /** Whether `name` is the execution in notation. */
   readonly isNotation?: boolean | undefined;
+  /** Whether the author wrote `name`, which is then not a path through the lemmas. */
+  readonly isLabel?: boolean | undefined;
   /** Set if a gap of a sketch leads here: whether a chain connects its two executions. */
   readonly gap?: 'connected' | 'separate' | undefined;
 }

@@ -338,18 +338,19 @@ function shownStep(excerpt: Excerpt, i: number, arrangement: Arrangement): Drawn
   };
 }
 
-function nameOf({ name, index }: NumberedStep, arrangement: Arrangement): string {
-  if (name !== undefined && name.length <= MAX_NAME_LENGTH) return name;
-  return arrangement === 'strip' ? String(index) : `execution ${index}`;
+function nameOf(step: NumberedStep, arrangement: Arrangement): string {
+  return (
+    ownName(step) ?? (arrangement === 'strip' ? String(step.index) : `execution ${step.index}`)
+  );
 }
 
 function titleOf(step: NumberedStep): string {
   return shortName(step) ?? `execution ${step.index}`;
 }
 
-function longName(step: NumberedStep): readonly string[] {
-  const { name = '', index } = step;
-  return name.length <= MAX_NAME_LENGTH || ownName(step)
+/** A note with the path through the lemmas to an execution, if that is too long for a title. */
+function longName({ name = '', index, isLabel }: NumberedStep): readonly string[] {
+  return isLabel || name.length <= MAX_NAME_LENGTH
     ? []
     : [`execution ${index} is a step in ${name}`];
 }

@@ -2,7 +2,6 @@ import type { Model } from '../../kernel/model/model.js';
 import type { ChainStep } from '../../lower-bound/chain/check/step-keeper.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { compare } from '../../lower-bound/link/comparison.js';
-import { shortNotation } from '../../lower-bound/link/execution-summary.js';
 import { type LinkChange, linkReason } from '../../lower-bound/link/link-reason.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { parseTextbookName, textbookNameOf } from '../../model/notation/textbook-name.js';
@@ -11,16 +10,28 @@ import { type Names, processName, valueName } from '../../text/names.js';
 /** A longer name, such as a path through the lemmas, is not used as a title. */
 export const MAX_NAME_LENGTH = 20;
 
-/** Notation may be longer, because it has no shorter form. */
-const MAX_NOTATION_LENGTH = 40;
+/** An author's label may be longer, and is wrapped. */
+export const MAX_LABEL_LENGTH = 60;
 
 /** A title describes a change only if that takes a few lines, and is quick to compute. */
 const [MAX_CHANGE_LENGTH, MAX_DESCRIBED_PROCESSES] = [50, 10];
 
 /** The execution's own name, if it fits above a diagram. */
-export function ownName({ name, index, isNotation }: NumberedStep): string | undefined {
-  const limit = isNotation ? MAX_NOTATION_LENGTH : MAX_NAME_LENGTH;
+export function ownName({ name, index, isLabel }: NumberedStep): string | undefined {
+  const limit = isLabel ? MAX_LABEL_LENGTH : MAX_NAME_LENGTH;
   return name !== undefined && name.length <= limit && name !== String(index) ? name : undefined;
+}
+
+/** Marks the names in an excerpt as the author's own. */
+export function withLabels(excerpt: Excerpt): Excerpt {
+  return { ...excerpt, steps: excerpt.steps.map((step) => ({ ...step, isLabel: true })) };
+}
+
+/** The executions whose author gave them a label that is too long for a title. */
+export function omittedLabels({ steps }: Excerpt): readonly bigint[] {
+  return steps
+    .filter(({ name = '' }) => name.length > MAX_LABEL_LENGTH && !isGeneratedComment(name))
+    .map(({ index }) => index);
 }
 
 export function shortName(step: NumberedStep): string | undefined {
@@ -35,7 +46,7 @@ export function rowNames({ steps }: Excerpt): readonly (string | undefined)[] {
 
 /**
  * The title of an unnamed execution in a row: its number, and what has changed since `before`.
- * Without `before`, or if much has changed, it shows the notation instead.
+ * Without `before`, or if much has changed, it is only the number.
  */
 export function numberedTitle(
   model: Model,
@@ -44,9 +55,8 @@ export function numberedTitle(
   names: Names,
 ): string {
   if (step.index === 0n) return '0: start';
-  const change = before && !step.gap ? changeText(model, before, step, names) : undefined;
-  const words = change ?? shortNotation(step.execution, names);
-  return words === undefined ? String(step.index) : `${step.index}: ${words}`;
+  const change = before && changeText(model, before, step, names);
+  return change === undefined ? String(step.index) : `${step.index}: ${change}`;
 }
 
 /** The labels that an author gave and that fit above a diagram, by their executions' notation. */

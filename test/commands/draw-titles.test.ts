@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { labelParts } from '../../src/draw/model/label.js';
+import { sameview } from '../cli/sameview.js';
+import { sharedFolder, writerIn } from '../folder.js';
+
+const write = writerIn(sharedFolder());
+
+test('a long label is wrapped', async () => {
+  const label = 'the world in which the last process hears nothing';
+  const { stdout, stderr } = await sameview(`draw 000 '000 p0@1-p2 # ${label}' '000 p0@1'`);
+  expect(stdout).toContain('the world in');
+  expect(stdout).toContain('nothing');
+  expect(stdout).not.toContain(label);
+  expect(stderr).toBe('');
+});
+
+test('a note says that a label is too long for a title', async () => {
+  const { stdout, stderr } = await sameview(`draw 000 '000 p0@1-p2 # ${'very '.repeat(13)}long'`);
+  expect(stdout).not.toContain('very');
+  expect(stderr).toContain("execution 1's label is left out");
+});
+
+test.each([
+  "'000 p0@1-p2'",
+  "'000 p0@1' '000 p0@1-p2'",
+  "000 '000 p0@1-p2' '000 p0@1'",
+  "'000 p0@1' --failures byzantine",
+])('the titles of %s have no process names inside notation', async (executions) => {
+  const { stdout } = await sameview(`draw ${executions} --process-names Ann,Bob,Eve`);
+  expect(stdout).toContain('Ann');
+  expect(stdout).not.toContain('@');
+});
+
+test('the titles of a sketch are prose after its gaps too', async () => {
+  const file = write('a.chain', 'sameview/chain 1\nn=4 f=2\n0000\n≈ 0000 p0@2\n≈ 0000 p0@1\n');
+  const { stdout } = await sameview(`draw '${file}' --width 300`);
+  expect(stdout).toContain('1: p0');
+  expect(stdout).not.toContain('@');
+});
+
+test.each([
+  ['A_{2,1}', ['A|2,1|']],
+  ['E_{1,2}^0 p3@2:p1..p2', ['E|1,2|0', ' ', 'p|3|', '@2:', 'p|1|', '..', 'p|2|']],
+  ['C p3@2', ['C||', ' ', 'p|3|', '@2']],
+  [String.raw`C^{\varnothing}`, ['C||∅']],
+  ['C^{p,S_{all}}', ['C||p,Sₐₗₗ']],
+])('the title %s is mathematics', (title, expected) => {
+  const parts = labelParts(title).map((it) =>
+    it.kind === 'plain' ? it.text : `${it.base}|${it.below}|${it.above}`,
+  );
+  expect(parts).toEqual(expected);
+});
