@@ -4,14 +4,14 @@ import { sameview } from '../cli/sameview.js';
 
 const STORY = 'scenarios/replicate-slides/slides.json';
 const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {
-  cells: 'draw -n 3 -f 1 --strip 0..3',
-  parts: 'draw -n 4 -f 2',
-  windows: 'draw -n 3 -f 1 --failures byzantine',
-  levels: 'valence floodset -n 3 -f 1',
-  component: 'graph -n 3 -f 1',
-  tables: `replicate ${STORY} --table 1`,
-  lanes: `replicate ${STORY}`,
-  rows: 'draw -n 3 -f 1 --levels',
+  diagrams: 'draw -n 3 -f 1 --strip 0..3',
+  outline: 'draw -n 4 -f 2',
+  ring: 'draw -n 3 -f 1 --failures byzantine',
+  tree: 'valence floodset -n 3 -f 1',
+  graph: 'graph -n 3 -f 1',
+  'slot-tables': `replicate ${STORY} --table 1`,
+  phases: `replicate ${STORY}`,
+  levels: 'draw -n 3 -f 1 --levels',
 };
 const ARGUMENTS: Record<string, string> = {
   '--title': 'Mine',

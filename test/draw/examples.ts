@@ -1,4 +1,4 @@
-import type { ChainOutline } from '../../src/draw/model/outline.js';
+import type { DrawnOutline } from '../../src/draw/model/outline.js';
 import { type DrawnStep, link, type Picture, single, strip } from '../../src/draw/model/picture.js';
 import { rollback } from '../../src/draw/model/rollback.js';
 import type { Event, Run } from '../../src/events/run.js';
@@ -156,7 +156,7 @@ export const PICTURES = {
   }),
 } satisfies Readonly<Record<string, Picture>>;
 
-export const OUTLINES: Readonly<Record<string, ChainOutline>> = {
+export const OUTLINES: Readonly<Record<string, DrawnOutline>> = {
   outline: lemmasOf(textbook({ n: 6, f: 4, rounds: 4 }).derivation),
   'outline-of-hundreds': lemmasOf(textbook({ n: 100, f: 98, rounds: 98 }).derivation),
 };

@@ -22,6 +22,6 @@ export function messageFigure(
 ): Drawable {
   if (choice.messages === 'all') assertDrawable(recording.run, 1, hint);
   const picture = messagePicture(recording, account, choice);
-  if ('lanes' in picture) assertDrawable(picture, 1, hint);
+  if (picture.kind === 'phases') assertDrawable(picture, 1, hint);
   return picture;
 }

@@ -6,6 +6,7 @@ import type { GraphComponent } from '../../lower-bound/similarity-graph/componen
  * same view.
  */
 export interface DrawnGraph {
+  readonly kind: 'graph';
   readonly title: string;
   readonly caption: string;
   /** The component of α^0, with distances from α^0. */

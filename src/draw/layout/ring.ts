@@ -11,6 +11,7 @@ import { arrow } from './symbols.js';
  * Byzantine processes simulate the rest of the ring.
  */
 export interface Ring {
+  readonly kind: 'ring';
   readonly title: string;
   /** Clockwise from the left. `hears` and `members` are indexes of nodes. */
   readonly nodes: readonly RingNode[];

@@ -2,6 +2,7 @@ import type { PictureCell } from '../model/picture.js';
 
 /** A proof from the top down. Each row opens one ≈ of the row above it. */
 export interface ProofLevels {
+  readonly kind: 'levels';
   readonly title: string;
   /** How to read the figure. */
   readonly lead: string | undefined;

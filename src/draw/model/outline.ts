@@ -9,6 +9,11 @@ export interface ChainOutline {
   readonly parts: () => readonly ChainOutline[];
 }
 
+/** An outline as a figure. The library's functions take a `ChainOutline`, which needs no `kind`. */
+export interface DrawnOutline extends ChainOutline {
+  readonly kind: 'outline';
+}
+
 /** A visible part. If `isRest` is set, it replaces several omitted parts. */
 export interface OutlineEntry extends ChainOutline {
   readonly isRest?: true;

@@ -5,6 +5,7 @@ import { list } from '../../text/list.js';
  * and stands for everything the server does in one phase of one ballot.
  */
 export interface PhaseDiagram {
+  readonly kind: 'phases';
   readonly title: string;
   readonly caption: string | undefined;
   /** The servers' names, from top to bottom. */

@@ -3,6 +3,7 @@
  * node per level has children.
  */
 export interface ConfigurationTree {
+  readonly kind: 'tree';
   readonly title: string;
   readonly caption: string;
   readonly levels: readonly TreeLevel[];

@@ -1,7 +1,7 @@
 import { describe } from '../../draw/model/describe.js';
 import type { Diagram } from '../../draw/model/diagram.js';
 import { defaultMessages, linkDiagrams } from '../../draw/model/link-diagrams.js';
-import type { ChainOutline } from '../../draw/model/outline.js';
+import type { DrawnOutline } from '../../draw/model/outline.js';
 import {
   type DrawnLink,
   type DrawnStep,
@@ -459,8 +459,9 @@ function applyOptions(diagram: Diagram, { labels = true, values, lost }: Picture
 }
 
 /** A derivation as the outline of its lemmas. */
-export function lemmasOf(derivation: Derivation, names: Names = DEFAULT_NAMES): ChainOutline {
+export function lemmasOf(derivation: Derivation, names: Names = DEFAULT_NAMES): DrawnOutline {
   return {
+    kind: 'outline',
     title: titleIn(derivation, names),
     length: length(derivation),
     parts: () => children(derivation).map((part) => lemmasOf(part, names)),

@@ -9,7 +9,7 @@ import { outlineSlides, pictureSlides } from '../../draw/layout/slides.js';
 import { levelSlides, levelsFigure } from '../../draw/levels/levels-figure.js';
 import { levelsMermaid, levelsText } from '../../draw/levels/levels-text.js';
 import type { ProofLevels } from '../../draw/levels/proof-levels.js';
-import type { ChainOutline } from '../../draw/model/outline.js';
+import type { DrawnOutline } from '../../draw/model/outline.js';
 import type { Picture } from '../../draw/model/picture.js';
 import { withCaption } from '../../draw/model/picture.js';
 import type { PhaseDiagram } from '../../draw/phases/phase-diagram.js';
@@ -27,7 +27,7 @@ import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
 /** Everything that can be drawn. `FIGURE_KINDS` has a row for each member. */
 export type Drawable =
   | Picture
-  | ChainOutline
+  | DrawnOutline
   | Ring
   | SlotTables
   | ConfigurationTree
@@ -52,7 +52,7 @@ export const KIND_OPTIONS = [
   '--blank',
 ] as const;
 
-/** How one kind of figure is recognised and rendered. */
+/** How one kind of figure is rendered. */
 export interface FigureKind<T = Drawable> {
   /** Completes the note "… has no effect on". */
   readonly noun: string;
@@ -88,21 +88,10 @@ const GRAPH_WIDTH_FACTOR = 1.5;
 /** A table this much wider than a slide still has 8-point text once it is scaled to fit. */
 const SLOTS_WIDTH_FACTOR = 1.1;
 
-/** The library's figures have no common tag, so each is identified by a field that only it has. */
-type KindField =
-  | 'cells'
-  | 'parts'
-  | 'windows'
-  | 'levels'
-  | 'component'
-  | 'tables'
-  | 'lanes'
-  | 'rows';
-
 export const FIGURE_KINDS: {
-  readonly [Field in KindField]: FigureKind<Extract<Drawable, Record<Field, unknown>>>;
+  readonly [Drawn in Drawable as Drawn['kind']]: FigureKind<Drawn>;
 } = {
-  cells: {
+  diagrams: {
     noun: 'a space-time diagram',
     options: KIND_OPTIONS,
     showsTitle: (it) => it.showsTitle === true,
@@ -115,7 +104,7 @@ export const FIGURE_KINDS: {
     figure: (it, { width, legendWords }) => layOutPicture(it, { width, legend: legendWords }),
     slides: (it, room, { legendWords }) => pictureSlides(it, room, legendWords),
   },
-  parts: {
+  outline: {
     noun: 'an outline',
     options: NAMES,
     text: textOutline,
@@ -123,7 +112,7 @@ export const FIGURE_KINDS: {
     figure: overview,
     slides: outlineSlides,
   },
-  windows: {
+  ring: {
     noun: 'the ring of a Byzantine proof',
     options: [...NAMES, '--no-caption'],
     withoutCaption: (it) => ({
@@ -135,7 +124,7 @@ export const FIGURE_KINDS: {
     figure: (it, { width }) => ringFigure(it, width),
     slides: (it, { width }) => ringSlides(it, width),
   },
-  levels: {
+  tree: {
     noun: 'a configuration tree',
     options: [...NAMES, '--no-caption', '--no-legend'],
     withoutCaption: (it) => ({ ...it, caption: '' }),
@@ -145,7 +134,7 @@ export const FIGURE_KINDS: {
     figure: (it, { width, legend }) => treeFigure(legend ? it : { ...it, caption: '' }, width),
     slides: (it, { width }, { legend }) => treeSlides(legend ? it : { ...it, caption: '' }, width),
   },
-  component: {
+  graph: {
     noun: 'a similarity graph',
     options: [...NAMES, '--no-caption', '--no-legend'],
     withoutCaption: (it) => ({ ...it, caption: '' }),
@@ -154,7 +143,7 @@ export const FIGURE_KINDS: {
       graphFigure(it, { width: GRAPH_WIDTH_FACTOR * width, legend }),
     ],
   },
-  tables: {
+  'slot-tables': {
     noun: 'slot tables',
     options: PROCESS_NAMES,
     text: slotText,
@@ -162,7 +151,7 @@ export const FIGURE_KINDS: {
     slides: (it, { width, height }) =>
       slotFrames(it, SLOTS_WIDTH_FACTOR * width, SLOTS_WIDTH_FACTOR * height),
   },
-  lanes: {
+  phases: {
     noun: 'a Paxos phase diagram',
     options: [...PROCESS_NAMES, '--no-caption', '--no-legend'],
     showsTitle: () => true,
@@ -171,7 +160,7 @@ export const FIGURE_KINDS: {
     figure: phaseFigure,
     slides: (it, _, { legend }) => phaseSlides(it, { legend }),
   },
-  rows: {
+  levels: {
     noun: 'the levels of a proof',
     fillsPage: true,
     options: KIND_OPTIONS.filter((it) => it !== '--blank'),
@@ -184,6 +173,5 @@ export const FIGURE_KINDS: {
 };
 
 export function kindOf(drawn: Drawable): FigureKind {
-  const [, kind] = Object.entries(FIGURE_KINDS).find(([field]) => field in drawn)!;
-  return kind;
+  return FIGURE_KINDS[drawn.kind];
 }

@@ -23,7 +23,7 @@ export function graphPicture(graph: SimilarityGraph, names: Names = DEFAULT_NAME
   const path = shortestPath(graph, distancesFrom(graph, graph.zero), graph.one);
   const where = modelPhrase(graph.tree.model);
   const decisions = [valueName(names, 0), valueName(names, 1)] as const;
-  const common = { title: 'The similarity graph', component, decisions };
+  const common = { kind: 'graph', title: 'The similarity graph', component, decisions } as const;
   if (path === undefined) {
     const other = componentAround(graph, graph.one);
     const caption =

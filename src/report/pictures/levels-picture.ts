@@ -49,6 +49,7 @@ export function levelsPicture(
   });
   const caption = crashPerRound(link, names);
   return {
+    kind: 'levels',
     title: `${isSketch ? 'A sketch of ' : ''}${levelTitle(whole, names)}, level by level`,
     rows,
     lead: `${isSketch ? `${FILLED_SKETCH_CAPTION} ` : ''}${readingOf(whole.chain.model)}`,

@@ -31,6 +31,7 @@ export function windowsPicture(
   const problem = proof.validity ? `Broadcast from ${processName(names, 0)}` : 'Consensus';
   const nodesOf = (all: readonly number[]) => [...new Set(all.map((it) => nodeOf.get(it)!))];
   return {
+    kind: 'ring',
     title: `${problem} with n=${n} processes, up to f=${f} of them Byzantine`,
     nodes: groups.map((group, node) => ({
       name: processRanges(

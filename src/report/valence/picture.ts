@@ -16,6 +16,7 @@ export function valenceTree(valences: Valences, names: Names = DEFAULT_NAMES): C
     witnessText(valences, names) ?? (tree.length > 1 && 'One successor of each valence is shown.'),
   ];
   return {
+    kind: 'tree',
     title: `Valences of ${algorithm}`,
     caption: sentences.filter(Boolean).join(' '),
     levels: tree.map(({ configurations, followed }, round) => ({

@@ -53,6 +53,7 @@ export function phasePicture(recording: Recording, account: Account): PhaseDiagr
     };
   });
   return {
+    kind: 'phases',
     title,
     caption,
     lanes: recording.run.events.map((_, server) => processName(names, server)),
