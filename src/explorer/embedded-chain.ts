@@ -3,6 +3,7 @@ import type { Chain } from '../lower-bound/chain/chain.js';
 import { changesBetween } from '../lower-bound/chain/changes-between.js';
 import { type Derivation, lemmaOf } from '../lower-bound/chain/derivation.js';
 import { STRATEGIES } from '../lower-bound/chain/generators/strategy.js';
+import { named } from '../lower-bound/chain/step-claim.js';
 import { crashPathsIn } from '../lower-bound/connect/crash-path.js';
 import { groupSteps } from '../lower-bound/levels/group-steps.js';
 import { expand } from '../lower-bound/proof/expand.js';
@@ -55,7 +56,11 @@ function writtenChain({ model, executions, witnesses, gaps, ownNames }: GivenCha
   const all = executions.map(embeddedExecution);
   const [paths, gapEnds] = [crashPathsIn(model), new Set(gaps)];
   const steps = all.slice(1).map((execution, i): Derivation => {
-    if (gapEnds.has(i + 1)) return lemmaOf(() => '', paths!.between(all[i]!, execution));
+    if (gapEnds.has(i + 1))
+      return lemmaOf(
+        named(() => ''),
+        paths!.between(all[i]!, execution),
+      );
     // A file need not name a witness, and an invalid link has none. A `Step` allows that too.
     const witness = (witnesses[i + 1] ?? undefined) as number;
     return { kind: 'link', changes: changesBetween(all[i]!, execution), witness };

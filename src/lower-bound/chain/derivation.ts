@@ -1,7 +1,8 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
-import { type Change, changeTitle } from './change.js';
-import { oppositeTitle, type TitleWording, titled } from './step-titles.js';
+import { type Change, inverted } from './change.js';
+import { named, reversedClaim, type StepClaim } from './step-claim.js';
+import { claiming, claimTitle } from './step-titles.js';
 
 export type { Change };
 
@@ -16,10 +17,10 @@ export interface Link {
   /** A title for links that their changes do not describe well. */
   readonly title?: string | undefined;
   /**
-   * The title in other names, if it mentions processes or values.
+   * What the title says, as a value.
    * @internal
    */
-  readonly wording?: TitleWording | undefined;
+  readonly claim?: StepClaim | undefined;
 }
 
 /** A derivation run backwards. */
@@ -37,10 +38,10 @@ export interface Lemma {
   readonly kind: 'lemma';
   readonly title: string;
   /**
-   * The title in other names, if it mentions processes or values.
+   * What the title says, as a value.
    * @internal
    */
-  readonly wording?: TitleWording | undefined;
+  readonly claim?: StepClaim | undefined;
   readonly length: bigint;
   readonly effect: readonly Change[];
   /** The net change before part `i`, if the lemma can compute it without visiting those parts. */
@@ -81,10 +82,10 @@ export function totalLength(parts: readonly Derivation[]): bigint {
 }
 
 /** The lemma that consists of these parts, of which there must be at least one. */
-export function lemmaOf(wording: TitleWording, parts: readonly Derivation[]): Lemma {
+export function lemmaOf(claim: StepClaim, parts: readonly Derivation[]): Lemma {
   return {
     kind: 'lemma',
-    ...titled(wording),
+    ...claiming(claim),
     length: totalLength(parts),
     effect: netChanges(parts.flatMap(effect)),
     parts: () => parts,
@@ -118,7 +119,7 @@ function reverseLink(forwards: Link): Link {
     witness: forwards.witness,
   };
   if (forwards.title === undefined) return link;
-  return { ...link, ...titled((names) => oppositeTitle(titleIn(forwards, names))) };
+  return { ...link, ...claiming(reversedClaim(claimOf(forwards))) };
 }
 
 /** Returns a derivation's net changes, in order. */
@@ -134,13 +135,18 @@ export function title(derivation: Derivation): string {
 
 /** Like `title`, in the reader's names. */
 export function titleIn(derivation: Derivation, names: Names): string {
-  if (derivation.kind === 'reversal') return oppositeTitle(titleIn(derivation.of, names));
-  if (names !== DEFAULT_NAMES && derivation.wording) return derivation.wording(names);
-  if (derivation.title !== undefined) return derivation.title;
-  const changes = effect(derivation);
-  return changes.length === 1
-    ? changeTitle(changes[0]!, names)
-    : changes.map((it) => changeTitle(it, names)).join(', ');
+  const own = derivation.kind !== 'reversal' && names === DEFAULT_NAMES && derivation.title;
+  return own || claimTitle(claimOf(derivation), names);
+}
+
+/** Without a claim, a derivation is known by its title, or else by its changes. */
+export function claimOf(derivation: Derivation): StepClaim {
+  if (derivation.kind === 'reversal') return reversedClaim(claimOf(derivation.of));
+  const { claim, title } = derivation;
+  if (claim !== undefined) return claim;
+  return title === undefined
+    ? { kind: 'changes', changes: effect(derivation) }
+    : named(() => title);
 }
 
 /** Returns a derivation's parts in order. A link has none. */
@@ -181,15 +187,4 @@ function backwards(parts: Parts): Parts {
 /** The number of links in part `i`. */
 export function linksOf(parts: Parts, i: number): bigint {
   return parts.links?.(i) ?? length(parts.at(i)!);
-}
-
-function inverted(changes: readonly Change[]): readonly Change[] {
-  return changes.map(inverse).reverse();
-}
-
-function inverse(change: Change): Change {
-  // Half of all links take this path, and object spread is slow.
-  if (change.kind === 'crash')
-    return crashChange(change.process, change.to, change.from, change.receiver);
-  return { ...change, from: change.to, to: change.from } as Change;
 }

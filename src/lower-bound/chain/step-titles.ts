@@ -1,15 +1,79 @@
 import { BoundedCache } from '../../collections/bounded-cache.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import type { Crash, Omission } from '../../kernel/model/execution.js';
+import { lostBy } from '../../model/failures/omissions.js';
+import { plural } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
+import type { Change } from './change.js';
+import type { StepClaim, TextbookClaim } from './step-claim.js';
 
-/** A title in whichever names the reader uses. */
-export type TitleWording = (names: Names) => string;
+/** The fields of a link or lemma that makes a claim. */
+export function claiming(claim: StepClaim): { readonly title: string; readonly claim: StepClaim } {
+  return { title: claimTitle(claim, DEFAULT_NAMES), claim };
+}
 
-/** The fields of a link or lemma whose title mentions processes or values. */
-export function titled(wording: TitleWording): {
-  readonly title: string;
-  readonly wording: TitleWording;
-} {
-  return { title: wording(DEFAULT_NAMES), wording };
+/** A claim in words, as outlines, levels and figures show it. */
+export function claimTitle(claim: StepClaim, names: Names): string {
+  switch (claim.kind) {
+    case 'silence':
+    case 'restore':
+    case 'drop':
+    case 'resend': {
+      const titles = titlesIn(names);
+      const key = keyOf(claim);
+      return titles.get(key) ?? titles.set(key, textbookTitle(claim, names));
+    }
+    case 'changes':
+      return claim.changes.length === 1
+        ? changeTitle(claim.changes[0]!, names)
+        : claim.changes.map((it) => changeTitle(it, names)).join(', ');
+    case 'propose': {
+      const verb = plural(claim.processes.length, 'proposes', 'propose');
+      return `${groupName(claim.processes, names)} ${verb} ${valueName(names, claim.value)}`;
+    }
+    case 'lose':
+    case 'regain': {
+      const verb = claim.kind === 'lose' ? 'lose' : 'restore';
+      return `${verb} ${messagesName(claim.senders, claim.receivers, claim.round, names)}`;
+    }
+    case 'mute':
+    case 'unmute': {
+      const verb = claim.kind === 'mute' ? 'silence' : 'restore';
+      return `${verb} ${processName(names, claim.process)} in round ${claim.round}`;
+    }
+    case 'crash':
+      return `${whoCrashes(claim.incoming, claim.outgoing, names)} in round ${claim.round}`;
+    case 'hide':
+    case 'unhide': {
+      const cover = processName(names, claim.behind);
+      return `${claim.kind} ${processName(names, claim.process)} behind ${cover}`;
+    }
+    case 'leave':
+      return `${processName(names, claim.process)} decides and crashes`;
+    case 'stay':
+      return `${processName(names, claim.process)} decides and stays`;
+    case 'named':
+      return claim.name(names);
+    case 'undo':
+      return `undo ${claim.name(names)}`;
+  }
+}
+
+function textbookTitle(claim: TextbookClaim, names: Names): string {
+  const { process, round } = claim;
+  if (!('to' in claim)) return `${claim.kind} ${processName(names, process)} from round ${round}`;
+  const kind = claim.kind === 'drop' ? 'lose' : 'regain';
+  return claimTitle({ kind, senders: [process], receivers: [claim.to], round }, names);
+}
+
+function whoCrashes(
+  incoming: readonly number[],
+  outgoing: readonly number[],
+  names: Names,
+): string {
+  const verb = plural(incoming.length || outgoing.length, 'crashes', 'crash');
+  if (incoming.length === 0) return `${groupName(outgoing, names)} no longer ${verb}`;
+  const crash = `${groupName(incoming, names)} ${verb}`;
+  return outgoing.length === 0 ? crash : `${crash} instead of ${groupName(outgoing, names)}`;
 }
 
 /**
@@ -20,7 +84,6 @@ type TitleCache = BoundedCache<number, string>;
 
 const defaultTitles: TitleCache = new BoundedCache();
 const namedTitles = new WeakMap<Names, TitleCache>();
-const opposites = new BoundedCache<string, string>();
 
 function titlesIn(names: Names): TitleCache {
   if (names === DEFAULT_NAMES) return defaultTitles;
@@ -30,36 +93,15 @@ function titlesIn(names: Names): TitleCache {
 /** Greater than any process or round number. */
 const RADIX = 1024;
 
-export function messageTitle(
-  verb: 'lose' | 'restore',
-  sender: number,
-  receiver: number,
-  round: number,
-  names: Names = DEFAULT_NAMES,
-): string {
-  const titles = titlesIn(names);
-  const key = messageKey(sender, receiver, round) * (verb === 'lose' ? 1 : -1);
-  return (
-    titles.get(key) ??
-    titles.set(key, `${verb} ${messagesName([sender], [receiver], round, names)}`)
-  );
-}
-
-export function silenceTitle(process: number, round: number, names: Names = DEFAULT_NAMES): string {
-  const titles = titlesIn(names);
-  // This key is free, because no process sends a message to itself.
-  const key = messageKey(process, process, round);
-  return (
-    titles.get(key) ?? titles.set(key, `silence ${processName(names, process)} from round ${round}`)
-  );
-}
-
-function messageKey(sender: number, receiver: number, round: number): number {
-  return (round * RADIX + sender) * RADIX + receiver;
+function keyOf(claim: TextbookClaim): number {
+  // No process sends a message to itself, so that key is free for all of its messages.
+  const receiver = 'to' in claim ? claim.to : claim.process;
+  const key = (claim.round * RADIX + claim.process) * RADIX + receiver;
+  return claim.kind === 'silence' || claim.kind === 'drop' ? key : -key;
 }
 
 /** `p0→p1,p2 in round 1` */
-export function messagesName(
+function messagesName(
   senders: readonly number[],
   receivers: readonly number[],
   round: number,
@@ -73,24 +115,56 @@ export function groupName(processes: readonly number[], names: Names): string {
   return processes.map((p) => processName(names, p)).join(',');
 }
 
-/** Title prefixes and their opposites. Only message titles contain an arrow. */
-const OPPOSITES: readonly (readonly [RegExp, string])[] = [
-  [/^lose /, 'restore '],
-  [/^restore (?=.+→.+ in round \d+$)/, 'lose '],
-  [/^silence /, 'restore '],
-  [/^restore /, 'silence '],
-  [/^hide /, 'unhide '],
-  [/^unhide /, 'hide '],
-  [/decides and crashes$/, 'decides and stays'],
-  [/decides and stays$/, 'decides and crashes'],
-  [/^undo /, ''],
-  [/^/, 'undo '],
-];
+/** Describes one change, such as `lose p0→p2 in round 1`. */
+function changeTitle(change: Change, names: Names): string {
+  if (change.kind === 'omissions') return omissionsTitle(change.from, change.to, names);
+  const { process } = change;
+  if (change.kind === 'input')
+    return claimTitle({ kind: 'propose', processes: [process], value: change.to }, names);
+  const { receiver, from, to } = change;
+  if (receiver !== undefined) {
+    // A message is lost in the round of the new crash, and restored in that of the old one.
+    const kind = removesMessages(from, to) ? 'drop' : 'resend';
+    const { round } = kind === 'drop' ? to! : from!;
+    return claimTitle({ kind, process, to: receiver, round }, names);
+  }
+  if (to === undefined) return `${processName(names, process)} is correct`;
+  if (from?.round !== to.round)
+    return `${processName(names, process)} crashes in round ${to.round}`;
+  const [lost, regained] = [except(from.reaches, to.reaches), except(to.reaches, from.reaches)];
+  const titles = (verb: string, receivers: readonly number[]): readonly string[] =>
+    receivers.length === 0
+      ? []
+      : [`${verb} ${messagesName([process], receivers, to.round, names)}`];
+  return [...titles('lose', lost), ...titles('restore', regained)].join(', ');
+}
 
-/** The title of a step or lemma that runs backwards. */
-export function oppositeTitle(title: string): string {
-  const known = opposites.get(title);
-  if (known !== undefined) return known;
-  const [start, opposite] = OPPOSITES.find(([it]) => it.test(title))!;
-  return opposites.set(title, title.replace(start, opposite));
+/**
+ * Lists the messages that are lost or restored when the omissions `from` are replaced with `to`.
+ */
+function omissionsTitle(from: readonly Omission[], to: readonly Omission[], names: Names): string {
+  const [before, after] = [lossesOf(from, names), lossesOf(to, names)];
+  const lost = [...after].filter((loss) => !before.has(loss)).map((loss) => `lose ${loss}`);
+  const regained = [...before].filter((loss) => !after.has(loss)).map((loss) => `restore ${loss}`);
+  const titles = [...lost, ...regained];
+  // If the same messages are lost, only the processes that are blamed for them have changed.
+  return titles.length === 0 ? 'others omit' : titles.join(', ');
+}
+
+function lossesOf(omissions: readonly Omission[], names: Names): ReadonlySet<string> {
+  return new Set(
+    omissions.flatMap((it) => lostBy(it).map(([p, q]) => messagesName([p], [q], it.round, names))),
+  );
+}
+
+function except(some: readonly number[], others: readonly number[]): readonly number[] {
+  return some.filter((p) => !others.includes(p));
+}
+
+/** Whether replacing one crash with the other removes messages. */
+function removesMessages(from: Crash | undefined, to: Crash | undefined): boolean {
+  if (from === undefined || to === undefined) return from === undefined;
+  return (
+    to.round < from.round || (to.round === from.round && to.reaches.length < from.reaches.length)
+  );
 }

@@ -9,7 +9,7 @@ import { type IterableChain, iterable } from '../chain/chain.js';
 import { linkTo } from '../chain/changes-between.js';
 import { type Derivation, type Link, lemmaOf } from '../chain/derivation.js';
 import { EXECUTION_NAMES } from '../chain/name.js';
-import type { TitleWording } from '../chain/step-titles.js';
+import { named } from '../chain/step-claim.js';
 import { hasMoreWitnesses } from '../link/deadline-witness.js';
 import { searchableGraph, shortestBetween } from '../similarity-graph/between.js';
 import type { SimilarityGraph } from '../similarity-graph/similarity-graph.js';
@@ -112,12 +112,11 @@ export class Connector {
     parts: readonly Derivation[],
     spelling?: IterableChain['spelling'],
   ): IterableChain {
-    const title: TitleWording = (names) =>
-      [start, end].map((it) => nameOrNotation(it, names)).join(' to ');
+    const ends = named((names) => [start, end].map((it) => nameOrNotation(it, names)).join(' to '));
     return iterable({
       model: this.model,
       start,
-      derivation: lemmaOf(title, parts),
+      derivation: lemmaOf(ends, parts),
       ...EXECUTION_NAMES,
       ...(spelling && { spelling }),
     });

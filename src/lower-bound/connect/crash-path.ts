@@ -3,10 +3,10 @@ import type { Model } from '../../kernel/model/model.js';
 import { allowsAnyCrashes, failuresName } from '../../model/failures/adversary.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import type { Chain } from '../chain/chain.js';
-import { changeTitle } from '../chain/change.js';
 import { linkTo } from '../chain/changes-between.js';
 import {
   type Change,
+  claimOf,
   crashChange,
   type Derivation,
   effect,
@@ -16,12 +16,12 @@ import {
   length,
   netChanges,
   reverse,
-  titleIn,
   totalLength,
 } from '../chain/derivation.js';
 import { TextbookLemmas } from '../chain/generators/crash-chain.js';
 import { onePerRound } from '../chain/generators/one-per-round.js';
-import { type TitleWording, titled } from '../chain/step-titles.js';
+import { named, type StepClaim } from '../chain/step-claim.js';
+import { claiming } from '../chain/step-titles.js';
 import { criticalRound, normalForm, silent, upTo } from './critical-round.js';
 
 /*
@@ -45,7 +45,7 @@ interface Ends {
 
 /** Changes in one round, of which process `noticers[i]` notices the i-th. Inputs are round 0. */
 interface Sweep {
-  readonly title: TitleWording;
+  readonly claim: StepClaim;
   readonly round: number;
   readonly noticers: readonly number[];
   /** The net effect of the changes from `from` up to, but excluding, `to`. */
@@ -102,7 +102,7 @@ export class CrashPaths {
       to: to.inputs[p]!,
     });
     return this.#shortest(differing, ends, (noticers) => ({
-      title: () => 'change the inputs',
+      claim: named(() => 'change the inputs'),
       round: 0,
       noticers,
       changes: (i, j) => noticers.slice(i, j).map(flip),
@@ -170,7 +170,7 @@ export class CrashPaths {
       return reachesAll ? this.#hiding(process, round + 1)[0] : { process, round, reaches };
     };
     return this.#shortest(differing, ends, (noticers) => ({
-      title: (names) => changeTitle(crashChange(process, from, to), names),
+      claim: { kind: 'changes', changes: [crashChange(process, from, to)] },
       round,
       noticers,
       changes: (i, j) => {
@@ -218,7 +218,7 @@ export class CrashPaths {
     const links = (i: number): bigint => (i === 0 || i === last ? length(at(i)) : middle);
     return {
       kind: 'lemma',
-      ...titled(sweep.title),
+      ...claiming(sweep.claim),
       length: length(opening) + BigInt(last - 1) * middle + length(closing),
       effect: netChanges([...effect(opening), ...sweep.changes(1, last), ...effect(closing)]),
       parts: () => ({ length: last + 1, at, links }),
@@ -235,7 +235,7 @@ export class CrashPaths {
       link,
       ...this.#replace({ ...ends, before: hiding }),
     ];
-    return parts.length === 1 ? link : lemmaOf((names) => titleIn(link, names), parts);
+    return parts.length === 1 ? link : lemmaOf(claimOf(link), parts);
   }
 
   /** The crash that silences p from `round` on. None is needed after the last round. */

@@ -1,23 +1,19 @@
 import type { Crash, Execution, Model } from '../../kernel/index.js';
 import { changesBetween } from '../chain/changes-between.js';
+import type { StepClaim, TextbookClaim } from '../chain/step-claim.js';
 import { wasSent } from '../link/comparison.js';
 
-/**
- * What a part of a chain changes between its two ends. `silence` and `restore` change all of a
- * process's messages from a round on, while `drop` and `resend` change one message.
- */
+/** What a part of a chain changes between its two ends, in the textbook's terms. */
 export type LevelClaim =
   | { readonly kind: 'inputs' | 'other' }
   | { readonly kind: 'input'; readonly process: number }
-  | { readonly kind: 'silence' | 'restore'; readonly process: number; readonly round: number }
-  | {
-      readonly kind: 'drop' | 'resend';
-      readonly process: number;
-      readonly to: number;
-      readonly round: number;
-    };
+  | TextbookClaim;
 
-/** The claim is computed from the executions, so it is right for any chain, whoever wrote it. */
+export function isTextbookClaim(claim: StepClaim): claim is TextbookClaim {
+  return ['silence', 'restore', 'drop', 'resend'].includes(claim.kind);
+}
+
+/** Finds the claim of a part that does not state one in these terms, such as a part of a file. */
 export function claimBetween(model: Model, first: Execution, last: Execution): LevelClaim {
   const changes = changesBetween(first, last);
   const [change, other] = changes;

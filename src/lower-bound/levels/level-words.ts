@@ -5,7 +5,7 @@ import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { count, plural } from '../../text/count.js';
 import { type Names, processName, valueName } from '../../text/names.js';
 import { titleIn } from '../chain/derivation.js';
-import { messagesName, oppositeTitle, silenceTitle } from '../chain/step-titles.js';
+import { claimTitle } from '../chain/step-titles.js';
 import type { LevelClaim } from './claim.js';
 import type { ProofLevel } from './level.js';
 
@@ -33,15 +33,11 @@ export function levelAction(level: ProofLevel, names: Names): string {
     case 'input':
       return `change ${processName(names, claim.process)}’s input`;
     case 'silence':
-    case 'restore': {
-      const title = silenceTitle(claim.process, claim.round, names);
-      return (!level.isLink && own) || (claim.kind === 'silence' ? title : oppositeTitle(title));
-    }
+    case 'restore':
+      return (!level.isLink && own) || claimTitle(claim, names);
     case 'drop':
-    case 'resend': {
-      const verb = claim.kind === 'drop' ? 'drop' : 'restore';
-      return `${verb} ${messagesName([claim.process], [claim.to], claim.round, names)}`;
-    }
+    case 'resend':
+      return claimTitle(claim, names);
     case 'other':
       return own || (level.isLink ? 'change nothing' : `links ${level.from + 1n} to ${level.to}`);
   }
@@ -86,7 +82,7 @@ function silencePlan(
   return round === rounds
     ? `Round ${round} is the last, so a receiver cannot tell anyone. Each message to a ` +
         'running process takes one link.'
-    : `First silence ${p} from round ${round + 1}. Then drop its round-${round} messages one ` +
+    : `First silence ${p} from round ${round + 1}. Then lose its round-${round} messages one ` +
         'by one, which only moves that crash earlier.';
 }
 

@@ -8,6 +8,7 @@ import { type Chain, changesSoFar } from '../chain/chain.js';
 import { withChange } from '../chain/changes-between.js';
 import {
   type Change,
+  claimOf,
   type Derivation,
   effect,
   length,
@@ -15,7 +16,7 @@ import {
   type Parts,
   partsOf,
 } from '../chain/derivation.js';
-import { claimBetween, type LevelClaim } from './claim.js';
+import { claimBetween, isTextbookClaim, type LevelClaim } from './claim.js';
 
 /**
  * One level of a proof that is read from the top down: the whole chain, a ≈ within it, or a single
@@ -48,7 +49,10 @@ export class ProofLevel {
   }
 
   readonly #end = once(() => changed(this.#start, effect(this.derivation)));
-  readonly #claim = once(() => claimBetween(this.chain.model, this.#start, this.#end()));
+  readonly #claim = once(() => {
+    const own = claimOf(this.derivation);
+    return isTextbookClaim(own) ? own : claimBetween(this.chain.model, this.#start, this.#end());
+  });
   readonly #division = once(() => divide(this.derivation, this.from));
 
   get first(): Execution {

@@ -9,14 +9,15 @@ import { type IterableChain, iterable } from '../chain/chain.js';
 import { crashesBetween } from '../chain/changes-between.js';
 import {
   type Change,
+  claimOf,
   type Derivation,
   type Lemma,
   type Parts,
   reverse,
-  titleIn,
 } from '../chain/derivation.js';
 import { PROOF_NAMES } from '../chain/name.js';
-import { type TitleWording, titled } from '../chain/step-titles.js';
+import { named, type StepClaim } from '../chain/step-claim.js';
+import { claiming } from '../chain/step-titles.js';
 import {
   type AppliedLemma,
   Body,
@@ -58,7 +59,11 @@ class Expansion {
   theorem(): Lemma {
     const alive = Array.from({ length: this.#model.n }, (_, p) => p);
     const applied = { lemma: undefined, processes: [], round: 1, numbers: [], alive };
-    return this.#sequence(() => 'α^0 to the end', [], this.#stepsOf(applied));
+    return this.#sequence(
+      named(() => 'α^0 to the end'),
+      [],
+      this.#stepsOf(applied),
+    );
   }
 
   #stepsOf(applied: AppliedLemma): readonly BodyStep[] {
@@ -66,12 +71,12 @@ class Expansion {
   }
 
   /** A named sequence of steps. `from` lists the failures before them. */
-  #sequence(title: TitleWording, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
+  #sequence(claim: StepClaim, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
     const until = (i: number) => changesOf(from, steps.slice(0, i));
     const parts = this.#partsOf(steps);
     return {
       kind: 'lemma',
-      ...titled(title),
+      ...claiming(claim),
       length: linksOf(steps),
       get effect() {
         return until(steps.length);
@@ -101,24 +106,22 @@ class Expansion {
     const inside = steps();
     if (inside.length === 1) return this.#derivation(inside[0]!.action);
     const link = inside.map(({ action }) => action).find((action) => action.kind === 'link')?.link;
-    return this.#sequence(
-      (names) => (link === undefined ? processName(names, process) : titleIn(link, names)),
-      from,
-      inside,
-    );
+    const claim = link ? claimOf(link) : named((names) => processName(names, process));
+    return this.#sequence(claim, from, inside);
   }
 
   #lemma(applied: AppliedLemma): Lemma {
     const { lemma, processes, round, numbers } = applied;
     const from = crashesOf(lemma!.from, applied, this.#model);
     const subject = (names: Names): readonly string[] => [
+      lemma!.name,
       ...processes.map((p) => processName(names, p)),
       ...(numbers.length === 0 ? [] : [`(${numbers.join(', ')})`]),
     ];
     const steps = once(() => this.#stepsOf(applied));
     return {
       kind: 'lemma',
-      ...titled((names) => `${[lemma!.name, ...subject(names)].join(' ')} from round ${round}`),
+      ...claiming(named((names) => `${subject(names).join(' ')} from round ${round}`)),
       length: this.#lengthOf(applied),
       effect: crashesBetween(from, crashesOf(lemma!.to, applied, this.#model)),
       until: (i) => changesOf(from, steps().slice(0, i)),

@@ -47,11 +47,11 @@ test('the levels alternate between silencing a process and dropping a message', 
     ['α^0 ≈ α^5', 1805n, []],
     ['α^1 ≈ α^2', 361n, []],
     ['silence p1 from round 1', 180n, [1]],
-    ['drop p1→p3 in round 1', 37n, []],
+    ['lose p1→p3 in round 1', 37n, []],
     ['silence p3 from round 2', 18n, [3]],
-    ['drop p3→p2 in round 2', 5n, []],
+    ['lose p3→p2 in round 2', 5n, []],
     ['silence p2 from round 3', 2n, [2]],
-    ['drop p2→p4 in round 3', 1n, []],
+    ['lose p2→p4 in round 3', 1n, []],
   ]);
 });
 

@@ -149,7 +149,7 @@ test('an execution’s name lists the nested lemmas that lead to it', () => {
     'p0 proposes 1 · silence p0 from round 1 · lose p0→p3 in round 1 · silence p3 from round 2 · ' +
       'lose p3→p1 in round 2',
     'p0 proposes 1 · silence p0 from round 1 · lose p0→p3 in round 1',
-    'p0 proposes 1 · silence p0 from round 1 · lose p0→p3 in round 1 · restore p3 from ' +
-      'round 2 · restore p3→p1 in round 2',
+    'p0 proposes 1 · silence p0 from round 1 · lose p0→p3 in round 1 · undo silence p3 ' +
+      'from round 2 · restore p3→p1 in round 2',
   ]);
 });

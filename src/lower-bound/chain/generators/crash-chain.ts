@@ -1,6 +1,7 @@
 import type { Crash } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { allPropose } from '../../../model/failures/omissions.js';
+import { DEFAULT_NAMES } from '../../../text/names.js';
 import type { Chain } from '../chain.js';
 import {
   type Change,
@@ -12,7 +13,8 @@ import {
   reverse,
 } from '../derivation.js';
 import { type ChainNaming, PATH_NAMES, textbookNames } from '../name.js';
-import { messageTitle, silenceTitle } from '../step-titles.js';
+import { named, type StepClaim } from '../step-claim.js';
+import { claimTitle } from '../step-titles.js';
 
 /**
  * The textbook chain from α^0 to α^n under crashes, for 0 ≤ rounds ≤ min(f, n−2). For each process
@@ -36,7 +38,10 @@ export function chainOfTurns(
 ): Chain {
   const { n, rounds } = model;
   const turns = Array.from({ length: n }, (_, i) => turnOf(i));
-  const derivation = lemmaOf(() => 'α^0 to α^n', turns);
+  const derivation = lemmaOf(
+    named(() => 'α^0 to α^n'),
+    turns,
+  );
   const names = rounds === 1 ? textbookNames(n) : naming;
   return { model, start: allPropose(n, 0), derivation, ...names };
 }
@@ -89,10 +94,11 @@ export class TextbookLemmas {
    * (sending nothing) from that round on.
    */
   silence(p: number, round: number, alive: readonly number[]): Lemma {
+    const claim: StepClaim = { kind: 'silence', process: p, round };
     return {
       kind: 'lemma',
-      title: silenceTitle(p, round),
-      wording: (names) => silenceTitle(p, round, names),
+      title: claimTitle(claim, DEFAULT_NAMES),
+      claim,
       length: this.silenceLength(round, alive.length),
       effect: [crashChange(p, undefined, { process: p, round, reaches: [] })],
       until: (i) => this.#silenceUntil(p, round, alive, i),
@@ -131,10 +137,11 @@ export class TextbookLemmas {
     const { p, round, others, left } = removal;
     const q = others[left - 1]!;
     const link = linkOf(removal, this.rounds);
+    const claim: StepClaim = { kind: 'drop', process: p, to: q, round };
     return {
       kind: 'lemma',
-      title: messageTitle('lose', p, q, round),
-      wording: (names) => messageTitle('lose', p, q, round, names),
+      title: claimTitle(claim, DEFAULT_NAMES),
+      claim,
       length: this.unnoticedLength(round + 1, others.length),
       effect: link.changes,
       parts: () => this.unnoticed(link, q, round + 1, others),

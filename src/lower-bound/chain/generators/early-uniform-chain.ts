@@ -1,9 +1,9 @@
 import type { Model } from '../../../kernel/model/model.js';
-import { processName } from '../../../text/names.js';
 import type { Chain } from '../chain.js';
 import { crashChange, type Lemma, type Link, type Parts, reverse } from '../derivation.js';
 import { PATH_NAMES } from '../name.js';
-import { titled } from '../step-titles.js';
+import { named } from '../step-claim.js';
+import { claiming } from '../step-titles.js';
 import { chainOfTurns, TextbookLemmas } from './crash-chain.js';
 
 /**
@@ -15,7 +15,10 @@ export function earlyUniformChain(model: Model, e: number): Chain {
   const recursion = new EarlyUniformLemmas(model.n, e + 1);
   const chain = chainOfTurns(model, (i) => recursion.turn(i), PATH_NAMES);
   const title = `α^0 to α^n: uniform agreement needs e+2 rounds (e=${e})`;
-  return { ...chain, derivation: { ...(chain.derivation as Lemma), ...titled(() => title) } };
+  return {
+    ...chain,
+    derivation: { ...(chain.derivation as Lemma), ...claiming(named(() => title)) },
+  };
 }
 
 /**
@@ -45,12 +48,12 @@ function hide(p: number, q: number, round: number): Lemma {
     crashChange(p, undefined, { process: p, round, reaches: [q] }),
     crashChange(q, undefined, { process: q, round: round + 1, reaches: [] }),
   ];
-  const title = titled((names) => `hide ${processName(names, p)} behind ${processName(names, q)}`);
+  const title = claiming({ kind: 'hide', process: p, behind: q });
   const link: Link = {
     kind: 'link',
     changes,
     witness: q,
-    ...titled((names) => `${processName(names, q)} decides and crashes`),
+    ...claiming({ kind: 'leave', process: q }),
   };
   return { kind: 'lemma', ...title, length: 1n, effect: changes, parts: () => [link] };
 }

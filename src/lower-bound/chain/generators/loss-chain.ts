@@ -1,11 +1,11 @@
 import type { Omission } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { DEFAULT_NAMES, processName } from '../../../text/names.js';
+import { DEFAULT_NAMES } from '../../../text/names.js';
 import type { Chain } from '../chain.js';
-import { changeTitle } from '../change.js';
 import { type Change, type Derivation, type Lemma, reverse } from '../derivation.js';
 import { CHANGE_NAMES } from '../name.js';
-import { messageTitle, type TitleWording, titled } from '../step-titles.js';
+import type { StepClaim } from '../step-claim.js';
+import { claiming, claimTitle } from '../step-titles.js';
 import { chainOfTurns } from './crash-chain.js';
 
 /**
@@ -23,7 +23,7 @@ export function lossChain(model: Model): Chain {
  * and `to`, with none in later rounds. They differ either in one lost message or by `flip`.
  */
 interface Secret {
-  readonly wording: TitleWording;
+  readonly claim: StepClaim;
   readonly process: number;
   readonly round: number;
   readonly from: readonly Omission[];
@@ -50,8 +50,8 @@ class Recursion {
   /** From α^i to α^(i+1): before the first round only p_i knows its input. */
   turn(i: number): Lemma {
     const flip: Change = { kind: 'input', process: i, from: 0, to: 1 };
-    const wording: TitleWording = (names) => changeTitle(flip, names);
-    const whole = this.#join({ wording, process: i, round: 0, from: [], to: [], flip });
+    const claim: StepClaim = { kind: 'changes', changes: [flip] };
+    const whole = this.#join({ claim, process: i, round: 0, from: [], to: [], flip });
     const parts = whole.kind === 'lemma' ? whole.parts : () => [whole];
     const ends = `α^${i} to α^${i + 1}`;
     return { kind: 'lemma', title: ends, length: this.#links[0]!, effect: [flip], parts };
@@ -62,13 +62,13 @@ class Recursion {
    * any other process is a witness.
    */
   #join(secret: Secret): Derivation {
-    const { wording, process, round, from, to, flip } = secret;
-    const title = wording(DEFAULT_NAMES);
+    const { claim, process, round, from, to, flip } = secret;
+    const title = claimTitle(claim, DEFAULT_NAMES);
     const effect: readonly Change[] = [flip ?? { kind: 'omissions', from, to }];
     if (round === this.rounds)
-      return { kind: 'link', changes: effect, witness: process === 0 ? 1 : 0, title, wording };
+      return { kind: 'link', changes: effect, witness: process === 0 ? 1 : 0, title, claim };
     const parts = () => this.#keep(secret);
-    return { kind: 'lemma', title, wording, length: this.#links[round]!, effect, parts };
+    return { kind: 'lemma', title, claim, length: this.#links[round]!, effect, parts };
   }
 
   /** A secret survives another round if all of its process's messages in that round are lost. */
@@ -97,12 +97,12 @@ class Recursion {
     ];
     const at = (i: number): Derivation => {
       const q = peers.at(-1 - i)!;
-      const wording: TitleWording = (names) => messageTitle('lose', p, q, round, names);
-      return this.#join({ wording, process: q, round, from: after(i), to: after(i + 1) });
+      const claim: StepClaim = { kind: 'drop', process: p, to: q, round };
+      return this.#join({ claim, process: q, round, from: after(i), to: after(i + 1) });
     };
     return {
       kind: 'lemma',
-      ...titled((names) => `silence ${processName(names, p)} in round ${round}`),
+      ...claiming({ kind: 'mute', process: p, round }),
       length: BigInt(peers.length) * this.#links[round]!,
       effect: until(peers.length),
       until,

@@ -1,12 +1,10 @@
 import type { Omission } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { allPropose } from '../../../model/failures/omissions.js';
-import { processRanges } from '../../../text/list.js';
-import type { Names } from '../../../text/names.js';
 import type { Chain } from '../chain.js';
 import { type Change, type Lemma, type Link, reverse } from '../derivation.js';
 import { LEMMA_NAMES } from '../name.js';
-import { titled } from '../step-titles.js';
+import { claiming } from '../step-titles.js';
 
 /**
  * The chain of 4r+2 links that rules out uniform agreement in r rounds with general omissions and
@@ -19,7 +17,6 @@ export function twoHalvesChain(model: Model): Chain {
   const { n, rounds } = model;
   const all = Array.from({ length: n }, (_, p) => p);
   const halves = [all.filter((p) => 2 * p < n), all.filter((p) => 2 * p >= n)] as const;
-  const halfName = (i: number, names: Names): string => processRanges(halves[i % 2]!, names).join();
   const last = 2 * rounds;
 
   /** Cut i drops the messages that half i mod 2 sends in its round. */
@@ -38,9 +35,12 @@ export function twoHalvesChain(model: Model): Chain {
     kind: 'link',
     changes: change(omissions(i), omissions(i + 1)),
     witness: halves[i % 2]![0]!,
-    ...titled(
-      (names) => `lose ${halfName(i, names)}→${halfName(i + 1, names)} in round ${roundOf(i)}`,
-    ),
+    ...claiming({
+      kind: 'lose',
+      senders: halves[i % 2]!,
+      receivers: halves[(i + 1) % 2]!,
+      round: roundOf(i),
+    }),
   });
   const partition: Lemma = {
     kind: 'lemma',
@@ -58,7 +58,7 @@ export function twoHalvesChain(model: Model): Chain {
       ...change(omissions(last, half), omissions(last, 1 - half)),
     ],
     witness: halves[1 - half]![0]!,
-    ...titled((names) => `change the inputs of ${halfName(half, names)}`),
+    ...claiming({ kind: 'propose', processes: halves[half]!, value: 1 }),
   });
 
   const flips = [flip(1), flip(0)];

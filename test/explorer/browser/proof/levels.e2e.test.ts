@@ -37,9 +37,9 @@ test.each(Object.keys(SOURCES))(
       'α0 ≈ α4',
       'α1 ≈ α2',
       'silence p1 from round 1 +1 crash: p1',
-      'drop p1→p2 in round 1',
+      'lose p1→p2 in round 1',
       'silence p2 from round 2 +1 crash: p2',
-      'drop p2→p3 in round 2',
+      'lose p2→p3 in round 2',
     ]);
     expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 46', '~p0']);
     await visit.click('one more round');

@@ -111,9 +111,9 @@ test('an execution’s name lists the nested lemmas that lead to it', () => {
   );
   expect(names.slice(0, 4)).toEqual([
     'α^0',
-    'silence p0 from round 1 · silence p0,p1 from round 2',
-    'silence p0 from round 1 · lose p0→p1 in round 1',
-    'silence p0 from round 1 · silence p2 instead of p1 from round 2',
+    'p0 crashes in round 1 · p0,p1 crash in round 2',
+    'p0 crashes in round 1 · lose p0→p1 in round 1',
+    'p0 crashes in round 1 · p2 crashes instead of p1 in round 2',
   ]);
   expect(names.at(-1)).toBe('α^n');
 });

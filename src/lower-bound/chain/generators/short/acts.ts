@@ -1,13 +1,15 @@
 import { LazyList } from '../../../../collections/lazy.js';
-import { groupName, messagesName, type TitleWording } from '../../step-titles.js';
+import type { StepClaim } from '../../step-claim.js';
 import { type Processes, type SilencedSet, union, without } from './silenced-set.js';
 import type { Split } from './split.js';
 import { crashesOfRound, noCrashes, type RoundCrashes, type TurnCrashes } from './turn-crashes.js';
 
+const PLACEHOLDER: StepClaim = { kind: 'changes', changes: [] };
+
 /** A turn and its act, which either changes the previous round's crashes or flips inputs. */
 export interface PlannedAct {
   readonly turn: SilencedSet;
-  readonly title: TitleWording;
+  readonly claim: StepClaim;
   readonly before: () => RoundCrashes;
   readonly after: () => RoundCrashes;
 }
@@ -16,7 +18,7 @@ export interface PlannedAct {
 export interface DraftedAct {
   readonly silent: Processes;
   readonly turn?: SilencedSet;
-  readonly title: TitleWording;
+  readonly claim: StepClaim;
   readonly after: () => RoundCrashes;
 }
 
@@ -39,10 +41,10 @@ export class ActPlanner {
     const silentIn = (i: number): Processes =>
       i < 0 || i === drafts.length ? [] : drafts.at(i).silent;
     return new LazyList(drafts.length, (i) => {
-      const { silent, title, after, turn } = drafts.at(i);
+      const { silent, claim, after, turn } = drafts.at(i);
       return {
         turn: turn ?? { silent, before: silentIn(i - 1), after: silentIn(i + 1) },
-        title,
+        claim,
         before: i === 0 ? noCrashes : drafts.at(i - 1).after,
         after,
       };
@@ -79,14 +81,13 @@ export class ActPlanner {
   loss(k: number, turn: SilencedSet, silentEarlier: Processes, i: number): DraftedAct {
     if (i === this.split.groups(k) - 1) {
       const nested = this.crashes.nestedTurn(k, turn);
-      return { silent: nested.silent, turn: nested, title: () => '', after: noCrashes };
+      return { silent: nested.silent, turn: nested, claim: PLACEHOLDER, after: noCrashes };
     }
     const group = this.crashes.groupOrder(k, turn).lose(i);
     const senders = without(turn.silent, turn.before);
-    const title: TitleWording = (names) => `lose ${messagesName(senders, group, k, names)}`;
     return {
       silent: union(turn.silent, group),
-      title,
+      claim: { kind: 'lose', senders, receivers: group, round: k },
       after: () => this.crashes.lost(k, turn, silentEarlier, i + 1),
     };
   }
@@ -99,7 +100,7 @@ export class ActPlanner {
     const after = () => this.crashes.regained(k, turn, silentEarlier, i + 1);
     if (i > 0) return this.#regainOf(k, turn, i, after);
     const nested = this.crashes.nestedTurn(k, turn);
-    return { silent: nested.silent, turn: nested, title: () => '', after };
+    return { silent: nested.silent, turn: nested, claim: PLACEHOLDER, after };
   }
 
   lastRegain(k: number, turn: SilencedSet, after: () => RoundCrashes): DraftedAct {
@@ -109,8 +110,8 @@ export class ActPlanner {
   #regainOf(k: number, turn: SilencedSet, i: number, after: () => RoundCrashes): DraftedAct {
     const group = this.crashes.groupOrder(k, turn).regain(i);
     const senders = without(turn.silent, turn.after);
-    const title: TitleWording = (names) => `restore ${messagesName(senders, group, k, names)}`;
-    return { silent: union(turn.silent, group), title, after };
+    const claim: StepClaim = { kind: 'regain', senders, receivers: group, round: k };
+    return { silent: union(turn.silent, group), claim, after };
   }
 
   /**
@@ -129,13 +130,7 @@ export class ActPlanner {
     ];
     const first = this.loss(k, next, silentEarlier, 0);
     if (this.split.canSwap(k, incoming.length))
-      return [
-        {
-          ...first,
-          title: (names) =>
-            `${groupName(incoming, names)} in place of ${groupName(outgoing, names)} in round ${k}`,
-        },
-      ];
+      return [{ ...first, claim: { kind: 'crash', incoming, outgoing, round: k } }];
     const staying = without(turn.silent, outgoing);
     return [
       this.lastRegain(k, turn, () => crashesOfRound(k, staying, silentEarlier, staying, [])),

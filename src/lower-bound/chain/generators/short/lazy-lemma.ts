@@ -3,7 +3,8 @@ import type { Crash } from '../../../../kernel/model/execution.js';
 import { DEFAULT_NAMES } from '../../../../text/names.js';
 import { crashesBetween } from '../../changes-between.js';
 import type { Change, Lemma, Link, Parts } from '../../derivation.js';
-import type { TitleWording } from '../../step-titles.js';
+import type { StepClaim } from '../../step-claim.js';
+import { claimTitle } from '../../step-titles.js';
 import { type Processes, without } from './silenced-set.js';
 
 /* Links and lemmas whose changes are only computed when a walk along the chain reaches them. */
@@ -16,7 +17,7 @@ export interface CrashesAndInputs {
 
 /** A link that is computed lazily. */
 export function link(
-  title: TitleWording | undefined,
+  claim: StepClaim | undefined,
   changes: () => readonly Change[],
   witness: () => number,
 ): Link {
@@ -29,14 +30,14 @@ export function link(
     get witness() {
       return witness();
     },
-    title: title?.(DEFAULT_NAMES),
-    wording: title,
+    title: claim && claimTitle(claim, DEFAULT_NAMES),
+    claim,
   };
 }
 
 /** A lemma whose state before part i is `stateAt(i)`. `stateAt(count)` is its final state. */
 export function lemma(
-  title: TitleWording,
+  claim: StepClaim,
   length: bigint,
   parts: () => Parts,
   stateAt: (i: number) => CrashesAndInputs,
@@ -52,8 +53,8 @@ export function lemma(
   const totalEffect = once(() => until(count));
   return {
     kind: 'lemma',
-    title: title(DEFAULT_NAMES),
-    wording: title,
+    title: claimTitle(claim, DEFAULT_NAMES),
+    claim,
     length,
     get effect() {
       return totalEffect();

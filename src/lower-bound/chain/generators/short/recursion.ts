@@ -1,10 +1,8 @@
 import { LazyList, once } from '../../../../collections/lazy.js';
 import type { Crash } from '../../../../kernel/model/execution.js';
-import { plural } from '../../../../text/count.js';
-import { valueName } from '../../../../text/names.js';
 import { crashesBetween } from '../../changes-between.js';
 import { type Derivation, inSequence, type Lemma, type Parts } from '../../derivation.js';
-import { groupName, type TitleWording } from '../../step-titles.js';
+import { named, type StepClaim } from '../../step-claim.js';
 import { ActPlanner, type DraftedAct, type PlannedAct } from './acts.js';
 import { type CrashesAndInputs, flips, lemma, link, withoutFlips } from './lazy-lemma.js';
 import { type Processes, type SilencedSet, silencedSets, without } from './silenced-set.js';
@@ -64,18 +62,22 @@ export class Recursion {
         const flip = this.#flip(turn, range(i * size, Math.min(size, n - i * size)));
         return i === blocks - 1 ? [approach, flip, this.#leave(1, turn)] : [approach, flip];
       });
-    return lemma(() => 'α^0 to α^n', length, parts, stateAt, 2 * blocks + 1);
+    return lemma(
+      named(() => 'α^0 to α^n'),
+      length,
+      parts,
+      stateAt,
+      2 * blocks + 1,
+    );
   }
 
   #flip(turn: SilencedSet, flipping: Processes): Derivation {
-    const title: TitleWording = (names) =>
-      `${groupName(flipping, names)} ${plural(flipping.length, 'proposes', 'propose')} ` +
-      valueName(names, 1);
+    const claim: StepClaim = { kind: 'propose', processes: flipping, value: 1 };
     const isFirstOrLast =
       this.split.rounds === 1 && (turn.before.length === 0 || turn.after.length === 0);
     return this.#act(
       1,
-      { turn, title, before: noCrashes, after: noCrashes },
+      { turn, claim, before: noCrashes, after: noCrashes },
       flipping,
       isFirstOrLast,
     );
@@ -86,11 +88,10 @@ export class Recursion {
    * group j, and part 2j+1 is the act in which that group loses its messages.
    */
   #enter(k: number, turn: SilencedSet): Derivation {
-    const title: TitleWording = (names) =>
-      `silence ${groupName(turn.silent, names)} from round ${k}`;
+    const claim: StepClaim = { kind: 'crash', incoming: turn.silent, outgoing: [], round: k };
     if (k === this.split.rounds)
       return link(
-        title,
+        claim,
         () => crashesBetween([], this.#crashes.crashesFrom(k, turn, [], 'before')),
         () => this.#crashes.receiver(turn, 'before'),
       );
@@ -107,7 +108,7 @@ export class Recursion {
       return inSequence(start, this.#between(k + 1, acts));
     };
     const stateAt = (i: number) => (i === 0 ? withoutFlips([]) : this.#stateAmong(k, acts, i - 2));
-    return lemma(title, this.split.entry(k), parts, stateAt, 2 * groups - 1);
+    return lemma(claim, this.split.entry(k), parts, stateAt, 2 * groups - 1);
   }
 
   /**
@@ -115,11 +116,10 @@ export class Recursion {
    * group j regains its messages, and part 2j leads away from that group's turn.
    */
   #leave(k: number, turn: SilencedSet): Derivation {
-    const title: TitleWording = (names) =>
-      `let ${groupName(turn.silent, names)} speak from round ${k}`;
+    const claim: StepClaim = { kind: 'crash', incoming: [], outgoing: turn.silent, round: k };
     if (k === this.split.rounds)
       return link(
-        title,
+        claim,
         () => crashesBetween(this.#crashes.crashesFrom(k, turn, [], 'after'), []),
         () => this.#crashes.receiver(turn, 'after'),
       );
@@ -138,7 +138,7 @@ export class Recursion {
     };
     const count = 2 * groups - 1;
     const stateAt = (i: number) => (i === count ? withoutFlips([]) : this.#stateAmong(k, acts, i));
-    return lemma(title, this.split.entry(k), parts, stateAt, count);
+    return lemma(claim, this.split.entry(k), parts, stateAt, count);
   }
 
   /**
@@ -149,10 +149,8 @@ export class Recursion {
       without(next.silent, turn.silent),
       without(turn.silent, next.silent),
     ];
-    const title: TitleWording = (names) =>
-      `silence ${groupName(incoming, names)} instead of ${groupName(outgoing, names)} ` +
-      `from round ${k}`;
-    if (k === this.split.rounds) return this.#nextLastRoundTurn(title, turn, next, silentEarlier);
+    const claim: StepClaim = { kind: 'crash', incoming, outgoing, round: k };
+    if (k === this.split.rounds) return this.#nextLastRoundTurn(claim, turn, next, silentEarlier);
     const acts = once(() =>
       this.#planner.completed(this.#planner.drafts(k, turn, next, silentEarlier)),
     );
@@ -160,7 +158,7 @@ export class Recursion {
     const stateAt = (i: number) => this.#stateAmong(k, acts(), i);
     // `#between` makes 2a−3 parts from a acts, and a is 2·groups, or one less with a swap.
     const count = 4 * this.split.groups(k) - (this.split.canSwap(k, incoming.length) ? 5 : 3);
-    return lemma(title, this.split.step(k, incoming.length), parts, stateAt, count);
+    return lemma(claim, this.split.step(k, incoming.length), parts, stateAt, count);
   }
 
   /**
@@ -168,7 +166,7 @@ export class Recursion {
    * Otherwise it takes two, and no process crashes in that round in the execution between them.
    */
   #nextLastRoundTurn(
-    title: TitleWording,
+    claim: StepClaim,
     turn: SilencedSet,
     next: SilencedSet,
     silentEarlier: Processes,
@@ -184,7 +182,7 @@ export class Recursion {
     ];
     if (one === other)
       return link(
-        title,
+        claim,
         () => crashesBetween(start(), end()),
         () => one,
       );
@@ -200,7 +198,7 @@ export class Recursion {
         () => other,
       ),
     ];
-    return lemma(title, 2n, parts, (i) => withoutFlips([start, () => [], end][i]!()), 2);
+    return lemma(claim, 2n, parts, (i) => withoutFlips([start, () => [], end][i]!()), 2);
   }
 
   /**
@@ -251,7 +249,7 @@ export class Recursion {
     const bystander = () => receivers().neither;
     if (!this.split.isTight || isFirstOrLast)
       return link(
-        act.title,
+        act.claim,
         () => changes(end()),
         () => bystander()!,
       );
@@ -259,7 +257,7 @@ export class Recursion {
       end().map((crash) => (crash.round === this.split.rounds ? { ...crash, reaches: [] } : crash));
     const parts = () => [
       link(
-        act.title,
+        act.claim,
         () => changes(unheard()),
         () => bystander() ?? receivers().after,
       ),
@@ -273,7 +271,7 @@ export class Recursion {
       crashes: [start, unheard, end][i]!(),
       flipped: i === 0 ? [] : flipping,
     });
-    return lemma(act.title, 2n, parts, stateAt, 2);
+    return lemma(act.claim, 2n, parts, stateAt, 2);
   }
 }
 
