@@ -4,6 +4,7 @@ import type { GeneratedChain } from '../explorer/subject/subject.js';
 import { commandOf } from '../isolation/load/modules.js';
 import { isAdversary } from '../model/failures/adversary.js';
 import type { Answer } from '../report/answer.js';
+import { DEFAULT_NAMES } from '../text/names.js';
 import { shellWord } from '../text/shell.js';
 import { pageFacts } from './explore/facts.js';
 import { fileSubject, problemSubject } from './explore/file-subject.js';
@@ -201,7 +202,7 @@ export async function generatedPage(
     );
   assertBuilt(strategy, model);
   return explorerPage(
-    { ...generatedChainSubject(model, strategy, undefined, names), opensOn },
+    { ...generatedChainSubject(model, strategy, undefined, names ?? DEFAULT_NAMES), opensOn },
     await context.pageAssets(),
   );
 }

@@ -325,9 +325,8 @@ async function reply(
   const notes = [`Reproduce: ${command} --trials ${trials.count} --seed ${trials.seed}`];
   const answer = judgementAnswer(judgement, { ...remarks, notes });
   if (options.plot === undefined) return answer;
-  const document = svg(trialsPlot(algorithm, trials, figureNames(options)), {
-    theme: options.theme,
-  });
+  const plot = trialsPlot(algorithm, trials, { ...figureNames(options) });
+  const document = svg(plot, { theme: options.theme });
   return { ...answer, attachment: { outcome: 'fails', document, form: { output: options.plot } } };
 }
 

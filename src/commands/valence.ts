@@ -11,6 +11,7 @@ import { runCommand } from '../report/refute/reproduce.js';
 import { valenceAnswer } from '../report/valence/answer.js';
 import { valenceTree } from '../report/valence/picture.js';
 import { groupedCount } from '../text/count.js';
+import { DEFAULT_NAMES } from '../text/names.js';
 import { isDrawn, reportForm } from './algorithm/figure.js';
 import { algorithmError, performIsolated, settingError } from './algorithm/run-search.js';
 import { CommandError, usageError } from './framework/command-error.js';
@@ -117,7 +118,7 @@ export const declare: Declare = (command, context, toAction) => {
         const drawn: Reply = {
           outcome: answer.outcome,
           data: answer.data!,
-          picture: () => valenceTree(valences, figureNames(options)),
+          picture: () => valenceTree(valences, figureNames(options) ?? DEFAULT_NAMES),
           form: { ...options, reporter: 'human', json: undefined },
         };
         if (hasFigure && reporter === 'human') return drawn;

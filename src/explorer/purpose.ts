@@ -1,12 +1,12 @@
 import type { ProofLevel } from '../lower-bound/levels/level.js';
-import { DEFAULT_NAMES, type Names, processName } from '../text/names.js';
+import { type Names, processName } from '../text/names.js';
 import { positionText } from './position.js';
 
 /**
  * Derives a link's purpose from the levels above it: either a process is silenced to hide a later
  * link that it will notice, or it resumes sending afterwards. Undefined for other links.
  */
-export function purposeOf(link: ProofLevel, names: Names = DEFAULT_NAMES): string | undefined {
+export function purposeOf(link: ProofLevel, names: Names): string | undefined {
   const { claim } = link;
   if (!('to' in claim)) return undefined;
   const eventOf = ({ claim: it, last }: ProofLevel): string | undefined => {

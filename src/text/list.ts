@@ -1,4 +1,4 @@
-import { DEFAULT_NAMES, type Names, processName } from './names.js';
+import { type Names, processName } from './names.js';
 
 /** Joins names: `p1`, `p1 and p2`, `p1, p2 and p3`. The conjunction can be changed. */
 export function list(names: readonly string[], last: 'and' | 'or' = 'and'): string {
@@ -7,15 +7,12 @@ export function list(names: readonly string[], last: 'and' | 'or' = 'and'): stri
 }
 
 /** `p0`, `p1–p4 and p7`: in increasing order, three or more in a row as a range. */
-export function processNames(processes: readonly number[], names: Names = DEFAULT_NAMES): string {
+export function processNames(processes: readonly number[], names: Names): string {
   return list(processRanges(processes, names));
 }
 
 /** The items that `processNames` joins, such as `p1–p4` and `p7`. */
-export function processRanges(
-  processes: readonly number[],
-  names: Names = DEFAULT_NAMES,
-): readonly string[] {
+export function processRanges(processes: readonly number[], names: Names): readonly string[] {
   return ranges(processes).flatMap((range) => rangeNames(range, names));
 }
 

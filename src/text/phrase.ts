@@ -1,4 +1,4 @@
-import { DEFAULT_NAMES, type Names, processName, valueName } from './names.js';
+import { type Names, processName, valueName } from './names.js';
 
 /**
  * Text whose processes and values have no names yet. It is plain data, so the process that runs an
@@ -21,7 +21,7 @@ export function joinPhrases(items: readonly Phrase[], separator: string, last = 
   return items.map((item, i) => (i === 0 ? item : [i < items.length - 1 ? separator : last, item]));
 }
 
-export function phraseText(part: Phrase, names: Names = DEFAULT_NAMES): string {
+export function phraseText(part: Phrase, names: Names): string {
   if (typeof part !== 'object') return String(part);
   if ('process' in part) return processName(names, part.process);
   if ('value' in part) return valueName(names, part.value);

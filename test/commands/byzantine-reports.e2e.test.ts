@@ -97,7 +97,7 @@ test('the description of a huge Byzantine execution is truncated', () => {
   const rounds = Array.from({ length: 20 }, (_, r) => round(r + 1));
   const notation = parseByzantineExecution(`${'0'.repeat(51)} ${rounds.join(' ')}`);
   const told =
-    notation.kind === 'parsed' ? describeByzantineSends(notation.execution, undefined) : [];
+    notation.kind === 'parsed' ? describeByzantineSends(notation.execution, undefined, {}) : [];
   expect(told.at(-1)).toBe('400 more messages are forged or withheld.');
   expect(told.join('').length).toBeLessThan(5000);
 });

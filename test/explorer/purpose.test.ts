@@ -14,7 +14,7 @@ test.each([
   [7n, 'p3 can send again, because it was silenced only to hide link 6.'],
   [19n, undefined],
 ])('the page explains why link %d is needed: "%s"', (link, words) => {
-  expect(purposeOf(lemmas.link(link))).toBe(words);
+  expect(purposeOf(lemmas.link(link), {})).toBe(words);
 });
 
 test('if the page announces a change at a later link ("p1 misses p0"), that link makes it', () => {
@@ -22,7 +22,7 @@ test('if the page announces a change at a later link ("p1 misses p0"), that link
   const events = { misses: 'misses', regains: 'now receives', 'gets input': 'now has input' };
   const announced = Array.from({ length: 361 }, (_, i) =>
     /^(p\d) .* that it (gets input|\w+) (\w+).* link (\d+)/.exec(
-      purposeOf(new ProofLevel(chain).link(BigInt(i + 1))) ?? '',
+      purposeOf(new ProofLevel(chain).link(BigInt(i + 1)), {}) ?? '',
     ),
   ).filter((it) => it !== null);
   expect(announced).toHaveLength(180);

@@ -61,7 +61,7 @@ test.each<[string, string, Failures, string]>([
   'the explanation of why the algorithm %s fails in the execution %s names the cause',
   (name, text, failures, words) => {
     const model = { n: 3, f: 1, rounds: name === 'two-phase-commit' ? 2 : 1, failures };
-    const result = replay(bundled.get(name)!, readRun(text, model) as Execution, {
+    const result = replay(bundled.get(name)!, readRun(text, model, {}) as Execution, {
       ...model,
       explain: true,
     });

@@ -39,11 +39,11 @@ describe('verbs and nouns agree with their number', () => {
       const reason = linkReason(comparison);
       const groups = processGroups(comparison);
       const sentences = [
-        ...changeSentences(reason),
-        ...propagationSentences(reason),
-        ...groups.map(({ processes, words }) => `${processNames(processes)}: ${words}`),
-        spreadText(comparison, asked % (model.rounds + 1)),
-        executionSummary(a),
+        ...changeSentences(reason, {}),
+        ...propagationSentences(reason, {}),
+        ...groups.map(({ processes, words }) => `${processNames(processes, {})}: ${words}`),
+        spreadText(comparison, asked % (model.rounds + 1), {}),
+        executionSummary(a, {}),
       ];
       expect(sentences.join(' ')).toMatch(/\b(p\d|process)/);
       expect(sentences.flatMap(disagreements)).toEqual([]);

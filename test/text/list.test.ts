@@ -21,5 +21,5 @@ test.each([
   [[7, 0, 1, 2, 3, 5, 6], 'p0–p3 and p5–p7'],
   [[9, 4, 0, 1, 2], 'p0–p2, p4 and p9'],
 ])('the processes %j are listed as %j', (processes, names) => {
-  expect(processNames(processes)).toBe(names);
+  expect(processNames(processes, {})).toBe(names);
 });

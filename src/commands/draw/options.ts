@@ -80,5 +80,5 @@ export function parsePlace(text: string): ChainPlace | undefined {
 
 /** A diagram numbers processes as its input does, and names values as its problem does. */
 export function drawnNames(model: AlgorithmModel, options: Omit<DrawOptions, 'failures'>): Names {
-  return namesFor(model, figureNames(options));
+  return namesFor(model, figureNames(options) ?? {});
 }

@@ -18,7 +18,7 @@ import { recordTrace } from '../../replication/trace/recorded-trace.js';
 import { conclusion, impossibility } from '../../report/chain/conclusion.js';
 import { capitalize } from '../../text/capitalize.js';
 import { groupedCount } from '../../text/count.js';
-import type { Names } from '../../text/names.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { assertExpandable } from '../chain/described-chain.js';
 import { problemChain } from '../chain/problem-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
@@ -149,7 +149,10 @@ export async function problemSubject(
   const textbookModel = links > MAX_LINKS && textbookModelFor(model, strategy);
   if (textbookModel) {
     const theorem = capitalize(impossibility(model));
-    return { ...generatedChainSubject(textbookModel, strategy, undefined, names), theorem };
+    return {
+      ...generatedChainSubject(textbookModel, strategy, undefined, names ?? DEFAULT_NAMES),
+      theorem,
+    };
   }
   if (links > MAX_LINKS) {
     const message = `this chain has ${groupedCount(links, 'link')}, too many for a page`;

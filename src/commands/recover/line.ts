@@ -23,6 +23,7 @@ import { shownNames } from '../../report/rollback-recovery/row-names.js';
 import { garbage, uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { patternOf } from '../../rollback-recovery/pattern.js';
 import { recover } from '../../rollback-recovery/recovery.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { usageError } from '../framework/command-error.js';
 import type { Declare, OutputForm } from '../framework/declaration.js';
 import { assertDrawable } from '../framework/drawable.js';
@@ -158,7 +159,7 @@ function findingsOf(subject: NamedRun, listed: string | undefined): Findings {
 function textWithPicture(findings: Findings, options: LineOptions, screen: Screen): string {
   const { subject } = findings;
   if (!options.steps && !fitsText(subject.run)) return recoveryText(findings, screen.style);
-  const names = shownNames(subject, namingOf(options));
+  const names = shownNames(subject, namingOf(options) ?? DEFAULT_NAMES);
   const words = recoveryText({ ...findings, subject: { ...subject, names } }, screen.style);
   const width = options.width ?? screen.width;
   const how = { ...options, format: 'text', width } as const;
@@ -172,7 +173,7 @@ function pictureOf(
 ): Picture {
   const { steps = false } = options;
   assertDrawable(subject.run, steps ? recovery.steps.length : 1);
-  const names = shownNames(subject, namingOf(options), MAX_NAME_LENGTH);
+  const names = shownNames(subject, namingOf(options) ?? DEFAULT_NAMES, MAX_NAME_LENGTH);
   const picture = draw({ run: subject.run, names }, recovery, steps);
   const cells = picture.cells.map((it) =>
     namedCell(it, { ...namingOf(options), processes: names }),

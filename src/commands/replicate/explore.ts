@@ -16,6 +16,7 @@ import { explorationFinding } from '../../report/replication/findings.js';
 import type { MessagesChoice } from '../../report/replication/picture.js';
 import { violationText } from '../../report/replication/text.js';
 import { jsonDocument } from '../../text/json.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { usageError } from '../framework/command-error.js';
 import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
@@ -84,7 +85,7 @@ function explorationAnswer(
     picture: () =>
       messageFigure(
         counterexampleRun(violated()),
-        counterexampleAccount(violated(), namingOf(choice)),
+        counterexampleAccount(violated(), namingOf(choice) ?? DEFAULT_NAMES),
         choice,
       ),
     documents: {
@@ -95,7 +96,9 @@ function explorationAnswer(
 }
 
 function counterexampleStory({ instance, outcome: { actions, violation } }: Violated): string {
-  return jsonDocument(storyOf(instance, actions, `broken: ${violationText(violation)}`));
+  return jsonDocument(
+    storyOf(instance, actions, `broken: ${violationText(violation, DEFAULT_NAMES)}`),
+  );
 }
 
 function counterexampleTrace({ instance, outcome }: Violated): string {

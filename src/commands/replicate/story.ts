@@ -12,6 +12,7 @@ import { storyData, storyText } from '../../report/replication/story.js';
 import { storyAccount } from '../../report/replication/story-account.js';
 import { slotsByEvent, slotsByStage } from '../../report/replication/story-slots.js';
 import { count, groupedCount } from '../../text/count.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Declare, OutputForm } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
@@ -93,7 +94,7 @@ export const declareStory: Declare = (replicate, context, toAction) => {
         const history = (options.steps ? slotsByEvent : slotsByStage)(
           played.story,
           played.found,
-          namingOf(options),
+          namingOf(options) ?? DEFAULT_NAMES,
         );
         return { ...answer, ...slotsAnswer(history, changingSteps(history), options) };
       }),
@@ -133,7 +134,11 @@ function storyAnswer({ story, found }: PlayedStory, source: string, options: Sto
     findings: [storyFinding(source, found)],
     picture: () => {
       const recording = recordStory(story, found).recording();
-      return messageFigure(recording, storyAccount(story, found, namingOf(options)), { messages });
+      return messageFigure(
+        recording,
+        storyAccount(story, found, namingOf(options) ?? DEFAULT_NAMES),
+        { messages },
+      );
     },
   };
 }

@@ -10,6 +10,7 @@ import type { Answer, Content } from '../../report/answer.js';
 import { chainPicture, lemmasOf, MAX_STRIP_LINKS } from '../../report/pictures/chain-picture.js';
 import type { Drawable, PictureFormat } from '../../report/pictures/render.js';
 import { visible } from '../../text/escape.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { runToEnd } from '../../work.js';
 import { ringOf } from '../byzantine.js';
 import { chainText } from '../chain/chain-text.js';
@@ -105,7 +106,7 @@ function pictureOf(impossible: Impossibility, options: EvidenceFiles): Drawable 
   if (impossible.by === 'windows')
     return ringOf({ proof: impossible.proof, fault: undefined }, undefined, figureNames(options));
   const { chain } = impossible;
-  const names = namesFor(chain.model, figureNames(options));
+  const names = namesFor(chain.model, figureNames(options) ?? DEFAULT_NAMES);
   const links = length(chain.derivation);
   if (links > MAX_STRIP_LINKS) return lemmasOf(chain.derivation, names);
   const highlight = highlightedProcess(options, chain.model.n);

@@ -1,5 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution } from '../../model/notation/notation.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { h } from '../browser/dom.js';
 import { AddressBar } from '../browser/frame/address-bar.js';
 import { embeddedText } from '../browser/frame/embedded.js';
@@ -24,7 +25,7 @@ const subject: AlgorithmSubject = JSON.parse(embeddedText('front'));
 const chainScript = embeddedText('behind');
 const originalDocument = document.documentElement.cloneNode(true) as HTMLElement;
 const start = {
-  execution: readRun(subject.start, subject.model) as Execution,
+  execution: readRun(subject.start, subject.model, DEFAULT_NAMES) as Execution,
   round: 0,
   coin: subject.coin,
 };

@@ -60,7 +60,7 @@ export function hashOf({ execution, round, coin }: RunPlace): string {
 /** Parses a URL fragment into a place, or returns why its execution is invalid. */
 export function placeAt(hash: string, model: Model): RunPlace | string {
   const fields = new URLSearchParams(hash.slice(1));
-  const execution = readRun(fields.get('run') ?? '', model);
+  const execution = readRun(fields.get('run') ?? '', model, DEFAULT_NAMES);
   if (typeof execution === 'string') return execution;
   const [round, coin] = [Number(fields.get('round')), Number(fields.get('coin') ?? -1)];
   return {
@@ -70,11 +70,7 @@ export function placeAt(hash: string, model: Model): RunPlace | string {
   };
 }
 
-export function readRun(
-  text: string,
-  model: Model,
-  names: Names = DEFAULT_NAMES,
-): Execution | string {
+export function readRun(text: string, model: Model, names: Names): Execution | string {
   const read = isByzantine(model)
     ? parseByzantineExecution(text.trim(), 0, names.first)
     : parseExecution(text.trim(), 0, undefined, names.first);
@@ -85,11 +81,7 @@ export function readRun(
 }
 
 /** Returns the execution if the model allows it, or else the reason why not. */
-export function inModel(
-  execution: Execution,
-  model: Model,
-  { first }: Names = {},
-): Execution | string {
+export function inModel(execution: Execution, model: Model, { first }: Names): Execution | string {
   const fault = executionFault(model, execution);
   return fault ? explainExecutionFault(fault, model, first).message : execution;
 }

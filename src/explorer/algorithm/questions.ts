@@ -17,6 +17,7 @@ import { valenceInSteps } from '../../refute/valence/valence.js';
 import { coinText, searchScope } from '../../report/refute/judgement.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
 import { grouped } from '../../text/count.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import type { Work } from '../../work.js';
 import { describeSearch } from './describe-search.js';
 import { failedRun } from './failed-run.js';
@@ -72,12 +73,13 @@ function* run(
   const first = names?.first ?? 0;
   const setting = { ...demands, ...model, coin, first, explain: true, isTraced: true };
   const result = replay(algorithm, execution, setting);
-  if (result.kind === 'replayed') return { ...shownRun(result, names, detailed), ...forging };
+  if (result.kind === 'replayed')
+    return { ...shownRun(result, names ?? DEFAULT_NAMES, detailed), ...forging };
   if (result.kind !== 'faulty') throw new RangeError('not an execution of the model');
   const { fault } = result;
   const round = ('call' in fault ? fault.call?.round : undefined) ?? 0;
   const words = diagnoseNumbered(fault, first).message;
-  const traced = shownTrace(detailed, names);
+  const traced = shownTrace(detailed, names ?? DEFAULT_NAMES);
   const failed = failedRun({ model, names }, execution, { words, round }, traced);
   return { name: algorithm.name, coin, ...failed, ...forging };
 }

@@ -8,7 +8,7 @@ import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { propertyNames, violatedName } from '../../report/refute/judgement.js';
 import { runDiagram } from '../../report/refute/marked-picture.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
-import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import type { Names } from '../../text/names.js';
 import type { MessageLabels, MessageTable } from './messages.js';
 
 /** What an algorithm does in an execution, as the page shows it. */
@@ -38,7 +38,7 @@ export interface ShownRun {
  */
 export function shownRun(
   replayed: Replayed,
-  names: Names = DEFAULT_NAMES,
+  names: Names,
   detailed = replayed.trace ?? [],
 ): ShownRun {
   const { outcome, violations, problem, causes = [], sent = [] } = replayed;

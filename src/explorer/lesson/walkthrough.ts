@@ -1,6 +1,7 @@
 import type { ChainStrip } from '../../draw/board/strip-svg.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { count, grouped } from '../../text/count.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { type IndexedChain, indexChain } from '../indexed-chain.js';
 import { purposeOf } from '../purpose.js';
 import { type BoardPair, chainBoard, contradictionPair, endsPair, pairOf } from './pair.js';
@@ -54,7 +55,7 @@ export class ChainWalkthrough {
     if (step === this.steps)
       return `${stillZero(comparison)} But every input is now 1! Step on to compare the ends.`;
     const isLate = firstToNotice(comparison)?.round === model.rounds;
-    const purpose = isLate ? purposeOf(whole.link(BigInt(step))) : undefined;
+    const purpose = isLate ? purposeOf(whole.link(BigInt(step)), DEFAULT_NAMES) : undefined;
     return `${stillZero(comparison)} ${purpose ?? describeSpread(comparison)}`;
   }
 

@@ -30,7 +30,7 @@ export function generatedChainSubject(
   model: Model,
   strategy: Strategy,
   refuted: Refuted | undefined,
-  names: Names = DEFAULT_NAMES,
+  names: Names,
 ): GeneratedChain {
   return {
     kind: 'generated',
@@ -102,7 +102,7 @@ function connectedPart(graph: SimilarityGraph, chain: Chain): ExecutionGraph | u
   const executions = [...stepsFrom(chain)].map(({ execution }) => execution);
   const shortest = shortestPath(graph, distancesFrom(graph, graph.zero), graph.one) ?? [];
   return {
-    nodes: [...nodeOf.keys()].map((facet) => notationOf(graph, facet)),
+    nodes: [...nodeOf.keys()].map((facet) => notationOf(graph, facet, DEFAULT_NAMES)),
     views,
     distances,
     of: graph.facetCount,

@@ -9,6 +9,7 @@ import { traceConclusion } from '../../report/replication/trace-answer.js';
 import { traceSlots } from '../../report/replication/trace-slots.js';
 import { capitalize } from '../../text/capitalize.js';
 import { count, grouped, plural } from '../../text/count.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import type { AnnotatedRun, RunStep } from './subject.js';
 import { runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
@@ -19,7 +20,7 @@ import { runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 export function traceSubject(trace: RecordedTrace, file: string): SubjectResult {
   if (trace.steps.length > MAX_STEPS) return tooLong(trace.steps.length);
   const { run, names } = trace.run;
-  const { title, words, steps } = traceSlots(trace);
+  const { title, words, steps } = traceSlots(trace, DEFAULT_NAMES);
   const lengths = trace.steps.map(({ kept }) => kept);
   return runSubject({
     file,
@@ -58,7 +59,7 @@ export function replicationSubject(
     verdict: storyVerdict(found),
     run: runOf(story, found),
     steps: logSteps(
-      slotsByEvent(story, found).steps,
+      slotsByEvent(story, found, DEFAULT_NAMES).steps,
       story.start.length,
       recordStory(story, found).lengths(),
     ),
@@ -70,7 +71,7 @@ const LEGEND = 'Events up to this step are highlighted.';
 
 function storyVerdict({ violation, underway }: StoryOutcome): AnnotatedRun['verdict'] {
   if (violation !== undefined)
-    return { tone: 'bad', words: `Violated: ${violationText(violation)}.` };
+    return { tone: 'bad', words: `Violated: ${violationText(violation, DEFAULT_NAMES)}.` };
   const rest =
     underway.length === 0
       ? 'No message is'

@@ -5,7 +5,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 import type { RefutedAlgorithm } from '../subject/subject.js';
 
 /** What the processes decide in an execution, and which decisions break a rule. */
@@ -71,7 +71,7 @@ export interface DecidedExecution {
 }
 
 /** What follows from a link for every algorithm that solves consensus. */
-export function conclusion(witness: number, names: Names = DEFAULT_NAMES): string {
+export function conclusion(witness: number, names: Names): string {
   const name = processName(names, witness);
   return (
     `${name} is correct in both and has the same view, so it decides the same value. ` +
@@ -87,7 +87,7 @@ export function brokenConclusion(
   { first, second }: Comparison,
   witness: number,
   [before, after]: readonly [DecidedExecution, DecidedExecution],
-  names: Names = DEFAULT_NAMES,
+  names: Names,
 ): string {
   const decided = before.decisions[witness]?.value;
   const violations = [

@@ -11,7 +11,7 @@ import { marksOf } from '../../lower-bound/link/link-marks.js';
 import { silenceAfter } from '../../lower-bound/link/link-reason.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 
 /*
  * Diagrams and sentences that show how the difference between two executions spreads: which
@@ -61,11 +61,7 @@ export function spreadDiagram(comparison: Comparison, round: number, viewport: V
 /**
  * Describes which processes can distinguish the executions after a round, why, and which go silent.
  */
-export function spreadText(
-  comparison: Comparison,
-  round: number,
-  names: Names = DEFAULT_NAMES,
-): string {
+export function spreadText(comparison: Comparison, round: number, names: Names): string {
   const { processes, standings } = comparison;
   const informed = processes.filter((p) => isInformed(comparison, p, round));
   const when = round === 0 ? 'At the start' : `After round ${round}`;
@@ -128,14 +124,14 @@ function silenceText(
 }
 
 /** A title that says whether the difference stays hidden from a potential witness. */
-export function hidingText({ witnesses }: Comparison, names: Names = DEFAULT_NAMES): string {
+export function hidingText({ witnesses }: Comparison, names: Names): string {
   return witnesses.length === 0
     ? 'The change does not stay hidden'
     : `In this link, the change stays hidden from ${processName(names, witnesses[0]!)}`;
 }
 
 /** Describes the outcome after the last round. */
-export function endText(comparison: Comparison, names: Names = DEFAULT_NAMES): string {
+export function endText(comparison: Comparison, names: Names): string {
   const { witnesses } = comparison;
   // With a deadline or uniform agreement, a witness may decide before it fails or its views differ.
   const earlyDecisionText = whyWitnessIn(comparison, witnesses[0], names);

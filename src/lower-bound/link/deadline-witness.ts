@@ -11,7 +11,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { crashRound } from '../../model/failures/delivery.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { deadlineWith } from '../../model/problem/problem.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 import type { Comparison } from './comparison.js';
 import { sideName } from './explain-difference.js';
 
@@ -51,7 +51,7 @@ export function whyWitness(
   model: Model,
   pair: Pair,
   standing: ProcessComparison,
-  names: Names = DEFAULT_NAMES,
+  names: Names,
 ): string | undefined {
   if (earlyDecision(model, pair, standing) === undefined) return undefined;
   const { round, here, there, other } = deadlineOf(model, pair, standing.process)!;
@@ -90,7 +90,7 @@ export function whyNoWitness(
 export function whyWitnessIn(
   { model, first, second, standings }: Comparison,
   witness: number | undefined,
-  names: Names = DEFAULT_NAMES,
+  names: Names,
 ): string | undefined {
   const standing = witness === undefined ? undefined : standings[witness];
   return standing && whyWitness(model, [first.execution, second.execution], standing, names);

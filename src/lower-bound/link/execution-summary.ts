@@ -3,23 +3,20 @@ import { faultyIn } from '../../model/failures/omissions.js';
 import { formatNamed } from '../../model/notation/notation.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, valueName } from '../../text/names.js';
+import { type Names, valueName } from '../../text/names.js';
 
 /** Maximum number of processes, and of characters, at which the notation is readable. */
 const [MAX_PROCESSES, MAX_CHARACTERS] = [24, 96];
 
 /** A one-line summary of an execution: its notation if that is short, and prose otherwise. */
-export function executionSummary(execution: Execution, names: Names = DEFAULT_NAMES): string {
+export function executionSummary(execution: Execution, names: Names): string {
   return (
     shortNotation(execution, names) ?? `${inputText(execution, names)}; ${failureText(execution)}`
   );
 }
 
 /** Returns the notation of an execution, or undefined if it would be too long to read. */
-export function shortNotation(
-  execution: Execution,
-  names: Names = DEFAULT_NAMES,
-): string | undefined {
+export function shortNotation(execution: Execution, names: Names): string | undefined {
   if (execution.inputs.length > MAX_PROCESSES) return undefined;
   const notation = formatNamed(execution, names);
   return notation.length <= MAX_CHARACTERS ? notation : undefined;

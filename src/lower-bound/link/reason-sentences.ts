@@ -3,17 +3,14 @@ import type { MessageSlot } from '../../model/failures/delivery.js';
 import { isFault } from '../../model/failures/omissions.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
+import { type Names, processName, valueName } from '../../text/names.js';
 import type { Informed, LinkChange, LinkReason } from './link-reason.js';
 
 /** Maximum number of sentences to show. */
 const MAX_SENTENCES = 12;
 
 /** Describes each change in the second execution in one sentence. A long list is truncated. */
-export function changeSentences(
-  { changes }: LinkReason,
-  names: Names = DEFAULT_NAMES,
-): readonly string[] {
+export function changeSentences({ changes }: LinkReason, names: Names): readonly string[] {
   if (changes.length === 0) return ['No process could notice the change.'];
   return shortened(
     changes.map((it) => changeText(it, names)),
@@ -24,7 +21,7 @@ export function changeSentences(
 /** Says which processes notice a change, and either which others learn of it or why none do. */
 export function propagationSentences(
   { informed, news }: LinkReason,
-  names: Names = DEFAULT_NAMES,
+  names: Names,
 ): readonly string[] {
   const groups = groupsOf(informed, (it) => `${it.since} ${it.silence}`);
   const isOnly = groups.length === 1 && news.length === 0;

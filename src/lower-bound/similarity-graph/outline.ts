@@ -86,7 +86,7 @@ export function* outline(
     if (!componentNumbers.has(root)) componentNumbers.set(root, componentNumbers.size);
     const distance = distances[facet] === NONE ? undefined : distances[facet];
     return {
-      execution: notationOf(graph, facet, names),
+      execution: notationOf(graph, facet, names ?? DEFAULT_NAMES),
       facets: sizes[i]!,
       correct: seenIn(graph, facet).length,
       component: componentNumbers.get(root)!,
@@ -97,11 +97,7 @@ export function* outline(
   return { nodes, edges, chain: way.map(({ facet }) => numberOf(facet)!) };
 }
 
-export function notationOf(
-  graph: SimilarityGraph,
-  facet: number,
-  names: Names = DEFAULT_NAMES,
-): string {
+export function notationOf(graph: SimilarityGraph, facet: number, names: Names): string {
   return formatNamed(executionWith(graph, facet), names);
 }
 

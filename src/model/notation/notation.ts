@@ -59,20 +59,12 @@ export function formatNamed(
   return [inputs.join(''), ...parts].join(' ');
 }
 
-export function formatCrash(
-  { process, round, reaches }: Crash,
-  n: number,
-  names: Names = DEFAULT_NAMES,
-): string {
+export function formatCrash({ process, round, reaches }: Crash, n: number, names: Names): string {
   const listed = formatPeers(reaches, others(reaches, process, n), names);
   return `${processName(names, process)}@${round}${listed}`;
 }
 
-export function formatOmission(
-  omission: Omission,
-  n: number,
-  names: Names = DEFAULT_NAMES,
-): string {
+export function formatOmission(omission: Omission, n: number, names: Names): string {
   if ('forged' in omission) return formatForgery(omission as Forgery, n, names);
   const { process, round, kind, peers } = omission;
   const reached = others(peers, process, n);

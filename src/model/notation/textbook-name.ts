@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import type { Names } from '../../text/names.js';
 import { INDEX, IndexSum, modelValues } from './index-expression.js';
 import { SUBSCRIPTS, SUPERSCRIPTS } from './letters.js';
 import { others, truncatedNotation } from './notation.js';
@@ -140,7 +140,7 @@ export function textbookNameOf({ inputs, crashes, omissions = [] }: Execution): 
 }
 
 /** What a title calls an execution. */
-export function nameOrNotation(execution: Execution, names: Names = DEFAULT_NAMES): string {
+export function nameOrNotation(execution: Execution, names: Names): string {
   return textbookNameOf(execution) ?? truncatedNotation(execution, names);
 }
 

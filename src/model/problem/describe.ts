@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { AgreementProblem, Model } from '../../kernel/model/model.js';
 import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
+import { type Names, processName, valueName } from '../../text/names.js';
 import { type AlgorithmModel, isByzantine } from '../failures/adversary.js';
 import type { Validity } from './problem.js';
 import { consensusValidity } from './question.js';
@@ -45,7 +45,7 @@ export function valueNamesOf(model: AlgorithmModel): readonly string[] | undefin
 }
 
 /** The reader's names, with the problem's own value names unless the reader has chosen others. */
-export function namesFor(model: AlgorithmModel, names: Names = DEFAULT_NAMES): Names {
+export function namesFor(model: AlgorithmModel, names: Names): Names {
   return { ...names, values: names.values ?? valueNamesOf(model) };
 }
 
@@ -74,11 +74,7 @@ export function problemFields(problem: AgreementProblem | undefined): readonly s
 }
 
 /** Why validity forces a decision in an execution, as a clause. Undefined if it forces none. */
-export function whyForced(
-  model: Model,
-  execution: Execution,
-  names: Names = DEFAULT_NAMES,
-): string | undefined {
+export function whyForced(model: Model, execution: Execution, names: Names): string | undefined {
   const value = forcedValue(model, execution);
   if (value === undefined) return undefined;
   const validity = model.problem?.validity ?? 'weak';

@@ -2,11 +2,12 @@ import { type Child, h, headerRow } from '../../explorer/browser/dom.js';
 import type { TracedRound, TracedStep } from '../../refute/runtime/simulator/trace.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
 import { messageTexts, splitByMarks } from '../../report/refute/trace.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 
 /** A counterexample's messages and states, round by round. What led to the violation is marked. */
 export function traceTable(rounds: readonly TracedRound[]): HTMLElement {
   const n = rounds[0]?.steps.length ?? 0;
-  const bodies = shownTrace(rounds).map(({ round, steps }) => {
+  const bodies = shownTrace(rounds, DEFAULT_NAMES).map(({ round, steps }) => {
     const title = round === 0 ? 'Initial states' : `Round ${round}`;
     const heading = h('tr', {}, h('th', { scope: 'rowgroup', colspan: HEADS.length }, title));
     return h('tbody', {}, heading, ...steps.map((step) => rowOf(step, n)));
@@ -20,7 +21,7 @@ function rowOf(step: TracedStep, n: number): HTMLElement {
   const { process, state = 'crashes', decides = '', marks } = step;
   const messages = (kind: 'sends' | 'receives'): Child =>
     splitByMarks(step[kind], marks?.[kind] ?? []).map((part) =>
-      h('div', {}, markedIf(part.isMarked, messageTexts([part], n)[0]!)),
+      h('div', {}, markedIf(part.isMarked, messageTexts([part], n, DEFAULT_NAMES)[0]!)),
     );
   const cells = [
     messages('sends'),

@@ -1,5 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { hasSignatures } from '../../model/failures/adversary.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { phraseText } from '../../text/phrase.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { readData, writeData } from '../algorithm/data-text.js';
@@ -33,7 +34,7 @@ export function shownMessage(algorithm: Algorithm, model: Model, message: unknow
       // The notation below can show any message.
     }
     const shown = displayed(algorithm, 'message', message);
-    const text = shown === undefined ? undefined : phraseText(shown);
+    const text = shown === undefined ? undefined : phraseText(shown, DEFAULT_NAMES);
     // Reports cannot renumber the processes in this text, so it must not name any.
     return text === undefined || /\bp\d/.test(text) ? writeMessage(algorithm, message) : text;
   });

@@ -6,7 +6,7 @@ import { type Phrase, phraseText } from '../../text/phrase.js';
 export const MAX_TEXT_LENGTH = 4000;
 
 /** The readable text of a state or message, on one line of limited length. */
-export function shownText(shown: Phrase, names?: Names): string {
+export function shownText(shown: Phrase, names: Names): string {
   const whole = phraseText(shown, names);
   return visible(whole.length > MAX_TEXT_LENGTH ? `${whole.slice(0, MAX_TEXT_LENGTH)}…` : whole);
 }

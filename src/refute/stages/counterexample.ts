@@ -1,5 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { namesFor } from '../../model/problem/describe.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { phraseText } from '../../text/phrase.js';
 import type { Work } from '../../work.js';
 import { requireNoFault } from '../algorithm/fault.js';
@@ -100,6 +101,6 @@ function explainFound(
     ...nullMessageHint(simulator, found),
     ...extraRoundHint(simulator, problem, found),
   ];
-  const causes = causePhrases.map((it) => phraseText(it, namesFor(simulator.model)));
+  const causes = causePhrases.map((it) => phraseText(it, namesFor(simulator.model, DEFAULT_NAMES)));
   return { sent, causes, causePhrases, ...(suggestions.length > 0 && { suggestions }) };
 }

@@ -24,7 +24,7 @@ import { type ProblemQuestion, statedProblem } from '../../model/problem/questio
 import { capitalize } from '../../text/capitalize.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
-import { valueName } from '../../text/names.js';
+import { DEFAULT_NAMES, valueName } from '../../text/names.js';
 
 /**
  * An accepted chain, or a proof that expands to one. `shard` is set for part of a chain. Only a
@@ -136,7 +136,7 @@ export function validityRemarks({ model, start, end, shard }: ChainEnds, first =
     if (claimOf(model, start, end) !== 'bound') return [];
     const [from, to] = [start, end].map((it) => whyForced(model, it, { first }));
     const [one, other] = [start, end].map((it) =>
-      valueName(namesFor(model), forcedValue(model, it)!),
+      valueName(namesFor(model, DEFAULT_NAMES), forcedValue(model, it)!),
     );
     return [`Validity forces ${one} at the start (${from}), but ${other} at the end (${to}).`];
   }

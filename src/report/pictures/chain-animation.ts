@@ -29,7 +29,7 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
     const reason = linkReason(compare(model, steps[i]!.execution, steps[i + 1]!.execution));
     const verdict = picture.cells[1]!.relation!;
     const sentences = [
-      ...changeSentences(reason, options.names),
+      ...changeSentences(reason, options.names ?? {}),
       ...(verdict.kind === 'asked' ? [] : [witnessSentence(verdict, options.names)]),
     ];
     return {

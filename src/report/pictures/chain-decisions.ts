@@ -36,7 +36,7 @@ export function chainDecisions(
   { decisions: isWanted = true, values = true, blank, names }: DecisionOptions,
 ): ChainDecisions {
   const tracker = isWanted && values && !blank ? new DecisionTracker(model) : undefined;
-  const named = (value: Value) => valueName(namesFor(model, names), value);
+  const named = (value: Value) => valueName(namesFor(model, names ?? {}), value);
   const decisions = steps.map((step, i): ForcedDecision<string> | undefined => {
     const found = tracker?.next(step, i === 0 ? forced : undefined);
     if (found === undefined) return undefined;
@@ -45,7 +45,7 @@ export function chainDecisions(
       value: named(value),
       reason,
       required: required === undefined ? undefined : named(required),
-      ...(model.problem && { because: whyForced(model, step.execution, names) }),
+      ...(model.problem && { because: whyForced(model, step.execution, names ?? {}) }),
     };
   });
   const to = decisions.findIndex((it) => it?.required !== undefined);

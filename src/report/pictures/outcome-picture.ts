@@ -28,7 +28,7 @@ export function outcomePicture(
   model: Model,
   { trace: traced, run: sent, names, ...style }: OutcomeDetails = {},
 ): Picture {
-  const trace = traced && shownTrace(traced, names);
+  const trace = traced && shownTrace(traced, names ?? {});
   const run = withDecisions(sent ?? unfold(outcome.execution, model.rounds), outcome);
   const isSigned = hasSignatures(model);
   const drawn = single(

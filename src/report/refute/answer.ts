@@ -9,7 +9,7 @@ import type { Judgement, Refuted } from '../../refute/plan/refutation.js';
 import { unreachedChecks } from '../../refute/plan/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
 import { count, groupedCount } from '../../text/count.js';
-import type { Names } from '../../text/names.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { phraseText } from '../../text/phrase.js';
 import type { Answer, Finding } from '../answer.js';
 import type { Style } from '../style.js';
@@ -132,7 +132,7 @@ function forgeryNotes(judgement: Judgement): readonly string[] {
   if (judgement.kind === 'refuted')
     return (judgement.suggestions ?? []).map((it) => SUGGESTIONS[it]);
   const attack = judgement.kind === 'proven' && judgement.malformed;
-  return attack ? [malformedText(attack).replaceAll('\n', ' ')] : [];
+  return attack ? [malformedText(attack, DEFAULT_NAMES).replaceAll('\n', ' ')] : [];
 }
 
 const NOT_UNCONDITIONAL = 'The proof is conditional, so it fails because of --unconditional.';

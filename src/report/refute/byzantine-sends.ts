@@ -5,7 +5,7 @@ import type { SentMessage } from '../../model/failures/delivery.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list, processRanges } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 
 /** Limits on the sentences, the different messages and receiver ranges in one, and message text. */
 const LIMITS = { sentences: 12, messages: 4, ranges: 4, characters: 60 };
@@ -18,7 +18,7 @@ const LIMITS = { sentences: 12, messages: 4, ranges: 4, characters: 60 };
 export function describeByzantineSends(
   execution: Execution,
   sent: readonly SentMessage[] | undefined,
-  names: Names = DEFAULT_NAMES,
+  names: Names,
 ): readonly string[] {
   const forgeries = forgeriesIn(execution)
     .filter(({ forged, peers }) => forged && peers.length > 0)

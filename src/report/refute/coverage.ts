@@ -7,7 +7,7 @@ import type { Judgement, Proven } from '../../refute/plan/refutation.js';
 import type { DecisionRounds, ProvenOverview } from '../../refute/stages/overview.js';
 import { grouped, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import type { Names } from '../../text/names.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import { renderDecisions } from './decisions.js';
@@ -22,8 +22,8 @@ import { percent } from './trials.js';
 /** A line for each `sometimes` check. */
 export function sometimesLines(
   { sometimes = [] }: Judgement,
-  reproduce?: (reached: ReachedCheck) => string,
-  names: Names = DEFAULT_NAMES,
+  reproduce: ((reached: ReachedCheck) => string) | undefined,
+  names: Names,
 ): readonly string[] {
   return sometimes.flatMap((it) => [
     `  sometimes ${propertyName(it.name)}: ${reachText(it, names)}`,

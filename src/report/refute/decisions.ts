@@ -81,7 +81,7 @@ function table(
   style: Style,
 ): string {
   const { inputs } = outcome.execution;
-  const names = namesFor(context.model, context.names);
+  const names = namesFor(context.model, context.names ?? DEFAULT_NAMES);
   const marked = violation === undefined ? [] : involvedProcesses(violation);
   const shown = inputs.length <= MAX_ROWS ? [...inputs.keys()] : marked;
   const rows = shown.map((p): Cell[] => {
@@ -112,7 +112,7 @@ function picture(outcome: Outcome, { model, sent, names }: OutcomeContext): stri
   const run = sentRun(outcome.execution, rounds, sent);
   const drawn = outcomePicture(outcome, model, {
     run,
-    names: namesFor(model, names),
+    names: namesFor(model, names ?? DEFAULT_NAMES),
   });
   const text = render(sent ? withLabelNote(drawn, run) : drawn, {
     format: 'text',

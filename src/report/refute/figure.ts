@@ -10,8 +10,7 @@ import type { Violation } from '../../refute/algorithm/property.js';
 import { violationClause } from '../../refute/explanation.js';
 import type { Judgement } from '../../refute/plan/refutation.js';
 import { list } from '../../text/list.js';
-import type { Names } from '../../text/names.js';
-import { processName } from '../../text/names.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import { type Phrase, phraseText } from '../../text/phrase.js';
 import { describeByzantineSends } from './byzantine-sends.js';
 import { coinText, problemWords, violatedName } from './judgement.js';
@@ -35,7 +34,7 @@ export interface DrawnOutcome extends MarkedOutcome {
  */
 export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}): Picture {
   const { algorithm, problem, outcome, violation } = drawn;
-  const names = namesFor(drawn.model, options.names);
+  const names = namesFor(drawn.model, options.names ?? DEFAULT_NAMES);
   const picture = markedPicture(drawn, { ...options, names });
   const cell = picture.cells[0]!;
   if (violation === undefined) {

@@ -15,7 +15,7 @@ import type { MalformedAttack } from '../../refute/stages/follow-up-results.js';
 import { grouped, groupedCount, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import type { Names } from '../../text/names.js';
 import { describeByzantineSends } from './byzantine-sends.js';
 
 /*
@@ -89,7 +89,7 @@ export function uncoveredWords(
 }
 
 /** The note on a proof whose algorithm fails with damaged messages. */
-export function malformedText(attack: MalformedAttack, names: Names = DEFAULT_NAMES): string {
+export function malformedText(attack: MalformedAttack, names: Names): string {
   const heading =
     'Note: the algorithm does not cope with malformed messages, which the proof excludes.';
   if ('fault' in attack)

@@ -18,6 +18,7 @@ import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
 import type { MalformedAttack, Trials } from '../../refute/stages/follow-up-results.js';
 import type { ProvenOverview } from '../../refute/stages/overview.js';
 import { exactNumber } from '../../text/json.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { assumptionsData } from './assumptions.js';
 import { describeByzantineSends } from './byzantine-sends.js';
 import { boundDescription, earlyDecisionBound } from './coverage.js';
@@ -218,7 +219,7 @@ function byzantineSendsData(
   { execution }: Outcome,
   sent: Refuted['sent'],
 ): readonly string[] | undefined {
-  const byzantineSends = describeByzantineSends(execution, sent);
+  const byzantineSends = describeByzantineSends(execution, sent, DEFAULT_NAMES);
   return byzantineSends.length === 0 ? undefined : byzantineSends;
 }
 

@@ -12,7 +12,7 @@ import { unreachedChecks } from '../../refute/plan/refutation.js';
 import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
 import { abbreviated, count, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import type { Names } from '../../text/names.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { phraseText } from '../../text/phrase.js';
 import type { Style } from '../style.js';
 import { assumptionSentences, conditionText } from './assumptions.js';
@@ -64,7 +64,7 @@ interface Extras {
 export function renderJudgement(judgement: Judgement, style: Style, extras: Extras = {}): string {
   const paragraphs = [
     ...paragraphsOf(judgement, style, extras),
-    ...(extras.why ? whyParagraphs(judgement, style, extras.names) : []),
+    ...(extras.why ? whyParagraphs(judgement, style, extras.names ?? DEFAULT_NAMES) : []),
   ];
   const smallest = judgement.kind === 'refuted' ? renderSmallest(judgement, style, extras) : '';
   return `${paragraphs.filter((it) => it !== '').join('\n\n')}\n${smallest}`;
@@ -82,7 +82,7 @@ function paragraphsOf(judgement: Judgement, style: Style, extras: Extras): reado
 }
 
 function refutedParagraphs(refuted: Refuted, style: Style, extras: Extras): readonly string[] {
-  const names = namesFor(refuted.model, extras.names);
+  const names = namesFor(refuted.model, extras.names ?? DEFAULT_NAMES);
   const { causePhrases = [], suggestions = [] } = refuted;
   const { counterexample } = refuted.shrunk;
   const property = brokenProperty(counterexample.violation);
@@ -165,13 +165,13 @@ function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonl
     ...testedWords(proven),
     ...(why ? sideEffectWords(proven, waiver) : []),
     ...lastDecisionWords(proven),
-    ...sometimesLines(proven, extras.reproduceReached, extras.names),
+    ...sometimesLines(proven, extras.reproduceReached, extras.names ?? DEFAULT_NAMES),
   ];
   const reproduceText =
     reproduceMalformed === undefined ? '' : `\nReproduce: ${reproduceMalformed}`;
   return [
     heading.join('\n'),
-    malformed ? malformedText(malformed, extras.names) + reproduceText : '',
+    malformed ? malformedText(malformed, extras.names ?? DEFAULT_NAMES) + reproduceText : '',
   ];
 }
 
@@ -244,7 +244,7 @@ function notFoundParagraphs(notFound: NotFound, style: Style, extras: Extras): r
     ...testedWords(notFound),
     ...searchScope(notFound),
     ...sideEffectWords(notFound, extras.waiver),
-    ...sometimesLines(notFound, extras.reproduceReached, extras.names),
+    ...sometimesLines(notFound, extras.reproduceReached, extras.names ?? DEFAULT_NAMES),
   ];
   return [heading.join('\n'), stopWords(notFound).join('\n')];
 }

@@ -8,7 +8,7 @@ import type { Phrase } from '../../text/phrase.js';
  * `shownState`) gets that text, with these names for its processes. Any other text is the
  * user's, and is kept as it is.
  */
-export function shownTrace(rounds: readonly TracedRound[], names?: Names): readonly TracedRound[] {
+export function shownTrace(rounds: readonly TracedRound[], names: Names): readonly TracedRound[] {
   const named = (text: Phrase | undefined) =>
     text === undefined ? undefined : shownText(text, names);
   const messages = (all: readonly TracedMessage[]) =>

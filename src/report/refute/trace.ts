@@ -4,7 +4,7 @@ import type {
   TracedStep,
 } from '../../refute/runtime/simulator/trace.js';
 import { count } from '../../text/count.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 import { columns } from '../table.js';
 import { shownTrace } from './shown-trace.js';
 
@@ -25,7 +25,7 @@ const MARK = '←';
 const LINE = /\S.{0,79}(?= |$)|\S{80}/gu;
 
 /** Renders one table per round with the messages and state of each process. */
-export function renderTrace(rounds: readonly TracedRound[], names: Names = DEFAULT_NAMES): string {
+export function renderTrace(rounds: readonly TracedRound[], names: Names): string {
   const n = rounds[0]?.steps.length ?? 0;
   const isMarked = rounds.some(({ steps }) => steps.some((it) => it.marks));
   return [
@@ -132,7 +132,7 @@ const PARTS: readonly (readonly [
 export function messageTexts(
   messages: readonly TracedMessage[],
   n: number,
-  names: Names = DEFAULT_NAMES,
+  names: Names,
 ): readonly string[] {
   return messages.map(({ message, peers }) => {
     const isAll = peers.length === n - 1 && n > 2;

@@ -3,7 +3,7 @@ import { line, text } from '../../draw/layout/items.js';
 import { briefExecution } from '../../model/notation/notation.js';
 import type { ChainTrials, Trials } from '../../refute/stages/follow-up-results.js';
 import { grouped, groupedCount } from '../../text/count.js';
-import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import type { Names } from '../../text/names.js';
 
 /*
  * The report of `--trials`. A trial runs a randomised algorithm in a fixed execution with a random
@@ -38,11 +38,7 @@ export function percent(share: number): string {
 const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [720, 380, 72, 660, 56, 280];
 
 /** Plots the failure rate in each execution of the chain, with the bound as a line. */
-export function trialsPlot(
-  algorithm: string,
-  trials: ChainTrials,
-  names: Names = DEFAULT_NAMES,
-): Figure {
+export function trialsPlot(algorithm: string, trials: ChainTrials, names: Names): Figure {
   const { along, count, failures, worst } = trials;
   const bound = 1 / along.length;
   const maxRate = Math.max(bound, failures / count);

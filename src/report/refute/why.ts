@@ -14,18 +14,14 @@ import { explainRefutation } from '../../refute/explanation.js';
 import type { Judgement, Proven, Refuted } from '../../refute/plan/refutation.js';
 import type { Tipping } from '../../refute/stages/tipping.js';
 import { abbreviated, count, grouped, groupedCount } from '../../text/count.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import { attemptLines } from './attempts.js';
 import { renderLastDecisions, renderOverview } from './coverage.js';
 
 /** Paragraphs on the search, without final line breaks. */
-export function whyParagraphs(
-  judgement: Judgement,
-  style: Style,
-  names: Names = DEFAULT_NAMES,
-): readonly string[] {
+export function whyParagraphs(judgement: Judgement, style: Style, names: Names): readonly string[] {
   return [
     ...(judgement.kind === 'refuted' ? counterexampleParagraphs(judgement, names) : []),
     ...(judgement.kind === 'proven' ? proofParagraphs(judgement, style, names) : []),

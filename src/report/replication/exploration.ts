@@ -52,7 +52,7 @@ export function counterexampleRun({ instance, outcome }: Violated): Recording {
 /** The title and caption of the counterexample's figure. */
 export function counterexampleAccount(
   { instance, outcome: { violation } }: Violated,
-  names: Names = DEFAULT_NAMES,
+  names: Names,
 ): Account {
   const title = `Multi-Paxos violates ${violationText(violation, names)}`;
   return { title, caption: brokenRule(instance), names, violation };
@@ -70,7 +70,7 @@ function brokenRule({ cluster: { broken } }: Instance): string | undefined {
 
 function counterexampleText(exploration: Violated, choice: MessagesChoice): string {
   const { instance, outcome } = exploration;
-  const account = counterexampleAccount(exploration);
+  const account = counterexampleAccount(exploration, DEFAULT_NAMES);
   const picture = smallPicture(counterexampleRun(exploration), account, choice);
   return `Counterexample:\n${actionList(instance, outcome.actions)}${picture}`;
 }
@@ -81,7 +81,7 @@ function conclusion(exploration: Exploration, style: Style): string {
   const distance = count(depth, 'action');
   if (outcome.kind === 'violated')
     return (
-      `${style.bad('violated')}: ${violationText(outcome.violation)}.\n` +
+      `${style.bad('violated')}: ${violationText(outcome.violation, DEFAULT_NAMES)}.\n` +
       `Found after ${visited}. A shortest counterexample has ${distance}.\n`
     );
   if (outcome.kind === 'limit')
@@ -142,7 +142,8 @@ export function schedulesText(
   const verdict =
     found === undefined
       ? `${style.good('safe')}: no schedule violated safety`
-      : `${style.bad('violated')} with seed ${found.seed}: ${violationText(found.violation)}`;
+      : `${style.bad('violated')} with seed ${found.seed}: ` +
+        violationText(found.violation, DEFAULT_NAMES);
   return (
     `${verdict}.\nRan ${groupedCount(schedules, 'random schedule')} with ` +
     `${groupedCount(crashes, 'crash', 'crashes')}. Servers learned ` +

@@ -4,6 +4,7 @@ import type { ScheduleTotals } from '../../replication/search/schedule.js';
 import type { Liveness } from '../../replication/search/stable-leader.js';
 import type { StoryOutcome } from '../../replication/story/story.js';
 import { grouped } from '../../text/count.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import type { Finding } from '../answer.js';
 import { SAFETY_WORDS, violationText } from './text.js';
 
@@ -15,14 +16,16 @@ const LIMIT = diagnosticOf('replication.incomplete', undefined, 'reached the sta
 export function explorationFinding({ states, outcome }: Exploration): Finding {
   if (outcome.kind === 'holds') return safe(`all ${grouped(states)} states are safe`);
   return failureFinding(
-    outcome.kind === 'limit' ? LIMIT : unsafe(violationText(outcome.violation)),
+    outcome.kind === 'limit' ? LIMIT : unsafe(violationText(outcome.violation, DEFAULT_NAMES)),
   );
 }
 
 export function schedulesFinding({ schedules, found }: ScheduleTotals): Finding {
   return found === undefined
     ? safe(`${grouped(schedules)} random schedules are safe`)
-    : failureFinding(unsafe(`${violationText(found.violation)}, with seed ${found.seed}`));
+    : failureFinding(
+        unsafe(`${violationText(found.violation, DEFAULT_NAMES)}, with seed ${found.seed}`),
+      );
 }
 
 export function livenessFinding({ outcome }: Liveness): Finding {
@@ -44,7 +47,7 @@ export function livenessFinding({ outcome }: Liveness): Finding {
 export function storyFinding(source: string, { violation }: StoryOutcome): Finding {
   return violation === undefined
     ? { ...safe(SAFETY_WORDS), source }
-    : { source, diagnostic: unsafe(violationText(violation)) };
+    : { source, diagnostic: unsafe(violationText(violation, DEFAULT_NAMES)) };
 }
 
 function safe(conclusion: string) {

@@ -7,6 +7,7 @@ import type { Transition } from '../../replication/protocol/step.js';
 import type { Story, StoryEvent, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { describeSlots, ranges, reasonText, storyEventText, votesText } from './text.js';
 
 /**
@@ -38,7 +39,8 @@ class Narrator {
 
   narrate(events: readonly StoryEvent[]): string {
     for (const event of events) {
-      const lines = event.kind === 'loss' ? [`${storyEventText(event)}.`] : this.#linesOf(event);
+      const lines =
+        event.kind === 'loss' ? [`${storyEventText(event, DEFAULT_NAMES)}.`] : this.#linesOf(event);
       if (lines.length > 0) this.#flushExecuted();
       this.#lines.push(...lines);
       if (event.kind === 'action') this.#advance(event);
@@ -73,7 +75,7 @@ class Narrator {
   /** Narrates an action other than a delivery, such as a campaign, crash, recovery or request. */
   #narrateAction(event: ActionEvent): readonly string[] {
     const campaign = event.transition.events.find((it) => it.kind === 'campaign');
-    if (campaign === undefined) return [`${storyEventText(event)}.`];
+    if (campaign === undefined) return [`${storyEventText(event, DEFAULT_NAMES)}.`];
     const server = this.#servers[campaign.server]!;
     const { id, chosen, machine } = server;
     const own = server.votes.filter(({ slot }) => !chosen.some((it) => it.slot === slot));

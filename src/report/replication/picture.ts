@@ -6,7 +6,7 @@ import type { Cluster } from '../../replication/protocol/cluster.js';
 import { type Recording, recordActions } from '../../replication/protocol/run-recorder.js';
 import type { Server } from '../../replication/protocol/server.js';
 import type { Action } from '../../replication/protocol/step.js';
-import type { Names } from '../../text/names.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { render } from '../pictures/render.js';
 import { type Account, phasePicture } from './phases/phase-picture.js';
 import { transitionText } from './text.js';
@@ -68,7 +68,10 @@ export function replayToRun(
   return {
     recording,
     lines: (width: number) =>
-      steps.map((it, i) => `${`${i + 1}`.padStart(width)}  ${transitionText(actions[i]!, it)}\n`),
+      steps.map(
+        (it, i) =>
+          `${`${i + 1}`.padStart(width)}  ${transitionText(actions[i]!, it, DEFAULT_NAMES)}\n`,
+      ),
   };
 }
 

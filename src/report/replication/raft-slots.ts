@@ -8,7 +8,6 @@ import type { RaftState } from '../../replication/trace/raft/state.js';
 import { showVoters, voterSets } from '../../replication/trace/raft/voters.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import type { Names } from '../../text/names.js';
-import { DEFAULT_NAMES } from '../../text/names.js';
 import type { Learned, SlotHistory, SlotState, SlotStep } from './slot-grid.js';
 import { loggedName } from './text.js';
 
@@ -33,7 +32,7 @@ export function raftSlots(
   history: RaftHistory,
   verdict: RecordedTrace['verdict'],
   title: string,
-  names: Names = DEFAULT_NAMES,
+  names: Names,
 ): SlotHistory {
   // The history keeps only recent moments. `before` has the servers' states before those.
   const { moments, before, violation: wrong } = history;

@@ -3,7 +3,7 @@ import type { PaxosEvent } from '../../replication/protocol/reaction.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 import type { Account } from './phases/phase-picture.js';
 import { ranges, violationText } from './text.js';
 
@@ -11,11 +11,7 @@ import { ranges, violationText } from './text.js';
  * The title and caption of a story's figure, which say what happens. A story is a scripted
  * Multi-Paxos scenario.
  */
-export function storyAccount(
-  story: Story,
-  found: StoryOutcome,
-  names: Names = DEFAULT_NAMES,
-): Account {
+export function storyAccount(story: Story, found: StoryOutcome, names: Names): Account {
   const events = found.events.flatMap((it) => (it.kind === 'action' ? it.transition.events : []));
   const violationNotInTitle = story.title === undefined ? undefined : found.violation;
   const ending = violationNotInTitle

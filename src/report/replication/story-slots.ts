@@ -5,7 +5,7 @@ import type { SafetyViolation } from '../../replication/protocol/violation.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 import {
   type Learned,
   PAXOS_WORDS,
@@ -24,7 +24,7 @@ import { describeSlots, ranges, storyEventText, violationText } from './text.js'
 export function slotsByEvent(
   story: Story,
   { events, violation }: StoryOutcome,
-  names: Names = DEFAULT_NAMES,
+  names: Names,
 ): SlotHistory {
   const steps = events.map((event): SlotStep => {
     const words = storyEventText(event, names);
@@ -43,9 +43,9 @@ export function slotsByEvent(
 /** A story's initial state followed by these steps. The last step shows the violation, if any. */
 export function storyHistory(
   { title, start }: Pick<Story, 'title' | 'start'>,
-  later: readonly SlotStep[] = [],
-  violation?: SafetyViolation,
-  names: Names = DEFAULT_NAMES,
+  later: readonly SlotStep[],
+  violation: SafetyViolation | undefined,
+  names: Names,
 ): SlotHistory {
   const learned = start.flatMap(knownTo);
   const steps = [{ words: 'Before', learned, standings: start.map(statusText) }, ...later];
@@ -108,11 +108,7 @@ function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
  * commands, and execution. A leader works on all its slots at once. Slots are independent, so their
  * events can be sorted into these stages, but never across another ballot, a crash or a recovery.
  */
-export function slotsByStage(
-  story: Story,
-  found: StoryOutcome,
-  names: Names = DEFAULT_NAMES,
-): SlotHistory {
+export function slotsByStage(story: Story, found: StoryOutcome, names: Names): SlotHistory {
   const standings = story.start.map(statusText);
   const stages = segmentsOf(found)
     .flatMap((segment) => STAGES.map((stage) => segment.filter((it) => it.stage === stage)))

@@ -8,6 +8,7 @@ import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { count, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
+import { DEFAULT_NAMES } from '../../text/names.js';
 import { PLAIN, type Style } from '../style.js';
 import { narrative } from './narrative.js';
 import { type MessagesChoice, smallPicture } from './picture.js';
@@ -61,13 +62,14 @@ function stepByStep(story: Story, { events }: StoryOutcome, style: Style): strin
     const before = table;
     if (event.kind === 'action' && event.transition.events.length > 0)
       table = slotTable(event.transition.servers, style);
-    return `${i + 1}. ${storyEventText(event)}\n${table === before ? '' : table}`;
+    return `${i + 1}. ${storyEventText(event, DEFAULT_NAMES)}\n${table === before ? '' : table}`;
   });
   return lines.join('');
 }
 
 function verdict({ violation, underway }: StoryOutcome, style: Style): string {
-  if (violation !== undefined) return `${style.bad('violated')}: ${violationText(violation)}.\n`;
+  if (violation !== undefined)
+    return `${style.bad('violated')}: ${violationText(violation, DEFAULT_NAMES)}.\n`;
   const messages = `${count(underway.length, 'message')} ${plural(underway.length, 'is', 'are')}`;
   const rest = underway.length === 0 ? '' : ` ${messages} still in transit.`;
   return `${style.good('safe')} so far: ${SAFETY_WORDS}.${rest}\n`;
@@ -117,7 +119,11 @@ const MAX_SLOTS = 40;
 
 /** A table of what each server knows about each slot. Slots executed by all share a column. */
 export function slotTable(servers: readonly Server[], style: Style = PLAIN): string {
-  const all = slotTables(storyHistory({ title: undefined, start: servers }), [0], MAX_SLOTS);
+  const all = slotTables(
+    storyHistory({ title: undefined, start: servers }, [], undefined, DEFAULT_NAMES),
+    [0],
+    MAX_SLOTS,
+  );
   return tableText(all, all.tables[0]!, { paint: slotColours(style) });
 }
 

@@ -10,7 +10,7 @@ import { showValue, type TraceEvent, type TraceValue } from '../../replication/t
 import { shortName, traceEventOf } from '../../replication/trace/trace-of.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 
 /** Formats sorted slots as ranges, as in `1–10, 13 and 15`. */
 export function ranges(slots: readonly number[]): string {
@@ -49,7 +49,7 @@ export function reasonText(why: ProposalReason): string {
 }
 
 /** Describes a story event in one line. */
-export function storyEventText(event: StoryEvent, names: Names = DEFAULT_NAMES): string {
+export function storyEventText(event: StoryEvent, names: Names): string {
   if (event.kind === 'action') return transitionText(event.action, event.transition, names);
   const { from, to } = event.message;
   return (
@@ -65,11 +65,7 @@ function messageName(message: PaxosMessage): string {
 }
 
 /** Describes an action and its effects in one line. */
-export function transitionText(
-  action: Action,
-  { events, sent }: Transition,
-  names: Names = DEFAULT_NAMES,
-): string {
+export function transitionText(action: Action, { events, sent }: Transition, names: Names): string {
   const effects = events.filter((it) => !isImplied(it, events)).map(effectText);
   const reports = sent.flatMap((it) => (it.kind === 'promise' ? [votesText(it.votes)] : []));
   const cause = `${processName(names, serverOf(action))} ${actionText(action, names)}`;
@@ -120,7 +116,7 @@ function effectText(it: PaxosEvent): string {
   return it.kind === 'propose' ? `${words}, ${reasonText(it.why)}` : words;
 }
 
-export function violationText(violation: SafetyViolation, names: Names = DEFAULT_NAMES): string {
+export function violationText(violation: SafetyViolation, names: Names): string {
   switch (violation.kind) {
     case 'agreement': {
       const [[p, q], [a, b]] = [violation.servers, violation.values.map(shortValue)];
@@ -162,7 +158,7 @@ export function describeInstance({ cluster, ballots, crashes, commands }: Instan
 }
 
 /** Describes a trace event in a few words. */
-export function traceEventText(event: TraceEvent, names: Names = DEFAULT_NAMES): string {
+export function traceEventText(event: TraceEvent, names: Names): string {
   return (
     ('server' in event ? `${loggedName(event.server, names)} ` : '') + eventText(event, showValue)
   );

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../replication/trace/event.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import { shortName } from '../../replication/trace/trace-of.js';
-import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import type { Names } from '../../text/names.js';
 import { raftSlots } from './raft-slots.js';
 import {
   type Learned,
@@ -13,7 +13,7 @@ import {
 import { loggedName, traceEventText } from './text.js';
 
 /** How the servers' logs change in a Raft log or Paxos trace. */
-export function traceSlots(trace: RecordedTrace, names: Names = DEFAULT_NAMES): SlotHistory {
+export function traceSlots(trace: RecordedTrace, names: Names): SlotHistory {
   return trace.raft
     ? raftSlots(trace.raft, trace.verdict, 'Raft log', names)
     : loggedSlots(trace, 'Paxos trace', names);

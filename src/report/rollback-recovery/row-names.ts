@@ -1,6 +1,6 @@
 import type { Diagram } from '../../draw/model/diagram.js';
 import type { NamedRun } from '../../events/named-run.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 
 /** Labels a diagram's processes with these names, if given, instead of their numbers. */
 export function withNames(
@@ -17,7 +17,7 @@ export function withNames(
  */
 export function shownNames(
   { names, first = 0 }: NamedRun,
-  naming: Names = DEFAULT_NAMES,
+  naming: Names,
   maxLength = Number.POSITIVE_INFINITY,
 ): readonly string[] {
   return names.map((name, p) => {

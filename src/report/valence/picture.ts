@@ -1,12 +1,12 @@
 import type { ConfigurationTree, TreeNode } from '../../draw/tree/configuration-tree.js';
 import type { RoundConfiguration } from '../../refute/valence/graph.js';
 import type { Valences } from '../../refute/valence/valence.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../text/names.js';
 import { coinNote, modelText } from '../refute/judgement.js';
 import { roundName, stepWords, valenceText, witnessText } from './words.js';
 
 /** The pruned tree of configurations, ready to be drawn. */
-export function valenceTree(valences: Valences, names: Names = DEFAULT_NAMES): ConfigurationTree {
+export function valenceTree(valences: Valences, names: Names): ConfigurationTree {
   const { algorithm, model, tree, proof, initial } = valences;
   const shown = tree[0]!.configurations.length;
   const sentences = [

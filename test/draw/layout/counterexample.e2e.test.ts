@@ -70,7 +70,7 @@ test('a counterexample figure is narrowed to fit a column instead of being split
 
 /** The items of a bundled algorithm's counterexample. */
 function itemsOf(name: string, run: string, setting: ReplaySetting & Model) {
-  const execution = readRun(run, setting) as Execution;
+  const execution = readRun(run, setting, {}) as Execution;
   const replayed = replay(bundled.get(name)!, execution, { ...setting, isTraced: true });
   if (replayed.kind !== 'replayed') throw new Error(replayed.kind);
   const picture = executionFigure({ ...replayed, violation: replayed.violations[0] });

@@ -18,7 +18,7 @@ import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
 import { law } from '../../law.js';
 
 const MODEL = { n: 4, f: 1, rounds: 2, ...failureFields('byzantine') };
-const run = (text: string) => readRun(text, MODEL) as Execution;
+const run = (text: string) => readRun(text, MODEL, {}) as Execution;
 
 test.each([
   ['0', ['1', 'nothing', undefined]],
@@ -65,18 +65,18 @@ const CLEAN = { n: 4, f: 4, rounds: 2, ...failureFields('clean-crash') };
 law([fc.array(fc.tuple(fc.nat(3), fc.nat(2), fc.nat(2)))])(
   'in the clean-crash model, clicking messages never produces an unclean crash',
   (clicks) => {
-    let execution = readRun('0011 p0@1:p2,p3 p1@1', CLEAN) as Execution;
+    let execution = readRun('0011 p0@1:p2,p3 p1@1', CLEAN, {}) as Execution;
     for (const [from, skip, round] of clicks) {
       const slot = { from, to: (from + 1 + skip) % 4, round };
       execution =
         round === 0
           ? withRevived(execution, from, CLEAN)
           : withMessageToggled(execution, slot, CLEAN);
-      expect(inModel(execution, CLEAN)).toBe(execution);
+      expect(inModel(execution, CLEAN, {})).toBe(execution);
     }
   },
 );
 
 test('in the clean-crash model, a typed execution with an unclean crash is rejected', () => {
-  expect(readRun('0011 p0@1:p1', CLEAN)).toContain('not clean');
+  expect(readRun('0011 p0@1:p1', CLEAN, {})).toContain('not clean');
 });

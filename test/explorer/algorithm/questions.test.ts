@@ -17,7 +17,7 @@ import { sameview } from '../../cli/sameview.js';
 import { slowTest } from '../../law.js';
 
 function asking(name: string, model: AlgorithmModel, run: string, round = 0) {
-  const place = { execution: readRun(run, model) as Execution, round, coin: undefined };
+  const place = { execution: readRun(run, model, {}) as Execution, round, coin: undefined };
   return [guarded(bundled.get(name)!), { model, demands: {} } as AlgorithmSubject, place] as const;
 }
 

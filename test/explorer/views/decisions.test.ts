@@ -68,7 +68,7 @@ const conclusionOf = (before: string, after: string) => {
     name,
     decisions: [...values].map((it) => (it === '-' ? null : { value: Number(it), round: 1 })),
   });
-  return brokenConclusion(comparison, 2, [execution('one', before), execution('two', after)]);
+  return brokenConclusion(comparison, 2, [execution('one', before), execution('two', after)], {});
 };
 
 const SAME = 'p2 is correct in both and has the same view';

@@ -44,7 +44,7 @@ describe('the way a link’s change propagates from process to process', () => {
     'is described as finished only if no other process notices the difference later',
     ({ model, a, b }, asked) => {
       const round = asked % (model.rounds + 1);
-      const words = spreadText(compare(model, a, b), round);
+      const words = spreadText(compare(model, a, b), round, {});
       const later = firstDifferences(model, a, b).filter((it) => (it ?? 0) > round);
       if (premise(words.includes('no other process finds out'))) expect(later).toEqual([]);
     },
@@ -53,11 +53,11 @@ describe('the way a link’s change propagates from process to process', () => {
   test('is described as hidden only if some correct process keeps the same view', () => {
     const model = { n: 4, f: 1, rounds: 2 };
     const link = compare(model, x('0000'), x('0000 p0@2-p3'));
-    expect(hidingText(link)).toBe('In this link, the change stays hidden from p1');
-    expect(endText(link)).toBe('After the last round, p1 still has the same view in both.');
+    expect(hidingText(link, {})).toBe('In this link, the change stays hidden from p1');
+    expect(endText(link, {})).toBe('After the last round, p1 still has the same view in both.');
     const leaking = compare(model, x('0000'), x('0000 p0@1-p3'));
-    expect(hidingText(leaking)).toBe('The change does not stay hidden');
-    expect(endText(leaking)).toBe(
+    expect(hidingText(leaking, {})).toBe('The change does not stay hidden');
+    expect(endText(leaking, {})).toBe(
       'This is not a link, because no process is correct in both and has the same view.',
     );
     expect(leakOf(leaking)).toBeUndefined();
@@ -66,13 +66,15 @@ describe('the way a link’s change propagates from process to process', () => {
   test('is described in words: which processes notice it, how, and which are silent', () => {
     const model = { n: 4, f: 2, rounds: 2 };
     const hidden = compare(model, x('0000 p0@2 p3@2'), x('0000 p0@1-p3 p3@2'));
-    expect(spreadText(hidden, 0)).toBe('At the start, no process can distinguish the executions.');
-    expect(spreadText(hidden, 1)).toBe(
+    expect(spreadText(hidden, 0, {})).toBe(
+      'At the start, no process can distinguish the executions.',
+    );
+    expect(spreadText(hidden, 1, {})).toBe(
       "After round 1, p3 can distinguish the executions. p3 receives p0's round-1 message " +
         'only in the first execution. p3 is silent afterwards, so no other process finds out.',
     );
     const leaking = compare(model, x('0000 p0@2'), x('0000 p0@1-p3'));
-    expect(spreadText(leaking, 2)).toBe(
+    expect(spreadText(leaking, 2, {})).toBe(
       'After round 2, p1–p3 can distinguish the executions. p1 and p2 learn it from p3.',
     );
   });

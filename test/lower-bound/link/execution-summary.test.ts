@@ -3,7 +3,7 @@ import { executionSummary } from '../../../src/lower-bound/link/execution-summar
 import { x } from '../../notation.js';
 
 test('a short execution is summarised by its notation', () => {
-  expect(executionSummary(x('0011 p0@1'))).toBe('0011 p0@1');
+  expect(executionSummary(x('0011 p0@1'), {})).toBe('0011 p0@1');
 });
 
 test.each([
@@ -17,5 +17,5 @@ test.each([
     'input 2 for p1, input 1 for p2–p99, 0 for the others; 2 of 100 are faulty',
   ],
 ])('a long execution is summarised in words: %#', (notation, summary) => {
-  expect(executionSummary(x(notation))).toBe(summary);
+  expect(executionSummary(x(notation), {})).toBe(summary);
 });

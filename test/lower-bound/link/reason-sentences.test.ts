@@ -10,7 +10,7 @@ import {
 import { x } from '../../notation.js';
 
 const words = (first: string, second: string, rounds = 3) =>
-  changeSentences(linkReason(compare({ n: 4, f: 4, rounds }, x(first), x(second)))).join(' ');
+  changeSentences(linkReason(compare({ n: 4, f: 4, rounds }, x(first), x(second))), {}).join(' ');
 
 describe('the sentence that describes the change between two executions', () => {
   test.each([
@@ -55,7 +55,7 @@ describe('the sentence that describes the change between two executions', () => 
         'to p1 is lost.',
     ],
   ])('with omissions, from %s to %s, is "%s"', (first, second, expected) => {
-    expect(changeSentences(linkReason(compare(general, x(first), x(second)))).join(' ')).toBe(
+    expect(changeSentences(linkReason(compare(general, x(first), x(second))), {}).join(' ')).toBe(
       expected,
     );
   });
@@ -65,7 +65,7 @@ describe('the sentence that describes the change between two executions', () => 
       [1, 2, 3].flatMap((round) => [`${p}!${round}`, `${p}?${round}`]),
     );
     const many = x(`0000 ${omissions.join(' ')}`);
-    const sentences = changeSentences(linkReason(compare(general, x('0000'), many)));
+    const sentences = changeSentences(linkReason(compare(general, x('0000'), many)), {});
     expect([sentences.length, sentences[0], sentences.at(-1)]).toEqual([
       13,
       'p0 omits to send to p1–p3 in round 1.',
@@ -81,6 +81,7 @@ describe('the sentence that describes the change between two executions', () => 
       for (const [i, execution] of executions.slice(1).entries()) {
         const sentences = changeSentences(
           linkReason(compare(chain.model, executions[i]!, execution)),
+          {},
         );
         expect(sentences).toEqual([expect.stringMatching(ONE_CHANGE)]);
       }
@@ -106,6 +107,6 @@ describe('the sentence that says which processes notice a change, and why others
     ['0000', '0000 p0@1', 'p1–p3 notice it in round 1.'],
   ])('for the link from %s to %s, is "%s"', (first, second, expected) => {
     const comparison = compare({ n: 4, f: 4, rounds: 3 }, x(first), x(second));
-    expect(propagationSentences(linkReason(comparison)).join(' ')).toBe(expected);
+    expect(propagationSentences(linkReason(comparison), {}).join(' ')).toBe(expected);
   });
 });

@@ -48,7 +48,8 @@ const MODELS: readonly Model[] = [...tried(CASES), ...VARIANTS];
 
 const folder = sharedFolder();
 
-const formulaOf = (model: Model): string => [...dimacs(runToEnd(similarityGraph(model)))].join('');
+const formulaOf = (model: Model): string =>
+  [...dimacs(runToEnd(similarityGraph(model)), {})].join('');
 
 test.for(MODELS.map((model) => [modelText(model), model] as const))(
   'the formula for %s is unsatisfiable exactly if a chain connects α^0 and α^n, and the ' +

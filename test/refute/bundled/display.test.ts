@@ -21,7 +21,7 @@ function shownFor(algorithm: Algorithm, first = 0) {
 }
 
 test.each([...bundled])('%s’s trace shows no raw objects or bit masks', (name, its) => {
-  const steps = shownTrace(replayed(its).trace).flatMap((it) => it.steps);
+  const steps = shownTrace(replayed(its).trace, {}).flatMap((it) => it.steps);
   const texts = steps.flatMap(({ state, sends }) => [state, ...sends.map((it) => it.message)]);
   for (const text of texts) {
     expect(text).not.toMatch(/\{ |'|null|undefined|\dn\b/);

@@ -147,6 +147,6 @@ test('TraceChecker treats an integer and the string of its digits as the same ba
 
 test('the slot table shows every digit of a ballot', async () => {
   const log = paxos('a promise 1').map((it) => ({ ...it, ballot: HIGH }));
-  const { steps } = traceSlots(await recording(log, { servers: ['a'] }));
+  const { steps } = traceSlots(await recording(log, { servers: ['a'] }), {});
   expect(steps.at(-1)?.standings).toEqual([`promised ${HIGH}`]);
 });

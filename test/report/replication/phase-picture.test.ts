@@ -20,7 +20,7 @@ import { anyStory, TAKEOVER } from './stories.js';
 
 function pictureOf(story: Story): PhaseDiagram {
   const found = playStory(story);
-  return phasePicture(recordStory(story, found).recording(), storyAccount(story, found));
+  return phasePicture(recordStory(story, found).recording(), storyAccount(story, found, {}));
 }
 
 function eventsOf(story: Story) {

@@ -34,7 +34,7 @@ describe('the slot tables', () => {
   law([fc.nat()], { numRuns: draws(40) })('match the servers’ slots at every step', (seed) => {
     const story = randomStory(seed);
     const found = playStory(story);
-    const [events, stages] = [slotsByEvent(story, found), slotsByStage(story, found)];
+    const [events, stages] = [slotsByEvent(story, found, {}), slotsByStage(story, found, {})];
     for (const [i, event] of found.events.entries())
       if (event.kind === 'action') expectSlots(events, i + 1, event.transition.servers);
     expectSlots(stages, stages.steps.length - 1, found.servers);
@@ -48,7 +48,7 @@ describe('the slot tables', () => {
 
   test('show each stage of the textbook Multi-Paxos leader change', async () => {
     const found = await played(SLIDES);
-    const history = slotsByStage(found.story, found);
+    const history = slotsByStage(found.story, found, {});
     const { tables, columns } = slotTables(history, changingSteps(history));
     const changed = tables.map(({ rows }) => columns.filter((_, i) => rows[2]!.cells[i]!.mark));
     expect(changed.map(String)).toEqual(['', '', '14,16', '11,12', '11,12,13,14,15,16']);
@@ -102,7 +102,7 @@ function textOf(history: SlotHistory, step: number): string {
 }
 
 async function logged({ header, events }: ReturnType<typeof traceOf>): Promise<SlotHistory> {
-  return traceSlots(await recording(events, header));
+  return traceSlots(await recording(events, header), {});
 }
 
 /** Two leaders compete, messages overtake each other, and p2 crashes now and then. */

@@ -116,7 +116,7 @@ test('a message that bends around a box in one row stays clear of a tall box in 
 
 test('a figure names the messages in words, and says why a new leader keeps a value', async () => {
   const { story, ...found } = await played({ steps: TAKEOVER });
-  const { title, caption } = storyAccount(story, found);
+  const { title, caption } = storyAccount(story, found, {});
   const { cells } = runPicture(runOf(story, found), title);
   const boxes = cells[0]!.diagram.marks.filter(({ text }) => text);
   const inOrder = boxes.toSorted((a, b) => a.at.column - b.at.column);

@@ -1,7 +1,7 @@
 import type { Value } from '../../../kernel/model/execution.js';
 import { requiredValue, withoutFailure } from '../../../model/problem/problem.js';
 import { modelText } from '../../../model/variant.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../../text/names.js';
+import { type Names, processName } from '../../../text/names.js';
 import { notationOf } from '../outline.js';
 import { type SimilarityGraph, seenIn, unanimous } from '../similarity-graph.js';
 
@@ -12,7 +12,7 @@ import { type SimilarityGraph, seenIn, unanimous } from '../similarity-graph.js'
  * means "view v decides 1"; otherwise there is one variable per view and value. Comments give each
  * variable's process and a sample execution.
  */
-export function* dimacs(graph: SimilarityGraph, names: Names = DEFAULT_NAMES): Generator<string> {
+export function* dimacs(graph: SimilarityGraph, names: Names): Generator<string> {
   const { values = 2 } = graph.tree.model;
   const clauses = [
     ...terminationClauses(graph),

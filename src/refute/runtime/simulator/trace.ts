@@ -1,4 +1,5 @@
 import type { Execution } from '../../../kernel/model/execution.js';
+import { DEFAULT_NAMES } from '../../../text/names.js';
 import type { Phrase } from '../../../text/phrase.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { isUndecided } from '../../algorithm/decided-value.js';
@@ -134,7 +135,7 @@ function stepOf({ sends, receives, state, decides }: Notes, process: number): Tr
     sends: groupMessages(sends),
     receives: groupMessages(receives),
     state: state?.text,
-    ...(state?.shown && { shownState: shownText(state.shown) }),
+    ...(state?.shown && { shownState: shownText(state.shown, DEFAULT_NAMES) }),
     ...(typeof state?.shown === 'object' && { statePhrase: state.shown }),
     decides,
   };
@@ -150,7 +151,7 @@ function groupMessages(messages: ByPeer): readonly TracedMessage[] {
     const peers = [...(groups.get(message)?.peers ?? []), peer];
     groups.set(message, {
       message,
-      ...(shown && { shown: shownText(shown) }),
+      ...(shown && { shown: shownText(shown, DEFAULT_NAMES) }),
       ...(typeof shown === 'object' && { shownPhrase: shown }),
       peers,
     });
