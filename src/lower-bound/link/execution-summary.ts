@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { faultyIn } from '../../model/failures/omissions.js';
-import { formatNamed } from '../../model/notation/notation.js';
+import { formatNamed, quotedNamed } from '../../model/notation/notation.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import { type Names, valueName } from '../../text/names.js';
@@ -15,9 +15,15 @@ export function executionSummary(execution: Execution, names: Names): string {
   );
 }
 
-/** Returns the notation of an execution, or undefined if it would be too long to read. */
+/** What a title calls an execution. Process names would make its notation unreadable. */
+export function executionTitle(execution: Execution, names: Names): string {
+  if (names.processes === undefined) return quotedNamed(execution, names);
+  return `the execution (${executionSummary(execution, names)})`;
+}
+
+/** The notation of an execution, unless it is too long to read or the processes have names. */
 export function shortNotation(execution: Execution, names: Names): string | undefined {
-  if (execution.inputs.length > MAX_PROCESSES) return undefined;
+  if (names.processes || execution.inputs.length > MAX_PROCESSES) return undefined;
   const notation = formatNamed(execution, names);
   return notation.length <= MAX_CHARACTERS ? notation : undefined;
 }

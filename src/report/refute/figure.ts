@@ -1,8 +1,8 @@
 import type { Diagram } from '../../draw/model/diagram.js';
 import type { Picture } from '../../draw/model/picture.js';
+import { executionTitle } from '../../lower-bound/link/execution-summary.js';
 import { forgeriesIn, hasSignatures } from '../../model/failures/adversary.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
-import { quotedNamed } from '../../model/notation/notation.js';
 import { namesFor } from '../../model/problem/describe.js';
 import { namedValueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
@@ -38,7 +38,7 @@ export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}):
   const picture = markedPicture(drawn, { ...options, names });
   const cell = picture.cells[0]!;
   if (violation === undefined) {
-    const name = `${algorithm} in ${quotedNamed(outcome.execution, names)}${coinText(drawn)}`;
+    const name = `${algorithm} in ${executionTitle(outcome.execution, names)}${coinText(drawn)}`;
     return { ...picture, title: name, cells: [{ ...cell, name }] };
   }
   const how = violationText(outcome, violation, names);

@@ -1,5 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { compareOmissions, formatNamed } from '../../model/notation/notation.js';
+import { executionTitle } from '../../lower-bound/link/execution-summary.js';
+import { compareOmissions } from '../../model/notation/notation.js';
 import { nameOfProperty } from '../../refute/algorithm/property.js';
 import { isBivalent, type RoundConfiguration } from '../../refute/valence/graph.js';
 import type { Valences } from '../../refute/valence/valence.js';
@@ -95,14 +96,14 @@ export function summaryOf(
   const shown = violationShown(valences);
   if (shown) {
     const words =
-      `${algorithm} violates ${shown.property} ` + `in ${formatNamed(shown.execution, names)}`;
+      `${algorithm} violates ${shown.property} ` + `in ${executionTitle(shown.execution, names)}`;
     return { verdict: 'refuted', words };
   }
   const path = along?.filter(isBivalent) ?? adversary;
   const rounds =
     path.length === 1 ? 'only initially' : `through round ${path.length - 1} of ${model.rounds}`;
   if (along) {
-    const subject = `${algorithm} in ${formatNamed(along.at(-1)!.execution, names)}`;
+    const subject = `${algorithm} in ${executionTitle(along.at(-1)!.execution, names)}`;
     return path.length === 0
       ? { verdict: 'univalent', words: `${subject} is never bivalent` }
       : { verdict: 'bivalent', words: `${subject} is bivalent ${rounds}` };
