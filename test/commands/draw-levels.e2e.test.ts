@@ -38,16 +38,70 @@ test('a chain file, a proof and a one-line sketch give the same levels as -n and
   for (const file of files) expect(headings(await levels('-', file))).toEqual(expected);
 });
 
-test.each([
-  ['-n 4 -f 2 --value-names retreat,attack', 5],
-  ['-n 5 -f 3', 7],
-])('%s fits an A4 page with margins, or %d slides', async (line, slides) => {
-  const [, width, height] = /viewBox="0 0 (\S+) (\S+)"/.exec(await levels(`${line} --format svg`))!;
+/** The size in points of the smallest text in TikZ, which is scaled from ten points. */
+function smallestText(tikz: string): number {
+  return Math.min(
+    ...[...tikz.matchAll(/\\node.*?scale=([\d.]+)/g)].map((it) => 10 * Number(it[1])),
+  );
+}
+
+const SIZES = ['-n 4 -f 1', '-n 4 -f 2 --value-names retreat,attack', '-n 5 -f 3'];
+
+test.each(SIZES)('%s fits an A4 page with margins, with no text under 7 pt', async (line) => {
+  const svg = await levels(`${line} --format svg`);
+  const [, width, height] = /viewBox="0 0 (\S+) (\S+)"/.exec(svg)!;
   const millimetres = (pixels: string) => (Number(pixels) * 25.4) / 96;
   expect(millimetres(width!)).toBeLessThan(210 - 30);
   expect(millimetres(height!)).toBeLessThan(297 - 30);
-  const beamer = await levels(`${line} --format beamer --width 12cm`);
-  expect(beamer.match(/\\only</g)).toHaveLength(slides);
+  const sizes = [...svg.matchAll(/<text [^>]*font-size="([\d.]+)"/g)].map((it) => Number(it[1]));
+  expect(sizes.length).toBeGreaterThan(0);
+  expect(0.75 * Math.min(...sizes)).toBeGreaterThanOrEqual(7);
+  const tikz = await levels(`${line} --format tikz --width 17cm`);
+  expect(smallestText(tikz)).toBeGreaterThanOrEqual(7);
+});
+
+test.each(SIZES)('the slides for %s fill the frame, with no text under 8 pt', async (line) => {
+  const beamer = await levels(`${line} --format beamer`);
+  expect(smallestText(beamer)).toBeGreaterThanOrEqual(8);
+  const overlays = beamer.split('\\only<').filter((it) => it.includes('Level'));
+  expect(overlays.length).toBeGreaterThan(2);
+  for (const overlay of overlays) {
+    const ys = [...overlay.matchAll(/shift=\{\([\d.]+,([\d.]+)\)/g)].map((it) => Number(it[1]));
+    expect(Math.max(...ys)).toBeGreaterThan(0.8 * 273);
+  }
+});
+
+const SKETCH = `sameview/chain 3
+n=4 f=2
+0000 # Start
+≈ 0000 p0@1 # Silent from the very beginning of the first round onwards
+~ 1000 p0@1 # Flipped
+≈ 1111 # Finish
+`;
+
+test.each(['text', 'svg', 'tikz', 'beamer', 'mermaid'])(
+  'as %s, the levels of a sketch keep the author’s labels, and say that it is a sketch',
+  async (format) => {
+    const drawn = (await levels(`- --format ${format}`, SKETCH)).replace(/accTitle.*/, '');
+    for (const word of ['Start', 'Silent', 'onwards', 'Flipped', 'Finish', 'sketch'])
+      expect(drawn).toContain(word);
+  },
+);
+
+test('only the first row shows the forced decisions', async () => {
+  const rows = (await levels('-n 4 -f 2 --format mermaid')).split('subgraph').slice(1);
+  expect(rows.map((it) => it.match(/decides 0/g)?.length ?? 0)).toEqual([5, 0, 0, 0, 0]);
+  expect(await levels('-n 4 -f 2 --format svg')).toContain('decides 0, but validity');
+  expect(await levels('-n 4 -f 2 --format svg --no-decisions')).not.toContain('decides 0');
+});
+
+test('by default, fewer messages are drawn, and the legend says so', async () => {
+  const arrowheads = (tikz: string) => tikz.match(/-- cycle/g)!.length;
+  const chosen = await levels('-n 4 -f 2 --format tikz');
+  const all = await levels('-n 4 -f 2 --format tikz --messages all');
+  expect(arrowheads(chosen)).toBeLessThan(arrowheads(all) / 2);
+  expect(chosen).toContain('only lost messages');
+  expect(all).not.toContain('are shown');
 });
 
 test.each([

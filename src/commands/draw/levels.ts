@@ -1,5 +1,6 @@
 import type { ProofLevels } from '../../draw/levels/proof-levels.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
+import type { ChainStep } from '../../lower-bound/chain/check/step-keeper.js';
 import { children } from '../../lower-bound/chain/derivation.js';
 import { groupSteps } from '../../lower-bound/levels/group-steps.js';
 import { ProofLevel } from '../../lower-bound/levels/level.js';
@@ -7,7 +8,7 @@ import { formatExecution } from '../../model/notation/notation.js';
 import type { Facts } from '../../report/answer.js';
 import { statusNote } from '../../report/chain/status.js';
 import { levelsPicture } from '../../report/pictures/levels-picture.js';
-import { ownNamesOf } from '../../report/pictures/step-titles.js';
+import { isGeneratedComment, ownNamesOf } from '../../report/pictures/step-titles.js';
 import { groupedCount } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
 import { describedChain, isProof } from '../chain/described-chain.js';
@@ -26,8 +27,18 @@ interface DrawnLevels {
   readonly note?: string;
 }
 
+/** What a file says beyond its chain. */
+interface LevelsSource {
+  readonly isSketch?: boolean;
+  readonly ownLabels?: ReadonlyMap<string, string>;
+}
+
 /** The figure of `draw --levels`, for a valid chain. */
-export function drawLevels(chain: Chain, options: DrawOptions, isSketch = false): DrawnLevels {
+export function drawLevels(
+  chain: Chain,
+  options: DrawOptions,
+  source: LevelsSource = {},
+): DrawnLevels {
   const { model } = chain;
   if (model.n > MAX_PROCESSES || model.rounds > MAX_ROUNDS)
     throw new CommandError({
@@ -48,7 +59,7 @@ export function drawLevels(chain: Chain, options: DrawOptions, isSketch = false)
     highlight: highlightedProcess(options, model.n),
   };
   return {
-    picture: levelsPicture(opened, { ...options, ...style, isSketch }),
+    picture: levelsPicture(opened, { ...options, ...style, ...source }),
     facts: () => ({
       model,
       links: exactNumber(whole.links),
@@ -72,7 +83,13 @@ export async function drawFileLevels(
   const drawn = drawLevels(
     { ...chain, derivation, ownNames: ownNamesOf(steps) },
     { ...options, first },
-    status === 'sketch',
+    { isSketch: status === 'sketch', ownLabels: ownLabelsOf(steps) },
   );
   return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note: statusNote(status) };
+}
+
+/** The first label that the author gave to each execution, by the execution's notation. */
+function ownLabelsOf(steps: readonly ChainStep[]): ReadonlyMap<string, string> {
+  const labelled = steps.filter(({ label }) => label?.trim() && !isGeneratedComment(label));
+  return new Map(labelled.reverse().map((it) => [formatExecution(it.execution), it.label!.trim()]));
 }

@@ -133,11 +133,13 @@ function styleOptions(): readonly Option[] {
     option('--lost <how>', 'show or hide lost messages', { group: 'diagram' })
       .choices(['show', 'hide'] as const)
       .default('show' as const),
-    option('--messages <which>', 'draw all messages, or only those of the process being silenced', {
-      group: 'diagram',
-    })
-      .choices(['all', 'silenced'] as const)
-      .default('all' as const),
+    option(
+      '--messages <which>',
+      'draw all messages (the usual default), or only those of the process being silenced',
+      {
+        group: 'diagram',
+      },
+    ).choices(['all', 'silenced'] as const),
     option('--no-labels', 'omit process and round labels', { group: 'diagram', formats: LAID_OUT }),
     option('--no-marks', 'do not mark what changes, or what leads to a violation', {
       group: 'diagram',

@@ -248,7 +248,7 @@ function upToColumn(diagram: Diagram, last: number): Diagram {
 }
 
 /** Clears the change marks, because earlier changes would distract from the current one. */
-function withoutChanges(diagram: Diagram): Diagram {
+export function withoutChanges(diagram: Diagram): Diagram {
   const unchanged = <T>(it: T) => ({ ...it, changed: false });
   return {
     ...diagram,

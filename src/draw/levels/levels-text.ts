@@ -1,3 +1,4 @@
+import { decisionPhrases } from '../model/decision.js';
 import { symbolOf } from '../model/picture.js';
 import { ASCII, UNICODE } from '../render/glyphs.js';
 import { accessible, escapeMermaid } from '../render/mermaid.js';
@@ -15,11 +16,10 @@ export function levelsText(
   const blocks = rows.map(({ heading, cost, explanation, cells }) => {
     const lines = cells.map((it) => `  ${text(signOf(it)).padEnd(3)} ${text(it.notation)}`);
     const column = Math.max(...lines.map((it) => it.length));
-    const commented = cells.map(({ step, isOpened }, i) =>
-      step
-        ? `${lines[i]!.padEnd(column)}  # ${text(step)}${isOpened ? ' (opened below)' : ''}`
-        : lines[i]!,
-    );
+    const commented = cells.map(({ name, step, isOpened }, i) => {
+      const comment = [name, step].filter(Boolean).join(': ') + (isOpened ? ' (opened below)' : '');
+      return comment ? `${lines[i]!.padEnd(column)}  # ${text(comment)}` : lines[i]!;
+    });
     return [...prose(`${heading} (${cost})`), ...prose(explanation), ...commented];
   });
   const all = [prose(lead), ...blocks, prose(caption)].filter((it) => it.length > 0);
@@ -27,19 +27,26 @@ export function levelsText(
 }
 
 /** A flowchart with one subgraph per level. The opened ≈ is a thick line. */
-export function levelsMermaid({ title, rows }: ProofLevels): string {
+export function levelsMermaid({ title, rows, sketchNote }: ProofLevels): string {
   const body = rows.flatMap(({ heading, cost, cells }, r) => [
     `subgraph l${r}["${escapeMermaid(`${heading} (${cost})`)}"]`,
     'direction LR',
     ...cells.map((it, i) => {
-      const node = `l${r}e${i}["${escapeMermaid(it.notation)}"]`;
+      const node = `l${r}e${i}["${nodeLines(it).map(escapeMermaid).join('<br>')}"]`;
       const edge = `${it.isOpened ? '===' : '---'}|"${escapeMermaid(signOf(it))}"|`;
       return i === 0 ? node : `l${r}e${i - 1} ${edge} ${node}`;
     }),
     'end',
     ...(r > 0 ? [`l${r - 1} --> l${r}`] : []),
   ]);
-  return `${['flowchart TB', accessible('accTitle', title), ...body].join('\n  ')}\n`;
+  const note = sketchNote ? [`sketch["${escapeMermaid(sketchNote)}"]`] : [];
+  return `${['flowchart TB', accessible('accTitle', title), ...note, ...body].join('\n  ')}\n`;
+}
+
+function nodeLines({ name, notation, diagram: { decision } }: LevelCell): readonly string[] {
+  return [name, notation, decision && decisionPhrases(decision).join(' ')].flatMap(
+    (it) => it || [],
+  );
 }
 
 function signOf({ relation }: LevelCell): string {

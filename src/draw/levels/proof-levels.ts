@@ -8,6 +8,10 @@ export interface ProofLevels {
   readonly lead: string | undefined;
   readonly rows: readonly LevelRow[];
   readonly caption: string | undefined;
+  /** Says which messages are drawn, unless all of them are. */
+  readonly messagesNote: string | undefined;
+  /** Says that the proof is a sketch, if it is one. The lead also starts with it. */
+  readonly sketchNote: string | undefined;
 }
 
 export interface LevelRow {

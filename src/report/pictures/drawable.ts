@@ -6,7 +6,8 @@ import { layOutPicture, type SheetOptions } from '../../draw/layout/lay-out-pict
 import { overview } from '../../draw/layout/overview.js';
 import { type Ring, ringFigure, ringSlides } from '../../draw/layout/ring.js';
 import { outlineSlides, pictureSlides } from '../../draw/layout/slides.js';
-import { levelSlides, levelsFigure } from '../../draw/levels/levels-figure.js';
+import { levelSlides } from '../../draw/levels/level-slides.js';
+import { levelsFigure } from '../../draw/levels/levels-figure.js';
 import { levelsMermaid, levelsText } from '../../draw/levels/levels-text.js';
 import type { ProofLevels } from '../../draw/levels/proof-levels.js';
 import type { DrawnOutline } from '../../draw/model/outline.js';
@@ -168,7 +169,7 @@ export const FIGURE_KINDS: {
     text: levelsText,
     mermaid: levelsMermaid,
     figure: (it, { width, legend }) => levelsFigure(it, width, legend),
-    slides: (it, { width }, { legend }) => levelSlides(it, width, legend),
+    slides: (it, room, { legend }) => levelSlides(it, room, legend),
   },
 };
 

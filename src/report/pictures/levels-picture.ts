@@ -1,11 +1,12 @@
 import type { LevelCell, LevelRow, ProofLevels } from '../../draw/levels/proof-levels.js';
-import type { Arrow, Diagram } from '../../draw/model/diagram.js';
+import { type Arrow, type Diagram, diagram } from '../../draw/model/diagram.js';
 import {
   type DrawnStep,
   namedCell,
   type PictureOptions,
   stripCell,
 } from '../../draw/model/picture.js';
+import { SILENCED_NOTE } from '../../draw/model/silenced.js';
 import { unfold } from '../../events/unfold.js';
 import type { Execution, Model } from '../../kernel/index.js';
 import type { ProofLevel } from '../../lower-bound/levels/level.js';
@@ -18,20 +19,33 @@ import {
   levelTitle,
 } from '../../lower-bound/levels/level-words.js';
 import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
-import { formatNamed } from '../../model/notation/notation.js';
+import { formatExecution, formatNamed } from '../../model/notation/notation.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { FILLED_SKETCH_CAPTION } from '../chain/status.js';
-import { type DecisionOptions, supposition } from './chain-decisions.js';
+import { chainDecisions, type DecisionOptions, supposition } from './chain-decisions.js';
 
 /** A row with more parts than this joins some of them into one ≈. */
 const MAX_STEPS = 4;
 
+/** The legend's note for each choice of messages. `row` is the default. */
+const MESSAGES_NOTES = {
+  all: undefined,
+  silenced: SILENCED_NOTE,
+  row: 'only lost messages and senders being silenced are shown',
+} as const;
+
+interface LevelsOptions extends PictureOptions, DecisionOptions {
+  readonly isSketch?: boolean;
+  /** The author's labels, of any length, by their executions' notation. */
+  readonly ownLabels?: ReadonlyMap<string, string> | undefined;
+}
+
 /** The levels of a valid chain from the top down to one of its links. */
-export function levelsPicture(
-  link: ProofLevel,
-  options: PictureOptions & DecisionOptions & { readonly isSketch?: boolean },
-): ProofLevels {
-  const { names = DEFAULT_NAMES, isSketch } = options;
+export function levelsPicture(link: ProofLevel, given: LevelsOptions): ProofLevels {
+  const { names = DEFAULT_NAMES, isSketch, highlight } = given;
+  // A highlighted view consists of messages from all processes.
+  const messages = given.messages ?? (highlight === undefined ? undefined : 'all');
+  const options = { ...given, messages };
   const { path } = link;
   const whole = path[0]!;
   const rows = (path.length > 1 ? path.slice(1) : path).map((part, i): LevelRow => {
@@ -44,7 +58,7 @@ export function levelsPicture(
       heading: `Level ${i + 1}: ${levelTitle(level, names)}`,
       cost: `${failureCount(costliest)} in this row`,
       explanation: [theorem, levelPlan(level, names)].filter(Boolean).join(' '),
-      cells: cellsOf(shown, runs, part, options),
+      cells: cellsOf(shown, runs, part, i === 0 ? options : { ...options, decisions: false }),
     };
   });
   const caption = crashPerRound(link, names);
@@ -54,6 +68,8 @@ export function levelsPicture(
     rows,
     lead: `${isSketch ? `${FILLED_SKETCH_CAPTION} ` : ''}${readingOf(whole.chain.model)}`,
     caption,
+    messagesNote: MESSAGES_NOTES[messages ?? 'row'],
+    sketchNote: isSketch ? FILLED_SKETCH_CAPTION : undefined,
   };
 }
 
@@ -101,18 +117,29 @@ function cellsOf(
   executions: readonly Execution[],
   runs: readonly PartRun[],
   opened: ProofLevel,
-  options: PictureOptions,
+  options: LevelsOptions,
 ): readonly LevelCell[] {
-  const { names = DEFAULT_NAMES } = options;
+  const { names = DEFAULT_NAMES, ownLabels, messages } = options;
+  const { model } = opened.chain;
+  const connected = executions.map((execution, i) => ({
+    execution,
+    index: BigInt(i),
+    name: undefined,
+    witness: undefined,
+    gap: 'connected' as const,
+  }));
+  const { decisions } = chainDecisions({ model, steps: connected }, { ...options, blank: false });
   const steps = executions.map((execution, i): DrawnStep => {
     const [first, last] = runs[i - 1] ?? [];
     const witness = first?.index === last?.index ? first?.witness : undefined;
     return {
-      run: unfold(execution, opened.chain.model.rounds),
-      name: opened.nameOf(execution),
+      run: unfold(execution, model.rounds),
+      name: ownLabels?.get(formatExecution(execution)) ?? opened.nameOf(execution),
+      decision: decisions[i],
       relation: first && { kind: witness === undefined ? 'connected' : 'similar', witness },
     };
   });
+  const senders = changingSenders(steps);
   return steps.map((step, i) => {
     const [first, last] = runs[i - 1] ?? [];
     const parts = first ? last!.index - first.index + 1 : 0;
@@ -121,8 +148,9 @@ function cellsOf(
       parts === 1 && (first!.isLink || first!.claim.kind === 'input' || 'to' in first!.claim);
     const marks = isSmall && options.marks;
     const cell = stripCell(step, steps[i - 1], steps[i + 1], { ...options, marks });
+    const drawn = messages ? cell.diagram : withMessagesThatMatter(cell.diagram, senders);
     return {
-      ...namedCell({ ...cell, diagram: withFaintMessages(cell.diagram) }, names),
+      ...namedCell({ ...cell, diagram: withFaintMessages(drawn) }, names),
       notation: formatNamed(executions[i]!, names),
       step: parts > 1 ? `${parts} more steps` : first && levelAction(first, names),
       isOpened: first?.index === opened.index && !opened.isLink,
@@ -130,11 +158,34 @@ function cellsOf(
   });
 }
 
+/** The processes that do not get the same messages through in all of these executions. */
+function changingSenders(steps: readonly DrawnStep[]): ReadonlySet<number> {
+  const delivered = steps.map(({ run }) => {
+    const { rows, arrows } = diagram(run);
+    // That a receiver has crashed is no change of the sender.
+    const sent = arrows.filter(({ fate }) => fate !== 'lost');
+    return new Map(
+      sent.map(({ from, to }) => [`${from.row} ${to.row} ${from.column}`, rows[from.row]!.process]),
+    );
+  });
+  const differing = delivered
+    .flatMap((it) => [...it])
+    .filter(([message]) => !delivered.every((it) => it.has(message)));
+  return new Set(differing.map(([, sender]) => sender));
+}
+
+function withMessagesThatMatter(drawn: Diagram, senders: ReadonlySet<number>): Diagram {
+  const arrows = drawn.arrows.filter(
+    ({ fate, from }) => fate === 'lost' || senders.has(drawn.rows[from.row]!.process),
+  );
+  return { ...drawn, arrows };
+}
+
 /** In so small a diagram, the messages that arrive would hide the few that do not. */
-function withFaintMessages(diagram: Diagram): Diagram {
-  const arrows = diagram.arrows.map(
+function withFaintMessages(drawn: Diagram): Diagram {
+  const arrows = drawn.arrows.map(
     (it): Arrow =>
       it.fate === 'received' && it.emphasis === 'plain' ? { ...it, emphasis: 'muted' } : it,
   );
-  return { ...diagram, arrows };
+  return { ...drawn, arrows };
 }

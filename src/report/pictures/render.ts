@@ -95,9 +95,12 @@ function renderFramed(drawn: Drawable, rendering: Rendering): string {
   }
 }
 
+/** The height of the text on an A4 page with margins of 2 cm, relative to its width. */
+const PAGE_RATIO = 25.7 / 17;
+
 /** The height in points of a page whose text has the requested width. */
 function pageHeight({ width }: Rendering): number {
-  return Math.max(TEXT_HEIGHT, width?.kind === 'length' ? Math.SQRT2 * width.points : 0);
+  return Math.max(TEXT_HEIGHT, width?.kind === 'length' ? PAGE_RATIO * width.points : 0);
 }
 
 /** A figure in text, between the user's title and caption. */

@@ -1,0 +1,186 @@
+import { space, stack } from '../layout/arrange.js';
+import { decisionBlock, relationBlock, slotWidth } from '../layout/cells.js';
+import type { Block, Figure, Item, TextItem, TextRole } from '../layout/figure.js';
+import { Geometry } from '../layout/geometry.js';
+import { box, group, text } from '../layout/items.js';
+import { layOut } from '../layout/layout.js';
+import { legendBlock, legendOf } from '../layout/legend.js';
+import type { Metrics, Size } from '../layout/metrics.js';
+import { lines, measure } from '../model/label.js';
+import type { LevelCell, LevelRow, ProofLevels } from './proof-levels.js';
+
+/* The parts of a level that the page and the slides have in common. */
+
+/** The sizes of a level. No text is smaller than `metrics.small`. */
+export interface LevelStyle {
+  readonly metrics: Metrics;
+  /** The size of the relation symbols. */
+  readonly signs: Size;
+  /** The minimum and maximum width of a round. */
+  readonly round: readonly [number, number];
+}
+
+/** A row's diagrams. `opened` has the left and right edges of the two around the opened ≈. */
+export interface Executions extends Block {
+  readonly opened: readonly [number, number] | undefined;
+}
+
+const LEADING = 1.2;
+
+/** Sentences have many narrow letters, so a line holds more than `measure` assumes. */
+const PROSE_FACTOR = 1.12;
+
+/** The height of the frame around a link's symbol. */
+const LINK_HEIGHT: Readonly<Record<Size, number>> = { compact: 22, full: 32 };
+
+export function figureOf({ title, rows }: ProofLevels, block: Block, stroke: number): Figure {
+  const description = rows.map((it) => `${it.heading}. ${it.explanation ?? ''}`.trim()).join(' ');
+  return { ...block, title, description, stroke };
+}
+
+/** The symbols that these cells use, and the note on which messages are drawn. */
+export function legendFor(
+  cells: readonly LevelCell[],
+  note: string | undefined,
+  width: number,
+  font: number,
+): Block {
+  const symbols = legendOf(
+    cells.map((it) => it.diagram),
+    { message: '', unchanged: 'message', changed: 'changed' },
+  );
+  const notes = note ? lines(note, width, font).map((words) => ({ items: [], words })) : [];
+  return legendBlock([...symbols, ...notes], width, font);
+}
+
+/** The heading, with the number of failures at the right, and the explanation. */
+export function wordsAbove(row: LevelRow, width: number, font: number): readonly Block[] {
+  const size = 1.12 * font;
+  const room = width - measure(row.cost, font);
+  const heading = textLines(lines(row.heading, room, size), 'start', size, 'name');
+  const corner = { x: width, y: (LEADING * size) / 2 };
+  const items = [...heading.items, text(corner, 'end', row.cost, font, 'name', 'changed')];
+  return [{ ...heading, width, items }, ...paragraph(row.explanation, width, font, 'caption')];
+}
+
+/** Left-aligned text, or nothing. */
+export function paragraph(
+  content: string | undefined,
+  width: number,
+  size: number,
+  role: TextRole,
+): readonly Block[] {
+  if (!content) return [];
+  return [{ ...textLines(lines(content, PROSE_FACTOR * width, size), 'start', size, role), width }];
+}
+
+/** The width that the cells need with the narrowest rounds. */
+export function minWidth(cells: readonly LevelCell[], style: LevelStyle): number {
+  return executions(cells, style, style.round[0]).width;
+}
+
+/** Widens the rounds until the cells fill the width. */
+export function executionsWithin(
+  cells: readonly LevelCell[],
+  style: LevelStyle,
+  width: number,
+): Executions {
+  const [min, max] = style.round;
+  const rounds = cells.length * Math.max(1, cells[0]!.diagram.columns.length);
+  const spare = Math.max(0, width - minWidth(cells, style)) / rounds;
+  return executions(cells, style, Math.min(max, min + spare));
+}
+
+/**
+ * Each name is above its diagram, each step is described below its relation symbol, and the
+ * decisions come last. The first cell's step is not drawn.
+ */
+function executions(cells: readonly LevelCell[], style: LevelStyle, round: number): Executions {
+  const { signs } = style;
+  const metrics = { ...style.metrics, roundMin: round, roundMax: round };
+  const slot = slotWidth(cells.slice(1), signs) + 6;
+  const columns = cells.map((cell, i) => columnOf(cell, i === 0, metrics, slot));
+  const bottom = Math.max(...columns.map(({ body }) => body.height));
+  const pitch = slot + Math.min(...columns.map(({ body }) => body.width));
+  const steps = cells.map(({ step }, i) =>
+    textLines(step && i > 0 ? lines(step, pitch, metrics.small) : [], 'middle', metrics.small),
+  );
+  const stepsBottom = bottom + Math.max(...steps.map((it) => it.height));
+  const items: Item[] = [];
+  let x = 0;
+  let previous = 0;
+  let opened: Executions['opened'];
+  for (const [i, { relation, isOpened }] of cells.entries()) {
+    const { body, decision, linesHeight } = columns[i]!;
+    if (relation && i > 0) {
+      const top = bottom - linesHeight;
+      const middle = { x: x + slot / 2 - 1, y: top + linesHeight / 2 };
+      // Without a frame, the witness would pass for the name of the line next to it.
+      if (relation.kind === 'similar')
+        items.push(box(middle, slot - 3, LINK_HEIGHT[signs], 5, 'link'));
+      items.push(
+        group(relationBlock(relation, signs, slot, linesHeight).items, { x, y: top }),
+        group(steps[i]!.items, { x: x + slot / 2, y: bottom }),
+      );
+      x += slot;
+      if (isOpened) opened = [previous, x + body.width];
+    }
+    const spare = body.width - decision.width;
+    items.push(
+      group(body.items, { x, y: bottom - body.height }),
+      group(decision.items, { x: x + Math.min(spare, spare / 2), y: stepsBottom }),
+    );
+    previous = x;
+    x += body.width;
+  }
+  if (opened) {
+    const [left, right] = opened;
+    items.unshift(
+      box({ x: (left + right) / 2, y: bottom / 2 }, right - left + 2, bottom, 2, 'witness'),
+    );
+  }
+  const height = stepsBottom + Math.max(...columns.map(({ decision }) => decision.height));
+  return { width: x, height, items, opened };
+}
+
+/** A diagram under its name, and its decision, which may extend under the symbol to its left. */
+interface CellColumn {
+  readonly body: Block;
+  readonly decision: Block;
+  /** The height of the diagram without its round numbers. */
+  readonly linesHeight: number;
+}
+
+function columnOf(cell: LevelCell, isFirst: boolean, metrics: Metrics, slot: number): CellColumn {
+  const { small, header, edge } = metrics;
+  const diagram = { ...cell.diagram, labels: cell.diagram.labels && isFirst };
+  const panel = layOut(diagram, metrics, Number.POSITIVE_INFINITY)[0]!;
+  const { isHeaded, start } = new Geometry(diagram, metrics);
+  const name = textLines(lines(cell.name ?? '', panel.width, small), 'start', small, 'name');
+  // A short name fits to the left of the round numbers.
+  const overlap = isHeaded && name.width <= start ? Math.min(header, name.height) : 0;
+  const named = cell.name ? stack([name, panel], 1 - overlap, 'left') : panel;
+  const overhang = diagram.decision?.required === undefined || isFirst ? 0 : slot;
+  const decision = decisionBlock(diagram.decision, named.width + overhang, small);
+  return {
+    body: stack([named, space(decision.width - overhang)], 0, 'centre'),
+    decision,
+    linesHeight: panel.height - (isHeaded ? header - edge : 0),
+  };
+}
+
+/** Lines of text that are anchored at x = 0. */
+function textLines(
+  all: readonly string[],
+  anchor: TextItem['anchor'],
+  size: number,
+  role: TextRole = 'note',
+): Block {
+  return {
+    width: Math.max(0, ...all.map((it) => measure(it, size))),
+    height: all.length * LEADING * size,
+    items: all.map((it, i) =>
+      text({ x: 0, y: (i + 0.5) * LEADING * size }, anchor, it, size, role),
+    ),
+  };
+}

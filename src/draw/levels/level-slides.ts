@@ -1,0 +1,83 @@
+import { padded, space, stack } from '../layout/arrange.js';
+import type { Block, Figure } from '../layout/figure.js';
+import type { Room } from '../layout/geometry.js';
+import { METRICS } from '../layout/metrics.js';
+import { withoutChanges } from '../layout/slides.js';
+import {
+  executionsWithin,
+  figureOf,
+  type LevelStyle,
+  legendFor,
+  minWidth,
+  paragraph,
+  wordsAbove,
+} from './level-blocks.js';
+import type { LevelCell, LevelRow, ProofLevels } from './proof-levels.js';
+
+/** 8.25 points, and the size of a text that has an overlay to itself. */
+const [FONT, LARGE_FONT] = [11, 16];
+
+const [GAP, MARGIN] = [4, 2];
+const [MIN_ROW, MAX_ROW] = [14, 48];
+
+const SLIDE: LevelStyle = {
+  metrics: {
+    ...METRICS.compact,
+    font: FONT,
+    small: FONT,
+    row: MIN_ROW,
+    crowdedRow: MIN_ROW,
+    header: 14,
+    edge: 1,
+    pad: 4,
+    cross: 3.6,
+  },
+  signs: 'full',
+  round: [32, 110],
+};
+
+/**
+ * Each level on as many overlays as its executions need, because the text keeps its size. The lead
+ * comes before them, and the caption after them.
+ */
+export function levelSlides(levels: ProofLevels, room: Room, legend = true): readonly Figure[] {
+  const width = room.width - 2 * MARGIN;
+  const height = room.height - 2 * MARGIN;
+  const overlays = levels.rows.flatMap((row) => {
+    const below = legend ? [legendFor(row.cells, levels.messagesNote, width, FONT)] : [];
+    const parts = partsOf(row.cells, width);
+    return parts.map(([first, ...others], i) => {
+      const cells = [{ ...first!, diagram: withoutChanges(first!.diagram) }, ...others];
+      const heading = parts.length > 1 ? `${row.heading} (${i + 1}/${parts.length})` : row.heading;
+      return overlay({ ...row, heading, cells }, below, { width, height });
+    });
+  });
+  const alone = (words: string | undefined): readonly Block[] =>
+    paragraph(words, width, LARGE_FONT, 'caption').map((it) =>
+      stack([space(width), it], Math.max(0, height - it.height) / 2, 'left'),
+    );
+  return [...alone(levels.lead), ...overlays, ...alone(levels.caption)].map((block) =>
+    figureOf(levels, padded(block, MARGIN), 0.75),
+  );
+}
+
+/** Splits a row evenly into parts that fit. Each starts with the last cell of the one before. */
+function partsOf(cells: readonly LevelCell[], width: number): readonly (readonly LevelCell[])[] {
+  const steps = cells.length - 1;
+  for (let count = 1; ; count++) {
+    const cut = (i: number): number => Math.ceil((i * steps) / count);
+    const parts = Array.from({ length: count }, (_, i) => cells.slice(cut(i), cut(i + 1) + 1));
+    if (count >= steps || parts.every((it) => minWidth(it, SLIDE) <= width)) return parts;
+  }
+}
+
+/** The diagrams take all the height that the words leave. */
+function overlay(row: LevelRow, below: readonly Block[], { width, height }: Room): Block {
+  const withRowHeight = (rowHeight: number): Block => {
+    const metrics = { ...SLIDE.metrics, row: rowHeight, crowdedRow: rowHeight };
+    const drawn = executionsWithin(row.cells, { ...SLIDE, metrics }, width);
+    return stack([...wordsAbove(row, width, FONT), drawn, ...below], GAP, 'centre');
+  };
+  const spare = Math.max(0, height - withRowHeight(MIN_ROW).height);
+  return withRowHeight(Math.min(MAX_ROW, MIN_ROW + spare / row.cells[0]!.diagram.rows.length));
+}
