@@ -19,7 +19,8 @@ import {
   levelTitle,
 } from '../../lower-bound/levels/level-words.js';
 import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
-import { formatExecution, formatNamed } from '../../model/notation/notation.js';
+import { executionTitle } from '../../lower-bound/link/execution-summary.js';
+import { formatExecution } from '../../model/notation/notation.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { FILLED_SKETCH_CAPTION } from '../chain/status.js';
 import { chainDecisions, type DecisionOptions, supposition } from './chain-decisions.js';
@@ -151,7 +152,7 @@ function cellsOf(
     const drawn = messages ? cell.diagram : withMessagesThatMatter(cell.diagram, senders);
     return {
       ...namedCell({ ...cell, diagram: withFaintMessages(drawn) }, names),
-      notation: formatNamed(executions[i]!, names),
+      notation: executionTitle(executions[i]!, names),
       step: parts > 1 ? `${parts} more steps` : first && levelAction(first, names),
       isOpened: first?.index === opened.index && !opened.isLink,
     };
