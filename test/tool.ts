@@ -12,6 +12,8 @@ const TOOLS = {
   CaDiCaL: { commands: ['cadical'], packages: 'cadical' },
   MiniSat: { commands: ['minisat'], packages: 'minisat' },
   Graphviz: { commands: ['dot'], packages: 'graphviz' },
+  Inkscape: { commands: ['inkscape'], packages: 'inkscape' },
+  LibreOffice: { commands: ['soffice'], packages: 'libreoffice-draw' },
   Dash: { commands: ['dash'], packages: 'dash' },
   Bash: { commands: ['bash'], packages: 'bash' },
   Zsh: { commands: ['zsh'], packages: 'zsh' },

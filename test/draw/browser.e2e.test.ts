@@ -32,7 +32,7 @@ function faults(markup: string): readonly string[] {
   document.body.innerHTML = markup;
   const root = document.querySelector('svg') as SVGSVGElement;
   for (let use = root.querySelector('use'); use; use = root.querySelector('use')) {
-    const copy = root.querySelector(use.getAttribute('href') ?? '')?.cloneNode(true) as SVGGElement;
+    const copy = root.querySelector(use.href.baseVal)?.cloneNode(true) as SVGGElement;
     copy.removeAttribute('id');
     copy.setAttribute(
       'transform',

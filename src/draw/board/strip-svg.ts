@@ -2,8 +2,9 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { escapeXml } from '../../text/escape.js';
 import { disc as discItems } from '../layout/symbols.js';
+import { FONT_FAMILY } from '../render/arial.js';
 import { elements } from '../render/svg.js';
-import { properties } from '../render/svg-style.js';
+import { colour, type Palette } from '../render/svg-style.js';
 
 /**
  * An overview of a whole chain, with a row per process and a column per execution. A row's
@@ -35,30 +36,30 @@ const [LEFT, RIGHT] = [48, 28];
 export function stripSvg(strip: ChainStrip, width: number, row: number): string {
   const viewBox = `0 0 ${width} ${strip.model.n * row + 30}`;
   const frame = { class: 'signs', role: 'img', 'aria-label': strip.words, viewBox };
-  return tag('svg', frame, ...shapes(strip, width, row));
+  return tag('svg', frame, ...shapes(strip, width, row, 'page'));
 }
 
 /** Renders the strip as a standalone SVG file with a title. */
 export function stripPoster(strip: ChainStrip, title: string): string {
   const size = { width: 1000, height: strip.model.n * 40 + 145 };
-  const style =
-    `svg{${properties('light')};font:15px sans-serif;fill:var(--sv-ink)}` +
-    '.voice{stroke:var(--sv-ink)}' +
-    'svg>rect,.voice:not(.solid){fill:var(--sv-paper)}' +
-    '.held{stroke:var(--sv-lit);stroke-width:4}.name{font-weight:700}';
+  const font = { 'font-family': FONT_FAMILY, 'font-size': 15, fill: colour('ink', 'light') };
   return tag(
     'svg',
-    { xmlns: 'http://www.w3.org/2000/svg', ...size },
-    tag('style', {}, style),
-    tag('rect', size),
-    caption('name', [20 + LEFT, 28], title),
-    tag('g', { transform: 'translate(20 54)' }, ...shapes(strip, 960, 40)),
+    { xmlns: 'http://www.w3.org/2000/svg', ...size, ...font },
+    tag('rect', { ...size, fill: colour('paper', 'light') }),
+    tag('g', { 'font-weight': 'bold' }, caption('name', [20 + LEFT, 28], title)),
+    tag('g', { transform: 'translate(20 54)' }, ...shapes(strip, 960, 40, 'light')),
     caption('quiet', [20 + LEFT, size.height - 44], CONTRADICTION),
     caption('quiet', [20 + LEFT, size.height - 20], STRIP_KEY),
   );
 }
 
-function shapes(strip: ChainStrip, width: number, row: number): readonly string[] {
+function shapes(
+  strip: ChainStrip,
+  width: number,
+  row: number,
+  palette: Palette,
+): readonly string[] {
   const { model, executions, place, words } = strip;
   const step = (width - LEFT - RIGHT) / executions.length;
   const [end, base] = [LEFT + step * executions.length, model.n * row + 5];
@@ -75,19 +76,24 @@ function shapes(strip: ChainStrip, width: number, row: number): readonly string[
       );
       const lower = upper.map(([x, top]): StripPoint => [x, 2 * y - top]).reverse();
       const value = executions[indices[0]!]!.inputs[p];
-      const kind = value === 1 ? 'voice solid' : 'voice';
-      return stroke(kind, ...upper, ...lower, upper[0]!);
+      const look = {
+        class: value === 1 ? 'voice solid' : 'voice',
+        fill: colour(value === 1 ? 'ink' : 'paper', palette),
+        stroke: colour('ink', palette),
+      };
+      return stroke(look, ...upper, ...lower, upper[0]!);
     });
     const inputDisc = (x: number, i: number): string =>
-      disc([x, y], String(executions.at(i)!.inputs[p]), Math.min(12, row * 0.47));
+      disc([x, y], String(executions.at(i)!.inputs[p]), Math.min(12, row * 0.47), palette);
     const ends = inputDisc(LEFT - 14, 0) + inputDisc(end + 14, -1);
     return caption('quiet', [0, y], `p${p}`) + outlines.join('') + ends;
   });
   const x = LEFT + (place ?? 0) * (end - LEFT);
+  const held = { class: 'held', stroke: colour('lit', palette), 'stroke-width': 4 };
   return [
     ...rows,
-    stroke('held', [LEFT, base], [end, base]),
-    place === undefined ? '' : stroke('held', [x, 0], [x, base]),
+    stroke(held, [LEFT, base], [end, base]),
+    place === undefined ? '' : stroke(held, [x, 0], [x, base]),
     caption('quiet', [LEFT, base + 16], words),
   ];
 }
@@ -113,7 +119,7 @@ function deliveredShare(
   return (sent - omissions.flatMap((it) => (it.process === p ? it.peers : [])).length) / all;
 }
 
-/* SVG helpers for the page-only elements (the strip and handles), which are styled by CSS class. */
+/* SVG helpers for the strip and the handles, which a page styles by CSS class. */
 
 type StripPoint = readonly [x: number, y: number];
 
@@ -126,16 +132,19 @@ export function tag(
   return `<${name}${pairs.join('')}>${content.join('')}</${name}>`;
 }
 
-function stroke(kind: string, ...spots: readonly StripPoint[]): string {
+function stroke(
+  look: Readonly<Record<string, string | number>>,
+  ...spots: readonly StripPoint[]
+): string {
   const d = spots.map((spot) => spot.map((it) => it.toFixed(1))).join('L');
-  return tag('path', { class: kind, d: `M${d}` });
+  return tag('path', { ...look, d: `M${d}` });
 }
 
-/** Text centred vertically on the given point. */
+/** Text centred vertically on the given point. LibreOffice would ignore a `dy` in ems. */
 function caption(kind: string, [x, y]: StripPoint, words: string): string {
-  return tag('text', { class: kind, x, y, dy: '.35em' }, escapeXml(words));
+  return tag('text', { class: kind, x, y: y + 5 }, escapeXml(words));
 }
 
-function disc([x, y]: StripPoint, value: string, pill: number): string {
-  return elements(discItems({ x, y }, value, { pill, small: 1.3 * pill }));
+function disc([x, y]: StripPoint, value: string, pill: number, palette: Palette): string {
+  return elements(discItems({ x, y }, value, { pill, small: 1.3 * pill }), 1, palette);
 }

@@ -5,29 +5,44 @@ import { decimal } from '../layout/plane.js';
 /** A colour theme; `auto` follows the reader's system theme. */
 export type PictureTheme = 'light' | 'dark' | 'auto';
 
-const TAGS = { line: 'path', cross: 'path', dot: 'circle', box: 'rect', text: 'text' };
-
-const FONT = 'text.sv{font-family:"Helvetica Neue",Helvetica,Arial,"Liberation Sans",sans-serif}';
+/** Where colours come from: a theme, or a page that defines the CSS `properties`. */
+export type Palette = PictureTheme | 'page';
 
 /**
- * A document's style sheet, with a rule for each of these items. Rules have no ancestor selectors,
- * because those would not match inside a shared group.
+ * An item's class and style as attributes. Inkscape and LibreOffice misread style sheets, so no
+ * still picture may depend on one.
  */
-export function style(items: readonly SimpleItem[], stroke: number, theme: PictureTheme): string {
-  const rules = (shade: 0 | 1): string[] =>
-    items.map((item) => {
-      const all = paint(item, stroke, (name) => COLOURS[name][shade]).map((it) => it.join(':'));
-      return `${TAGS[item.kind]}.${lookName(item).replaceAll(' ', '.')}{${all.join(';')}}`;
-    });
-  const dark = theme === 'auto' ? ['@media (prefers-color-scheme:dark){', ...rules(1), '}'] : [];
-  return [FONT, ...rules(theme === 'dark' ? 1 : 0), ...dark].join('\n');
+export function styleAttributes(item: SimpleItem, stroke: number, palette: Palette): string {
+  const { pen, fill, width = 1, dash } = lookOf(item);
+  return Object.entries({
+    class: lookName(item),
+    fill: fill ? colour(fill, palette) : 'none',
+    stroke: pen && colour(pen, palette),
+    'stroke-width': pen && decimal(width * stroke),
+    'stroke-dasharray': dash?.map((it) => decimal(it * stroke)).join(),
+    'stroke-linecap': dash?.[0] === 0 && 'round',
+    'font-weight': item.role === 'bold' && 'bold',
+  })
+    .flatMap(([name, value]) => (value ? [`${name}="${value}"`] : []))
+    .join(' ');
 }
 
-/** An item's style as attributes, for a page that defines the CSS `properties`. */
-export function pageLook(item: SimpleItem, stroke: number): string {
-  return paint(item, stroke, (name) => `var(--sv-${name})`)
-    .map(([name, value]) => ` ${name}="${value}"`)
-    .join('');
+/** The style rules that a theme needs. With `auto`, they replace each light colour in the dark. */
+export function themeRules(theme: PictureTheme): readonly string[] {
+  if (theme !== 'auto') return [];
+  const rules = Object.values(COLOURS).map(
+    ([light, dark]) => `.sv[fill="${light}"]{fill:${dark}}.sv[stroke="${light}"]{stroke:${dark}}`,
+  );
+  return ['@media (prefers-color-scheme:dark){', ...rules, '}'];
+}
+
+/** Replaces the light colours of an SVG document with those of the page that shows it. */
+export function withColoursOfPage(svg: string): string {
+  const names = Object.keys(COLOURS) as readonly ColourName[];
+  return svg.replace(/ (fill|stroke)="(#\w+)"/g, (attribute, property, value) => {
+    const name = names.find((it) => colour(it, 'light') === value);
+    return name ? ` ${property}="${colour(name, 'page')}"` : attribute;
+  });
 }
 
 /** The colours as CSS custom properties. */
@@ -37,15 +52,6 @@ export function properties(theme: 'light' | 'dark'): string {
     .join(';');
 }
 
-function paint(item: SimpleItem, stroke: number, colour: (name: ColourName) => string) {
-  const { pen, fill, width = 1, dash } = lookOf(item);
-  return Object.entries({
-    fill: fill ? colour(fill) : 'none',
-    stroke: pen && colour(pen),
-    'stroke-width': pen && decimal(width * stroke),
-    'stroke-dasharray':
-      item.kind === 'cross' ? 'none' : dash?.map((it) => decimal(it * stroke)).join(),
-    'stroke-linecap': dash?.[0] === 0 && 'round',
-    'font-weight': item.role === 'bold' && 'bold',
-  }).filter(([, value]) => value);
+export function colour(name: ColourName, palette: Palette): string {
+  return palette === 'page' ? `var(--sv-${name})` : COLOURS[name][palette === 'dark' ? 1 : 0];
 }

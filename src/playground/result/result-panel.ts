@@ -1,4 +1,4 @@
-import { properties } from '../../draw/render/svg-style.js';
+import { withColoursOfPage } from '../../draw/render/svg-style.js';
 import { type Child, fill, h, set } from '../../explorer/browser/dom.js';
 import { textButton } from '../../explorer/browser/widgets/controls.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
@@ -115,16 +115,4 @@ function scrolling(tag: 'pre' | 'div', kind: string, name: string, content: Chil
 
 function folded(title: string, content: Child): HTMLElement {
   return h('details', {}, h('summary', {}, title), content);
-}
-
-/** Replaces the light-theme colours in a diagram's style sheet with the page's current colours. */
-function withColoursOfPage(svg: string): string {
-  const colours = [...properties('light').matchAll(/(--[\w-]+):(#\w+)/g)];
-  return svg.replace(/<style>.*?<\/style>/gs, (style) =>
-    colours.reduce(
-      (text, [, name, colour = '']) =>
-        text.replace(new RegExp(`${colour}(?!\\w)`, 'g'), `var(${name})`),
-      style.replace(/@media \(prefers-color-scheme:dark\)\{.*(?=<\/style>)/s, ''),
-    ),
-  );
 }
