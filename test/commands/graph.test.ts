@@ -213,7 +213,7 @@ describe('the figure of a graph', () => {
   test('respects diagram options such as --no-caption and --value-names', async () => {
     const options = '--no-caption --no-legend --first-process 1 --value-names no,yes';
     const texts = textsOf((await sameview(`graph -n 3 -f 1 --format svg ${options}`)).stdout);
-    expect(texts).toEqual(expect.arrayContaining(['no', 'yes', '∼p3']));
+    expect(texts).toEqual(expect.arrayContaining(['no', 'yes', 'p3']));
     expect(texts.join()).not.toMatch(/p0|shortest/);
   });
 
