@@ -41,26 +41,10 @@ export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle
     '<!doctype html>',
     `<html lang="${all[0]!.texts.language}"><head><meta charset="utf-8">`,
     `<title>${title}</title><style>${STYLE(style.paper)}</style></head><body>`,
-    mergeStyleSheets(all.flatMap((sheet) => sheetLines(sheet, style)).join('\n')),
+    ...all.flatMap((sheet) => sheetLines(sheet, style)),
     '</body></html>',
     '',
   ].join('\n');
-}
-
-/**
- * Merges the diagrams' style sheets, keeping the last copy of each rule. The rules apply to the
- * whole page, so duplicates would take a browser quadratic time.
- */
-function mergeStyleSheets(body: string): string {
-  const rules = new Set<string>();
-  const rest = body.replace(/<style>(.*?)<\/style>/gs, (_, style: string) => {
-    for (const rule of style.split('\n')) {
-      rules.delete(rule);
-      rules.add(rule);
-    }
-    return '';
-  });
-  return `<style>${[...rules].join('\n')}</style>\n${rest}`;
 }
 
 function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {

@@ -62,11 +62,9 @@ test('a German worksheet and its solution contain no English', () => {
   }
 });
 
-slowTest('an HTML file with several worksheets includes the figure styles only once', () => {
+slowTest('an HTML file with several worksheets has only one style sheet', () => {
   const sheet = worksheet(chain, 1);
-  const styles = (page: string) => page.match(/<style>.*?<\/style>/gs)!.join('');
-  expect(styles(html(sheet, PAPER))).toContain('stroke');
-  expect(styles(html([sheet, sheet], PAPER))).toBe(styles(html(sheet, PAPER)));
+  expect(html([sheet, sheet], PAPER).match(/<style>/g)).toHaveLength(1);
 });
 
 test('a worksheet suggests no check command that would solve the "mistake" exercise', async () => {
