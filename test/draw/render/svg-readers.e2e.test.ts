@@ -76,8 +76,9 @@ async function differences(
 }
 
 /**
- * The dark pixels of either image that have none nearby in the other, as a share of those in the
- * first. Runs in the page.
+ * The dark pixels of either image that have no ink nearby in the other, as a share of those in the
+ * first. Faint ink counts as a match, because programs smooth thin lines differently. Runs in the
+ * page.
  */
 async function misplacedInk(urls: readonly string[]): Promise<number> {
   const images = urls.map((src) => Object.assign(new Image(), { src }));
@@ -89,13 +90,15 @@ async function misplacedInk(urls: readonly string[]): Promise<number> {
     canvas.fillRect(0, 0, width, height);
     canvas.drawImage(image, 0, 0, width, height);
     const { data } = canvas.getImageData(0, 0, width, height);
-    const ink = new Set<number>();
-    for (let i = 0; i < width * height; i++) if (data[4 * i + 1]! < 200) ink.add(i);
-    return ink;
+    return data.filter((_, i) => i % 4 === 1);
   });
   const steps = [0, -1, 1, -2, 2, -3, 3, -4, 4];
   const nearby = steps.flatMap((dy) => steps.map((dx) => dy * width + dx));
-  const missing = (from: Set<number>, other: Set<number>) =>
-    [...from].filter((pixel) => !nearby.some((it) => other.has(pixel + it))).length;
-  return (missing(expected!, actual!) + missing(actual!, expected!)) / expected!.size;
+  const isDark = (green: number) => green < 180;
+  const missing = (from: Uint8ClampedArray, other: Uint8ClampedArray) =>
+    from.filter(
+      (green, pixel) => isDark(green) && !nearby.some((it) => (other[pixel + it] ?? 255) < 210),
+    ).length;
+  const total = expected!.filter(isDark).length;
+  return (missing(expected!, actual!) + missing(actual!, expected!)) / total;
 }
