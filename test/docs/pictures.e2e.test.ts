@@ -42,7 +42,8 @@ test.each([
   'the picture %s is what "sameview %s" draws today (npm run docs rewrites it)',
   async (name, line) => {
     const { stdout, stderr } = await sameview(commandsOf(line)[0] ?? []);
-    expect(stderr).toBe('');
+    // A figure may show part of a proof.
+    expect(stderr.replace(/^note: this chain is unfinished.*\n/, '')).toBe('');
     await expect(stdout).toMatchFileSnapshot(PICTURES + name);
   },
 );

@@ -42,7 +42,12 @@ export function graphFigure(graph: DrawnGraph, options: GraphFigureOptions = {})
     ...(options.legend === false ? [] : [legendBlock(keys, width, SMALL)]),
     ...(caption === '' ? [] : [textBlock(caption, width, FONT, 'caption')]),
   ];
-  return { title, description: caption, stroke: 1, ...padded(stack(blocks, 12, 'centre'), MARGIN) };
+  return {
+    title,
+    description: caption,
+    stroke: 1.5,
+    ...padded(stack(blocks, 12, 'centre'), MARGIN),
+  };
 }
 
 const KEYS: readonly LegendEntry[] = [
