@@ -1,3 +1,4 @@
+import { groupBy } from '../../collections/groups.js';
 import type { Finding, Report } from '../../report/answer.js';
 import { escapeXml } from '../../text/escape.js';
 
@@ -5,19 +6,43 @@ import { escapeXml } from '../../text/escape.js';
 export function junit({ command, findings }: Report): string {
   const failures = findings.filter((it) => 'diagnostic' in it).length;
   const counts = `tests="${findings.length}" failures="${failures}" errors="0"`;
+  const names = testNames(findings);
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="sameview" ${counts}>`,
     `  <testsuite name="${command}" ${counts}>`,
-    ...findings.flatMap((finding) => testCase(command, finding)),
+    ...findings.flatMap((finding, i) => testCase(command, names[i]!, finding)),
     '  </testsuite>',
     '</testsuites>',
     '',
   ].join('\n');
 }
 
-function testCase(command: string, finding: Finding): readonly string[] {
-  const { source, name = source } = finding;
+/**
+ * GitLab keeps only the first of several tests with one name. So findings that share a name get
+ * their error's code and position, and then a number if they still share it.
+ */
+function testNames(findings: readonly Finding[]): readonly string[] {
+  const plainName = ({ source, name = source }: Finding): string => name;
+  const namesakes = groupBy(findings, plainName);
+  const taken = new Set<string>();
+  return findings.map((finding) => {
+    const plain = plainName(finding);
+    const name = namesakes.get(plain)!.length > 1 ? plain + errorSuffix(finding) : plain;
+    let unique = name;
+    for (let copy = 2; taken.has(unique); copy++) unique = `${name} #${copy}`;
+    taken.add(unique);
+    return unique;
+  });
+}
+
+function errorSuffix(finding: Finding): string {
+  if ('conclusion' in finding) return '';
+  const { code, at } = finding.diagnostic;
+  return at ? `: ${code} at ${at.line}:${at.column}` : `: ${code}`;
+}
+
+function testCase(command: string, name: string, finding: Finding): readonly string[] {
   return [
     `    <testcase classname="sameview.${command}" name="${escapeXml(name)}">`,
     `      ${resultOf(finding)}`,

@@ -6,9 +6,22 @@ import { jsonDocument } from '../../text/json.js';
 import { STDIN } from '../framework/input.js';
 import { version } from '../framework/version.js';
 
-/** The findings as SARIF 2.1.0, for code scanning tools. */
+/**
+ * The findings as SARIF 2.1.0, for code scanning tools. Only errors are results, because GitHub is
+ * reported to show even a result of the kind `pass` as an alert. The other findings are in the
+ * run's properties.
+ */
 export function sarif({ findings }: Report): string {
-  const codes = new Set(findings.flatMap((it) => ('diagnostic' in it ? it.diagnostic.code : [])));
+  const errors = findings.filter((it) => 'diagnostic' in it);
+  const verdicts = findings
+    .filter((it) => 'conclusion' in it)
+    .map(({ source, name, verdict = 'accepted', conclusion }) => ({
+      uri: uriOf(source),
+      name,
+      verdict,
+      conclusion,
+    }));
+  const codes = new Set(errors.map((it) => it.diagnostic.code));
   const rules = [...codes].map((id) => {
     const earlier = EARLIER_CODES.get(id);
     const deprecatedIds = earlier === undefined ? {} : { deprecatedIds: [earlier] };
@@ -18,22 +31,18 @@ export function sarif({ findings }: Report): string {
   return jsonDocument({
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
     version: '2.1.0',
-    runs: [{ tool: { driver }, columnKind: 'utf16CodeUnits', results: findings.map(resultOf) }],
+    runs: [
+      {
+        tool: { driver },
+        columnKind: 'utf16CodeUnits',
+        results: errors.map(resultOf),
+        properties: { verdicts },
+      },
+    ],
   });
 }
 
-function resultOf(finding: Finding): object {
-  const uri = finding.source === STDIN ? 'stdin' : uriOf(finding.source);
-  const location = (region: object): object => ({
-    physicalLocation: { artifactLocation: { uri }, ...region },
-  });
-  if ('conclusion' in finding)
-    return {
-      kind: 'pass',
-      level: 'none',
-      message: { text: finding.conclusion },
-      locations: [location({})],
-    };
+function resultOf(finding: Extract<Finding, { readonly diagnostic: unknown }>): object {
   const { code, at, message, hint } = finding.diagnostic;
   const region = at && { region: { startLine: at.line, startColumn: at.column } };
   return {
@@ -41,7 +50,9 @@ function resultOf(finding: Finding): object {
     kind: 'fail',
     level: 'error',
     message: { text: hint === undefined ? message : `${message} (${hint})` },
-    locations: [location({ ...region })],
+    locations: [
+      { physicalLocation: { artifactLocation: { uri: uriOf(finding.source) }, ...region } },
+    ],
   };
 }
 
@@ -50,6 +61,7 @@ function resultOf(finding: Finding): object {
  * relative path stays relative, so the report is valid in any checkout.
  */
 function uriOf(file: string): string {
+  if (file === STDIN) return 'stdin';
   const path = file.replaceAll(sep, '/').split('/').map(encodeURIComponent).join('/');
   return /^(\/|[a-z]%3A\/)/i.test(path) ? new URL(path, 'file:///').href : path;
 }

@@ -69,19 +69,20 @@ test.each(COMMANDS)('SARIF, JUnit and GitHub reports of %s have codes %j', async
   const sarif = await sameview(`${line} --reporter sarif`);
   const log = JSON.parse(sarif.stdout);
   expect(isSarif(log), JSON.stringify(isSarif.errors)).toBe(true);
-  const [{ results }] = log.runs;
-  const found = results.flatMap((it: { ruleId?: string }) => it.ruleId ?? []);
+  const [{ results, properties }] = log.runs;
+  const findings = results.length + properties.verdicts.length;
+  const found = results.map((it: { ruleId: string }) => it.ruleId);
   expect([sarif.exit > 0, found]).toEqual([codes.length > 0, codes]);
 
   const junit = parseXml((await sameview(`${line} --reporter junit`)).stdout).root!;
-  const counts = { tests: `${results.length}`, failures: `${codes.length}` };
+  const counts = { tests: `${findings}`, failures: `${codes.length}` };
   expect(junit.attributes).toMatchObject(counts);
-  expect(elements(junit, 'testcase')).toHaveLength(results.length);
+  expect(elements(junit, 'testcase')).toHaveLength(findings);
   expect(elements(junit, 'failure').map((it) => it.attributes['type'])).toEqual(codes);
 
   const github = (await sameview(`${line} --reporter github`)).stdout.split('\n').slice(0, -1);
   const errors = github.filter((it) => it.startsWith('::error '));
-  expect(github).toHaveLength(results.length);
+  expect(github).toHaveLength(findings);
   expect(errors.map((it) => /title=([^,:]+)/.exec(it)?.[1])).toEqual(codes);
 });
 

@@ -43,6 +43,22 @@ test('JUnit has a test case for each finding', () => {
   expect(failure?.text).toMatch(/:4:2\ntwo lines$/);
 });
 
+test('JUnit gives findings with one name different names', () => {
+  const [valid, error] = REPORT.findings;
+  const repeated = { ...error!, name: 'a.chain (n=3)' };
+  const findings = [repeated, valid!, repeated, { ...error!, name: 'a.chain (n=4)' }, valid!];
+  const cases = formatReport({ ...REPORT, findings }, 'junit').matchAll(
+    /<testcase .* name="(.*)"/g,
+  );
+  expect([...cases].map(([, name]) => name)).toEqual([
+    'a.chain (n=3): link.no-witness at 4:2',
+    'good.chain',
+    'a.chain (n=3): link.no-witness at 4:2 #2',
+    'a.chain (n=4)',
+    'good.chain #2',
+  ]);
+});
+
 test('GitHub shows each finding on one line, with its location', () => {
   const [good, bad, ...rest] = formatReport(REPORT, 'github').split('\n');
   expect(good).toBe('::notice file=good.chain,title=accepted::all links hold');
@@ -69,13 +85,15 @@ test('beyond GitHub’s limit of ten errors or notices, the tenth one gives the 
   expect(few).not.toContain('GitHub shows');
 });
 
-test('SARIF has a result for each finding, and a rule for each code', () => {
+test('SARIF has a result for each error, a rule for each code, and the other verdicts', () => {
   const [run] = JSON.parse(formatReport(REPORT, 'sarif')).runs;
   expect(run.tool.driver.rules).toEqual([
     { id: 'link.no-witness', shortDescription: { text: CODES['link.no-witness'] } },
   ]);
+  expect(run.properties.verdicts).toEqual([
+    { uri: 'good.chain', verdict: 'accepted', conclusion: 'all links hold' },
+  ]);
   expect(run.results).toMatchObject([
-    { kind: 'pass', message: { text: 'all links hold' } },
     {
       kind: 'fail',
       ruleId: 'link.no-witness',
@@ -100,10 +118,11 @@ test.each([
   ['home work/a#b.chain', 'home%20work/a%23b.chain'],
   ['/home work/a.chain', 'file:///home%20work/a.chain'],
 ])('SARIF names the file %s by its URI', (source, address) => {
-  const findings = [{ source, conclusion: 'all links hold' }];
+  const findings = REPORT.findings.map((it) => ({ ...it, source }));
   const [run] = JSON.parse(formatReport({ ...REPORT, findings }, 'sarif')).runs;
   const [{ physicalLocation }] = run.results[0].locations;
   expect(physicalLocation.artifactLocation.uri).toBe(address);
+  expect(run.properties.verdicts[0].uri).toBe(address);
 });
 
 test('reports give the former name of a renamed error code, even with several files', () => {
