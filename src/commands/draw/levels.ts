@@ -7,6 +7,7 @@ import { ProofLevel } from '../../lower-bound/levels/level.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import type { Facts } from '../../report/answer.js';
 import { statusNote } from '../../report/chain/status.js';
+import { levelRowFacts } from '../../report/pictures/facts.js';
 import { levelsPicture } from '../../report/pictures/levels-picture.js';
 import { isGeneratedComment, ownNamesOf } from '../../report/pictures/step-titles.js';
 import { groupedCount } from '../../text/count.js';
@@ -64,6 +65,7 @@ export function drawLevels(
       model,
       links: exactNumber(whole.links),
       levels: opened.path.map((it) => [it.first, it.last].map((end) => formatExecution(end))),
+      rows: levelRowFacts(opened),
     }),
   };
 }

@@ -1,10 +1,12 @@
 import type { Ring } from '../../draw/layout/ring.js';
 import { symbolOf } from '../../draw/model/picture.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
+import type { ProofLevel } from '../../lower-bound/levels/level.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { writtenModel } from '../../model/variant.js';
 import type { Facts } from '../answer.js';
 import { linkTo } from './chain-picture.js';
+import { shownRows, witnessOfRun } from './levels-picture.js';
 import { MAX_NAME_LENGTH } from './step-titles.js';
 
 /* What a figure shows, whatever its layout, wording and format. */
@@ -21,6 +23,15 @@ export function excerptFacts(
     return (symbol ? `${symbol.sign}${symbol.witness} ` : '') + formatExecution(execution) + label;
   });
   return { model: writtenModel(model), executions, decision: forced?.value ?? null };
+}
+
+/** The rows of the levels down to a link, with each execution as a line of a chain. */
+export function levelRowFacts(link: ProofLevel): readonly (readonly string[])[] {
+  return shownRows(link).map(({ runs, shown }) => {
+    const witnesses = runs.map(witnessOfRun);
+    const signs = ['', ...witnesses.map((it) => (it === undefined ? '≈ ' : `~p${it} `))];
+    return shown.map((execution, i) => signs[i] + formatExecution(execution));
+  });
 }
 
 export function ringFacts({ nodes, windows }: Ring, isValid: boolean): Facts {

@@ -47,12 +47,9 @@ export function levelsPicture(link: ProofLevel, given: LevelsOptions): ProofLeve
   // A highlighted view consists of messages from all processes.
   const messages = given.messages ?? (highlight === undefined ? undefined : 'all');
   const options = { ...given, messages };
-  const { path } = link;
-  const whole = path[0]!;
-  const rows = (path.length > 1 ? path.slice(1) : path).map((part, i): LevelRow => {
+  const whole = link.path[0]!;
+  const rows = shownRows(link).map(({ part, runs, shown }, i): LevelRow => {
     const level = part.parent ?? part;
-    const runs = runsAround(part);
-    const shown = [level.first, ...runs.map((it) => it[1].last)];
     const costliest = shown.reduce((a, b) => (failuresIn(b) > failuresIn(a) ? b : a));
     const theorem = i === 0 && options.decisions !== false ? theoremText(whole, names) : undefined;
     return {
@@ -72,6 +69,25 @@ export function levelsPicture(link: ProofLevel, given: LevelsOptions): ProofLeve
     messagesNote: MESSAGES_NOTES[messages ?? 'row'],
     sketchNote: isSketch ? FILLED_SKETCH_CAPTION : undefined,
   };
+}
+
+/** A row of the figure: the part that it opens, its steps, and the executions around them. */
+interface ShownRow {
+  readonly part: ProofLevel;
+  readonly runs: readonly PartRun[];
+  readonly shown: readonly Execution[];
+}
+
+export function shownRows({ path }: ProofLevel): readonly ShownRow[] {
+  return (path.length > 1 ? path.slice(1) : path).map((part) => {
+    const runs = runsAround(part);
+    return { part, runs, shown: [(part.parent ?? part).first, ...runs.map((it) => it[1].last)] };
+  });
+}
+
+/** The witness of a step that is a single link. */
+export function witnessOfRun([first, last]: PartRun): number | undefined {
+  return first.index === last.index ? first.witness : undefined;
 }
 
 function readingOf(model: Model): string {
@@ -131,13 +147,13 @@ function cellsOf(
   }));
   const { decisions } = chainDecisions({ model, steps: connected }, { ...options, blank: false });
   const steps = executions.map((execution, i): DrawnStep => {
-    const [first, last] = runs[i - 1] ?? [];
-    const witness = first?.index === last?.index ? first?.witness : undefined;
+    const parts = runs[i - 1];
+    const witness = parts && witnessOfRun(parts);
     return {
       run: unfold(execution, model.rounds),
       name: ownLabels?.get(formatExecution(execution)) ?? opened.nameOf(execution),
       decision: decisions[i],
-      relation: first && { kind: witness === undefined ? 'connected' : 'similar', witness },
+      relation: parts && { kind: witness === undefined ? 'connected' : 'similar', witness },
     };
   });
   const senders = changingSenders(steps);
