@@ -14,12 +14,13 @@ export function differences(
   { exit, stdout, stderr, reports }: PipelineResult,
   expected: Scenario['expect'],
 ): readonly Difference[] {
-  const { facts = {} } = reports.at(-1) ?? {};
+  const { facts = {}, earlierFacts, numberings = [] } = reports.at(-1) ?? {};
+  const known = { ...earlierFacts, ...facts };
   return [
     ...(exit === expected.exit ? [] : [{ message: exitText(exit, expected.exit, stderr) }]),
     ...Object.entries(expected.result ?? {})
-      .flatMap(([name, value]) => factDifferences(facts[name], value, `/${name}`))
-      .map((message) => ({ message })),
+      .flatMap(([name, value]) => factDifferences(known[name], value, `/${name}`))
+      .map((it) => ({ message: factText(it, numberings) })),
     ...missingTexts('standard output', stdout, expected.stdout).map((it) => ({
       ...it,
       needsOutput: true,
@@ -38,19 +39,55 @@ function expectsSketch({ result, json, stdout = [] }: Scenario['expect']): boole
 }
 
 function isSketch(facts: unknown): boolean {
-  const { verdict, files } = Object(facts);
-  return verdict === 'sketch' || (Array.isArray(files) && files.some(isSketch));
+  const { verdict, files, verdicts = files } = Object(facts);
+  return verdict === 'sketch' || (Array.isArray(verdicts) && verdicts.some(isSketch));
+}
+
+interface FactDifference {
+  readonly pointer: string;
+  readonly found: unknown;
+  readonly expected: unknown;
 }
 
 /** Every place in which two values differ. */
-function factDifferences(found: unknown, expected: unknown, pointer: string): readonly string[] {
+function factDifferences(
+  found: unknown,
+  expected: unknown,
+  pointer: string,
+): readonly FactDifference[] {
   if (isDeepStrictEqual(found, expected)) return [];
   if (![found, expected].every(isRecord) && ![found, expected].every(Array.isArray))
-    return [`${pointer} is ${shown(found)}, expected ${shown(expected)}`];
+    return [{ pointer, found, expected }];
   const [now, before] = [found, expected].map((it) => new Map(Object.entries(it as Facts)));
   return [...new Set([...before!.keys(), ...now!.keys()])].flatMap((key) =>
     factDifferences(now!.get(key), before!.get(key), `${pointer}/${key}`),
   );
+}
+
+/** Facts number the processes from 0, so a difference is translated to its file's numbering. */
+function factText(
+  { pointer, found, expected }: FactDifference,
+  numberings: readonly number[],
+): string {
+  const [, file = 0] = /^\/(?:verdicts|files)\/(\d+)/.exec(pointer) ?? [];
+  const first = numberings[Number(file)] ?? 0;
+  const path = pointer.split('/');
+  const [now, before] = [found, expected].map((it) => shown(renumbered(it, path, first)));
+  return `${pointer} is ${now}, expected ${before}`;
+}
+
+/** The facts that hold executions. Other texts, such as an error's link, are as the user wrote. */
+const EXECUTION_FACTS = new Set(['start', 'end', 'executions', 'levels', 'rows']);
+
+function renumbered(value: unknown, path: readonly string[], first: number): unknown {
+  if (Array.isArray(value)) return value.map((item) => renumbered(item, path, first));
+  if (isRecord(value))
+    return Object.fromEntries(
+      Object.entries(value).map(([key, item]) => [key, renumbered(item, [...path, key], first)]),
+    );
+  if (typeof value !== 'string' || !path.some((key) => EXECUTION_FACTS.has(key))) return value;
+  // A label follows the #, and is the author's own text.
+  return value.replace(/(#.*)|p(\d+)/g, (_, label, p) => label ?? `p${Number(p) + first}`);
 }
 
 function exitText(found: number | undefined, expected: number, stderr: string): string {

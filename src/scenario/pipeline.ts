@@ -28,6 +28,10 @@ export interface PipelineResult {
 export interface CommandReport {
   /** The result that the command declares, if it has one. */
   readonly facts?: Facts | undefined;
+  /** Facts that are no longer recorded, but that stored scenarios may expect. */
+  readonly earlierFacts?: Facts;
+  /** The number of the first process in each input, in the order of the facts about them. */
+  readonly numberings?: readonly number[];
   /** Why the command could not run. */
   readonly failure?: Diagnostic | undefined;
   /** The first error with a position in an input. */

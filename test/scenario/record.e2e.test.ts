@@ -33,12 +33,7 @@ test('a recorded scenario passes, and has no wording or statistics', () => {
   const { text } = run('new scenario checks/a -- npx sameview check proof.chain');
   expect(text).toContain('exit code 0 (accepted, proves the bound)');
   expect(manifest()).toMatchObject({ run: 'check proof.chain', directory: '../..' });
-  expect(Object.keys(manifest().expect.result)).toEqual([
-    'verdict',
-    'claim',
-    'model',
-    'diagnostics',
-  ]);
+  expect(Object.keys(manifest().expect.result)).toEqual(['verdict', 'claim', 'model', 'errors']);
   expect(run('scenarios checks').exit).toBe(0);
   run('generate -n 3 -f 1 --strategy shortest -o proof.chain --force');
   expect(run('scenarios checks').exit).toBe(0);
@@ -83,7 +78,7 @@ test('--update records a new result, and keeps what was written by hand', () => 
   expect(manifest()).toMatchObject({ title: 'Our proof', expect: { stdout: ['proof.chain'] } });
   expect(manifest().expect.json).toEqual({ links: 1 });
   expect(manifest().expect.result).toMatchObject({
-    diagnostics: [{ code: 'link.view-differs', at: { line: 6 } }],
+    errors: [{ code: 'link.view-differs', link: '000 p0@1-p2 ~p1 000 p0@1' }],
   });
   expect(run('scenarios checks').exit).toBe(0);
 });
@@ -107,7 +102,7 @@ test.each([
   ["'generate -n 4 -f 1 | sameview check -'", { result: { claim: 'bound' } }],
   ['refute floodset -n 3 -f 1 -r 1', { exit: 1, result: { verdict: 'refuted' } }],
   ['solve -n 3 -f 1', { result: { verdict: 'solved', rounds: 2 } }],
-  ['generate -n 2 -f 1', { exit: 2, result: { diagnostics: [{ code: 'bound.not-provable' }] } }],
+  ['generate -n 2 -f 1', { exit: 2, result: { errors: [{ code: 'bound.not-provable' }] } }],
   ['draw proof.chain', { exit: 0 }],
 ])('the command %s is recorded and replayed', (command, expected) => {
   const { run, manifest } = repository();

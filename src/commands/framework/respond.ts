@@ -16,8 +16,11 @@ export interface FileNote extends ReadingNote {
   readonly source: string;
 }
 
-interface Responded extends CommandAnswer {
+export interface Responded extends CommandAnswer {
   readonly notes: readonly FileNote[];
+  readonly sources: Sources;
+  /** The number of the first process in each input, by its name. */
+  readonly numberings: ReadonlyMap<string, number>;
 }
 
 /**
@@ -35,11 +38,12 @@ export async function respond(given: readonly string[], host: CommandHost): Prom
     for (const answered of all) await writeAnswer(host, answered, notes, sources);
     for (const { source, at, message } of notes)
       await context.note(`${visible(`${source}:${at.line}:${at.column}: note: ${message}`)}\n`);
-    return { ...all.at(-1)!, notes };
+    return { ...all.at(-1)!, notes, sources, numberings: context.numberings() };
   } catch (error) {
     host.signal.throwIfAborted();
     if (!(error instanceof CommandError)) throw error;
-    return { ...(await reportError(argv, host, error, sources)), notes: [] };
+    const answered = await reportError(argv, host, error, sources);
+    return { ...answered, notes: [], sources, numberings: context.numberings() };
   }
 }
 
@@ -62,7 +66,7 @@ export function contextOf(
   host: CommandHost,
   argv: readonly string[] = [],
   sources = new Sources(host.files),
-): Context & { notes(): FileNote[] } {
+): Context & { notes(): FileNote[]; numberings(): ReadonlyMap<string, number> } {
   const { files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, stderr } = host;
   const readings: (readonly [string, Reading])[] = [];
   return {
@@ -89,6 +93,7 @@ export function contextOf(
           : await sources.renderWithSources(stderr.screen.style, words),
       ),
     notes: () => readings.flatMap(([source, it]) => it.notes.map((note) => ({ source, ...note }))),
+    numberings: () => new Map(readings.map(([source, { first }]) => [source, first])),
   };
 }
 

@@ -15,7 +15,7 @@ export const NO_RESULT: ResultOf = () => undefined;
 export const OWN_FACTS: ResultOf = ({ facts, document }) =>
   (facts ?? (typeof document === 'object' ? document.facts : undefined))?.();
 
-/** The facts of an error: its code and its line. */
+/** The facts of an error. A new recording has the link or statement in place of the line. */
 export const DIAGNOSTICS = ['diagnostics.code', 'diagnostics.at.line'];
 
 /** For a command whose result is part of its JSON report. See `selected`. */

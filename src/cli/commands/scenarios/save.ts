@@ -109,9 +109,9 @@ function portable(path: string): string {
 }
 
 function summaryOf({ exit, result = {} }: Scenario['expect']): string {
-  const { verdict, claim, diagnostics = [] } = Object(result);
+  const { verdict, claim, errors = [] } = Object(result);
   const extent = claim === 'bound' ? 'proves the bound' : claim && 'does not prove the bound';
-  const words = [verdict, extent, diagnostics[0]?.code].filter(Boolean);
+  const words = [verdict, extent, errors[0]?.code].filter(Boolean);
   const facts = words.length > 0 ? words : Object.keys(result).map((name) => `the same ${name}`);
   return `exit code ${exit}${facts.length > 0 ? ` (${facts.join(', ')})` : ''}`;
 }
