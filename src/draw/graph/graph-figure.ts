@@ -45,7 +45,7 @@ export function graphFigure(graph: DrawnGraph, options: GraphFigureOptions = {})
   return {
     title,
     description: caption,
-    stroke: 1.5,
+    stroke: 1,
     ...padded(stack(blocks, 12, 'centre'), MARGIN),
   };
 }
@@ -145,7 +145,7 @@ function componentItems(
 }
 
 function spoke(view: Point, node: Point): Item {
-  return line(view, node, 'boundary');
+  return line(view, node, 'edge');
 }
 
 /** Each link follows the two spokes of the view that its executions share. */

@@ -17,6 +17,7 @@ export type Role =
   | 'process'
   | 'dead'
   | 'boundary'
+  | 'edge'
   | 'message'
   | 'crowded'
   | 'control'

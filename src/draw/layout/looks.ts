@@ -48,6 +48,7 @@ const LOOKS: Readonly<Record<Role, ItemLook>> = {
   process: { pen: 'ink', width: 1.4 },
   dead: DOTTED,
   boundary: { pen: 'faint', width: 0.5 },
+  edge: { pen: 'faint', width: 1 },
   unseen: DOTTED,
   message: { pen: 'line' },
   crowded: { pen: 'faint', width: 0.6 },
