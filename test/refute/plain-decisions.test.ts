@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
+import { diagnose } from '../../src/refute/algorithm/diagnose.js';
 import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { explainViolation } from '../../src/refute/explanation.js';
 import { refute } from '../../src/refute/refute.js';
@@ -80,4 +81,13 @@ test.each([
     { f: 1, properties: selected },
   );
   expect(result).toMatchObject({ fault: { code: 'algorithm.decision' } });
+});
+
+test('the hint for an invalid decision in atomic commit names its two values', () => {
+  const result = replay(
+    renamed(() => 'no'),
+    x('000'),
+    { f: 1, validity: 'commit', properties: ['agreement'] },
+  );
+  expect(result.kind === 'faulty' && diagnose(result.fault).hint).toMatch(/"commit".*"abort"/);
 });

@@ -108,3 +108,10 @@ export function valueText(value: unknown, otherwise = 'nothing'): string {
 export function namedValueText(value: unknown, names: readonly string[] | undefined): string {
   return (typeof value === 'number' && names?.[value]) || valueText(value);
 }
+
+/** What to decide instead of an invalid value, if the problem has names for its values. */
+export function decisionHint(model: AlgorithmModel): string | undefined {
+  return model.statedProblem?.validity === 'commit'
+    ? 'decide "commit" (or 1) or "abort" (or 0), or nothing (undefined or None) if it is too early'
+    : undefined;
+}

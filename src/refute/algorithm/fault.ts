@@ -137,7 +137,7 @@ export type MisbehaviourFault =
       | { readonly code: 'algorithm.async' }
       | { readonly code: 'algorithm.inbox-changed' }
       | { readonly code: 'algorithm.message'; readonly reason: string; readonly hint?: string }
-      | { readonly code: 'algorithm.decision'; readonly found: string }
+      | { readonly code: 'algorithm.decision'; readonly found: string; readonly hint?: string }
       | { readonly code: 'algorithm.signature'; readonly reason: string; readonly hint: string }
     ))
   | ImpossibleForgeryFault

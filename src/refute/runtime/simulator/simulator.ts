@@ -10,7 +10,12 @@ import {
 import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { withCoin } from '../../algorithm/coin.js';
-import { allowsAnyData, checkedDecision, isValue } from '../../algorithm/decided-value.js';
+import {
+  allowsAnyData,
+  checkedDecision,
+  decisionHint,
+  isValue,
+} from '../../algorithm/decided-value.js';
 import { describe, ReturnedPromise, ThrownByAlgorithm } from '../../algorithm/describe.js';
 import {
   AlgorithmFaultError,
@@ -221,8 +226,16 @@ export class Simulator {
     }
     if (error instanceof ImpossibleForgery)
       return { code: 'execution.signature', execution, call, ...error.forgery };
-    if (error instanceof InvalidDecisionError)
-      return { code: 'algorithm.decision', execution, call, found: error.message };
+    if (error instanceof InvalidDecisionError) {
+      const hint = decisionHint(this.model);
+      return {
+        code: 'algorithm.decision',
+        execution,
+        call,
+        found: error.message,
+        ...(hint && { hint }),
+      };
+    }
     const thrown = error instanceof ThrownByAlgorithm ? error : undefined;
     const { frames: stack = [], details = [], place } = thrown ?? {};
     const { model } = this;
