@@ -7,6 +7,7 @@ import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import type { Student } from '../class/student.js';
 import type { FeedbackHints } from '../grading/assignment.js';
+import { isAlgorithmTask, type Part } from '../grading/assignment.js';
 import {
   computedPoints,
   diagnosticsFor,
@@ -85,15 +86,12 @@ function reportOf(book: Gradebook, style: Style, why: boolean): string {
     'Matched submissions': why ? students.flatMap(matchRows) : [],
     'No submission': names(students.filter((it) => it.isAbsent && gradesToReview(it).length === 0)),
     'Not on the roster': students.filter((it) => it.isUnlisted).map(unlistedRow),
-    // A grade with a `review` cause is listed in the next section instead.
+    // A grade with a `review` cause is listed in the next sections instead.
     'Needs review': students.flatMap((it) =>
       gradesToReview(it).flatMap((grade) => (grade.review ? [] : [reviewRow(it.student, grade)])),
     ),
-    'Algorithms that need review, by cause': reviewGroups(book).flatMap((it) => [
-      [`${it.students.length}×`, it.part, it.title],
-      ['', '', list(it.students)],
-      ['', '', `To settle: ${it.action}.`],
-    ]),
+    'Chains that need review, by cause': causeRows(book, (part) => !isAlgorithmTask(part)),
+    'Algorithms that need review, by cause': causeRows(book, isAlgorithmTask),
   };
   return [
     columns(
@@ -105,6 +103,17 @@ function reportOf(book: Gradebook, style: Style, why: boolean): string {
     ),
     [verdictOf(students), ...warnings.map(visible), ''].join('\n'),
   ].join('\n');
+}
+
+function causeRows(book: Gradebook, isListed: (part: Part) => boolean): Rows {
+  const names = book.assignment.parts.filter(isListed).map((it) => it.name);
+  return reviewGroups(book)
+    .filter((it) => names.includes(it.part))
+    .flatMap((it) => [
+      [`${it.students.length}×`, it.part, it.title],
+      ['', '', list(it.students)],
+      ['', '', `To settle: ${it.action}.`],
+    ]);
 }
 
 function matchRows({ student, matches = [] }: StudentGrades): Rows {

@@ -103,7 +103,7 @@ export function summaryOf({ assignment, students }: Gradebook) {
   };
 }
 
-/** The students whose algorithms need review for the same reason, the largest group first. */
+/** The students whose answers need review for the same reason, the largest group first. */
 export function reviewGroups({ students }: Gradebook) {
   const open = students.flatMap((own) =>
     gradesToReview(own).flatMap(({ part, review }) =>
