@@ -227,7 +227,8 @@ async function gradeSubmissions(
   const roster = await rosterFor(files, options);
   const assignment = await loadAssignment(context, sheet, options, roster);
   if (path === undefined) throw usageError('nothing to grade', 'specify a folder or a zip archive');
-  const { hints = assignment.hints, strict, first } = options;
+  const { hints = assignment.hints, strict } = options;
+  const first = assignment.first ?? options.first;
   const courseFiles = [
     sheet,
     options.roster,
@@ -249,6 +250,7 @@ async function gradeSubmissions(
     roster,
     authors: await authorsFor(files, options, roster),
     reading: () => new Reading(strict, first),
+    statedFirst: assignment.first ?? options.firstProcess,
   };
   const book = await gradeAll(context, { ...assignment, hints }, submissions, {
     ...options,

@@ -97,8 +97,6 @@ export interface Worksheet {
   readonly title: string | undefined;
   /** The number of the first process in chain files. */
   readonly firstInChains: number;
-  /** The number of the first process in the text, if it was chosen separately. */
-  readonly firstProcess: number | undefined;
   /** The variant number (from 1), if the class has several variants. */
   readonly variant?: number | undefined;
   readonly student?: Student | undefined;
@@ -113,7 +111,6 @@ export interface WorksheetOptions {
   /** Repeats as needed. */
   readonly points?: readonly number[] | undefined;
   readonly first?: number | undefined;
-  readonly firstProcess?: number | undefined;
   readonly partial?: boolean | undefined;
   readonly edition?: number | undefined;
   readonly texts?: SheetTexts | undefined;
@@ -161,7 +158,6 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
     isPartial: partial,
     edition,
     firstInChains,
-    firstProcess: options.firstProcess,
     texts,
     title,
   };

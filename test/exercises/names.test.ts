@@ -84,14 +84,20 @@ describe.each(Object.keys(LANGUAGES))('every exercise in the language %s', (lang
   });
 });
 
-test.each([0, 1])('grade --first 1 never guesses that a form counts from p%i', async (first) => {
-  const sheet = '-n 4 --exercises view';
-  const form = await printed(`${sheet} --first ${first} --format form --solution`);
-  const files = { 'in/ada/answer1.txt': form, 'in/bob/answer1.txt': form.replace(/1 code.*/, '') };
-  const line = `grade 7 in ${sheet} --first 1`;
-  expect((await graded(files, line)).totals).toEqual([1, null]);
-  expect((await graded(files, `${line} --first-process ${first}`)).totals).toEqual([1, 1]);
-});
+test.each([0, 1])(
+  'grade --first 1 assumes only p0 for a form that counts from p%i',
+  async (first) => {
+    const sheet = '-n 4 --exercises view';
+    const form = await printed(`${sheet} --first ${first} --format form --solution`);
+    const files = {
+      'in/ada/answer1.txt': form,
+      'in/bob/answer1.txt': form.replace(/1 code.*/, ''),
+    };
+    const line = `grade 7 in ${sheet} --first 1`;
+    expect((await graded(files, line)).totals).toEqual([1, first === 0 ? 1 : null]);
+    expect((await graded(files, `${line} --first-process ${first}`)).totals).toEqual([1, 1]);
+  },
+);
 
 test.each(['', '-n 4 -f 2'])('new chain --first 1 %s counts from p1', async (model) => {
   const { stdout } = await graded({}, `new chain --first 1 ${model}`);

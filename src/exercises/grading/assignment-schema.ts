@@ -27,8 +27,13 @@ const part = {
       enum: ['bound', 'similar'],
       description: 'What the chain must prove (default: bound, unless there is from, to or links).',
     },
-    from: { type: 'string', description: 'The first execution, as in "0000 p0@1-p3".' },
-    to: { type: 'string', description: 'The last execution.' },
+    from: {
+      type: 'string',
+      description:
+        'The first execution, as in "0000 p0@1-p3". Processes count from 0, unless the ' +
+        'assignment has "first".',
+    },
+    to: { type: 'string', description: 'The last execution, numbered like "from".' },
     witnesses: { type: 'boolean', description: 'Whether every link must name its witness.' },
     links: {
       type: 'integer',
@@ -53,6 +58,12 @@ export const assignmentSchema = {
     format: { const: 'sameview/assignment' },
     version: { const: 1 },
     title: { type: 'string', minLength: 1 },
+    first: {
+      enum: [0, 1],
+      description:
+        'The number of the first process in "from", "to", the feedback, and chains that state ' +
+        'no numbering. Without it, "from" and "to" count from 0, even with --first 1.',
+    },
     hints: {
       enum: FEEDBACK_HINTS,
       description:

@@ -12,6 +12,8 @@ export interface Assignment {
   readonly parts: readonly Part[];
   readonly hints: FeedbackHints;
   readonly texts: SheetTexts;
+  /** The number of the first process, if the assignment states it. */
+  readonly first?: number | undefined;
   /** For a worksheet: the parts of each variant. They have the names and points of `parts`. */
   readonly variants?: readonly (readonly Part[])[];
   /** True if the worksheet may be from edition 1, which had no forms for short answers. */
@@ -36,6 +38,8 @@ interface AnyPart {
 export interface ChainTask extends AnyPart {
   /** What the chain must satisfy besides having valid links, such as its model and endpoints. */
   readonly demands: ChainDemands;
+  /** Set if the assignment states no numbering, and its ends differ when counted from 1. */
+  readonly endsFromOne?: Pick<ChainDemands, 'from' | 'to'> | undefined;
   /** True if the worksheet may be from edition 1, which did not require `demands.links`. */
   readonly mayLackMinimum?: boolean;
 }
@@ -46,8 +50,6 @@ export interface FormTask extends AnyPart {
   readonly number: number;
   /** The code that identifies the form, if it numbers processes from 0 and from 1. */
   readonly codes: readonly string[];
-  /** The number of the first process. If it is undefined, the form's code decides. */
-  readonly first: number | undefined;
   readonly questions: readonly Question[];
   readonly texts: SheetTexts;
 }

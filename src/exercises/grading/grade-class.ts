@@ -22,6 +22,8 @@ import { onlyChains } from './sheet-assignment.js';
 /** A class's submissions. */
 export interface ClassSubmissions extends ClassFiles {
   readonly reading: () => Reading;
+  /** The number of the first process, if the instructor has stated it. */
+  readonly statedFirst?: number | undefined;
   /** Required if the assignment has an algorithm. */
   readonly runTests?: AlgorithmTester | undefined;
   /** How many students to grade at once. Default: 1. */
@@ -88,13 +90,13 @@ async function gradeParts(
   files: readonly NamedFile[],
   parts: readonly Part[],
   names: PartNames,
-  { reading, runTests }: ClassSubmissions,
+  { reading, statedFirst, runTests }: ClassSubmissions,
 ): Promise<readonly Grade[]> {
   const written = parts.filter((part): part is TextPart => !isAlgorithmTask(part));
   const texts =
     written.length === parts.length ? files : files.filter(({ name }) => !SOURCE_FILE.test(name));
-  const read =
-    written.length > 0 ? [...(await gradeStudent(texts, { parts: written, names, reading }))] : [];
+  const task = { parts: written, names, reading, statedFirst };
+  const read = written.length > 0 ? [...(await gradeStudent(texts, task))] : [];
   const grades: Grade[] = [];
   for (const part of parts)
     grades.push(

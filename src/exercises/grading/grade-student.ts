@@ -13,8 +13,7 @@ import {
 import type { NamedFile } from '../submissions/submission.js';
 import type { TextPart } from './assignment.js';
 import { type Grade, hasFault, type Marking, simpleMarking } from './grade.js';
-import { markChain } from './mark-chain.js';
-import { markForm } from './mark-form.js';
+import { markAnswer } from './mark-answer.js';
 
 /*
  * Grades one student's written answers. A part is one exercise of the assignment, and is answered
@@ -29,6 +28,8 @@ export interface StudentTask {
   readonly names: PartNames;
   /** Creates the parsing mode (strict or lenient) for one text, which also collects notes on it. */
   readonly reading: () => Reading;
+  /** The number of the first process, if the instructor has stated it. */
+  readonly statedFirst: number | undefined;
 }
 
 /** Returns a grade for each part, in order, and then one for each answer that matches no part. */
@@ -116,12 +117,12 @@ async function assignParts(
  */
 async function matchToPart(
   attempt: Attempt,
-  { parts, reading }: StudentTask,
+  { parts, reading, statedFirst }: StudentTask,
 ): Promise<Pick<Attempt, 'part' | 'mayBeFragment'>> {
   const scores = await Promise.all(
     parts.map(async (part) => {
       if (!('demands' in part)) return 0;
-      const marking = await markChain(attempt, part, reading());
+      const marking = await markAnswer(attempt, part, reading(), statedFirst);
       if (marking.status === 'right') return 3;
       if (hasFault(marking, 'claim.start', 'claim.model')) return 0;
       return hasFault(marking, 'claim.end', 'claim.execution') ? 1 : 2;
@@ -245,14 +246,17 @@ async function markingOf(
   reading: Reading,
   task: StudentTask,
 ): Promise<Marking> {
-  if ('questions' in part) return markForm(attempt.text, part, reading);
-  const marking = await markChain(attempt, part, reading);
+  const marking = await markAnswer(attempt, part, reading, task.statedFirst);
   // A `claim.` code means that the chain is not the one asked for. `share` is partial credit.
   const missesDemand = marking.faults('few')[0]?.code.startsWith('claim.');
   if (marking.status !== 'wrong' || !missesDemand || marking.share) return marking;
-  for (const other of task.parts)
-    if ('demands' in other && (await markChain(attempt, other, task.reading())).status === 'right')
+  for (const other of task.parts) {
+    if (other === part || !('demands' in other)) continue;
+    // Another numbering cannot make the answer right, so it is not tried.
+    const assumed = task.reading();
+    if ((await markAnswer(attempt, other, assumed, assumed.first)).status === 'right')
       return simpleMarking('wrong', 'submission.other-part', `this is an answer to ${other.name}`);
+  }
   return marking;
 }
 

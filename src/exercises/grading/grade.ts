@@ -30,7 +30,7 @@ export interface Marking {
   readonly content?: string | undefined;
   /** For an algorithm: the result of each test. */
   readonly tests?: readonly TestResult[];
-  /** For an open algorithm: what it has in common with others that can be settled together. */
+  /** For an open answer: what it has in common with others that can be settled together. */
   readonly review?: ReviewCause | undefined;
 }
 

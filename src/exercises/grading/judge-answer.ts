@@ -5,25 +5,48 @@ import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
 import type { CheckedChain } from '../../lower-bound/chain-file/checked-chain.js';
 import { needsStandardValidity } from '../../report/chain/conclusion.js';
 
+interface JudgingOptions {
+  readonly reading: Reading;
+  readonly all: boolean;
+}
+
 /**
- * Checks a student's chain under the part's problem, and in either direction. `standard-validity`
- * means that the part names no problem, and that the chain is right under only one reading of it.
+ * `standard-validity` means that the part names no problem, and that the chain is right under only
+ * one reading of it.
  */
+export type AnswerJudgement = JudgedAnswer | { readonly status: 'standard-validity' };
+
+/** Checks a student's chain under the part's problem. */
 export async function judgeAnswer(
   bytes: Uint8Array,
   demands: ChainDemands,
-  { reading, all }: { readonly reading: Reading; readonly all: boolean },
-): Promise<JudgedAnswer | { readonly status: 'standard-validity' }> {
+  { reading, all }: JudgingOptions,
+): Promise<AnswerJudgement> {
   const judged = await checkAnswer(bytes, reading, demands, all);
-  if (judged.status !== 'rejected' || demands.claim !== 'bound') return judged;
+  if (judged.status !== 'rejected' || demands.claim !== 'bound' || demands.problem) return judged;
   const result = await checkAnswer(bytes, reading, { ...demands, claim: 'similar' }, false);
-  if (!('verdict' in result)) return judged;
-  const { verdict } = result;
-  // Similarity is symmetric, so the reversed chain is valid too.
-  if (claimOf(verdict.model, verdict.end, verdict.start) === 'bound') return result;
-  return !demands.problem && needsStandardValidity(verdict)
+  return 'verdict' in result && needsStandardValidity(result.verdict)
     ? { status: 'standard-validity' }
     : judged;
+}
+
+/**
+ * Checks a chain as a proof of the bound from its last execution to its first, which is sound
+ * because similarity is symmetric. Returns undefined for a valid chain with other ends. The ends of
+ * a rejected chain are not checked.
+ */
+export async function judgeReversedAnswer(
+  bytes: Uint8Array,
+  demands: ChainDemands,
+  { reading, all }: JudgingOptions,
+): Promise<AnswerJudgement | undefined> {
+  const judged = await checkAnswer(bytes, reading, { ...demands, claim: 'similar' }, all);
+  if (!('verdict' in judged)) return judged;
+  const { model, start, end } = judged.verdict;
+  if (claimOf(model, end, start) === 'bound') return judged;
+  return !demands.problem && needsStandardValidity({ ...judged.verdict, start: end, end: start })
+    ? { status: 'standard-validity' }
+    : undefined;
 }
 
 /** Gaps are rejected, so an answer is never a sketch. */

@@ -2,10 +2,12 @@ import { createHash } from 'node:crypto';
 import { bytesOf } from '../../input/bytes.js';
 import { openInput } from '../../input/input.js';
 import type { Reading } from '../../input/reading.js';
+import { forcedValue } from '../../kernel/chain/problem.js';
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainDemands } from '../../lower-bound/chain/check/demands.js';
 import { claimOf } from '../../lower-bound/chain/check/demands.js';
 import { explainFaults } from '../../lower-bound/chain/check/explain-fault.js';
@@ -22,7 +24,7 @@ import type { Attempt } from '../submissions/attempt.js';
 import { MAX_TEXT_LENGTH } from '../submissions/sections.js';
 import type { ChainTask } from './assignment.js';
 import { type Marking, simpleMarking } from './grade.js';
-import { judgeAnswer } from './judge-answer.js';
+import { type AnswerJudgement, judgeAnswer, judgeReversedAnswer } from './judge-answer.js';
 
 /**
  * Grades a chain with the checker. `demands` are the exercise's requirements, such as the model and
@@ -30,13 +32,60 @@ import { judgeAnswer } from './judge-answer.js';
  * it for manual review.
  */
 export async function markChain(
-  { bytes, text, isAnswer }: Attempt,
+  attempt: Attempt,
   task: ChainTask,
   reading: Reading,
 ): Promise<Marking> {
-  // Diagnosing every line of a long text that is not a chain would slow down grading.
-  const wantsAll = isAnswer || text.length <= MAX_TEXT_LENGTH;
-  const checked = await judgeAnswer(bytes, task.demands, { reading, all: wantsAll });
+  const { bytes, text } = attempt;
+  const checked = await judgeAnswer(bytes, task.demands, { reading, all: wantsAll(attempt) });
+  return markJudged(checked, text, task, reading, async (model) =>
+    creditedLinks(await stepsIn(text, model, reading), model, task.demands),
+  );
+}
+
+/**
+ * Grades a chain as a proof of the bound that runs backwards. A required `from` is still its first
+ * execution, and `to` its last. Returns undefined if it cannot be such a proof.
+ */
+export async function markReversedChain(
+  attempt: Attempt,
+  task: ChainTask,
+  reading: Reading,
+): Promise<Marking | undefined> {
+  const { bytes, text } = attempt;
+  const { demands, isPartial = false } = task;
+  if (demands.claim !== 'bound') return undefined;
+  const all = isPartial && wantsAll(attempt);
+  const checked = await judgeReversedAnswer(bytes, demands, { reading, all });
+  if (checked === undefined) return undefined;
+  let isEndKnown = true;
+  const marking = await markJudged(checked, text, task, reading, async (model) => {
+    const steps = await stepsIn(text, model, reading);
+    const end = steps.at(-1)?.execution;
+    if (end === undefined || new PackedExecution(model).load(end)) isEndKnown = false;
+    else if (forcedValue(model, end) !== 0) return undefined;
+    if (demands.to && !(end && isSame(end, demands.to, model.rounds))) return undefined;
+    return creditedLinks(reversed(steps), model, { ...demands, to: undefined });
+  });
+  // Without its last execution, the chain may be a proof or only the start of one.
+  return marking.share && !isEndKnown ? { ...marking, status: 'open' } : marking;
+}
+
+/** Diagnosing every line of a long text that is not a chain would slow down grading. */
+function wantsAll({ text, isAnswer }: Attempt): boolean {
+  return isAnswer || text.length <= MAX_TEXT_LENGTH;
+}
+
+/** Counts the links of a faulty chain that earn credit, unless it solves a different task. */
+type Credit = (model: Model) => Promise<ReturnType<typeof creditedLinks>>;
+
+async function markJudged(
+  checked: AnswerJudgement,
+  text: string,
+  task: ChainTask,
+  reading: Reading,
+  credit: Credit,
+): Promise<Marking> {
   if (checked.status === 'standard-validity')
     return {
       ...simpleMarking('open', 'claim.end', `the chain ${ONLY_STANDARD_VALIDITY}`),
@@ -54,7 +103,7 @@ export async function markChain(
       content: contentHash(text),
     };
   }
-  return markFaulty(checked, text, task, reading);
+  return markFaulty(checked, text, task, reading, credit);
 }
 
 async function markFaulty(
@@ -62,6 +111,7 @@ async function markFaulty(
   text: string,
   { demands, isPartial, mayLackMinimum }: ChainTask,
   reading: Reading,
+  credit: Credit,
 ): Promise<Marking> {
   const { model, right, links } = faulty;
   const codes = faulty.faults.map(codeOf);
@@ -72,7 +122,7 @@ async function markFaulty(
   const isOpen = needsJudgement || (!reading.isStrict && isUnreadable(faulty, text));
   const earned =
     isPartial && !isOpen && model && !codes.some((it) => OTHER_TASK.test(it))
-      ? creditedLinks(await stepsIn(text, model, reading), model, demands)
+      ? await credit(model)
       : undefined;
   return {
     status: isOpen ? 'open' : 'wrong',
@@ -149,6 +199,13 @@ async function stepsIn(text: string, model: Model, reading: Reading): Promise<re
   };
   await readChain(await openInput([bytesOf(text.replace(/p\?/gi, '  '))], reading), sink, model);
   return steps;
+}
+
+/** The same links in the opposite order. A witness belongs to the link before its execution. */
+function reversed(steps: readonly Step[]): readonly Step[] {
+  return steps
+    .map((step, i) => step && { execution: step.execution, witness: steps[i + 1]?.witness })
+    .reverse();
 }
 
 /** Hashes the executions and witnesses, ignoring layout. A JSON chain is hashed in full. */

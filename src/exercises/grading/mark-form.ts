@@ -31,8 +31,8 @@ interface Entry {
  * identifies the worksheet and its numbering. A line that cannot be interpreted gives the form the
  * status `open`, which leaves it for manual review.
  */
-export function markForm(text: string, part: FormTask, reading: Reading): Marking {
-  const { number, codes } = part;
+export function markForm(text: string, part: NumberedForm, reading: Reading): Marking {
+  const { number } = part;
   if (text.length > MAX_TEXT_LENGTH)
     return simpleMarking(
       'open',
@@ -43,18 +43,14 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
   if (entries.size === 0)
     return simpleMarking('open', 'answer.unclear', `expected a line such as "${number}a: …"`);
   const mayBeElsewhere = once(() => hasProse(text));
-  const markFrom = (first: number) => markLines(entries, { ...part, first }, mayBeElsewhere);
-  const code = entries.get(`${number}code`)?.[0]?.written;
-  const first = part.first ?? [0, 1].find((it) => codes[it] === code);
-  if (first !== undefined) return markFrom(first);
-  const [fromZero, fromOne] = [markFrom(0), markFrom(1)];
-  if (code !== undefined || fromZero.share === fromOne.share) return fromOne;
-  return simpleMarking('open', 'answer.unclear', UNKNOWN_NUMBERING);
+  return markLines(entries, part, mayBeElsewhere);
 }
 
-const UNKNOWN_NUMBERING =
-  'the form has no code line, so its numbering is unknown; grade with --first-process 1 if the ' +
-  'worksheet starts at p1, or with --first-process 0 if it starts at p0';
+/** What the form's code line says, if it has one. */
+export function codeIn(text: string, { number }: FormTask, reading: Reading): string | undefined {
+  if (text.length > MAX_TEXT_LENGTH) return undefined;
+  return entriesIn(text, number, reading).get(`${number}code`)?.[0]?.written;
+}
 
 type NumberedForm = FormTask & { readonly first: number };
 

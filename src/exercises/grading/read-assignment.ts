@@ -1,4 +1,4 @@
-import { type Invalid, invalid, toInvalid } from '../../input/diagnostic.js';
+import { type Invalid, invalid, type Position, toInvalid } from '../../input/diagnostic.js';
 import { documentReader } from '../../input/document.js';
 import type { Chunks } from '../../input/input.js';
 import { MAX_LINE_BYTES } from '../../input/lines.js';
@@ -8,6 +8,7 @@ import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import type { ChainDemands } from '../../lower-bound/chain/check/demands.js';
 import { exampleFor, unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import {
   explainExecutionFault,
@@ -40,6 +41,7 @@ interface PartData extends ProblemChoice {
 
 interface AssignmentData {
   readonly title: string;
+  readonly first?: number;
   readonly hints?: FeedbackHints;
   readonly parts: readonly PartData[];
 }
@@ -54,7 +56,7 @@ export function readAssignment(chunks: Chunks): Promise<Assignment | Invalid> {
 function parseAssignment(bytes: Uint8Array): Assignment | Invalid {
   const json = readDocument(bytes);
   if (json.kind === 'invalid') return json;
-  const { title, hints = 'few', parts: data } = json.value as AssignmentData;
+  const { title, first, hints = 'few', parts: data } = json.value as AssignmentData;
   const parts: Part[] = [];
   for (const [i, it] of data.entries()) {
     const path = ['parts', i];
@@ -66,11 +68,11 @@ function parseAssignment(bytes: Uint8Array): Assignment | Invalid {
       );
     const part = it.algorithm
       ? algorithmPartOf(it, it.algorithm, json, path)
-      : partOf(it, json, path);
+      : partOf(it, first, json, path);
     if ('kind' in part) return part;
     parts.push(part);
   }
-  return { title, hints, parts, texts: en };
+  return { title, first, hints, parts, texts: en };
 }
 
 const CHAIN_FIELDS = [
@@ -106,7 +108,12 @@ function algorithmPartOf(
   return { name, points, isPartial: partial, tests, rules, python };
 }
 
-function partOf(data: PartData, json: Located, path: Path): Part | Invalid {
+function partOf(
+  data: PartData,
+  first: number | undefined,
+  json: Located,
+  path: Path,
+): Part | Invalid {
   const { name, points = 1, witnesses, links } = data;
   // Without any requirement, a single execution would be a valid chain.
   const { claim = (data.from ?? data.to ?? links) === undefined ? 'bound' : undefined } = data;
@@ -121,36 +128,57 @@ function partOf(data: PartData, json: Located, path: Path): Part | Invalid {
       at: json.at([...path, ...(fault.path[0] === 'deadline' ? [] : ['model']), ...fault.path]),
       ...explainModelFault(fault, model),
     });
-  const from = parseEndpoint(data.from, model, json, [...path, 'from']);
+  const ends = parseEnds(data, model, first ?? 0, json, path);
+  if ('kind' in ends) return ends;
+  const demands = { model, problem: statedProblem(question), claim, ...ends, witnesses, links };
+  const part = { name, points, isPartial: data.partial, demands };
+  if (first !== undefined) return part;
+  const endsFromOne = parseEnds(data, model, 1, json, path);
+  return 'kind' in endsFromOne || JSON.stringify(endsFromOne) === JSON.stringify(ends)
+    ? part
+    : { ...part, endsFromOne };
+}
+
+function parseEnds(
+  data: PartData,
+  model: Model,
+  first: number,
+  json: Located,
+  path: Path,
+): Pick<ChainDemands, 'from' | 'to'> | Invalid {
+  const from = parseEndpoint(data.from, model, first, json.at([...path, 'from']));
   if (from && 'kind' in from) return from;
-  const to = parseEndpoint(data.to, model, json, [...path, 'to']);
-  if (to && 'kind' in to) return to;
-  const demands = { model, problem: statedProblem(question), claim, from, to, witnesses, links };
-  return { name, points, isPartial: data.partial, demands };
+  const to = parseEndpoint(data.to, model, first, json.at([...path, 'to']));
+  return to && 'kind' in to ? to : { from, to };
 }
 
 function parseEndpoint(
   text: string | undefined,
   model: Model,
-  json: Located,
-  path: Path,
+  first: number,
+  at: Position,
 ): Execution | Invalid | undefined {
   if (text === undefined) return undefined;
-  const at = json.at(path);
   const name = parseTextbookName(text);
   const named = name && resolveName(name, model);
   if (named && 'message' in named) return invalid('format.syntax', at, named.message, named.hint);
-  const notation = parseExecution(named ? formatExecution(named) : text);
+  const notation = named
+    ? parseExecution(formatExecution(named))
+    : parseExecution(text, 0, undefined, first);
   if (notation.kind === 'parsed') {
     const fault = new PackedExecution(model).load(notation.execution);
     return fault
-      ? toInvalid({ code: fault.code, at, ...explainExecutionFault(fault, model) })
+      ? toInvalid({ code: fault.code, at, ...explainExecutionFault(fault, model, first) })
       : notation.execution;
   }
   const { fault } = notation;
   if (fault.kind === 'execution')
-    return toInvalid({ code: fault.fault.code, at, ...explainExecutionFault(fault.fault, model) });
-  const format = `write it as in "${exampleFor(model, 0).execution}" or "α^1"`;
+    return toInvalid({
+      code: fault.fault.code,
+      at,
+      ...explainExecutionFault(fault.fault, model, first),
+    });
+  const format = `write it as in "${exampleFor(model, first).execution}" or "α^1"`;
   const { message, hint } = unexpected(fault, text, at, format);
   return invalid('format.syntax', at, message, hint);
 }

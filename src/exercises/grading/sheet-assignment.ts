@@ -11,9 +11,7 @@ export function sheetAssignment(...sheets: readonly Worksheet[]): Assignment {
 }
 
 function partsOf(sheet: Worksheet): readonly Part[] {
-  const { exercises, points, isPartial, texts, firstProcess, firstInChains } = sheet;
-  // Up to version 1.3, `grade --first 1` applied only to chains, so it does not settle this.
-  const first = firstProcess ?? (firstInChains === 0 ? 0 : undefined);
+  const { exercises, points, isPartial, texts } = sheet;
   return exercises.map((exercise, i) => {
     const { chain, questions, given } = exercise;
     const part = {
@@ -24,7 +22,7 @@ function partsOf(sheet: Worksheet): readonly Part[] {
     const codes = [0, 1].map((it) => formCode(given, it));
     return chain
       ? { ...part, demands: chain.demands }
-      : { ...part, number: i + 1, codes, first, questions, texts };
+      : { ...part, number: i + 1, codes, questions, texts };
   });
 }
 
