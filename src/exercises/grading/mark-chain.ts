@@ -229,6 +229,8 @@ function creditedLinks(steps: readonly Step[], model: Model, demands: ChainDeman
     step && wanted && isSame(step.execution, wanted, model.rounds);
   if (!executions && (steps.length > mostLinks + 1 || (to && !hasExecution(steps.at(-1), to))))
     return undefined;
+  // With a problem, a proof may start where all inputs are 1, but then it cannot end there.
+  if (claim === 'bound' && hasExecution(steps[0], to)) return undefined;
   const seen = new Set<string>();
   const right = steps.slice(1).filter((step, i) => {
     const before = steps[i];
