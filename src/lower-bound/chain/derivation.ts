@@ -21,6 +21,8 @@ export interface Link {
    * @internal
    */
   readonly claim?: StepClaim | undefined;
+  /** @deprecated The title in other names. sameview's own steps have a `claim` instead. */
+  readonly wording?: ((names: Names) => string) | undefined;
 }
 
 /** A derivation run backwards. */
@@ -42,6 +44,8 @@ export interface Lemma {
    * @internal
    */
   readonly claim?: StepClaim | undefined;
+  /** @deprecated The title in other names. sameview's own steps have a `claim` instead. */
+  readonly wording?: ((names: Names) => string) | undefined;
   readonly length: bigint;
   readonly effect: readonly Change[];
   /** The net change before part `i`, if the lemma can compute it without visiting those parts. */
@@ -142,11 +146,11 @@ export function titleIn(derivation: Derivation, names: Names): string {
 /** Without a claim, a derivation is known by its title, or else by its changes. */
 export function claimOf(derivation: Derivation): StepClaim {
   if (derivation.kind === 'reversal') return reversedClaim(claimOf(derivation.of));
-  const { claim, title } = derivation;
+  const { claim, title, wording } = derivation;
   if (claim !== undefined) return claim;
   return title === undefined
     ? { kind: 'changes', changes: effect(derivation) }
-    : named(() => title);
+    : named(wording ?? (() => title));
 }
 
 /** Returns a derivation's parts in order. A link has none. */
