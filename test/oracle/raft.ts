@@ -326,3 +326,35 @@ function canSplit(a: readonly string[], b: readonly string[]): boolean {
       ),
   );
 }
+
+/**
+ * Whether the lines of an excerpt show two executions at one index that differ in their entry's
+ * term or command. Every line about an entry counts, wherever it is.
+ */
+export function showsDivergence(events: readonly RaftEvent[]): boolean {
+  const executions = events.flatMap((it, i) => {
+    if (it.event !== 'execute') return [];
+    const term = heldTerm(events.slice(0, i), it.server, it.index);
+    const copies = events.flatMap((copy) =>
+      copy.event === 'append' && copy.index === it.index && copy.term === term ? [copy] : [],
+    );
+    return [{ index: it.index, term, values: [it, ...copies].map(({ value }) => value) }];
+  });
+  const differ = (all: readonly unknown[]): boolean =>
+    new Set(all.filter((it) => it !== undefined)).size > 1;
+  return executions.some(({ index }) => {
+    const same = executions.filter((it) => it.index === index);
+    return differ(same.map(({ term }) => term)) || differ(same.flatMap(({ values }) => values));
+  });
+}
+
+/** The term of a server's entry, if it was appended and nothing since could have replaced it. */
+function heldTerm(before: readonly RaftEvent[], server: string, index: number) {
+  const last = before.findLast(
+    (it) =>
+      it.server === server &&
+      (it.event === 'install' ||
+        ((it.event === 'append' || it.event === 'remove') && it.index <= index)),
+  );
+  return last?.event === 'append' && last.index === index ? last.term : undefined;
+}

@@ -1,9 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { bisect } from '../../../src/collections/bisect.js';
+import { once } from '../../../src/collections/lazy.js';
+import { Random } from '../../../src/random.js';
 import { verifyTrace } from '../../../src/replication/trace/check.js';
 import type { RaftEvent, TraceHeader } from '../../../src/replication/trace/event.js';
 import { sameview } from '../../cli/sameview.js';
-import { draws, law } from '../../law.js';
+import { draws, law, premise } from '../../law.js';
+import { showsDivergence } from '../../oracle/raft.js';
 import { ndjson } from './log.js';
 import * as cluster from './raft/cluster.js';
 
@@ -14,6 +18,12 @@ const append = (server: string, index: number, term = 4, value = `x${index}`) =>
   return { event: 'append', server, index, term, value };
 };
 const execute = (server: string, index: number) => ({ event: 'execute', server, index });
+const bare = (server: string, index: number, term: number) => {
+  return { event: 'append', server, index, term };
+};
+const executeAs = (server: string, index: number, value: string) => {
+  return { ...execute(server, index), value };
+};
 const check = (events: readonly object[], header = HEADER) =>
   verifyTrace(ndjson(events), { header, mayReadAhead: true });
 
@@ -43,6 +53,45 @@ law([aPart], { numRuns: draws(2000) })(
   'no part of a healthy log is rejected',
   async ({ header, events }) => {
     expect(await check(events, header)).toMatchObject({ kind: 'accepted' });
+  },
+);
+
+/** Drops each optional field that names a command or a server's term with probability 1/2. */
+function withFewerFields(events: readonly RaftEvent[], seed: number): readonly RaftEvent[] {
+  const random = new Random(seed);
+  const isKept = (key: string) => !['value', 'currentTerm'].includes(key) || random.below(2) === 0;
+  return events.map(
+    (it) => Object.fromEntries(Object.entries(it).filter(([key]) => isKept(key))) as RaftEvent,
+  );
+}
+
+law([aPart, fc.nat()], { numRuns: draws(400) })(
+  'no part of a healthy log is rejected because it omits optional fields',
+  async ({ header, events }, seed) => {
+    expect(await check(withFewerFields(events, seed), header)).toMatchObject({ kind: 'accepted' });
+  },
+);
+
+/** The runs in which servers execute different entries. */
+const divergingRuns = once(() =>
+  Array.from({ length: 60 }, (_, seed) => cluster.simulate(seed, 'commits all it has')).filter(
+    showsDivergence,
+  ),
+);
+
+law([fc.noBias(fc.nat()), fc.noBias(fc.nat()), fc.nat()], { numRuns: draws(800) })(
+  'omitting optional fields hides no divergence that the remaining lines show',
+  async (which, start, seed) => {
+    const run = divergingRuns()[which % divergingRuns().length]!;
+    const lines = run.slice(start % Math.ceil(run.length / 2));
+    // Without "commit" and "snapshot", and up to the divergence, no other rule gives the bug away.
+    const events = withFewerFields(lines, seed).filter(
+      ({ event }) => event !== 'commit' && event !== 'snapshot',
+    );
+    const end = bisect(0, events.length + 1, (length) => showsDivergence(events.slice(0, length)));
+    if (!premise(end <= events.length)) return;
+    const verdict = await check(events.slice(0, end), { ...cluster.HEADER, excerpt: true });
+    expect(verdict).toMatchObject({ kind: 'rejected' });
   },
 );
 
@@ -88,6 +137,16 @@ test.each([
   ['vote-outdated', [vote('b', 5, 'c', OUTDATED)]],
   ['execute-differs', ['b', 'c'].map((it) => ({ ...execute(it, 700), value: it }))],
   ['execute-differs', [{ ...execute('a', 709), value: 'y' }]],
+  ['execute-differs', [execute('a', 709), append('b', 709, 5, 'y'), execute('b', 709)]],
+  ['execute-differs', [execute('a', 709), executeAs('b', 709, 'y')]],
+  ['execute-differs', [bare('b', 709, 4), executeAs('b', 709, 'y')]],
+  ['execute-differs', [executeAs('b', 709, 'y'), execute('a', 709)]],
+  ['commit-differs', [execute('a', 709), bare('b', 709, 5), execute('b', 709)]],
+  ['two-values-in-entry', [bare('b', 800, 4), executeAs('b', 800, 'y'), append('c', 800)]],
+  [
+    'execute-differs',
+    [bare('b', 800, 4), execute('b', 800), append('a', 800), executeAs('c', 800, 'y')],
+  ],
   ['two-values-in-entry', [append('b', 709, 4, 'y')]],
   ['executed-twice', [execute('b', 700), execute('b', 700)]],
   ['execute-past-gap', [append('a', 710), execute('a', 708), execute('a', 710)]],

@@ -1,7 +1,7 @@
 import type { RaftEvent, RaftEventOf, TraceHeader } from '../event.js';
 import { fault, type TraceFault } from '../rule.js';
 import { compareClaims, secondLeaderFault, termDecreases, votesTwice } from './election.js';
-import { RaftEntry, type RaftTerm } from './entry.js';
+import { RaftEntry, type RaftTerm, showEntry } from './entry.js';
 import { differentCommandFault, orderFault } from './execution.js';
 import { unannounced } from './opt-in.js';
 import { RAFT_RULES } from './rules.js';
@@ -125,10 +125,12 @@ function append(context: RaftContext, event: RaftEventOf<'append'>): TraceFault 
   const held = server.log.loggedAt(index);
   const copy = entryTerm.copies.get(index) ?? new RaftEntry(index, entryTerm, state.root);
   const isNew = held?.term !== entryTerm;
+  const isExecuted = state.executedCopies.get(index) === copy;
   const broken =
     termDecreases(server, term, 'stores an entry', 'currentTerm') ??
     laterEntryFault(server, entryTerm, term) ??
     otherValueFault(state, copy, event) ??
+    (isExecuted ? otherValueFault(state, state.root, event) : undefined) ??
     otherVotersFault(state, copy, event) ??
     (held && isNew ? removesCommitted(context, index) : undefined);
   if (broken) return broken;
@@ -138,6 +140,7 @@ function append(context: RaftContext, event: RaftEventOf<'append'>): TraceFault 
   }
   state.recordValue(server.log, index, value, line);
   state.recordValue(copy, index, value, line);
+  if (isExecuted) state.recordValue(state.root, index, value, line);
   if (voters) copy.loggedVoters ??= { voters: voterSets(voters), line };
   entryTerm.copies.set(index, copy);
   server.enter(term, line);
@@ -165,18 +168,38 @@ function removesCommitted({ server }: RaftContext, index: number): TraceFault | 
   return fault('trace.committed-removed', ['index'], message);
 }
 
+/** A server executes the entry that it holds, so any line about that entry shows the command. */
 function execute(context: RaftContext, event: RaftEventOf<'execute'>): TraceFault | undefined {
   const { state, server, line } = context;
   const { index, value } = event;
+  const copy = server.log.loggedAt(index)?.term.copies.get(index);
   const broken =
     (server.executedIn > 0 ? orderFault(context, index) : undefined) ??
     differentCommandFault(server, state.valueAt(state.root, index), event) ??
-    differentCommandFault(server, state.valueAt(server.log, index), event);
+    (copy && (differentCommandFault(server, copy, event) ?? otherEntryFault(context, copy)));
   if (broken) return broken;
   // The root has no entries, so this is what every server must execute at that index.
   state.recordValue(state.root, index, value, line);
+  if (copy) {
+    state.recordValue(state.root, index, copy.value, copy.valueIn);
+    state.executedCopies.set(index, copy);
+    copy.committedIn ||= line;
+  }
   server.committed = Math.max(server.committed, index);
   return server.reach(index, line);
+}
+
+/** Rejects executing an entry if another entry or command has been executed at its index. */
+function otherEntryFault({ state, server }: RaftContext, copy: RaftEntry): TraceFault | undefined {
+  const { index, value } = copy;
+  const differs = differentCommandFault(server, state.valueAt(state.root, index), { index, value });
+  if (differs) return { ...differs, path: ['index'] };
+  const other = state.executedCopies.get(index);
+  if (other === undefined || other === copy) return undefined;
+  const message =
+    `${server.name} executes its ${showEntry(copy)}, but the one from term ${other.term.name} ` +
+    `was executed on line ${other.committedIn}`;
+  return fault('trace.commit-differs', ['index'], message);
 }
 
 function recover(

@@ -1,4 +1,4 @@
-import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
+import { type RaftEventOf, sameTraceValue, showValue, type TraceValue } from '../event.js';
 import { earlyFault, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
 import { checkCommit } from './commitment.js';
@@ -32,7 +32,7 @@ export function checkExecute(
 export function differentCommandFault(
   { name }: RaftServer,
   known: LoggedValue,
-  { index, value }: RaftEventOf<'execute'>,
+  { index, value }: { readonly index: number; readonly value?: TraceValue | undefined },
 ): TraceFault | undefined {
   if (value === undefined || known.value === undefined || sameTraceValue(known.value, value))
     return undefined;

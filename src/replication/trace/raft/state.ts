@@ -30,6 +30,8 @@ export class RaftState {
   readonly root: RaftEntry;
   /** The log of all committed entries, whether or not a server knows that they are. */
   committed: RaftEntry;
+  /** In an excerpt: for each index, the entry that a server held when it executed that index. */
+  readonly executedCopies = new Map<number, RaftEntry>();
   readonly #terms = new Map<TermName, RaftTerm>();
   readonly #voters: VoterSets;
   /** The term that committed each range of entries. */
