@@ -5,6 +5,7 @@ import type { Located } from '../../input/located.js';
 import type { Path } from '../../kernel/model/model.js';
 import { grouped, range } from '../../text/count.js';
 import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
 import { type Ballot, type Cluster, ownerOf } from '../protocol/cluster.js';
 import {
   type Command,
@@ -21,7 +22,7 @@ import { newServer, type Server } from '../protocol/server.js';
 import { MAX_EVENTS } from './play-story.js';
 import { possibleStart, type StartPart } from './possible-start.js';
 import type { ImpossibleStep, MessageFilter, Story, StoryStep } from './story.js';
-import { replicationSchema } from './story-schema.js';
+import { replicationSchema, STEPS } from './story-schema.js';
 
 /** A story or a parse error. `impossible` locates and explains a step that cannot be played. */
 export type StoryResult =
@@ -63,13 +64,22 @@ const readDocument = documentReader('replication', replicationSchema);
 /** Parses a story (a scripted Multi-Paxos scenario) from a complete JSON document. */
 export function parseStory(bytes: Uint8Array): StoryResult {
   const json = readDocument(bytes);
-  if (json.kind === 'invalid') return json;
+  if (json.kind === 'invalid') return toInvalid(withStepHint(json.diagnostic));
   try {
     return new StoryReader(json).read();
   } catch (error) {
     if (error instanceof StoryError) return toInvalid(error.diagnostic);
     throw error;
   }
+}
+
+/** If the diagnostic points at an unknown field of a step, its hint lists the valid actions. */
+function withStepHint(diagnostic: Diagnostic): Diagnostic {
+  const field = /^\/steps\/\d+\/([^/]*)$/.exec(diagnostic.at?.pointer ?? '')?.[1];
+  const { properties } = replicationSchema.properties.steps.items;
+  if (field === undefined || Object.hasOwn(properties, field)) return diagnostic;
+  const actions = Object.keys(STEPS).map((action) => quote(action));
+  return { ...diagnostic, hint: `use one of the steps ${list(actions, 'or')}` };
 }
 
 /** Aborts parsing. This error is always caught within this file. */

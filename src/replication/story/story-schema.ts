@@ -81,7 +81,7 @@ const match = {
 const messages = { anyOf: [{ const: 'all' }, match] } as const;
 
 /** The fields of a step. Each step has exactly one of these, which names its action. */
-const STEPS = {
+export const STEPS = {
   campaign: { ...server, description: 'This server tries to become leader.' },
   request: { ...command, description: 'A client sends this command to the server "to".' },
   deliver: {
