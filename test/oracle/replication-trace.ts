@@ -321,7 +321,10 @@ class Judge {
     for (const a of concerned.filter(({ ballot }) => this.isLower(ballot!, it.ballot!))) {
       if (a.slot! <= snapshot) continue;
       const isTold = reports.some(
-        (report) => report.slot === a.slot && !this.isLower(report.ballot, a.ballot!),
+        ({ slot, ballot, value }) =>
+          slot === a.slot &&
+          (!this.isLower(ballot, a.ballot!) ||
+            (text(value) === text(a.value) && this.isChosen(slot, value, ballot))),
       );
       this.break('accepted-forgotten', !isTold && this.hasCrashedSince(a));
       this.break('promise-hides-accepted', !isTold && !this.hasCrashedSince(a));

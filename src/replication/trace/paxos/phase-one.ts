@@ -8,7 +8,7 @@ import {
 import { earlyFault, fault, type TraceFault } from '../rule.js';
 import type { BallotRecord } from './ballot.js';
 import { FirstEventPerSlot, type SlotSet, slotsAbove } from './coverage.js';
-import { showVote } from './slot.js';
+import { type ProposalRecord, showVote } from './slot.js';
 import { beforeFirst, type PaxosContext } from './state.js';
 
 /*
@@ -139,8 +139,8 @@ export function checkPromise(context: PaxosContext, event: PromiseEvent): TraceF
 
 interface PromiseContext extends PaxosContext {
   readonly ballot: BallotRecord;
-  /** For each slot, the highest ballot that the promise reports. */
-  readonly reported: Map<number, BallotRecord>;
+  /** For each slot, the proposals that the promise reports. */
+  readonly reported: Map<number, ProposalRecord[]>;
 }
 
 /**
@@ -169,7 +169,8 @@ function checkReport(
     const message = `${words()}, but it was ${showValue(accepted.value)} on line ${line}`;
     return fault('trace.promise-reports-unaccepted', ['accepted', i, 'value'], message);
   }
-  if (reported.get(slot)?.isBelow(ballot) ?? true) reported.set(slot, ballot);
+  if (!reported.has(slot)) reported.set(slot, []);
+  reported.get(slot)!.push(accepted);
   return undefined;
 }
 
@@ -184,6 +185,9 @@ function belowPromiseFault(context: PromiseContext, range: SlotSet): TraceFault 
 /**
  * Rejects a promise if the server accepted a higher ballot in the slot, or fails to report its
  * highest vote from a lower ballot.
+ *
+ * A chosen proposal may be reported instead of a later vote. The proposer then adopts a value from
+ * that ballot or a higher one, and every such ballot has the chosen value (P2b).
  */
 function ignoredVoteFault(context: PromiseContext, slotNumber: number): TraceFault | undefined {
   const { state, server, ballot } = context;
@@ -198,12 +202,16 @@ function ignoredVoteFault(context: PromiseContext, slotNumber: number): TraceFau
   }
   if (context.ignoreOmissions || slotNumber <= server.snapshot) return undefined;
   const mustReport = slot?.acceptedBy(id, ballot);
-  const reported = context.reported.get(slotNumber);
-  if (mustReport === undefined || (reported && !reported.isBelow(mustReport.ballot)))
-    return undefined;
-  const hides = reported ? `reports ballot ${reported.name} but not` : 'does not report';
+  const reported = context.reported.get(slotNumber) ?? [];
+  if (mustReport === undefined) return undefined;
+  if (reported.some((it) => it.isChosen || !it.ballot.isBelow(mustReport.ballot))) return undefined;
+  const last = reported.toSorted((a, b) => (a.ballot.isBelow(b.ballot) ? -1 : 1)).at(-1);
+  const hides = last ? `reports ballot ${last.ballot.name} but not` : 'does not report';
   const vote = showVote(mustReport.value, mustReport.ballot, slotNumber);
   const how = `${hides} that it accepted ${vote}`;
   const line = mustReport.acceptedIn[id]!;
-  return server.contradicts(line, 'trace.promise-hides-accepted', 'accepted', how);
+  const broken = server.contradicts(line, 'trace.promise-hides-accepted', 'accepted', how);
+  // In a merged log, the votes that chose the reported proposal may still follow.
+  const mayBeChosen = reported.some((it) => sameTraceValue(it.value, mustReport.value));
+  return mayBeChosen ? { ...broken, isEarly: true } : broken;
 }
