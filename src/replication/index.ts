@@ -74,6 +74,7 @@ export { checkTrace, readTraceHeader, type TraceVerdict } from './trace/check.js
 export type {
   AcceptEvent,
   BallotName,
+  BareAcceptEvent,
   ChosenEvent,
   ClientRequest,
   ExecuteEvent,
@@ -94,6 +95,7 @@ export type {
   TraceValue,
   TraceVoting,
   TruncateEvent,
+  WrittenEvent,
 } from './trace/event.js';
 export { headerFault } from './trace/header-fault.js';
 export { TraceChecker } from './trace/paxos/checker.js';

@@ -119,6 +119,14 @@ export type TraceEvent =
   | ReconfigureEvent
   | TruncateEvent;
 
+/** An `accept` whose value is the one proposed for its ballot and slot. */
+export interface BareAcceptEvent extends Omit<AcceptEvent, 'value'> {
+  readonly value?: undefined;
+}
+
+/** A Multi-Paxos event as a log may write it. */
+export type WrittenEvent = TraceEvent | BareAcceptEvent;
+
 /**
  * The acceptors and the quorum size, either overall or per phase. By default, every server votes
  * with weight 1 and a quorum is a majority.

@@ -163,14 +163,15 @@ function serverName(found: unknown): unknown {
 
 /**
  * Serialises a command with its keys sorted. A command with a client and a sequence number becomes
- * a client request.
+ * a client request. One that is too deep to serialise stays as it is, so that it is rejected
+ * instead of counting as omitted.
  */
 function commandOf(found: unknown): unknown {
   if (found === null || isRequest(found)) return found;
-  if (typeof found !== 'object' || Array.isArray(found)) return textOf(found);
+  if (typeof found !== 'object' || Array.isArray(found)) return textOf(found) ?? found;
   const { client, sequence, ...command } = found as Entries;
   const request = { client: serverName(client), sequence, command: textOf(command) };
-  return isRequest(request) ? request : textOf(found);
+  return isRequest(request) ? request : (textOf(found) ?? found);
 }
 
 /** Serialises a value. Returns undefined if it is missing or nested too deeply to serialise. */

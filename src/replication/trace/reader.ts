@@ -265,7 +265,7 @@ export class TraceReader implements Reader<ReadTrace> {
   #verdict({ event, record, fault, others = [] }: Halt, isFullyRead: boolean): ReadTrace {
     const { code, message } = fault;
     const at = fieldPosition(record, this.#eventReader!.pathOf(event, fault.path));
-    if (!isRule(code)) return invalid(code, at, message);
+    if (!isRule(code)) return invalid(code, at, message, fault.hint);
     const evidence = this.#lateStart?.evidence(fault);
     if (evidence) return this.#excerptVerdict(evidence, at);
     const lines = `${plural(others.length, 'line')} ${list(others.map(String))}`;

@@ -3,7 +3,7 @@ import { type Invalid, toInvalid } from '../../input/diagnostic.js';
 import type { TextSource } from '../../input/input.js';
 import { type Recording, RunRecorder } from '../protocol/run-recorder.js';
 import { newReader, type TraceVerdict, verdictOf } from './check.js';
-import type { TraceEvent } from './event.js';
+import type { TraceEvent, WrittenEvent } from './event.js';
 import type { RaftHistory } from './raft/history.js';
 import type { TraceSettings } from './reader.js';
 
@@ -17,7 +17,7 @@ export interface RecordedTrace {
   /** Each event, with the number of run events that each server has had by then. */
   readonly steps: readonly { readonly event: TraceEvent; readonly kept: readonly number[] }[];
   /** The Multi-Paxos event that violates a rule. */
-  readonly wrong?: TraceEvent;
+  readonly wrong?: WrittenEvent;
   /** The history of a Raft log. Raft logs have no messages, so `run` is empty. */
   readonly raft?: RaftHistory;
 }
@@ -33,7 +33,7 @@ export async function recordTrace(
   if (verdict.kind === 'incomplete') return toInvalid(verdict.diagnostic);
   const { header, kept, history, halt } = reader;
   if (kept !== undefined) {
-    const wrong = halt && { wrong: halt.event as TraceEvent };
+    const wrong = halt && { wrong: halt.event as WrittenEvent };
     // A violation can come to light after later events have been checked.
     const before = kept.slice(0, verdict.summary?.events);
     return { kind: 'recorded', verdict, ...recorded(header!.servers, before), ...wrong };

@@ -12,6 +12,7 @@ export function isRule(code: string): code is TraceRule {
 
 /** Faults in the log itself, which prevent checking, as opposed to protocol violations. */
 export const INPUT_FAULTS = [
+  'format.schema',
   'trace.servers',
   'trace.quorum-size',
   'trace.unknown-server',
@@ -33,6 +34,8 @@ export interface TraceFault {
   readonly message: string;
   /** True if a later event from another server could still make this event valid. */
   readonly isEarly?: true;
+  /** Advice on a gap in the logging that would explain the fault. */
+  readonly hint?: string | undefined;
 }
 
 export function fault(code: TraceFault['code'], path: Path, message: string): TraceFault {

@@ -6,7 +6,7 @@ import type { PaxosEvent, ProposalReason } from '../../replication/protocol/reac
 import { type Action, serverOf, type Transition } from '../../replication/protocol/step.js';
 import type { SafetyViolation } from '../../replication/protocol/violation.js';
 import type { StoryEvent } from '../../replication/story/story.js';
-import { showValue, type TraceEvent, type TraceValue } from '../../replication/trace/event.js';
+import { showValue, type TraceValue, type WrittenEvent } from '../../replication/trace/event.js';
 import { shortName, traceEventOf } from '../../replication/trace/trace-of.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
@@ -158,14 +158,14 @@ export function describeInstance({ cluster, ballots, crashes, commands }: Instan
 }
 
 /** Describes a trace event in a few words. */
-export function traceEventText(event: TraceEvent, names: Names): string {
+export function traceEventText(event: WrittenEvent, names: Names): string {
   return (
     ('server' in event ? `${loggedName(event.server, names)} ` : '') + eventText(event, showValue)
   );
 }
 
 /** Describes a trace event without naming its server. */
-function eventText(event: TraceEvent, name: (value: TraceValue) => string): string {
+function eventText(event: WrittenEvent, name: (value: TraceValue) => string): string {
   const slot = 'slot' in event ? ` slot ${event.slot}` : '';
   switch (event.event) {
     case 'prepare':
@@ -175,7 +175,7 @@ function eventText(event: TraceEvent, name: (value: TraceValue) => string): stri
     case 'propose':
       return `proposes ${name(event.value)} for${slot}`;
     case 'accept':
-      return `accepts ${name(event.value)} for${slot}`;
+      return `accepts ${event.value === undefined ? 'a proposal' : name(event.value)} for${slot}`;
     case 'chosen':
       return `learns that ${name(event.value)} is chosen for${slot}`;
     case 'execute':

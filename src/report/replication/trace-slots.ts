@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../../replication/trace/event.js';
+import type { WrittenEvent } from '../../replication/trace/event.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import { shortName } from '../../replication/trace/trace-of.js';
 import type { Names } from '../../text/names.js';
@@ -55,7 +55,7 @@ class LoggedServers {
     this.#statuses = this.#known.map(() => '');
   }
 
-  applyEvent(server: number, event: TraceEvent): Pick<SlotStep, 'learned' | 'standings'> {
+  applyEvent(server: number, event: WrittenEvent): Pick<SlotStep, 'learned' | 'standings'> {
     const learned = this.#learned(server, event);
     const status = statusAfter(event);
     if (status === undefined) return { learned };
@@ -63,7 +63,7 @@ class LoggedServers {
     return { learned, standings: this.#statuses };
   }
 
-  #learned(server: number, event: TraceEvent): readonly Learned[] {
+  #learned(server: number, event: WrittenEvent): readonly Learned[] {
     const known = this.#known[server]!;
     const isExecuted = (slot: number) => known.get(slot) === 'executed';
     const knows = (slot: number, kind: 'chosen' | 'executed'): Learned => {
@@ -72,8 +72,7 @@ class LoggedServers {
     };
     const found: Learned[] = [];
     if (event.event === 'accept' && !known.has(event.slot)) {
-      const [value, ballot] = [shortName(event.value), String(event.ballot)];
-      found.push({ server, slot: event.slot, state: { kind: 'accepted', value, ballot } });
+      found.push({ server, slot: event.slot, state: acceptedState(event) });
     } else if (event.event === 'chosen' || event.event === 'execute') {
       this.#chosen.set(event.slot, shortName(event.value));
       const isDone = event.event === 'execute' || isExecuted(event.slot);
@@ -88,7 +87,13 @@ class LoggedServers {
   }
 }
 
-function statusAfter(event: TraceEvent): string | undefined {
+/** Only the event that violates a rule can still lack its value. */
+function acceptedState({ value, ballot }: Extract<WrittenEvent, { event: 'accept' }>): SlotState {
+  const name = value === undefined ? '?' : shortName(value);
+  return { kind: 'accepted', value: name, ballot: String(ballot) };
+}
+
+function statusAfter(event: WrittenEvent): string | undefined {
   if (event.event === 'promise') return `promised ${event.ballot}`;
   if (event.event === 'crash') return 'down';
   return event.event === 'recover' ? 'recovered' : undefined;

@@ -39,7 +39,7 @@ export function paxos(log: string): readonly TraceEvent[] {
     const [server, event, ...words] = text.trim().split(' ');
     const { fields, optional } = EVENT_FIELDS[event!]!;
     const unnamed = ['ballot', 'slot', 'value'].filter(
-      (it) => fields[it] && !optional.includes(it),
+      (it) => fields[it] && (it === 'value' || !optional.includes(it)),
     );
     const pairs = words.map((word, i) =>
       word.includes('=') ? word.split('=') : [unnamed[i], word],

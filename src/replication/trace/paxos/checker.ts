@@ -1,4 +1,10 @@
-import type { ReconfigureEvent, ReportedProposal, TraceEvent, TraceHeader } from '../event.js';
+import type {
+  ReconfigureEvent,
+  ReportedProposal,
+  TraceEvent,
+  TraceHeader,
+  WrittenEvent,
+} from '../event.js';
 import { votersFault } from '../header-fault.js';
 import { canonicalName } from '../rank.js';
 import { fault, type TraceFault, unknownServer } from '../rule.js';
@@ -14,6 +20,7 @@ import {
 import { checkPrepare, checkPromise } from './phase-one.js';
 import { checkPhaseTwo } from './phase-two.js';
 import { votersOf } from './quorum.js';
+import type { ProposalRecord } from './slot.js';
 import { beforeFirst, type PaxosContext, TraceState } from './state.js';
 
 /**
@@ -37,7 +44,7 @@ export class TraceChecker {
    * `ignoreOmissions`, a promise need not report what its server has accepted.
    */
   push(
-    event: TraceEvent,
+    event: WrittenEvent,
     line = this.#events + 1,
     options?: { readonly ignoreOmissions?: boolean },
   ): TraceFault | undefined {
@@ -65,17 +72,26 @@ export class TraceChecker {
   }
 
   /** True if the server accepted the proposal, or could have learned that it was chosen. */
-  mayReport(name: string, { slot, ballot }: ReportedProposal): boolean {
-    const { servers, slots } = this.#state;
+  mayReport(name: string, report: Omit<ReportedProposal, 'value'>): boolean {
+    const server = this.#state.servers.get(name);
+    return server !== undefined && this.#proposal(report)?.mayBeKnownTo(server.id) === true;
+  }
+
+  /** Fills in the value of an "accept" that omits it. `push` must just have accepted the event. */
+  withValue(event: WrittenEvent): TraceEvent {
+    if (event.event !== 'accept' || event.value !== undefined) return event;
+    return { ...event, value: this.#proposal(event)!.value };
+  }
+
+  #proposal({ slot, ballot }: Omit<ReportedProposal, 'value'>): ProposalRecord | undefined {
     const wanted = canonicalName(ballot);
-    const proposal = slots.get(slot)?.proposals.find((it) => it.ballot.name === wanted);
-    return servers.has(name) && proposal?.mayBeKnownTo(servers.get(name)!.id) === true;
+    return this.#state.slots.get(slot)?.proposals.find((it) => it.ballot.name === wanted);
   }
 }
 
 function check(
   state: TraceState,
-  event: TraceEvent,
+  event: WrittenEvent,
   line: number,
   ignoreOmissions = false,
 ): TraceFault | undefined {
@@ -91,7 +107,7 @@ function check(
   );
 }
 
-function checkServer(context: PaxosContext, event: TraceEvent): TraceFault | undefined {
+function checkServer(context: PaxosContext, event: WrittenEvent): TraceFault | undefined {
   switch (event.event) {
     case 'prepare':
       return checkPrepare(context, event);

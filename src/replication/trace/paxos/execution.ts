@@ -8,6 +8,7 @@ import {
   type TraceValue,
 } from '../event.js';
 import { earlyFault, fault, type TraceFault } from '../rule.js';
+import { ownVoteHint } from './own-response.js';
 import { quorumText } from './quorum.js';
 import type { ServerRecord } from './server.js';
 import type { ProposalRecord, SlotRecord } from './slot.js';
@@ -36,7 +37,8 @@ export function checkChosen(context: PaxosContext, event: ChosenEvent): TraceFau
   }
   const where = ballot === undefined ? '' : ` in ballot ${ballot.name}`;
   const message = `${words}${where}, but ${describeAcceptances(state, event.slot, candidates)}`;
-  return earlyFault('trace.chosen-without-quorum', ['value'], message);
+  const hint = ownVoteHint(state, event.slot, candidates);
+  return { ...earlyFault('trace.chosen-without-quorum', ['value'], message), hint };
 }
 
 function describeChoice({ chosen, chosenIn }: SlotRecord): string {
@@ -93,12 +95,11 @@ function notChosenFault({ state, server, event, slot }: ExecuteContext): TraceFa
   const prefix = `${server.name} executes ${showValue(event.value)} in slot ${event.slot}, but`;
   if (slot.chosen)
     return fault('trace.execute-differs', ['value'], `${prefix} ${describeChoice(slot)}`);
-  const votes = describeAcceptances(state, event.slot, slot.proposing(event.value));
-  return earlyFault(
-    'trace.execute-unchosen',
-    ['slot'],
-    `${prefix} nothing is chosen there yet: ${votes}`,
-  );
+  const candidates = slot.proposing(event.value);
+  const votes = describeAcceptances(state, event.slot, candidates);
+  const message = `${prefix} nothing is chosen there yet: ${votes}`;
+  const hint = ownVoteHint(state, event.slot, candidates);
+  return { ...earlyFault('trace.execute-unchosen', ['slot'], message), hint };
 }
 
 /** The first server to execute a slot determines whether it is skipped. All others must agree. */

@@ -1,7 +1,14 @@
 import { plural } from '../../../text/count.js';
-import { type AcceptEvent, type ProposeEvent, sameTraceValue, showValue } from '../event.js';
+import {
+  type AcceptEvent,
+  type BareAcceptEvent,
+  type ProposeEvent,
+  sameTraceValue,
+  showValue,
+} from '../event.js';
 import { earlyFault, fault, type TraceFault, unknownServer } from '../rule.js';
 import type { BallotRecord } from './ballot.js';
+import { ownPromiseHint } from './own-response.js';
 import { claimBallot } from './phase-one.js';
 import { quorumText, type Voters } from './quorum.js';
 import { ProposalRecord, type SlotRecord, showVote } from './slot.js';
@@ -17,7 +24,7 @@ import type { PaxosContext } from './state.js';
 /** A proposer asks the acceptors to accept a value, or an acceptor accepts it. */
 export function checkPhaseTwo(
   context: PaxosContext,
-  event: PhaseTwoContext['event'],
+  event: PhaseTwoContext['event'] | BareAcceptEvent,
 ): TraceFault | undefined {
   const { state, server, line } = context;
   const role = event.event === 'accept' ? server.lacksRole('acceptor') : undefined;
@@ -25,6 +32,10 @@ export function checkPhaseTwo(
   if ('code' in ballot) return ballot;
   const slot = state.slot(event.slot);
   if ('code' in slot) return slot;
+  if (event.value === undefined) {
+    const bare = { state, server, line, event, ballot, slot };
+    return outdatedFault(bare) ?? acceptProposed(bare);
+  }
   const voting = { state, server, line, event, ballot, slot };
   if (event.event === 'accept') return outdatedFault(voting) ?? accept(voting);
   // This slot alone, with no open-ended part.
@@ -32,8 +43,8 @@ export function checkPhaseTwo(
   return claimBallot(context, ballot, range) ?? propose(voting, event.promises);
 }
 
-interface PhaseTwoContext extends PaxosContext {
-  readonly event: ProposeEvent | AcceptEvent;
+interface PhaseTwoContext<Event = ProposeEvent | AcceptEvent> extends PaxosContext {
+  readonly event: Event;
   readonly ballot: BallotRecord;
   readonly slot: SlotRecord;
 }
@@ -64,6 +75,18 @@ function accept(context: PhaseTwoContext): TraceFault | undefined {
   return broken;
 }
 
+/** An acceptance without a value is a vote for the proposal that another line has shown. */
+function acceptProposed(context: PhaseTwoContext<BareAcceptEvent>): TraceFault | undefined {
+  const { state, server, event, ballot, slot } = context;
+  const proposal = slot.find(ballot);
+  if (proposal) return void addVote(context, proposal);
+  const message =
+    `${server.name} accepts ballot ${ballot.name} in slot ${event.slot} without a "value", ` +
+    'and no earlier line shows what was proposed';
+  const hint = 'log "propose" before the first "accept", or log or map the "value" of "accept"';
+  return { ...earlyFault(state.missingFieldCode, [], message), hint };
+}
+
 function addProposal({ state, line, event, ballot, slot }: PhaseTwoContext): ProposalRecord {
   const proposal = new ProposalRecord(ballot, event.value, line, state.names.length);
   slot.proposals.push(proposal);
@@ -72,7 +95,7 @@ function addProposal({ state, line, event, ballot, slot }: PhaseTwoContext): Pro
 }
 
 function addVote(
-  { state, server, line, event, slot }: PhaseTwoContext,
+  { state, server, line, event, slot }: PhaseTwoContext<{ readonly slot: number }>,
   proposal: ProposalRecord,
 ): void {
   if (proposal.isAcceptedBy(server.id)) return;
@@ -106,7 +129,12 @@ function afterCrashFault(context: PhaseTwoContext): TraceFault | undefined {
 }
 
 /** Rejects an acceptance if the acceptor has promised or accepted a higher ballot in this slot. */
-function outdatedFault({ server, event, ballot, slot }: PhaseTwoContext): TraceFault | undefined {
+function outdatedFault({
+  server,
+  event,
+  ballot,
+  slot,
+}: PhaseTwoContext<{ readonly slot: number }>): TraceFault | undefined {
   const explain = (action: string) =>
     `accepts ballot ${ballot.name} in slot ${event.slot}, but it ${action}`;
   const promised = server.promised.at(event.slot);
@@ -215,5 +243,6 @@ function lacksQuorum(
   const quorum = quorumText(voters, voters.promises);
   const message =
     `${describeEvent(context)}, but ${who} promised that ` + `ballot for the slot, and ${quorum}`;
-  return earlyFault('trace.propose-without-quorum', ['ballot'], message);
+  const hint = ownPromiseHint(context.state, context.event.slot, context.ballot, promised);
+  return { ...earlyFault('trace.propose-without-quorum', ['ballot'], message), hint };
 }

@@ -88,7 +88,11 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
     },
     optional: ['promises'],
   },
-  accept: { description: 'An acceptor accepts a value.', fields: proposal },
+  accept: {
+    description: 'An acceptor accepts a value. Default: the one proposed for its ballot and slot.',
+    fields: proposal,
+    optional: ['value'],
+  },
   chosen: {
     description: 'A server learns what was chosen.',
     fields: proposal,

@@ -33,6 +33,8 @@ export class TraceState {
   readonly areProposersStable: boolean;
   /** Whether lines from different servers are in causal order. */
   readonly isOrdered: boolean;
+  /** The code for a line that lacks a field, which depends on whether the log is mapped. */
+  readonly missingFieldCode: 'trace.mapping' | 'format.schema';
   /** The highest slot in which a value is proposed. */
   proposed = 0;
   /** The last slot that any server has executed. */
@@ -58,6 +60,7 @@ export class TraceState {
     }
     this.configurations = [{ from: Number.NEGATIVE_INFINITY, voters: votersOf(servers, header) }];
     this.isOrdered = header.order === undefined;
+    this.missingFieldCode = header.mapping ? 'trace.mapping' : 'format.schema';
     this.areProposersStable = header.stable === 'all';
     this.ballots = new BallotTable(servers, firstBallot);
   }

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../event.js';
+import type { WrittenEvent } from '../event.js';
 import type { EventOrder, Halt, Logged } from '../order.js';
 import type { TraceFault } from '../rule.js';
 import type { TraceSummary } from '../verifier.js';
@@ -16,17 +16,17 @@ export class UnknownReports {
   #logShowsAccepted = false;
   #hasPromises = false;
   /** The records of the promises that may still be waiting to be checked. */
-  readonly #records = new WeakMap<TraceEvent, Logged<TraceEvent>['record']>();
+  readonly #records = new WeakMap<WrittenEvent, Logged<WrittenEvent>['record']>();
   #savedViolation: { readonly halt: Halt; readonly summary: TraceSummary } | undefined;
 
   constructor(readonly checker: TraceChecker) {}
 
   /** Watches the events on their way to `order`, which must check them with `push`. */
-  watching(order: EventOrder<TraceEvent>): EventOrder<TraceEvent> {
+  watching(order: EventOrder<WrittenEvent>): EventOrder<WrittenEvent> {
     return { add: (logged) => this.#observe(logged) ?? order.add(logged), end: () => order.end() };
   }
 
-  push(event: TraceEvent, line: number): TraceFault | undefined {
+  push(event: WrittenEvent, line: number): TraceFault | undefined {
     const { checker } = this;
     const record = this.#logShowsAccepted ? undefined : this.#records.get(event);
     if (record === undefined) return checker.push(event, line);
@@ -50,7 +50,7 @@ export class UnknownReports {
     return this.#hasPromises && !this.#logShowsAccepted ? [UNCHECKED] : [];
   }
 
-  #observe({ event, record }: Logged<TraceEvent>): Halt | undefined {
+  #observe({ event, record }: Logged<WrittenEvent>): Halt | undefined {
     if (event.event !== 'promise' || this.#logShowsAccepted) return undefined;
     this.#hasPromises = true;
     this.#logShowsAccepted = event.accepted !== undefined;

@@ -1,4 +1,4 @@
-import type { BallotName, TraceEvent, TraceHeader } from '../event.js';
+import type { BallotName, TraceEvent, TraceHeader, WrittenEvent } from '../event.js';
 import {
   Backlog,
   ByServer,
@@ -21,13 +21,16 @@ import { UnknownReports } from './unknown-reports.js';
  * checked as written. The header's `order` may say that only each server's own lines are in order
  * (`servers`), or that messages were logged on arrival (`received`).
  */
-export function paxosVerifier(header: TraceHeader, kept?: TraceEvent[]): TraceVerifier<TraceEvent> {
+export function paxosVerifier(
+  header: TraceHeader,
+  kept?: TraceEvent[],
+): TraceVerifier<WrittenEvent> {
   const checker = new TraceChecker(header);
   // A log in the user's own format may never show what promises report. This wrapper allows that.
   const reports = header.mapping && new UnknownReports(checker);
-  const check: CheckEvent<TraceEvent> = (event, line) => {
+  const check: CheckEvent<WrittenEvent> = (event, line) => {
     const broken = (reports ?? checker).push(event, line);
-    if (!broken) kept?.push(event);
+    if (!broken) kept?.push(checker.withValue(event));
     return broken;
   };
   const { order } = header;
@@ -40,7 +43,9 @@ export function paxosVerifier(header: TraceHeader, kept?: TraceEvent[]): TraceVe
       return [...(order ? [ofOrder] : []), ...(reports?.unchecked ?? [])];
     },
     hint: (broken) =>
-      TRACE_RULES[broken.code as keyof typeof TRACE_RULES] + hintFor(header, broken),
+      (broken.hint ? `${broken.hint}; otherwise ` : '') +
+      TRACE_RULES[broken.code as keyof typeof TRACE_RULES] +
+      hintFor(header, broken),
   };
 }
 
@@ -76,13 +81,13 @@ function hintFor({ order }: TraceHeader, { code, isEarly }: TraceFault): string 
  */
 function reordering(
   { order, servers }: TraceHeader,
-  check: CheckEvent<TraceEvent>,
+  check: CheckEvent<WrittenEvent>,
   checker: TraceChecker,
-): EventOrder<TraceEvent> {
+): EventOrder<WrittenEvent> {
   const isReceived = order === 'received';
   const inner = isReceived
     ? new ReceiptOrder(servers, check, checker)
-    : new ByServer<Extract<TraceEvent, { server: string }>>(servers, check);
+    : new ByServer<Extract<WrittenEvent, { server: string }>>(servers, check);
   return {
     end: () => inner.end(),
     add({ event, record }) {
@@ -95,7 +100,7 @@ function reordering(
 }
 
 /** `report` is set for an acceptance inferred from a promise, and is its index in that promise. */
-interface Message extends Logged<TraceEvent> {
+interface Message extends Logged<WrittenEvent> {
   readonly report?: number;
 }
 
@@ -107,7 +112,7 @@ const PHASES = ['prepare', 'promise', 'propose', 'accept'];
  * correct run stays correct when sorted by ballot. Local events follow in log order. `add` only
  * collects the events, and `end` checks them.
  */
-class ReceiptOrder implements EventOrder<TraceEvent> {
+class ReceiptOrder implements EventOrder<WrittenEvent> {
   readonly #ballots = new Map<BallotName, Message[]>();
   readonly #chosen: Message[] = [];
   readonly #local: Message[] = [];
@@ -115,11 +120,11 @@ class ReceiptOrder implements EventOrder<TraceEvent> {
 
   constructor(
     readonly servers: readonly string[],
-    readonly check: CheckEvent<TraceEvent>,
+    readonly check: CheckEvent<WrittenEvent>,
     readonly checker: TraceChecker,
   ) {}
 
-  add(logged: Logged<TraceEvent>): Halt | undefined {
+  add(logged: Logged<WrittenEvent>): Halt | undefined {
     const { event, record } = logged;
     if (event.event === 'chosen') this.#chosen.push(logged);
     else if ('ballot' in event) this.#messagesOf(event.ballot).push(logged);
