@@ -7,17 +7,20 @@ export interface NamedRun {
   readonly run: Run;
   /** One name per process, p0 first. */
   readonly names: readonly string[];
-  /** 1 if the file calls its processes p1 … pn. */
+  /** If the file numbers its processes: 0 for p0, p1 …, and 1 for p1 … pn. */
   readonly first?: number;
   /** An event's position in the file. Omitted if the format does not list events. */
   readonly placeOf?: (event: EventPosition) => Position;
   /**
    * For a log: a value that identifies the logged event from which this one comes. One logged event
-   * can receive and send several messages, which have no names in the log.
+   * can receive and send several messages, which have no names in the log. It is undefined for an
+   * event that the log does not contain.
    */
   readonly loggedAs?: (event: EventPosition) => unknown;
   /** For a log: the process's own entry in the event's clock. */
   readonly timeOf?: (event: EventPosition) => number;
+  /** For a log: whether there may be messages that its clocks do not show. */
+  readonly hasUnknownMessages?: boolean;
 }
 
 /**

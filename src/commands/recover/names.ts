@@ -4,9 +4,9 @@ import { shortList } from '../../report/rollback-recovery/text.js';
 import { type Checkpoint, withCrashes } from '../../rollback-recovery/pattern.js';
 import { count } from '../../text/count.js';
 import { quote } from '../../text/json.js';
-import { list } from '../../text/list.js';
 import { usageError } from '../framework/command-error.js';
 import { itemsOf } from '../options/list.js';
+import { findProcess, processNamed } from './find-process.js';
 
 /**
  * The run in which exactly the listed processes (such as `p1,p2`) crash at the end. `drawn` has the
@@ -17,8 +17,7 @@ export function crashedRun(
   listed: string,
   drawn: readonly string[] = [],
 ): NamedRun {
-  const isProcess = (text: string): boolean =>
-    findProcess(named, text) !== undefined || drawn.includes(text);
+  const isProcess = (text: string): boolean => findProcess(named, text, drawn) !== undefined;
   const names = named.names.includes(listed) ? [listed] : splitNames(listed, isProcess);
   const processes = names.map((name) => processNamed(named, name, drawn));
   return { ...named, run: withCrashes(named.run, processes) };
@@ -73,24 +72,6 @@ function checkpointLabelled(named: NamedRun, word: string): Checkpoint | undefin
     `${quote(word)} is the label of ${count(found.length, 'checkpoint')}`,
     `write one of ${shortList(names)}`,
   );
-}
-
-function processNamed(named: NamedRun, name: string, drawn: readonly string[] = []): number {
-  const { names } = named;
-  const process = findProcess(named, name) ?? drawn.indexOf(name);
-  if (names[process] !== undefined) return process;
-  throw usageError(
-    `there is no process ${quote(name)}: the processes are ` +
-      `${names.length > 6 ? `${names[0]} to ${names.at(-1)}` : list(names)}`,
-  );
-}
-
-function findProcess({ names, first = 0 }: NamedRun, name: string): number | undefined {
-  return [
-    names.indexOf(name),
-    names.indexOf(name.replace(/^\[(.+)\]:?$/, '$1')),
-    Number(/^p(\d{1,9})$/i.exec(name)?.[1]) - first,
-  ].find((it) => names[it] !== undefined);
 }
 
 function splitNames(listed: string, isName: (text: string) => boolean): readonly string[] {

@@ -8,6 +8,11 @@ export function isProcessNumber(name: string): boolean {
   return /^p\d+$/.test(normalizeLine(name, () => undefined));
 }
 
+/** A name without the punctuation that a log puts around it, as in `[bank]` or `bank:`. */
+export function bareName(written: string): string {
+  return written.replace(/^\[(.+)\][:,;]?$/, '$1').replace(/(?<=.)[:,;]$/, '');
+}
+
 /** The start of a process's line. `number` is undefined if the line has only a name. */
 export interface LinePrefix {
   readonly number: number | undefined;

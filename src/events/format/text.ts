@@ -107,10 +107,10 @@ export class RunGrammar implements TextGrammar<RunResult> {
       this.#missingReceiverError();
     const placeOf = (event: EventPosition): Position => this.#positionOf(event);
     const counting = first === 1 && {
-      first,
       notes: ['there is no p0, so processes are numbered from 1'],
     };
-    return error ?? { ...complete(run, this.#names), placeOf, ...counting };
+    const numbering = typeof naming === 'number' && { first };
+    return error ?? { ...complete(run, this.#names), placeOf, ...numbering, ...counting };
   }
 
   /** Renumbers p1 … pn from 0. A message to p0 then goes to a process that does not exist. */

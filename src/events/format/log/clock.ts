@@ -1,3 +1,5 @@
+import { bareName } from '../process-name.js';
+
 /**
  * A vector clock (Fidge, Mattern): for each host, the number of its events that an event knows of,
  * including the event itself. Hosts with a count of zero are omitted.
@@ -123,9 +125,7 @@ export function isClockOf(text: string, host: string): boolean {
 
 /** Strips `[bank]` or `bank:` to the host name, unless the clock uses that exact spelling. */
 export function hostIn(clock: Clock | PositionalClock, written: string): string {
-  const bare = written.replace(/^\[(.+)\]:?$/, '$1');
-  if (!(clock instanceof Map)) return bare;
-  return clock.has(written) ? written : bare.replace(/:$/, '');
+  return clock instanceof Map && clock.has(written) ? written : bareName(written);
 }
 
 export function isSameClock(a: Clock | PositionalClock, b: Clock | PositionalClock): boolean {
