@@ -1,9 +1,12 @@
 import type { Command } from '@commander-js/extra-typings';
 import { readRun } from '../../events/format/read.js';
+import type { ParserSuggestion } from '../../events/format/result.js';
 import type { NamedRun } from '../../events/named-run.js';
 import type { Code } from '../../input/codes.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { visible } from '../../text/escape.js';
+import { quote } from '../../text/json.js';
+import { shellWord } from '../../text/shell.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type InputFile, openFor } from '../framework/input.js';
@@ -39,8 +42,10 @@ export async function readNamedRun(
 ): Promise<NamedRun> {
   const result = await readRun(input, logOptions(source));
   const mayBeLog = input.format === undefined && logOptions(source) === undefined;
-  if (result.kind === 'invalid')
-    throw new CommandError(withOptionHint(result.diagnostic, mayBeLog, source), name);
+  if (result.kind === 'invalid') {
+    const fault = withOptionHint(result.diagnostic, mayBeLog, source);
+    throw new CommandError(withParserHint(fault, result.suggestion, context), name);
+  }
   for (const note of result.notes) await context.note(`${visible(`${name}: ${note}`)}\n`);
   return result;
 }
@@ -59,6 +64,19 @@ const HELP: Partial<Record<Code, Partial<Record<keyof LogFileOptions, string>>>>
   },
   'log.unknown-event': { incomplete: 'use --incomplete if events are missing' },
 };
+
+/** Adds an event pattern to a hint. It replaces the general advice to write one. */
+function withParserHint(
+  fault: Diagnostic,
+  suggestion: ParserSuggestion | undefined,
+  { shell }: Context,
+): Diagnostic {
+  if (suggestion === undefined) return fault;
+  const parser = `--parser ${shellWord(suggestion.pattern, shell)}`;
+  const advice = `if the first event's host is ${quote(suggestion.host)}, use ${parser}`;
+  const isReplaced = fault.hint === undefined || HELP[fault.code]?.parser !== undefined;
+  return { ...fault, hint: isReplaced ? advice : `${fault.hint}; ${advice}` };
+}
 
 function withOptionHint(fault: Diagnostic, mayBeLog: boolean, given: LogFileOptions): Diagnostic {
   if (mayBeLog && fault.hint !== undefined && fault.code !== 'format.encoding')

@@ -12,7 +12,13 @@ export interface ReadRun extends NamedRun {
   readonly notes: readonly string[];
 }
 
-export type RunResult = ReadRun | Invalid;
+/** An event pattern that fits a log's first event, and the host that it finds there. */
+export interface ParserSuggestion {
+  readonly pattern: string;
+  readonly host: string;
+}
+
+export type RunResult = ReadRun | (Invalid & { readonly suggestion?: ParserSuggestion });
 
 /** A result without any notes. Unnamed processes are called p0, p1 … */
 export function complete(run: Run, names?: readonly string[]): ReadRun {

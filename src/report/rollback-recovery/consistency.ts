@@ -20,13 +20,14 @@ const MAX_LISTED = 10;
  * reported as errors.
  */
 export function cutAnswer(source: string, named: NamedRun, through: readonly Checkpoint[]): Answer {
-  const { run, names } = named;
+  const { run, names, hasUnknownMessages = false } = named;
   const pattern = patternOf(run);
   // Without logged messages, state number x of a process is its checkpoint x.
   const cut = [...presentCut(pattern)];
   for (const it of through) cut[it.process] = it.checkpoint;
   const crossed = crossing(pattern, cut);
-  const verdict = consistencyOf(crossed);
+  const shown = consistencyOf(crossed);
+  const verdict = hasUnknownMessages && shown === 'strongly consistent' ? 'consistent' : shown;
   const holds = verdict !== 'inconsistent';
   const inTransit = crossed.inTransit.map((m) => nameOf(run, m));
   const faults = crossed.orphans.map((m) => orphanFault(named, pattern, m));
@@ -40,13 +41,24 @@ export function cutAnswer(source: string, named: NamedRun, through: readonly Che
         ...faults.slice(0, MAX_LISTED).map((it) => `  ${it.message}\n`),
         more > 0 ? `  … and ${count(more, 'more orphan')}, which --json lists\n` : '',
         inTransit.length === 0 ? '' : `  in transit: ${shortList(inTransit)}\n`,
+        hasUnknownMessages && holds ? `  ${unknownTransitText(inTransit)}\n` : '',
       ].join('');
     },
-    data: { consistency: verdict, orphans: crossed.orphans.map((m) => nameOf(run, m)), inTransit },
+    data: {
+      consistency: verdict,
+      orphans: crossed.orphans.map((m) => nameOf(run, m)),
+      inTransit,
+      ...(hasUnknownMessages && { hasUnknownMessages }),
+    },
     findings: holds
       ? [{ source, verdict, conclusion: `the cut is ${verdict}` }]
       : faults.map((diagnostic) => ({ source, diagnostic })),
   };
+}
+
+function unknownTransitText(known: readonly string[]): string {
+  const messages = known.length === 0 ? 'messages' : 'other messages';
+  return `${messages} in transit are unknown, because the log may not show every message`;
 }
 
 function orphanFault({ run, names, placeOf }: NamedRun, pattern: CheckpointPattern, m: number) {

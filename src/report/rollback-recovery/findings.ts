@@ -43,7 +43,7 @@ export function recoveryText(findings: Findings, style: Style): string {
   const verdict = `${colour(EXTENT_WORDS[extent])}: ${verdictText(subject, recovery)}\n`;
   const parts = [
     verdict,
-    lineText(subject, asLogged(subject, recovery)),
+    lineText(subject, recovery),
     stepsText(subject, recovery),
     remarks(findings),
   ];
@@ -62,11 +62,13 @@ function stepsText(subject: NamedRun, { steps, pattern }: Recovery): string {
     : `Rollbacks:\n${lines.join('')}${overflowText(steps.length, 'step')}`;
 }
 
-function lineText(subject: NamedRun, { line, pattern, losses }: Recovery): string {
+function lineText(subject: NamedRun, recovery: Recovery): string {
+  const { line, pattern, losses } = asLogged(subject, recovery);
   const rows = line.slice(0, MAX_LISTED).map((state, p) => {
     const { events = 0, of = 0, checkpoints = 0 } = losses[p] ?? {};
     const past = checkpoints === 0 ? '' : `skips ${count(checkpoints, 'checkpoint')}`;
-    const undone = events === 0 ? 'undoes nothing' : `undoes ${events} of ${count(of, 'event')}`;
+    const none = recovery.losses[p]?.events ? 'undoes only missing events' : 'undoes nothing';
+    const undone = events === 0 ? none : `undoes ${events} of ${count(of, 'event')}`;
     return [subject.names[p] ?? '', stateText(subject, pattern, p, state), undone, past];
   });
   return `Recovery line:\n${columns(rows)}${overflowText(line.length, 'process')}`;

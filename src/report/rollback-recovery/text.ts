@@ -89,7 +89,7 @@ export function asLogged(subject: NamedRun, recovery: Recovery): Recovery {
 
 /**
  * For each k, how many of a process's events in the file lie wholly within its first k events in
- * the run. One logged event may become several.
+ * the run. One logged event may become several, and events that a log lacks do not count.
  */
 export function loggedCounts({ run, loggedAs }: NamedRun, process: number): readonly number[] {
   const events = run.events[process]!;
@@ -100,7 +100,8 @@ export function loggedCounts({ run, loggedAs }: NamedRun, process: number): read
       entry !== undefined &&
       events[index + 1]?.kind !== 'crash' &&
       entry === loggedAs!({ process, index: index + 1 });
-    counts.push(counts[index]! + Number(!goesOn));
+    const isInFile = loggedAs === undefined || entry !== undefined;
+    counts.push(counts[index]! + Number(isInFile && !goesOn));
   }
   return counts;
 }

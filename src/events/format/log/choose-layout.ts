@@ -4,29 +4,20 @@ import { cleanLine } from '../clean-line.js';
 import { withTimeLimit } from '../time-limit.js';
 import { hostIn, isClockOf, parseClock } from './clock.js';
 import { LAYOUTS, LOOSE_LAYOUTS, TEXT_ABOVE, TEXT_BELOW } from './known-layouts.js';
-import { type Layout, layoutOf, positionIn, type Span, withoutPrefixes } from './layout.js';
+import { type Layout, layoutOf, type RawEvent, type Span, withoutPrefixes } from './layout.js';
 
 /** For longer logs, only this many characters at each end are examined. */
 const SAMPLE_LENGTH = 1 << 16;
 
-/**
- * Detects how a vector-clock log writes each event's host, clock and text. Chooses the layout that
- * matches the most lines, defaulting to ShiViz's. Rejects a tie between two layouts, unless a
- * single extra or missing line causes it.
- */
-export function chooseLayout(logText: string, span: Span): Layout | Invalid {
-  const sample = sampleOf(logText, span);
+/** The known layouts that match the most lines of a log's sample. The default is ShiViz's. */
+export function matchingLayouts(sample: string): readonly Layout[] {
   const { found, best } = bestLayouts(sample);
   const [layout, other] = [found[0]!, found[1]];
-  if (other === undefined || best === 0) return layout;
+  if (other === undefined || best === 0) return [layout];
+  // A single extra or missing line causes this tie, which the clocks cannot break.
   if (found.length === 2 && layout.title === TEXT_ABOVE && other.title === TEXT_BELOW)
-    return chooseSide(sample, layout, other);
-  return invalid(
-    'log.layout',
-    positionIn(logText, span.start),
-    `two layouts match the log equally well: ${layout.title}; or ${other.title}`,
-    'specify the event format',
-  );
+    return [chooseSide(sample, layout, other)];
+  return found;
 }
 
 /**
@@ -59,18 +50,16 @@ export function hasPrefixes(logText: string, parser: RegExp | undefined): boolea
   return score(withoutPrefixes(sample, true).text) > score(sample);
 }
 
-export function noEventsError(logText: string, { start }: Span): Invalid {
-  return invalid(
-    'log.no-event',
-    positionIn(logText, start),
-    'found no event with a host and a vector clock',
-    'describe an event with a regular expression that has the groups event, host and clock',
-  );
-}
-
-function sampleOf(logText: string, { start, end }: Span): string {
+/** The part of a log from which its layout is detected. */
+export function sampleOf(logText: string, { start, end }: Span): string {
   const middle = Math.min(start + SAMPLE_LENGTH, end);
   return logText.slice(start, middle) + logText.slice(Math.max(middle, end - SAMPLE_LENGTH), end);
+}
+
+/** The events in a sample, except for one that spans the place where the middle was cut out. */
+export function sampledEvents(sample: string, layout: Layout): readonly RawEvent[] {
+  const events = [...layout.events(sample, { start: 0, end: sample.length })];
+  return events.filter(({ start, end }) => end < SAMPLE_LENGTH || start > SAMPLE_LENGTH);
 }
 
 /**

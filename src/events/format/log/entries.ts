@@ -3,7 +3,6 @@ import { addToGroup } from '../../../collections/groups.js';
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
 import { quote } from '../../../text/json.js';
 import { list } from '../../../text/list.js';
-import { noEventsError } from './choose-layout.js';
 import {
   type Clock,
   hostIn,
@@ -26,6 +25,8 @@ export interface Entry<C = Clock> {
   readonly clock: C;
   readonly text: string;
   readonly start: number;
+  /** Whether the log lacks this event, which only other hosts' clocks show. */
+  readonly isMissing?: boolean;
   /**
    * The host's next lines, if they repeat this clock. They count as events, but neither send nor
    * receive.
@@ -92,6 +93,15 @@ export function entriesOf(logText: string, span: Span, layout: Layout): Entries 
   if ('kind' in named) return named;
   for (const entries of named.values()) entries.sort((a, b) => eventNumberOf(a) - eventNumberOf(b));
   return { kind: 'entries', hosts: named, ignored };
+}
+
+function noEventsError(logText: string, { start }: Span): Invalid {
+  return invalid(
+    'log.no-event',
+    positionIn(logText, start),
+    'found no event with a host and a vector clock',
+    'describe an event with a regular expression that has the groups event, host and clock',
+  );
 }
 
 function parseEntry(

@@ -2,7 +2,7 @@ import { jsonLines } from './json-lines.js';
 import { type Layout, layoutOf, matchesIn, type RawEvent, type Span } from './layout.js';
 
 /** Clock patterns, one per kind of bracket. */
-const CLOCKS = [
+export const CLOCKS = [
   String.raw`"?#?\{[^{}\n]*\}"?`,
   String.raw`\[[^[\]\n]*\]`,
   String.raw`<<[^<>\n]*>>`,
@@ -19,7 +19,7 @@ const LOOSE_CLOCKS = [
 const BLANKS = String.raw`[ \t]+`;
 
 /** A time of day, optionally preceded by a date and followed by a log level. */
-const TIME =
+export const TIME =
   String.raw`\[?(?:\d{1,4}[-/.]\d\d?[-/.]\d{1,4}[T ]|[A-Z][a-z]{2} {1,2}\d\d? )?` +
   String.raw`\d\d?:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z| ?[+-]\d\d:?\d\d| UTC)?\]?${BLANKS}` +
   String.raw`(?:\[?(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|debug|info)\]?:?${BLANKS})?`;

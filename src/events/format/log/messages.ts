@@ -89,7 +89,7 @@ export function withMissingEvents(hosts: Hosts): Hosts {
 function missingEvent(hosts: Hosts, { host, count }: Source, start: number): Entry {
   const entries = hosts.get(host) ?? [];
   const before = entries[indexFrom(entries, count) - 1]?.clock ?? [];
-  return { host, clock: new Map([...before, [host, count]]), text: '', start };
+  return { host, clock: new Map([...before, [host, count]]), text: '', start, isMissing: true };
 }
 
 /** The number of missing events for each host that appears in the log. */

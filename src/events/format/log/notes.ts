@@ -7,6 +7,7 @@ import { checkpointNote, listFirst, MAX_SHOWN } from '../notes.js';
 import { type Entry, type Hosts, withRepeatedClocks } from './entries.js';
 import { type Layout, type LogText, positionIn, type Span } from './layout.js';
 import { type EventKinds, type EventOptions, type LogMessages, missingOf } from './messages.js';
+import { unidentifiedReceipts } from './unidentified.js';
 
 /* The notes that tell a user how a vector-clock log was interpreted. */
 
@@ -127,22 +128,13 @@ function linesIn(logText: string, { start, end }: Span): readonly Span[] {
   }));
 }
 
-const RECEIPT = /\b(?:receiv|recv|rcv|deliver)/i;
-
-/**
- * A message that another has overtaken adds nothing to its receiver's clock, so only the text of
- * the event suggests that it is a receipt.
- */
+/** Notes on the receipts whose messages the clocks do not show. */
 export function unidentifiedNotes(
   hosts: Hosts,
-  { received }: LogMessages,
+  messages: LogMessages,
   { text, inFile }: LogText,
 ): readonly string[] {
-  const knowsOthers = ({ host, clock }: Entry): boolean =>
-    [...clock].some(([other, time]) => other !== host && time > 0);
-  const found = [...hosts.values()]
-    .flat()
-    .filter((it) => !received.has(it) && RECEIPT.test(it.text) && knowsOthers(it));
+  const found = unidentifiedReceipts(hosts, messages);
   if (found.length === 0) return [];
   const { line } = inFile(positionIn(text, found[0]!.start));
   const more = found.length > 1 ? ` and ${count(found.length - 1, 'similar event')}` : '';

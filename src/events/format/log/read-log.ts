@@ -4,7 +4,8 @@ import type { EventPosition, Run } from '../../run.js';
 import { CHECKPOINT } from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
 import { catchTimeout, searchEach, timed } from '../time-limit.js';
-import { chooseLayout, hasPrefixes, uploadHeader } from './choose-layout.js';
+import { hasPrefixes, uploadHeader } from './choose-layout.js';
+import { chooseReading } from './choose-reading.js';
 import {
   clockGap,
   type Entries,
@@ -41,13 +42,14 @@ import {
   unidentifiedNotes,
   withIgnoredEvent,
 } from './notes.js';
+import { hasUnidentifiedMessages } from './unidentified.js';
 
 /** Options for reading a log. Omitted options are detected from the log. */
 export interface LogOptions extends EventOptions {
   /**
    * Matches an event, with the groups `host`, `clock` and `event` as in ShiViz (Beschastnikh et
-   * al., CACM 2016). Defaults to the pattern on the log's first line, or else to the known layout
-   * that matches the most lines.
+   * al., CACM 2016). Defaults to the pattern on the log's first line, or else to the layout under
+   * which the clocks form a run.
    */
   readonly parser?: RegExp | undefined;
   /** Matches the separator between two executions. Its group `trace` names the second one. */
@@ -78,7 +80,8 @@ export function readLog(logText: string, options: LogOptions, reading?: Reading)
   const result = catchTimeout(positionsIn(log.text), () => readText(log, options));
   if (result.kind === 'run') return result;
   const { diagnostic } = result;
-  return toInvalid({ ...diagnostic, at: diagnostic.at && log.inFile(diagnostic.at) });
+  const at = diagnostic.at && log.inFile(diagnostic.at);
+  return { ...result, ...toInvalid({ ...diagnostic, at }) };
 }
 
 function positionsIn(logText: string): (offset: number) => Position {
@@ -86,8 +89,8 @@ function positionsIn(logText: string): (offset: number) => Position {
 }
 
 /**
- * Selects the execution and the layout (the event format), then parses the events. A header, span
- * or layout that has a `kind` is an error. Positions refer to `log.text`, not to the file.
+ * Selects the execution and the layout (the event format), then parses the events. A header or
+ * span that has a `kind` is an error. Positions refer to `log.text`, not to the file.
  */
 function readText(log: LogText, options: LogOptions): RunResult {
   const logText = log.text;
@@ -96,10 +99,9 @@ function readText(log: LogText, options: LogOptions): RunResult {
   const separator = options.separator ?? header?.separator;
   const span = chooseExecution(logText, header?.start ?? 0, separator, options.execution);
   if ('kind' in span) return span;
-  const layout = options.parser
-    ? layoutOf(options.parser, 'the given expression')
-    : (header?.layout ?? chooseLayout(logText, span));
-  if ('kind' in layout) return layout;
+  const layout = options.parser ? layoutOf(options.parser, 'the given expression') : header?.layout;
+  if (layout === undefined)
+    return chooseReading(logText, span, (entries, tried) => runOf(entries, log, tried, options));
   const entries = entriesOf(logText, span, layout);
   return entries.kind === 'entries' ? runOf(entries, log, layout, options) : entries;
 }
@@ -146,8 +148,9 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
     names: [...hosts.keys(), ...outside],
     notes,
     placeOf: (event) => text.inFile(positionIn(logText, entryAt(event)?.start ?? 0)),
-    loggedAs: entryAt,
+    loggedAs: (event) => (entryAt(event)?.isMissing ? undefined : entryAt(event)),
     timeOf: (event) => eventNumberOf(entryAt(event)!),
+    hasUnknownMessages: isIncomplete || hasUnidentifiedMessages(hosts, found),
   };
 }
 

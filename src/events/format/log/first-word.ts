@@ -1,0 +1,62 @@
+import { bareName } from '../process-name.js';
+import type { ParserSuggestion } from '../result.js';
+import { isClockOf, parseClock } from './clock.js';
+import { CLOCKS, TIME } from './known-layouts.js';
+import { type Layout, matchesIn, type RawEvent, type Span } from './layout.js';
+
+/** Free-form lines that start with their host, such as `P1 sent m1, clock is now [1, 0]`. */
+export const FIRST_WORD: Layout = { title: 'host first, then text with a clock', events };
+
+const LINE = new RegExp(
+  String.raw`^[ \t]*(?:${TIME})?(?:(?:[Pp]rocess|PROCESS)[ \t]+)?(?<host>\S+)(?<rest>.*)`,
+);
+const CLOCK_PATTERNS = [...CLOCKS, String.raw`<[\d, ]+>`];
+const ANY_CLOCK = new RegExp(CLOCK_PATTERNS.join('|'), 'g');
+
+function* events(logText: string, span: Span): Generator<RawEvent> {
+  for (const { 0: line, index: start, groups } of matchesIn(LINE, logText, span)) {
+    const { host, rest } = groups as { readonly host: string; readonly rest: string };
+    const found = clocksIn(rest).findLast(([clock]) => isClockOf(clock, host));
+    if (found === undefined) continue;
+    const { 0: clock, index } = found;
+    const text = `${rest.slice(0, index).trim()} ${rest.slice(index + clock.length).trim()}`.trim();
+    const end = start + line.length;
+    if (text !== '') yield { host, clock, text, start, end, clockStart: end - rest.length + index };
+  }
+}
+
+/** A single number in brackets is more likely to be part of the text than a clock. */
+function clocksIn(line: string): readonly RegExpExecArray[] {
+  return [...line.matchAll(ANY_CLOCK)].filter(([text]) => {
+    const clock = parseClock(text) ?? [];
+    return 'size' in clock ? clock.size > 0 : clock.length > 1;
+  });
+}
+
+/** A name such as `2`, `P2` or `node-2`, but not a message such as `m2`. */
+const NUMBERED_HOST = /^(?!m(?:sg)?\d)(?:\p{L}+[-_]?)?\d+$/iu;
+
+/** An event pattern that fits the first line with a clock, and takes its likeliest word as host. */
+export function suggestParser(sample: string): ParserSuggestion | undefined {
+  const line = sample.split('\n').find((it) => clocksIn(it).length > 0);
+  if (line === undefined) return undefined;
+  const { 0: clock, index } = clocksIn(line).at(-1)!;
+  const parsed = parseClock(clock);
+  const isHostLike = (word: string): boolean =>
+    parsed instanceof Map ? parsed.has(bareName(word)) : NUMBERED_HOST.test(bareName(word));
+  const words = [...line.matchAll(/\S+/g)];
+  const isOutsideClock = (word: RegExpExecArray): boolean =>
+    word.index + word[0].length <= index || word.index >= index + clock.length;
+  const free = words.filter(isOutsideClock);
+  const host = free.find(([word]) => isHostLike(word)) ?? free[0];
+  if (host === undefined) return undefined;
+  const skipped = words.indexOf(host);
+  const before = skipped === 0 ? '' : String.raw`(?:\S+\s+){${skipped}}`;
+  const indent = /^\s/.test(line) ? String.raw`[ \t]*` : '';
+  const clockPattern = CLOCK_PATTERNS.find((it) => new RegExp(`^${it}$`).test(clock));
+  const hostPattern = String.raw`(?=${indent}${before}(?<host>\S+))`;
+  return {
+    host: bareName(host[0]),
+    pattern: `^${hostPattern}(?=.*(?<clock>${clockPattern}))(?<event>.*)`,
+  };
+}
