@@ -75,15 +75,16 @@ const WORDINGS = [
 
 law(
   [
-    fc.integer({ min: 2, max: 5 }),
-    fc.array(fc.tuple(fc.nat(59), fc.nat(59)), { minLength: 1, maxLength: 10 }),
+    // Misreadings are likeliest with two hosts, few events and clocks without names.
+    fc.constantFrom(2, 2, 2, 3, 4, 5),
+    fc.array(fc.tuple(fc.nat(59), fc.nat(59)), { minLength: 1, maxLength: 6 }),
     fc.constantFrom(...NAMES.map((it) => it.split(' '))),
     fc.constantFrom(...LINES),
     fc.constantFrom(...WORDINGS),
-    fc.boolean(),
+    fc.constantFrom(false, false, false, true),
     fc.nat(),
   ],
-  { numRuns: draws(1000) },
+  { numRuns: draws(2000) },
 )(
   "a log in any format gives the original run's recovery line, or is rejected",
   async (size, moves, names, format, wording, hasKeys, choice) => {
