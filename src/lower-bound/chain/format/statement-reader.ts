@@ -23,7 +23,7 @@ import { undefinedName } from './syntax-hint.js';
 import type { ParsedTerm } from './terms.js';
 
 /** The maximum number of steps in a file with statements. They are all kept in memory. */
-export const MAX_STATEMENT_STEPS = 10_000;
+const MAX_STATEMENT_STEPS = 10_000;
 
 /** The maximum number of definitions that build on one another. */
 const MAX_DEPTH = 500;
