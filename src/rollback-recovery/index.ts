@@ -7,7 +7,7 @@
 export { type RunFault, runFault } from '../events/fault.js';
 export type { LogOptions } from '../events/format/log/read-log.js';
 export { readRun } from '../events/format/read.js';
-export type { ReadRun, RunResult } from '../events/format/result.js';
+export type { ParserSuggestion, ReadRun, RunResult } from '../events/format/result.js';
 export { runSchema } from '../events/format/schema.js';
 export { formatRun, runToJson } from '../events/format/write.js';
 export type { Event, EventPosition, Message, Omitter, Run } from '../events/run.js';

@@ -11,7 +11,7 @@ import { breakOffText } from '../statements/chain-ends.js';
 import type { StatementsSummary } from '../statements/statements-chain.js';
 
 /**
- * A chain file and all that is known about it.
+ * A chain file and everything that is known about it.
  * - `proof`: every link is written out and valid, and validity forces the ends apart.
  * - `unfinished`: the same, but the ends prove no bound.
  * - `sketch`: every step holds, but the author left out links.

@@ -221,6 +221,6 @@ test.each([
       /^undecided.* 1,000,000 executions/,
     ],
   ),
-] as const)('statements beyond the limit on %s are refused', async (_, text, error) => {
+] as const)('statements beyond the limit on %s are rejected', async (_, text, error) => {
   expect(await outcomeOf(text)).toMatch(error);
 });

@@ -34,7 +34,7 @@ describe('an execution', () => {
     [`${C}C_0 ~ C_0 p3@1`, /execution.process-range on line 3/],
     [`${C}C_0 ~ C_0 p0@2`, /execution.round-range on line 3/],
     [`${C}C_0 ~ C_4`, /no execution C_4 with n=3/],
-  ])('is refused in %j', async (text, error) => {
+  ])('is rejected in %j', async (text, error) => {
     expect(await outcomeOf(text)).toMatch(error);
   });
 });
@@ -97,7 +97,7 @@ describe('a statement', () => {
     ['α^i ~ α_1^i\nα_2^i', /line 3: a single execution is no statement/],
     ['α^0 ~ α_1^0\nβ_1^0 ~ β_2^0', /^rejected format.syntax on line 3/],
     ['α_j^i ~ α_{j+1}^i ~ …', /an ellipsis needs a link/],
-  ])('is refused in %j', async (text, error) => {
+  ])('is rejected in %j', async (text, error) => {
     expect(await outcomeOf(text)).toMatch(error);
   });
 });
