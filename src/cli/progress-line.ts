@@ -19,18 +19,22 @@ export class ProgressLine implements Progress {
     readonly task: TaskDescription,
   ) {}
 
-  async at(done: number, unit = this.task.unit): Promise<void> {
-    await this.#draw(done, unit);
+  async at(done: number | string): Promise<void> {
+    await this.#draw(done);
     await yieldToEventLoop();
   }
 
-  async #draw(done: number, unit: string | undefined): Promise<void> {
+  async keep(line: string): Promise<void> {
+    if (this.io.stderr.isTerminal) await this.io.stderr.write(`\r\u001b[K${line}\n`);
+  }
+
+  async #draw(done: number | string): Promise<void> {
     const now = Date.now();
     const isDue = now - this.#start >= FIRST_DELAY_MS && now - this.#shown >= INTERVAL_MS;
     if (!this.io.stderr.isTerminal || !isDue) return;
     this.#shown = now;
     const seconds = (now - this.#start) / 1000;
-    await this.io.stderr.write(`\r\u001b[K${progressText({ ...this.task, unit }, done, seconds)}`);
+    await this.io.stderr.write(`\r\u001b[K${progressText(this.task, done, seconds)}`);
   }
 
   /** Clears the line. */

@@ -83,10 +83,10 @@ function progressOf(task: TaskDescription): Progress {
   const start = Date.now();
   let last = start;
   return {
-    async at(done, unit = task.unit) {
+    async at(done) {
       if (Date.now() - last < INTERVAL) return;
       last = Date.now();
-      say({ kind: 'report', report: progressText({ ...task, unit }, done, (last - start) / 1000) });
+      say({ kind: 'report', report: progressText(task, done, (last - start) / 1000) });
     },
     end: nothing,
   };

@@ -6,6 +6,7 @@ import { modelOf } from './algorithm/setting-model.js';
 import { withEachCoin } from './plan/coins.js';
 import { followPlan } from './plan/follow-plan.js';
 import { refutationJobs, tryMalformed } from './plan/follow-up.js';
+import type { PlanQuestion } from './plan/question.js';
 import { nextReading, rejectsNumber, withReading } from './plan/reading.js';
 import type { NotFound, Refutation, Refuted, SystemSize } from './plan/refutation.js';
 import type { Request } from './plan/request.js';
@@ -45,7 +46,10 @@ export function* refuteInSteps(
 ): Work<Refutation> {
   const adaptedAlgorithm = adapted(algorithm, request);
   const { tested } = languageOf(adaptedAlgorithm);
-  const verdict = yield* refuteAtSize(adaptedAlgorithm, request, limits, recorder);
+  const onStage = recorder?.notePlan.bind(recorder);
+  const verdict = yield* refuteAtSize(adaptedAlgorithm, request, limits, recorder, onStage);
+  const noteSmallerSizes = () =>
+    onStage?.({ current: { kind: 'smaller-sizes' }, passed: recorder?.plan?.passed ?? [] });
   const found = tested && 'algorithm' in verdict ? { ...verdict, tested } : verdict;
   if (found.kind === 'refuted' && request.smallest) {
     const smaller = (n: number, f: number) =>
@@ -55,6 +59,7 @@ export function* refuteInSteps(
         SMALLEST_LIMITS,
         recorder,
       );
+    noteSmallerSizes();
     return { ...found, ...(yield* smallestSize(found.model, smaller)) };
   }
   if (found.kind !== 'not-found' || !request.overview || !isOutOfReach(found)) return found;
@@ -66,6 +71,7 @@ export function* refuteInSteps(
       SHORT_LIMITS,
       recorder,
     );
+  noteSmallerSizes();
   const provable = yield* provableSize(found.model, probe, found.problem.agreement + 1);
   return { ...found, ...(provable && { provable }) };
 }
@@ -92,16 +98,23 @@ function* refuteAtSize(
   request: Request,
   limits: SearchLimits,
   recorder: Recorder | undefined,
+  onStage?: PlanQuestion['onStage'],
 ): Work<Refutation> {
   const model = modelOf(algorithm, request);
   if ('kind' in model) return model;
   const given = new Simulator(algorithm, model, recorder);
-  const result = yield* search(given, request, limits);
+  const result = yield* search(given, { request, limits, onStage });
   const found = result.kind === 'refuted' ? [result, result.shrunk] : [];
   const violations = found.map((it) => it.counterexample.violation);
   const reading = yield* nextReading(given, request, result, violations);
   if (!reading) return result;
-  return yield* refuteAtSize(algorithm, withReading(request, { reading }), limits, recorder);
+  return yield* refuteAtSize(
+    algorithm,
+    withReading(request, { reading }),
+    limits,
+    recorder,
+    onStage,
+  );
 }
 
 /** Whether a short search finds an execution in which a process decides a number. */
@@ -109,11 +122,11 @@ export function* decidesNumber(given: Simulator, setting: RunSetting): Work<bool
   const model: AlgorithmModel = { ...given.model, reading: 'booleans' };
   const simulator = new Simulator(given.algorithm, model, given.recorder);
   const noProperties = { ...setting, properties: [], uniform: false, deadline: undefined };
-  return rejectsNumber(yield* search(simulator, noProperties, SHORT_LIMITS));
+  return rejectsNumber(yield* search(simulator, { request: noProperties, limits: SHORT_LIMITS }));
 }
 
-function search(given: Simulator, request: Request, limits: SearchLimits): Work<Refutation> {
+function search(given: Simulator, asked: Omit<PlanQuestion, 'model'>): Work<Refutation> {
   const { algorithm, model } = given;
-  const question = { request, model, limits };
+  const question = { ...asked, model };
   return algorithm.usesCoin ? withEachCoin(given, question) : followPlan(given, question);
 }

@@ -194,6 +194,19 @@ test('a terminal shows progress, and Ctrl-C prints how far the search got', asyn
   );
 });
 
+test('Ctrl-C lists the stages that had passed in the child process', async () => {
+  const abort = new AbortController();
+  const io = testIo({ signal: abort.signal, stderrIsTerminal: true });
+  const refuted = run('refute floodset -n 12 -f 6 --exhaustive'.split(' '), io);
+  await vi.waitUntil(() => /exhaustive search: [\d,]+ steps/.test(io.written.stderr), {
+    timeout: 50_000,
+  });
+  abort.abort(new Interrupted());
+  expect(await refuted).toBe(130);
+  expect(io.written.stderr).toMatch(/stages had passed:\n {2}\d+ random executions\n$/);
+  expect(io.written.stdout + io.written.stderr).not.toContain('proven');
+});
+
 test('a mutated global variable is reported, unless --assume-stateless is set', async () => {
   const file = join(folder, 'counting.mjs');
   writeFileSync(

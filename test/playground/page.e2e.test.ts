@@ -275,7 +275,7 @@ test('a long search shows its progress, and can be stopped', async () => {
   const visit = await open();
   const line = 'refute floodset -n 9 -f 4 --random --limit 1000000000';
   await visit.page.getByLabel('Command line').fill(line);
-  await visit.page.getByText(/^tried [\d,]+ executions/).waitFor();
+  await visit.page.getByText(/^random search: [\d,]+ executions/).waitFor();
   await visit.click('Stop');
   expect(await verdict(visit)).toBe('Stopped');
   await expect.poll(() => visit.page.workers().length).toBe(1);

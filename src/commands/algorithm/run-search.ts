@@ -8,8 +8,8 @@ import { modelWith } from '../../refute/algorithm/setting-model.js';
 import type { Judgement, TooSlow } from '../../refute/plan/refutation.js';
 import type { Request } from '../../refute/plan/request.js';
 import { faultDiagnostic } from '../../report/refute/fault.js';
+import { interruptedText } from '../../report/refute/progress.js';
 import { type Reproduction, runCommand } from '../../report/refute/reproduce.js';
-import { groupedCount } from '../../text/count.js';
 import { CommandError } from '../framework/command-error.js';
 import { type Context, Interrupted } from '../framework/context.js';
 import { Supervisor } from '../framework/perform.js';
@@ -21,6 +21,7 @@ import {
   settingFrom,
 } from '../options/algorithm.js';
 import { modelError } from '../options/model.js';
+import { StageTimer } from './stage-timer.js';
 
 /*
  * Runs a user's algorithm for a command, within time and memory limits, and turns its failures into
@@ -44,12 +45,10 @@ export async function runSearch(
         progress?.(it);
       },
     });
-  const { method } = request;
-  const total = method?.kind === 'random' ? method.limit : undefined;
-  const refutation = await performIsolated(context, reference, limits, run, total).catch(
+  const refutation = await performIsolated(context, reference, limits, run).catch(
     async (error: unknown) => {
       if (error instanceof Interrupted && searchProgress)
-        await context.note(interruptedMessage(searchProgress));
+        await context.note(interruptedText(searchProgress));
       throw error;
     },
   );
@@ -86,39 +85,22 @@ export function algorithmError(
   return new CommandError({ ...diagnostic, at }, file);
 }
 
-/** The progress message for an interrupted search. */
-function interruptedMessage(searchProgress: SearchProgress): string {
-  const { executions, states, isFound } = searchProgress;
-  const tried = states > 0 ? groupedCount(states, 'state') : groupedCount(executions, 'execution');
-  return isFound
-    ? `interrupted: found a counterexample after ${tried}, but had not finished shrinking it\n`
-    : `interrupted: no counterexample found after ${tried}${roundText(searchProgress)}\n`;
-}
-
-function roundText({ round }: SearchProgress): string {
-  return round === undefined ? '' : ` (round ${round.now} of ${round.of})`;
-}
-
 /**
  * Runs user code within limits. Anything the code prints goes to standard error, because standard
- * output is reserved for the result. `total` is the number of executions to run, if known.
+ * output is reserved for the result.
  */
 export async function performIsolated<T>(
   context: Context,
   algorithm: string,
   { timeout, memory, python, rules }: LimitOptions,
   run: (limits: Limits) => Promise<T>,
-  total?: number,
 ): Promise<T> {
   const { files } = context;
   if (!ALGORITHMS.includes(algorithm))
     await files.assertRunnable(algorithm, sourceOf(algorithm, files.directory));
   if (rules !== undefined) await files.assertRunnable(rules, rules);
-  const supervisor = new Supervisor(context, {
-    doing: 'tried',
-    unit: 'executions',
-    ...(total === undefined ? {} : { total }),
-  });
+  const supervisor = new Supervisor(context, { doing: 'searching' });
+  const timer = new StageTimer();
   const printed = new UserOutputSanitizer(context.printed ?? ((text) => void context.note(text)));
   // On Ctrl-C the command reports its progress. This thread is idle, so it gets every signal.
   const release = context.holdInterrupts();
@@ -130,11 +112,11 @@ export async function performIsolated<T>(
       rules: rules === undefined ? undefined : { file: resolve(files.directory, rules) },
       signal: context.signal,
       log: (text) => printed.add(text),
-      progress: (searchProgress) =>
-        void supervisor.checkIn(
-          searchProgress[searchProgress.unit],
-          searchProgress.unit + roundText(searchProgress),
-        ),
+      progress: (progress) => {
+        const { line, kept } = timer.read(progress);
+        if (kept !== undefined) void supervisor.keep(kept);
+        void supervisor.checkIn(line);
+      },
     });
   } finally {
     printed.end();

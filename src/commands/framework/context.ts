@@ -50,7 +50,10 @@ export interface ScratchSpace {
 
 /** Receives a task's progress. Awaiting it gives signal handlers a chance to run. */
 export interface Progress {
-  at(done: number, unit?: string): Promise<void>;
+  /** @param done the number of units done, or a complete progress line */
+  at(done: number | string): Promise<void>;
+  /** Leaves a line above the progress line. Absent if the host cannot show one. */
+  keep?(line: string): Promise<void>;
   end(): Promise<void>;
 }
 

@@ -94,9 +94,14 @@ export class Supervisor {
   }
 
   /** Reports progress and lets signal handlers run. */
-  async checkIn(done: number, unit?: string): Promise<void> {
-    await this.#progress.at(done, unit);
+  async checkIn(done: number | string): Promise<void> {
+    await this.#progress.at(done);
     this.#last = Date.now();
+  }
+
+  /** Leaves a line above the progress line, if there is one. */
+  async keep(line: string): Promise<void> {
+    await this.#progress.keep?.(line);
   }
 
   /** @throws the reason of an interrupt that arrived at the very end */

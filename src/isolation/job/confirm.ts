@@ -20,7 +20,8 @@ export async function performConfirmed(
   const answer = await perform(task, limits);
   if (task.isBundled || isRepeatable(task, answer)) return answer;
   const executions = answer.kind === 'refuted' ? answer.runs : 0;
-  const progress = { executions, states: 0, unit: 'executions', isFound: true } as const;
+  const plan = { current: { kind: 'confirm' }, passed: [] } as const;
+  const progress = { executions, states: 0, unit: 'executions', isFound: true, plan } as const;
   const quiet = { ...limits, progress: () => limits.progress?.(progress), log: () => undefined };
   for (const { outcomes, ...judged } of claimsIn(answer))
     for (const outcome of outcomes) {

@@ -137,6 +137,7 @@ function awaitResult(worker: Worker, port: MessagePort, recorder: Recorder): Pro
   let failure: TaskResult | undefined;
   const onMessage = (message: ThreadMessage): void => {
     if (message.kind === 'answer') answer ??= message.answer;
+    else if (message.kind === 'plan') recorder.notePlan(message.plan);
     else if (message.kind === 'translated')
       for (const [source, code] of message.translations) translations.set(source, code);
     // The only other message says that the thread has flushed its output.

@@ -1,5 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Limits } from '../../refute/algorithm/limits.js';
+import type { PlanProgress } from '../../refute/algorithm/plan-progress.js';
 import type { Task, TaskResult } from '../job/task.js';
 import type { Translations } from '../load/modules.js';
 
@@ -18,5 +19,6 @@ export interface WorkerInput {
 /** A message from the thread. `written` means that the module's output has been flushed. */
 export type ThreadMessage =
   | { readonly kind: 'translated'; readonly translations: Translations }
+  | { readonly kind: 'plan'; readonly plan: PlanProgress }
   | { readonly kind: 'answer'; readonly answer: TaskResult }
   | { readonly kind: 'written' };

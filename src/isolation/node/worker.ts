@@ -1,4 +1,5 @@
 import { workerData } from 'node:worker_threads';
+import type { PlanProgress } from '../../refute/algorithm/plan-progress.js';
 import { Recorder } from '../../refute/runtime/recorder.js';
 import { runJob, watchBuiltIns } from '../job/run-job.js';
 import { loadTask } from '../load/load-task.js';
@@ -17,12 +18,20 @@ for (const key of Object.keys(workerData)) Reflect.deleteProperty(workerData, ke
 const post: (message: ThreadMessage) => void = port.postMessage.bind(port);
 const changedBuiltIn = watchBuiltIns();
 
+/** Tells the watchdog about each stage. */
+class PostingRecorder extends Recorder {
+  override notePlan(plan: PlanProgress): void {
+    super.notePlan(plan);
+    post({ kind: 'plan', plan });
+  }
+}
+
 // With top-level await, Node would warn about this file if the user's module never finished
 // loading.
 void serve();
 
 async function serve(): Promise<void> {
-  const recorder = new Recorder(cells);
+  const recorder = new PostingRecorder(cells);
   const loaded = await loadTask(task, translations, {
     ...limits,
     size: { n: task.job.setting.n, f: task.job.setting.f },

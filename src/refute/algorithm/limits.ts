@@ -1,3 +1,5 @@
+import type { PlanProgress } from './plan-progress.js';
+
 /**
  * The progress of a search. It either runs executions one by one or explores merged states, and
  * `unit` says which it is doing now.
@@ -8,6 +10,14 @@ export interface SearchProgress {
   readonly unit: 'executions' | 'states';
   /** The round that an exhaustive search is in, and the number of rounds. */
   readonly round?: { readonly now: number; readonly of: number };
+  /** Grows with every small piece of work, even while no execution or state is begun. */
+  readonly steps?: number;
+  /** The executions of the latest stage that runs them one by one. */
+  readonly tried?: number;
+  /** How much of `round` is done, from 0 to 1. */
+  readonly share?: number;
+  /** The stages of `refute`, once the first has started. */
+  readonly plan?: PlanProgress;
   /** Whether a violation was found, so that only shrinking and confirmation remain. */
   readonly isFound: boolean;
 }

@@ -1,4 +1,5 @@
 import type { Stage, StageAttempt, StageResult } from '../stages/stage.js';
+import { forgedMessages } from './progress.js';
 
 /** One step on the way to a verdict. Later releases may add methods. */
 export interface AttemptRecord {
@@ -29,10 +30,8 @@ function detailOf(stage: Stage): string | undefined {
   if (stage.kind === 'sometimes') return stage.name;
   if (stage.kind === 'random' && stage.isEdited) return 'edited';
   if (stage.kind !== 'merged' || !stage.forgeries) return undefined;
-  const { sources, maxGrowth, batch, isDamaged } = stage.forgeries;
-  if (batch) return `edit-${batch.kind}${batch.sampleWork === undefined ? '' : '-sampled'}`;
-  if (isDamaged) return 'damaged';
-  return maxGrowth > 1 ? 'mixed' : sources;
+  const isSample = stage.forgeries.batch?.sampleWork !== undefined;
+  return `${forgedMessages(stage.forgeries)}${isSample ? '-sampled' : ''}`;
 }
 
 function reasonIn(result: StageResult): string | undefined {

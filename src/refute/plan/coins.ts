@@ -3,6 +3,7 @@ import type { Reachability } from '../algorithm/algorithm.js';
 import { COINS, checkedCoin } from '../algorithm/coin.js';
 import type { Unjudged } from '../algorithm/fault.js';
 import { faultWithCoin } from '../algorithm/fault.js';
+import type { SearchOutline } from '../algorithm/plan-progress.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { followPlan } from './follow-plan.js';
 import type { PlanQuestion } from './question.js';
@@ -14,17 +15,23 @@ import type { Judgement, NotFound, Proven, TooSlow } from './refutation.js';
  */
 export function* withEachCoin(
   given: Simulator,
-  { request, model, limits }: PlanQuestion,
+  { request, model, limits, onStage }: PlanQuestion,
 ): Work<Judgement | TooSlow | Unjudged> {
   const coins = request.coin === undefined ? COINS : [checkedCoin(request.coin)];
   const shared = { ...limits, work: limits.work / coins.length };
   const all: NotFound[] = [];
   let sometimes: readonly Reachability[] | undefined;
+  let passed: readonly SearchOutline[] = [];
   for (const coin of coins) {
+    const earlier = passed;
     const found = yield* followPlan(given, {
       request: { ...request, coin },
       model,
       limits: shared,
+      onStage: (progress) => {
+        passed = [...earlier, ...progress.passed.map((stage) => ({ ...stage, coin }))];
+        onStage?.({ current: { ...progress.current, coin }, passed });
+      },
     });
     if (found.kind === 'refuted') return { ...found, coin };
     if (found.kind === 'faulty') return faultWithCoin(found, coin);

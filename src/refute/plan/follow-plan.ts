@@ -10,6 +10,7 @@ import { algorithmFacts } from '../stages/subject.js';
 import { mergedSearch } from './exhaustive-policy.js';
 import { nextInstances } from './instance-policy.js';
 import { nextStage } from './policy.js';
+import { planProgress } from './progress.js';
 import type { PlanQuestion } from './question.js';
 import type { Judgement, TooSlow } from './refutation.js';
 import { verdictOf } from './verdict.js';
@@ -25,8 +26,10 @@ export function* followPlan(
   const runner = new StageRunner(given, question.request);
   const attempts: StageAttempt[] = [];
   try {
-    for (let stage = nextStage(question, attempts); stage; stage = nextStage(question, attempts))
+    for (let stage = nextStage(question, attempts); stage; stage = nextStage(question, attempts)) {
+      question.onStage?.(planProgress(attempts, stage));
       attempts.push({ stage, result: yield* runner.run(stage) });
+    }
   } finally {
     runner.close();
   }

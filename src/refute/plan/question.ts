@@ -1,4 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
+import type { PlanProgress } from '../algorithm/plan-progress.js';
 import type { SearchLimits } from '../search/extent.js';
 import type { LoadedAlgorithm, Stage, StageAttempt, StageResult } from '../stages/stage.js';
 import type { Request } from './request.js';
@@ -9,6 +10,8 @@ export interface PlanQuestion {
   readonly model: Model;
   /** For an exhaustive search that the request does not ask for. */
   readonly limits: SearchLimits;
+  /** Called before each stage. Absent if this is not the question that the user asked. */
+  readonly onStage?: ((progress: PlanProgress) => void) | undefined;
 }
 
 /** A question, together with what loading the algorithm has shown. */

@@ -5,6 +5,7 @@ import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { OMISSION_KINDS, withFailures } from '../../model/failures/omissions.js';
 import type { Call } from '../algorithm/fault.js';
 import type { SearchProgress } from '../algorithm/limits.js';
+import type { PlanProgress } from '../algorithm/plan-progress.js';
 
 const FUNCTIONS = ['init', 'send', 'receive', 'decide'] as const;
 /** Maximum number of cells for omissions (64 MiB). */
@@ -19,7 +20,9 @@ const FORGERY = -1;
  * the cells from `EXECUTION` on. That cell is 0 if no execution is recorded.
  */
 const [RUNS, STATES, STEPS, FOUND, VERSION, FUNCTION, PROCESS, ROUND] = [0, 1, 2, 3, 4, 5, 6, 7];
-const [SEARCHED_ROUND, ROUNDS, EXECUTION] = [8, 9, 10];
+const [SEARCHED_ROUND, ROUNDS, SHARE, TRIED, EXECUTION] = [8, 9, 10, 11, 12];
+/** The value of the cell `SHARE` that stands for 1. */
+const WHOLE_SHARE = 2 ** 30;
 
 /**
  * The current call and execution. The execution is undefined in a merged search, and if its forged
@@ -40,6 +43,9 @@ export class Recorder {
    * n ≤ 3f (`../adversary/byzantine/hexagon.ts`).
    */
   double: number | undefined;
+
+  /** Not in the shared memory, so a thread must pass on what `notePlan` receives. */
+  plan: PlanProgress | undefined;
 
   constructor(readonly cells: Int32Array) {}
 
@@ -75,6 +81,10 @@ export class Recorder {
       states: cells[STATES]!,
       unit: isState ? 'states' : 'executions',
       isFound: cells[FOUND] === 1,
+      steps: this.runs + (cells[STEPS]! >>> 0),
+      tried: cells[TRIED]! >>> 0,
+      share: cells[SHARE]! / WHOLE_SHARE,
+      ...(this.plan && { plan: this.plan }),
       ...(isState &&
         cells[ROUNDS]! > 0 && { round: { now: cells[SEARCHED_ROUND]!, of: cells[ROUNDS]! } }),
     };
@@ -144,10 +154,21 @@ export class Recorder {
     Atomics.add(this.cells, VERSION, 1);
   }
 
-  /** Records the round that the exhaustive search is in. */
-  noteRound(round: number, rounds: number): void {
+  /** Records the round that the exhaustive search is in, and the share of it that is done. */
+  noteRound(round: number, rounds: number, share = 0): void {
     this.cells[SEARCHED_ROUND] = round;
     this.cells[ROUNDS] = rounds;
+    this.cells[SHARE] = share * WHOLE_SHARE;
+  }
+
+  /** Records how many executions a stage has tried one by one. */
+  noteTried(executions: number): void {
+    this.cells[TRIED] = executions;
+  }
+
+  /** Records that a stage starts. */
+  notePlan(plan: PlanProgress): void {
+    this.plan = plan;
   }
 
   /** Records a transition. A single state can have millions. */

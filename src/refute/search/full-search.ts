@@ -146,7 +146,7 @@ export class FullSearch {
       if (step.done && step.value === 'limit')
         return (yield* this.#advanceSmaller(Number.POSITIVE_INFINITY)) ?? 'limit';
       if (step.done) return step.value;
-      recorder.noteRound(this.main.progress.round, model.rounds);
+      recorder.noteRound(this.main.progress.round, model.rounds, this.main.progress.done);
       yield this.states;
       const share = SHARE_OF_SMALLER * (meter.spent - start - SECOND_OF_WORK);
       const found = share > this.#spentOnSmaller && (yield* this.#advanceSmaller(share));

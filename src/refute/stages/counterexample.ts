@@ -32,7 +32,7 @@ export function* confirmCounterexample(
 ): Work<StageResult> {
   const { simulator } = asked;
   const { found, counterexample: first } = violated;
-  simulator.recorder.noteFound();
+  if (!isExample) simulator.recorder.noteFound();
   const isOnHexagon = found.method === 'proof' && found.hexagon !== undefined;
   const isOnChain = found.method === 'proof' && !isOnHexagon;
   // The chain argument is about the standard properties, so shrinking must use the same ones.

@@ -83,15 +83,17 @@ export function* runInTurn(
   executions: Iterable<Execution>,
   { limit, comparesViews }: Pick<RandomStage, 'limit' | 'comparesViews'>,
 ): Work<{ readonly found?: Counterexample; readonly tried: number; readonly isComplete?: true }> {
-  const { model, effects } = simulator;
+  const { model, effects, recorder } = simulator;
   // A failure pattern does not determine the views if messages are forged.
   const tracksViews = comparesViews && !isDeterministic(effects) && !adversaryOf(model).forging;
   const decisionsByView = tracksViews ? new DecisionsByView(model) : undefined;
   let tried = 0;
+  recorder.noteTried(tried);
   for (const execution of executions) {
     if (tried === limit) return { tried };
     const outcome = outcomeOf(simulator.run(execution));
-    yield ++tried;
+    recorder.noteTried(++tried);
+    yield tried;
     const fault = decisionsByView?.record(outcome);
     if (fault) throw new AlgorithmFaultError(fault);
     const found = counterexample(outcome, problem);
