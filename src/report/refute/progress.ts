@@ -45,6 +45,7 @@ const FORGED_NAMES: Readonly<Record<ForgedMessages, string>> = {
  */
 export function searchProgressText(progress: SearchProgress, seconds: number): string {
   const { plan, tried = 0, steps = 0, share = 0, round, unit } = progress;
+  if (!plan && progress[unit] === 0) return STAGE_NAMES.load;
   if (!plan) {
     const task = { doing: 'tried', unit: unit + roundText(progress) };
     return progressText(task, progress[unit], seconds);
