@@ -1,12 +1,7 @@
-import type {
-  Algorithm,
-  AlgorithmCheck,
-  Predicate,
-  ProblemParameters,
-  Summary,
-} from '../../refute/algorithm/algorithm.js';
+import type { Algorithm, ProblemParameters } from '../../refute/algorithm/algorithm.js';
 import type { MessageStructure } from '../../refute/messages/structure.js';
 import { forAnyProblem, type ProblemSetup } from './problem-setup.js';
+import { predicatesOf } from './python-predicates.js';
 import type { PythonSession } from './python-session.js';
 import { fromPython, type PythonClass, type PythonState, type stepsOf } from './python-steps.js';
 
@@ -78,51 +73,5 @@ export function messageStructureOf({ session, found }: LoadedClass): MessageStru
       literal: (value) => ask('messages.literal', value),
     },
     hasDefaultText: !found.showsMessages,
-  };
-}
-
-function predicatesOf(
-  session: PythonSession,
-  found: PythonClass,
-): Pick<Algorithm<PythonState>, 'properties' | 'checks'> {
-  // The answer is undefined if the predicate reads `decided_after`, but the request lacks it.
-  const holds = (...request: readonly [string, string, object]) =>
-    fromPython(session.requestCached(JSON.stringify(request), () => ['holds', ...request])) as
-      | boolean
-      | string
-      | undefined;
-  const property =
-    (name: string): Predicate =>
-    (summary) =>
-      holds('properties', name, pythonFields(summary)) ??
-      holds('properties', name, { ...pythonFields(summary), decided_after: summary.decidedAfter })!;
-  const check = (kind: AlgorithmCheck['kind'], name: string): AlgorithmCheck<PythonState> => ({
-    kind,
-    name,
-    holds: (snapshot) =>
-      holds(kind, name, {
-        ...pythonFields(snapshot),
-        states: snapshot.states.map((it) => it?.id),
-        decided_after: snapshot.decidedAfter,
-      })!,
-  });
-  const kinds = ['always', 'sometimes'] as const;
-  const checks = kinds.flatMap((kind) => found[kind].map((name) => check(kind, name)));
-  return {
-    properties: Object.fromEntries(found.properties.map((name) => [name, property(name)])),
-    ...(checks.length > 0 && { checks }),
-  };
-}
-
-/** Leaves out `decidedAfter`, because reading it makes the search for a property larger. */
-function pythonFields(fields: Partial<Summary>): object {
-  const { round, inputs, decisions, correct, isCorrect, isMessageLost = false } = fields;
-  return {
-    round,
-    inputs,
-    decisions,
-    correct,
-    is_correct: isCorrect,
-    is_message_lost: isMessageLost,
   };
 }

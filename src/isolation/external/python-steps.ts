@@ -23,6 +23,8 @@ export interface PythonClass {
   readonly otherClasses: readonly string[];
   readonly assumptions: readonly Assumption[];
   readonly properties: readonly string[];
+  /** For each property, the only processes whose inputs it can read, or null if it may read any. */
+  readonly inputsRead: readonly (readonly number[] | null)[];
   readonly always: readonly string[];
   readonly sometimes: readonly string[];
 }

@@ -10,6 +10,7 @@ import {
   type Problem,
   type Validity,
 } from '../algorithm/property.js';
+import { remoteOf, withRemote } from '../algorithm/remote-predicate.js';
 import {
   customProperties,
   isStandardProperty,
@@ -99,5 +100,5 @@ function ownProperty({ algorithm, model }: Simulator, name: string): OwnProperty
       isCorrect: [...summary.isCorrect],
       isMessageLost: summary.isMessageLost === true,
     });
-  return { name, holds: ask };
+  return { name, holds: withRemote(ask, remoteOf(holds)) };
 }

@@ -16,6 +16,8 @@ export const COST = {
   /** A call in a batch for another process, and a call that replays a program's history. */
   batchedCall: 40,
   programCall: 400,
+  /** Passing one process's state and decision to a property or check in such a batch. */
+  batchedProcess: 8,
   /** Reading or copying one object of a state, and one of its parts. */
   object: 0.8,
   part: 0.2,

@@ -19,7 +19,7 @@ MAX_KEPT = 4096
 
 
 class Unsupported(Exception):
-    """The tree has a part that only a `Thawer` can build, such as a set or an alias."""
+    """The tree has a part that only a `Thawer` can build, such as an alias."""
 
 
 class Copier:
@@ -58,6 +58,12 @@ class Copier:
         if tag in (values.LIST, values.TUPLE):
             items = self.filling([None] * len(parts), list(enumerate(parts)))
             return items if tag == values.LIST else lambda: tuple(items())
+        if tag == values.SET and all(map(is_plain_key, parts)):
+            thawer = Thawer(self.constants)
+            order = thawer.insertion_order(thawer.each(parts))
+            # The caller must learn from a `Thawer` that a copy has another order.
+            if not thawer.is_reordered:
+                return lambda: set(order)
         if tag == values.INSTANCE and len(parts) == 2 and parts[1] is not None:
             return instance_of(Thawer(self.constants).thaw(parts[0]), self.compiled(parts[1]))
         raise Unsupported

@@ -12,7 +12,7 @@ from .messages import Messages
 from .printed import unprinted
 from .shared import SharedData
 from .store import Store, shown
-from .values import Freezer, Thawer, Uncopyable
+from .values import Freezer, Thawer, Tree, Uncopyable
 
 
 class Results:
@@ -21,15 +21,20 @@ class Results:
         self._shared, self._messages = shared, messages
         self._decisions = Decisions()
         self._strings: dict[str, str] = {}
+        self._described: dict[Tree, object] = {}
+        """The results of `decision`, because writing a text takes longer than most steps."""
+        self._trees: dict[str, Tree] = {}
+        """The decisions that have been read, by their text."""
 
     def as_json(self, value: Any) -> object:
         """A result as JSON data. Anything that JSON cannot hold becomes {"repr": text}."""
         if value is None or type(value) is str:
             return value
-        if hasattr(type(value), "__index__") and abs(operator.index(value)) < 2**53:
-            return int(value)
-        if type(value) is float and abs(value) < 2**53:
-            return value
+        if is_number(value):
+            return value if type(value) is float else int(value)
+        return self._with_repr(value)
+
+    def _with_repr(self, value: object) -> dict[str, str]:
         return {"repr": shown(value, None, self._shared.classes)}
 
     def decision(self, value: object) -> object:
@@ -41,12 +46,21 @@ class Results:
             self._strings.setdefault(string, value)
             return string
         value = normalised(value)
-        plain = self.as_json(value)
-        if not isinstance(plain, dict):
+        if is_number(value):
+            plain = self.as_json(value)
             self._decisions.add(plain, repr(plain))
             return plain
         try:
             tree = Freezer(self._constants, is_message=True).freeze(value)
+        except Uncopyable:
+            return self.as_json(value)
+        if tree not in self._described:
+            self._described[tree] = self._with_text(value, tree)
+        return self._described[tree]
+
+    def _with_text(self, value: object, tree: Tree) -> object:
+        plain = self._with_repr(value)
+        try:
             with unprinted():
                 text = self._messages.text().write(tree)
         except (NoText, Uncopyable):
@@ -62,11 +76,21 @@ class Results:
             return self._strings[data] if data in self._strings else self._member_for(data)
         if not isinstance(data, dict):
             return data
+        text = data["$text"]
         with unprinted():
-            return Thawer(self._constants).thaw(self._messages.text().read(data["$text"]))
+            if text not in self._trees:
+                self._trees[text] = self._messages.text().read(text)
+            return Thawer(self._constants).thaw(self._trees[text])
 
     def _member_for(self, string: str) -> object:
         """A string that another interpreter has decided may be a member of a string enum."""
         enums = (kind for kind in self._shared.classes if issubclass(kind, enum.Enum))
         members: list[object] = [member for kind in enums for member in kind]
         return next((member for member in members if member == string), string)
+
+
+def is_number(value: Any) -> bool:
+    """Whether it is a number that JSON holds exactly."""
+    if hasattr(type(value), "__index__"):
+        return abs(operator.index(value)) < 2**53
+    return type(value) is float and abs(value) < 2**53

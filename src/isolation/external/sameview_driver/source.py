@@ -1,7 +1,8 @@
 """Reads the user's source code to find out what it cannot depend on.
 
 If `send` ignores the receiver, one call serves all receivers. If `receive` ignores the senders, a
-search can treat the processes as interchangeable. When in doubt, the answer is False.
+search can treat the processes as interchangeable. A property need not be called again for inputs
+that it does not read. When in doubt, the code may depend on anything.
 """
 
 from __future__ import annotations
@@ -16,6 +17,7 @@ from .importer import user_modules
 
 REFLECTION = {"locals", "vars", "eval", "exec", "f_locals", "mapping"}
 DISPATCH = {"__new__", "__getattribute__", "__dict__", "setattr"}
+OTHER_FIELDS = {"round", "decisions", "decided_after", "correct", "is_correct", "is_message_lost"}
 
 
 def ignores_receiver(send: object) -> bool:
@@ -29,6 +31,54 @@ def ignores_senders(receive: object) -> bool:
     return uses is not None and all(reads_no_key(use, receive) for use in uses)
 
 
+def accepts_lazy_inbox(receive: object) -> bool:
+    """Whether only the inbox's methods and its size are used, and no inner function can keep it."""
+    uses = uses_of_last_parameter(receive, "receive")
+    scopes = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda, ast.ClassDef)
+    if uses is None or any(isinstance(node, scopes) for use in uses for node in use[:-1]):
+        return False
+    return all(is_len(use[0], receive) or is_method(use[0]) for use in uses)
+
+
+def is_method(node: ast.AST) -> bool:
+    is_read = isinstance(node, ast.Attribute) and isinstance(node.ctx, ast.Load)
+    return is_read and getattr(node, "attr", None) in ("get", "items", "keys", "values")
+
+
+def is_len(node: ast.AST, function: Any) -> bool:
+    """Whether this is a call of the built-in `len`."""
+    code = function.__code__
+    names = (*code.co_varnames, *code.co_cellvars, *code.co_freevars, *function.__globals__)
+    is_named_len = isinstance(node, ast.Call) and getattr(node.func, "id", None) == "len"
+    return is_named_len and "len" not in names
+
+
+def inputs_read(holds: object) -> list[int] | None:
+    """The processes whose inputs a property reads, if it only does so as in `e.inputs[0]`."""
+    uses = uses_of_parameter(holds, 1)
+    if uses is None:
+        return None
+    processes = set()
+    for field, *around in uses:
+        if not isinstance(field, ast.Attribute):
+            return None
+        if field.attr in OTHER_FIELDS:
+            continue
+        process = constant_index(around[0]) if field.attr == "inputs" else None
+        if process is None:
+            return None
+        processes.add(process)
+    return sorted(processes)
+
+
+def constant_index(node: ast.AST) -> int | None:
+    """The number k if the node reads `something[k]`."""
+    if not isinstance(node, ast.Subscript) or not isinstance(node.ctx, ast.Load):
+        return None
+    index = node.slice.value if isinstance(node.slice, ast.Constant) else None
+    return index if type(index) is int else None
+
+
 Use = tuple[ast.AST, ...]
 """The nodes around a variable: its parent, its grandparent and so on, up to the function."""
 
@@ -37,20 +87,27 @@ def uses_of_last_parameter(method: object, name: str) -> list[Use] | None:
     """None if the method's source is unavailable, or can read its variables indirectly."""
     if not isinstance(method, types.FunctionType):
         return None
-    code = method.__code__
-    paths = {code.co_filename, *(it.__file__ or "" for it in user_modules())}
+    paths = {method.__code__.co_filename, *(it.__file__ or "" for it in user_modules())}
     if any(may_replace(name, node) for path in paths for node in ast.walk(parse(path))):
         return None
+    return uses_of_parameter(method, 3)
+
+
+def uses_of_parameter(function: object, count: int) -> list[Use] | None:
+    """The uses of the last of `count` parameters. None if they cannot all be found."""
+    if not isinstance(function, types.FunctionType):
+        return None
+    code = function.__code__
     found = [
         node
         for node in ast.walk(parse(code.co_filename))
-        if isinstance(node, ast.FunctionDef)
-        and (node.name, node.lineno) == (code.co_name, code.co_firstlineno)
+        if isinstance(node, (ast.FunctionDef, ast.Lambda))
+        and (getattr(node, "name", "<lambda>"), node.lineno) == (code.co_name, code.co_firstlineno)
     ]
-    if len(found) != 1 or code.co_argcount != 3:
+    if len(found) != 1 or code.co_argcount != count:
         return None
     words = {getattr(it, "id", None) or getattr(it, "attr", None) for it in ast.walk(found[0])}
-    parameter = [*found[0].args.posonlyargs, *found[0].args.args][2].arg
+    parameter = [*found[0].args.posonlyargs, *found[0].args.args][-1].arg
     return None if words & REFLECTION else uses_in(found[0], parameter, ())
 
 
@@ -71,9 +128,7 @@ def uses_in(node: ast.AST, name: str, around: Use) -> list[Use]:
 def reads_no_key(use: Use, receive: Any) -> bool:
     parent = use[0]
     if isinstance(parent, ast.Call):
-        is_len = isinstance(parent.func, ast.Name) and parent.func.id == "len"
-        is_local = "len" in receive.__code__.co_varnames + receive.__code__.co_cellvars
-        return is_len and not is_local and "len" not in receive.__globals__
+        return is_len(parent, receive)
     if isinstance(parent, ast.Attribute):
         return parent.attr == "values" or (parent.attr == "items" and drops_key(use))
     return isinstance(parent, (ast.If, ast.UnaryOp))

@@ -19,6 +19,7 @@ from .effects import EffectChecks
 from .failure import Failure, call
 from .fields import Fields, needs_rounds
 from .hashing import SetUse
+from .inbox import LazyInbox
 from .load import Definition, Problem, checked_process, untested, with_problem
 from .messages import Messages
 from .plain import Host, PlainSteps
@@ -52,6 +53,10 @@ class Steps:
             it for module in self._shared.modules for it in untested(module, self._algorithm.kind)
         ]
         self._sets = SetUse(self._reach.paths, set(others))
+        receive = getattr(self._algorithm.kind, "receive", None)
+        self._accepts_lazy_inbox = source.accepts_lazy_inbox(receive)
+        self._for_any_inbox: dict[object, object] = {}
+        """The results of the steps in `receive_all` that did not read their inbox."""
         self.plain = PlainSteps(
             Host(
                 self._algorithm,
@@ -79,6 +84,9 @@ class Steps:
             "hasRoles": algorithm.has_roles,
             "otherClasses": algorithm.others,
             "assumptions": [*self._reach.assumptions, *self._shared.opaque],
+            "inputsRead": [
+                source.inputs_read(it) for it in algorithm.predicates["properties"].values()
+            ],
             **{key: list(table) for key, table in algorithm.predicates.items()},
         }
 
@@ -86,6 +94,7 @@ class Steps:
         """Starts a search. `rounds` may have stored n and f in globals by now."""
         self.plain.shares_varying = not is_watching
         self._checks.start(is_watching)
+        self._for_any_inbox.clear()
 
     def rounds(self, problem: Problem, n: int, f: int) -> object:
         return self._results.as_json(call(with_problem(self._algorithm.rounds, problem), n, f))
@@ -137,9 +146,20 @@ class Steps:
         """
 
         def take(i: int, state: int, calls_decide: bool, *inbox: list[int]) -> object:
+            key = (state, round, calls_decide, keeps_states)
+            if key in self._for_any_inbox:
+                return self._for_any_inbox[key]
+            is_read = False
+
+            def read() -> dict[int, object]:
+                nonlocal is_read
+                is_read = True
+                return self._inbox(*inbox)
+
             def run(process: Any) -> object:
                 self._begin_call(2 * i)
-                call(process.receive, round, self._inbox(*inbox))
+                given = LazyInbox(read) if self._accepts_lazy_inbox else read()
+                call(process.receive, round, given)
                 if not calls_decide:
                     return None
                 self._checks.check_shared("receive")
@@ -156,7 +176,10 @@ class Steps:
                 if failure.kind != "threw":
                     raise
                 return None
-            return self._number(tree), decision
+            result = self._number(tree), decision
+            if not is_read:
+                self._for_any_inbox[key] = result
+            return result
 
         with self._checks.batch("receive or decide"):
             return [take(i, *step) for i, step in enumerate(steps)]
@@ -186,6 +209,26 @@ class Steps:
         if answer is None:
             return {"repr": "None"}
         return answer if isinstance(answer, bool) else self._results.as_json(answer)
+
+    def holds_all(self, table: str, name: str, batch: list[dict[str, Any]]) -> object:
+        """Like `holds`, as call i for the fields i.
+
+        The answers end with the first one that ends a search, or before the first exception.
+        """
+        answers = []
+        with self._checks.batch(f'"{name}"'):
+            for i, fields in enumerate(batch):
+                self._begin_call(i)
+                try:
+                    answer = self.holds(table, name, fields)
+                except Failure as failure:
+                    if failure.kind != "threw":
+                        raise
+                    break
+                answers.append(answer)
+                if answer is not None and (answer is True) == (table == "sometimes"):
+                    break
+        return answers
 
     def show(self, kind: str, number: int) -> str:
         """The text for a trace. `kind` is "state" or "message"."""

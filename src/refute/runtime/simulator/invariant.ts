@@ -9,6 +9,7 @@ import {
   summaryOf,
   type Violation,
 } from '../../algorithm/property.js';
+import { type RemotePredicate, remoteOf, withRemote } from '../../algorithm/remote-predicate.js';
 import { customProperties } from '../../algorithm/selected-properties.js';
 import type { RoundObserver, Simulator } from './simulator.js';
 
@@ -35,7 +36,8 @@ export function checksOf(algorithm: Algorithm): readonly AlgorithmCheck[] {
     let { name } = check;
     for (let k = 2; taken.has(name); k++) name = `${check.name} ${k}`;
     taken.add(name);
-    return { kind: check.kind, name, holds: (snapshot) => check.holds(snapshot) };
+    const holds = (snapshot: RoundSnapshot) => check.holds(snapshot);
+    return { kind: check.kind, name, holds: withRemote(holds, remoteOf(check.holds)) };
   });
 }
 
@@ -69,9 +71,11 @@ export function propertyOfCheck(
   { kind, name, holds }: AlgorithmCheck,
   simulator: Simulator,
 ): OwnProperty {
+  const isDue = (round: number) => kind === 'always' || round >= simulator.model.rounds;
   const answer = (round: number, snapshot: () => RoundSnapshot): boolean | string => {
-    const ask = () => evaluateProperty(name, holds, snapshot());
-    return kind === 'always' ? ask() : round < simulator.model.rounds || ask() !== true;
+    if (!isDue(round)) return true;
+    const result = evaluateProperty(name, holds, snapshot());
+    return kind === 'always' ? result : result !== true;
   };
   const firstBreak = (execution: Execution, from: number) => {
     let found: (Violation & { readonly round: number }) | undefined;
@@ -88,9 +92,14 @@ export function propertyOfCheck(
     const impureReason = 'modifies the states or depends on earlier calls';
     throw new AlgorithmFaultError({ code: 'algorithm.property', name, found: impureReason });
   };
+  const remote = remoteOf(holds);
+  const prepare: RemotePredicate['prepare'] = (snapshots, onCall) => {
+    const due = snapshots.filter(({ round }) => isDue(round));
+    remote!.prepare(due, onCall);
+  };
   return {
     name,
-    holds: () => true,
+    holds: withRemote(() => true, remote && { prepare }),
     invariant: { holdsAfter: (round, snapshot) => answer(round, snapshot) === true, violationIn },
   };
 }

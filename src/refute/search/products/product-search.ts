@@ -38,7 +38,7 @@ import { distinctSenders } from './distinct-senders.js';
 import { Layer, type Product, type Products } from './layer.js';
 import { type Member, MISBEHAVED } from './members.js';
 import type { SearchOrigin } from './origin.js';
-import type { PropertyChecker } from './property-checker.js';
+import type { CheckContext, PropertyChecker } from './property-checker.js';
 import { Round, type Successor } from './round.js';
 import type { SearchSpace } from './space.js';
 
@@ -138,7 +138,7 @@ export class ProductSearch {
     if (space.adversary.forging) this.menus.push(round.menus);
     const reached = new Layer(model.n, isAnonymous, countsMessages);
     const parents = new IntList();
-    for (const next of round.successors(from)) {
+    for (const next of round.successors(from, (products) => this.#checkAhead(products))) {
       if (next === undefined) {
         yield 0;
         continue;
@@ -218,11 +218,22 @@ export class ProductSearch {
     return { members, tally, known, events: [events], ...(culprit >= 0 && { misbehaviour }) };
   }
 
+  *#checkAhead(products: Iterable<Product>): Work<void> {
+    const { checker } = this.options;
+    if (checker.checkAhead && checker.checksRound(this.progress.round))
+      yield* checker.checkAhead(products, this.#checkContext);
+  }
+
+  get #checkContext(): CheckContext {
+    const { tables, sets } = this.options.space;
+    return { round: this.progress.round, maxFaulty: this.#maxFaulty, tables, sets };
+  }
+
   *#violationIn(product: Product): Work<readonly Member[] | undefined> {
     const { checker: judge, space } = this.options;
-    const [{ round }, { tables, sets }] = [this.progress, space];
-    if (round === tables.model.rounds) this.statistics.add(product);
+    const { round } = this.progress;
+    if (round === space.tables.model.rounds) this.statistics.add(product);
     if (!judge.checksRound(round)) return undefined;
-    return yield* judge.violationIn(product, { round, maxFaulty: this.#maxFaulty, tables, sets });
+    return yield* judge.violationIn(product, this.#checkContext);
   }
 }

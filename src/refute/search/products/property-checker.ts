@@ -23,6 +23,12 @@ export interface PropertyChecker extends PropertyMemory {
    * @throws AlgorithmFaultError if a custom property misbehaves
    */
   violationIn(product: Product, at: CheckContext): Work<readonly Member[] | undefined>;
+  /**
+   * Is shown products before `violationIn` is asked about each, in case it is faster to check many
+   * at once.
+   * @throws like `violationIn`
+   */
+  checkAhead?(products: Iterable<Product>, at: CheckContext): Work<void>;
 }
 
 /** A product before the first round, described by the inputs that it allows. */

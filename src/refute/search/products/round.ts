@@ -54,6 +54,8 @@ export interface Successor extends Product {
   readonly edited?: number;
 }
 
+type Preview = (products: Iterable<Product>) => Iterable<unknown>;
+
 /** A set that a receiver can reach if it may lose `cost` messages. */
 interface LossOption {
   readonly set: number;
@@ -113,9 +115,10 @@ export class Round {
   /**
    * The products that follow these, in order and with repeats. It also yields undefined from time
    * to time, so that the caller can pause.
+   * @param preview is shown the next few successors before they are yielded
    * @throws Misbehaviour from `send`. One from `receive` leads to `MISBEHAVED` instead
    */
-  *successors(products: Products): Generator<Successor | undefined, void> {
+  *successors(products: Products, preview?: Preview): Generator<Successor | undefined, void> {
     const pending: Branch[] = [];
     for (let parent = 0; parent < products.length; parent++) {
       this.space.tables.recorder.beginState();
@@ -125,10 +128,10 @@ export class Round {
       for (const picked of choicesWithin(lists, this.#bounds)) {
         this.#addBranches(pending, parent, product, picked.slice());
         if (pending.length >= MAX_WAITING || this.receivers.backlog >= MAX_BACKLOG)
-          yield* this.#answer(pending.splice(0));
+          yield* this.#answer(pending.splice(0), preview);
       }
     }
-    yield* this.#answer(pending);
+    yield* this.#answer(pending, preview);
   }
 
   /**
@@ -314,14 +317,15 @@ export class Round {
   }
 
   /** Computes the receivers' sets for these branches, and yields the resulting products. */
-  *#answer(branches: readonly Branch[]): Generator<Successor | undefined, void> {
+  *#answer(branches: readonly Branch[], preview?: Preview): Generator<Successor | undefined, void> {
     const [sets, { meter, recorder }] = [this.#next, this.space.tables];
     // If steps that throw are left out, a receiver may reach no member at all.
     const mayBeEmpty = this.space.repertoire.skipsExceptions === true;
     const hasMembers = (set: number) => this.space.sets.sizeOf(set) > 0;
     yield* this.receivers.answerPending();
+    if (preview) for (const _ of preview(this.#plainProducts(branches))) yield undefined;
     for (const branch of branches) {
-      const { classes, nodes, tally, messages, known } = branch;
+      const { nodes, tally, messages, known } = branch;
       meter.spend(COST.branch);
       recorder.noteStep();
       // Receivers have several nodes each only if the network may lose messages.
@@ -329,13 +333,29 @@ export class Round {
         yield* this.#shareLosses(branch);
         continue;
       }
-      for (let p = 0; p < sets.length; p++)
-        sets[p] = nodes[p] === NONE ? classes[p]!.set : this.receivers.answerOf(nodes[p]!);
+      this.#readSets(branch, sets);
       if (!mayBeEmpty || sets.every(hasMembers)) yield { sets, tally, messages, known, branch };
       if (branch.editNodes) yield* this.#withEdit(branch, branch.editNodes);
     }
     if (this.receivers.size * this.#n > MAX_CACHED) this.receivers = new Receivers(this.senders);
     yield undefined;
+  }
+
+  /** The successors without edits or losses to share. There are none after a misbehaviour. */
+  *#plainProducts(branches: readonly Branch[]): Generator<Product, void> {
+    if (this.receivers.misbehaviour) return;
+    for (const branch of branches) {
+      if (branch.nodes.length > this.#n) continue;
+      const sets = new Int32Array(this.#n);
+      this.#readSets(branch, sets);
+      yield { sets, tally: branch.tally, messages: branch.messages };
+    }
+  }
+
+  /** Fills `sets` with the answers to a branch that has one node per receiver. */
+  #readSets({ classes, nodes }: Branch, sets: Int32Array): void {
+    for (let p = 0; p < sets.length; p++)
+      sets[p] = nodes[p] === NONE ? classes[p]!.set : this.receivers.answerOf(nodes[p]!);
   }
 
   /**
