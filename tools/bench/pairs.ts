@@ -66,6 +66,9 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
       `-n 4 -f 1 ${BYZANTINE}`,
       'proven',
     ),
+  'python-property': () => withProperty('crusader', 'crusader', `-n 4 -f 1 ${BYZANTINE}`),
+  'python-property-7': () => withProperty('crusader', 'crusader', `-n 7 -f 2 ${BYZANTINE}`),
+  'python-vector': () => withProperty('early_vector', 'vector', '-n 5 -f 3'),
   'python-30': () => example('Python', [`${FLOODSET}.py`], '-n 30 -f 28 -r 28', 'refuted'),
   exec: () => example('C', ['--exec', compiledFloodSet()], '-n 4 -f 2', 'proven'),
   'solve-commit': () => sameview('solve -n 7 -f 3 --problem commit'.split(' '), 'solved'),
@@ -113,6 +116,11 @@ function example(
   return sameview(['refute', ...algorithm, ...size.split(' ')], says).map(
     ([title, ...rest]): Runner => [`${title}, ${language}`, ...rest],
   );
+}
+
+function withProperty(file: string, property: string, size: string): readonly Runner[] {
+  const algorithm = [`tools/bench/algorithms/${file}.py`, '--property', property];
+  return example('Python', algorithm, size, 'proven');
 }
 
 /** The command that runs the C example. Compile time is not counted. */
