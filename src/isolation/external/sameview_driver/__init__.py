@@ -12,6 +12,7 @@ varying.py       finds the variables that get a new value in each instance
 store.py         numbers states and messages
 values.py        copies and compares Python values
 copier.py        copies frequently used values faster
+inbox.py         notices if a step does not read its inbox
 fields.py        is the argument of a property or a check
 results.py       turns return values into JSON data
 decisions.py     normalises decisions, so that equal ones have the same text
