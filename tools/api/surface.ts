@@ -96,12 +96,20 @@ class Describer {
       const file = field.declarations?.[0]?.getSourceFile().fileName ?? '';
       if (/^(?:#|__)/.test(field.name) || file.includes('node_modules')) continue;
       const isOptional = isMixed || isClass || field.flags & ts.SymbolFlags.Optional;
-      this.#add(key, field.name + (isOptional ? '?' : ''));
+      this.#addField(key, field.name, Boolean(isOptional));
       const value = this.checker.getNonNullableType(this.checker.getTypeOfSymbol(field));
       // A named union is listed under its own name.
       if (value.isUnion() && !value.aliasSymbol)
         this.#addType(`${key}.${field.name}`, value, false);
     }
+  }
+
+  /** Two members of a union may share a key. A field is optional if it is in either of them. */
+  #addField(key: string, name: string, isOptional: boolean): void {
+    const parts = Object.hasOwn(this.surface, key) ? this.surface[key]! : [];
+    if (parts.includes(`${name}?`)) return;
+    if (isOptional) this.surface[key] = parts.filter((it) => it !== name);
+    this.#add(key, isOptional ? `${name}?` : name);
   }
 
   #addCall(name: string, type: ts.Type): void {
