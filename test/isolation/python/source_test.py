@@ -5,7 +5,7 @@ import runpy
 import tempfile
 import unittest
 
-from sameview_driver.source import ignores_receiver, ignores_senders
+from sameview_driver.source import accepts_lazy_inbox, ignores_receiver, ignores_senders
 
 
 def method(body, parameter, before=""):
@@ -64,3 +64,20 @@ class Source(unittest.TestCase):
             "len = min\n  self.a = len(inbox)",
         ]:
             self.assertFalse(ignores_senders(method(body, "inbox")), body)
+
+    def test_an_inbox_may_be_lazy_if_only_its_methods_and_size_are_used(self):
+        for body in ["pass", "self.a = inbox.get(0)", "self.a = len(inbox) + sum(inbox.keys())"]:
+            self.assertTrue(accepts_lazy_inbox(method(body, "inbox")), body)
+
+    def test_an_inbox_that_may_be_kept_or_inspected_is_not_lazy(self):
+        for body in [
+            "self.a = inbox",
+            "self.a = inbox[0]",
+            "self.a = 0 in inbox",
+            "self.a = type(inbox)",
+            "self.a = inbox.pop(0)",
+            "self.a = lambda: inbox.get(0)",
+            "self.a = locals()",
+            "len = type\n  self.a = len(inbox)",
+        ]:
+            self.assertFalse(accepts_lazy_inbox(method(body, "inbox")), body)
