@@ -153,7 +153,7 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
     await page.reload();
     expect(await code(visit)).toBe(looping);
     // The search stays in its first execution.
-    await visit.sees('tried 1 execution');
+    await visit.sees("following the lower bound's chain");
     await visit.click('Stop');
     await badge('Stopped');
 
