@@ -81,9 +81,9 @@ function folded(text: string): string {
   });
 }
 
-/** Whether a code belongs to the log checkers, which have no example sections. */
+/** Whether a code belongs to the log checkers alone, which have no example sections. */
 export function isOfTraces(code: string): boolean {
-  return isRule(code) || INPUT_FAULTS.some((fault) => fault === code);
+  return isRule(code) || (code.startsWith('trace.') && INPUT_FAULTS.some((it) => it === code));
 }
 
 /** A page with these rows in the table that has their first row as its head. */
