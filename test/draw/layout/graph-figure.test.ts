@@ -36,7 +36,7 @@ test.each(MODELS)(
         item.kind === 'line' && item.role === role ? JSON.stringify([item.from, item.to]) : [],
       );
     expect(linesOf('reason')).toHaveLength(2 * (shortest ?? 0));
-    expect(linesOf('boundary')).toEqual(expect.arrayContaining(linesOf('reason')));
+    expect(linesOf('edge')).toEqual(expect.arrayContaining(linesOf('reason')));
     const isInside = ({ x, y }: Point) => x > 0 && x < figure.width && y > 0 && y < figure.height;
     expect(items.filter(({ at }) => !isInside(at))).toEqual([]);
   },
