@@ -13,6 +13,9 @@ export interface PairArrangement {
 /** The gap between the diagrams for the relation symbol, and the space for each caption. */
 const [GAP, CAPTION] = [44, 30];
 
+/** Diagrams are easier to compare side by side, so they are stacked only for a clear gain. */
+const BESIDE_BONUS = 1.5;
+
 const LIMITS = { row: [19, 64], column: [60, 300] } as const;
 const GOOD = { row: 36, column: 135, scale: 1.7 } as const;
 
@@ -27,16 +30,17 @@ export function arrange(shown: Diagram, { width, height }: Room): PairArrangemen
     { ...shown, rows, marks: [] },
     { ...METRICS.full, tail: 28 },
   ];
+  const stretchedTo = (room: Room): Metrics =>
+    stretched(diagram, base, room, { row: [0, Math.max(0, height)], column: [0, width] });
   const qualityOf = (room: Room): number => {
-    const { row, roundMin } = stretched(diagram, base, room, {
-      row: [0, height],
-      column: [0, width],
-    });
+    const { row, roundMin } = stretchedTo(room);
     return Math.min(GOOD.scale, row / GOOD.row, roundMin / GOOD.column);
   };
   const beside = { width: (width - GAP) / 2, height: height - CAPTION };
   const below = { width: width - 2, height: height / 2 - CAPTION };
-  const room = qualityOf(beside) >= qualityOf(below) ? beside : below;
+  // A diagram that is too narrow is split, which can push the change out of view.
+  const isSplit = stretchedTo(beside).roundMin < LIMITS.column[0];
+  const room = !isSplit && BESIDE_BONUS * qualityOf(beside) >= qualityOf(below) ? beside : below;
   const scale = Math.max(1, qualityOf(room));
   const inner = { width: room.width / scale, height: room.height / scale };
   const metrics = { ...stretched(diagram, base, inner, LIMITS), tail: 0 };

@@ -17,13 +17,6 @@ export function clamp(position: bigint, { first, last }: PositionRange): bigint 
   return position < first ? first : position > last ? last : position;
 }
 
-/** The position at a given fraction (0 to 1) of the range. */
-export function positionAt(share: number, { first, last }: PositionRange): bigint {
-  const scale = 2 ** 40;
-  const part = BigInt(Math.round(Math.min(1, Math.max(0, share)) * scale));
-  return first + ((last - first) * part) / BigInt(scale);
-}
-
 /** How much of the range (0 to 1) lies before a position. */
 export function shareBefore(position: bigint, range: PositionRange): number {
   const { first, last } = range;

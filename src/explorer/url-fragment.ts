@@ -18,14 +18,18 @@ export interface PageFragment {
   readonly process?: number | undefined;
   /** Defaults to the tab with both executions. */
   readonly tab?: string | undefined;
+  /** Whether the proof is shown with f+1 rounds. */
+  readonly hasExtraRound?: boolean | undefined;
 }
 
 /** The URL fragment, such as `#link=77&process=p3&tab=process`. */
-export function formatFragment({ link, level = [], process, tab }: PageFragment): string {
+export function formatFragment(fragment: PageFragment): string {
+  const { link, level = [], process, tab, hasExtraRound } = fragment;
   const parts = [
     link === undefined ? `level=${level.join('.')}` : `link=${link}`,
     ...(process === undefined ? [] : [`process=p${process}`]),
     ...(tab === undefined ? [] : [`tab=${tab}`]),
+    ...(hasExtraRound ? ['extra-round'] : []),
   ];
   return `#${parts.join('&')}`;
 }
@@ -40,6 +44,7 @@ export function parseFragment(hash: string): PageFragment {
     link: link === undefined ? undefined : BigInt(link),
     process: process === undefined ? undefined : Number(process),
     tab: /^[a-z-]{1,40}$/.exec(parts.get('tab') ?? '')?.[0],
+    hasExtraRound: parts.has('extra-round') || undefined,
   };
 }
 

@@ -22,7 +22,8 @@ law([shape, room], { numRuns: draws(100) })(
 
 test.each([
   { rows: 3, rounds: 1, width: 1100, isBeside: true },
-  { rows: 8, rounds: 3, width: 733, isBeside: false },
+  { rows: 8, rounds: 3, width: 733, isBeside: true },
+  { rows: 8, rounds: 3, width: 500, isBeside: false },
 ])(
   'two $rounds-round diagrams are side by side only if they fit in $width px ($isBeside)',
   ({ width, ...link }) => {

@@ -1,11 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  parsePosition,
-  positionAt,
-  positionText,
-  shareBefore,
-} from '../../src/explorer/position.js';
+import { parsePosition, positionText, shareBefore } from '../../src/explorer/position.js';
 import { law } from '../law.js';
 
 describe('the label of a position in the chain', () => {
@@ -49,13 +44,10 @@ describe('a position that the user types', () => {
   });
 });
 
-law([fc.bigInt({ min: 1n, max: 10n ** 200n }), fc.double({ min: 0, max: 1, noNaN: true })])(
-  'converting a fraction of the range to a position and back gives the same fraction',
-  (last, share) => {
-    const range = { first: 1n, last };
-    const position = positionAt(share, range);
-    expect(position >= 1n && position <= last).toBe(true);
-    if (last > 10n ** 9n) expect(shareBefore(position, range)).toBeCloseTo(share, 5);
-    expect([0, 1, 7].map((it) => positionAt(it, range))).toEqual([1n, last, last]);
+law([fc.bigInt({ min: 1n, max: 10n ** 200n }), fc.integer({ min: 0, max: 100 })])(
+  'the share of a range that lies before a position is accurate for ranges of any length',
+  (unit, percent) => {
+    const range = { first: 1n, last: 1n + 100n * unit };
+    expect(shareBefore(1n + BigInt(percent) * unit, range)).toBeCloseTo(percent / 100, 5);
   },
 );

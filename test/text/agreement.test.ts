@@ -1,7 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { processGroups } from '../../src/explorer/process-groups.js';
 import { spreadText } from '../../src/explorer/views/spread.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { notProvable } from '../../src/lower-bound/chain/generators/provable.js';
@@ -14,7 +13,6 @@ import {
 } from '../../src/lower-bound/link/reason-sentences.js';
 import { explainExecutionFault } from '../../src/model/notation/explain-execution.js';
 import { impossibility } from '../../src/report/chain/conclusion.js';
-import { processNames } from '../../src/text/list.js';
 import { pairs, smallVariant } from '../arbitraries.js';
 import { draws, law } from '../law.js';
 import { disagreements } from './agreement.js';
@@ -37,11 +35,9 @@ describe('verbs and nouns agree with their number', () => {
     ({ model, a, b }, asked) => {
       const comparison = compare(model, a, b);
       const reason = linkReason(comparison);
-      const groups = processGroups(comparison);
       const sentences = [
         ...changeSentences(reason, {}),
         ...propagationSentences(reason, {}),
-        ...groups.map(({ processes, words }) => `${processNames(processes, {})}: ${words}`),
         spreadText(comparison, asked % (model.rounds + 1), {}),
         executionSummary(a, {}),
       ];

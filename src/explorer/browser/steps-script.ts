@@ -28,10 +28,7 @@ if ('steps' in subject)
 function showSteps({ title, file, verdict, steps }: SteppedSubject, view: StepView): void {
   const addressBar = new AddressBar();
   const range = { first: 0n, last: BigInt(steps.length - 1) };
-  const bar = new PositionBar(
-    { ...range, start: 0n, noun: 'step', milestones: [], samples: [] },
-    go,
-  );
+  const bar = new PositionBar({ ...range, noun: 'step', milestones: [] }, go);
   const buttons = steps.map(({ words }, i) => textButton(label(words), () => go(BigInt(i))));
   const list = h('ol', { class: 'steps', start: 0 }, each('li', buttons));
   const outline = h('nav', { class: 'outline', 'aria-label': 'Steps' }, h('h2', {}, 'Steps'), list);

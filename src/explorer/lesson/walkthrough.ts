@@ -3,8 +3,8 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import { count, grouped } from '../../text/count.js';
 import { DEFAULT_NAMES } from '../../text/names.js';
 import { type IndexedChain, indexChain } from '../indexed-chain.js';
-import { purposeOf } from '../purpose.js';
 import { type BoardPair, chainBoard, contradictionPair, endsPair, pairOf } from './pair.js';
+import { purposeOf } from './purpose.js';
 import { describeSpread, firstToNotice, stillZero } from './step-sentences.js';
 import { viewsTable } from './views.js';
 

@@ -97,7 +97,7 @@ class PageKeeper implements StepKeeper {
   }
 }
 
-type Part = Pick<GivenChain, 'verdict' | 'from' | 'total' | 'gaps'> & {
+type Part = Pick<GivenChain, 'verdict' | 'from' | 'total' | 'gaps' | 'filled'> & {
   readonly shown: ReturnType<typeof onPage>;
 };
 
@@ -134,7 +134,18 @@ function sketchPart(
   }
   const verdict = { kind: 'sketch', words: words || [UNCHECKED] } as const;
   const total = count + steps.length - firsts.length;
-  return { verdict, from: 0, total, gaps, shown: onPage(steps) };
+  return { verdict, from: 0, total, gaps, filled: filledSpans(checked), shown: onPage(steps) };
+}
+
+function filledSpans({ gaps }: ChainContents): NonNullable<GivenChain['filled']> {
+  let added = 0n;
+  return gaps.flatMap(({ index, connection }) => {
+    if (connection?.kind !== 'connected') return [];
+    const from = BigInt(index - 1) + added;
+    const links = length(connection.chain.derivation);
+    added += links - 1n;
+    return [[String(from), String(from + links)] as const];
+  });
 }
 
 /** The executions that lead to a fault. Those of a false ≈ are shown as one invalid link. */

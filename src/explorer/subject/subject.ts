@@ -66,6 +66,8 @@ export interface GivenChain {
   readonly ownNames?: Readonly<Record<string, string>>;
   /** The positions of the executions that follow a gap, which the page fills on demand. */
   readonly gaps?: readonly number[];
+  /** The numbers of the executions at both ends of each gap, once all gaps are filled. */
+  readonly filled?: readonly (readonly [from: string, to: string])[];
   /** A proof with lemmas has no `executions`, because the page expands it on demand. */
   readonly lemmas?: {
     readonly proof: Proof<number>;

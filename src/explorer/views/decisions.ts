@@ -73,10 +73,7 @@ export interface DecidedExecution {
 /** What follows from a link for every algorithm that solves consensus. */
 export function conclusion(witness: number, names: Names): string {
   const name = processName(names, witness);
-  return (
-    `${name} is correct in both and has the same view, so it decides the same value. ` +
-    `Every correct process must agree with ${name}.`
-  );
+  return `So ${name} decides the same value in both, and all correct processes agree with it.`;
 }
 
 /**

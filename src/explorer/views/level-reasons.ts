@@ -1,78 +1,68 @@
 import type { ProofLevel } from '../../lower-bound/levels/level.js';
-import { crashPerRound, levelPlan } from '../../lower-bound/levels/level-words.js';
+import { levelAction, levelPlan, levelTitle } from '../../lower-bound/levels/level-words.js';
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 import type { LinkReason } from '../../lower-bound/link/link-reason.js';
 import { faultyIn } from '../../model/failures/omissions.js';
-import { theoremText } from '../../report/pictures/levels-picture.js';
-import { grouped } from '../../text/count.js';
+import { count, grouped, plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import { type Names, processName } from '../../text/names.js';
+import type { BrokenLink } from '../extra-round.js';
 
-/** What a ≈ claims, and how its parts prove that. */
-export function claimAndProof(level: ProofLevel, names: Names): Readonly<Record<string, string>> {
-  const theorem = level.parent ? undefined : theoremText(level, names);
-  const plan = levelPlan(level, names);
-  const parts = `Each of these ${grouped(level.size)} parts preserves the decision.`;
-  return {
-    [theorem ? 'Goal' : plan ? claimName(level) : 'Claim']:
-      theorem ?? `The decision stays the same ${claimedChange(level, names)}.`,
-    Proof: plan ?? parts,
-  };
+/** A level's title: the author's names for its ends if both have one, or else what it changes. */
+export function titleOf(level: ProofLevel, names: Names): string {
+  const ends = level.chain.ownNames ? [level.first, level.last].map((it) => level.nameOf(it)) : [];
+  if (ends[0] && ends[1]) return ends.join(level.isLink ? ' ~ ' : ' ≈ ');
+  return level.faulty.length === 0 ? levelTitle(level, names) : actionOf(level, names);
 }
 
-/** The place of a textbook claim in the induction. */
-function claimName({ claim, chain }: ProofLevel): string {
-  if ('to' in claim) return `Induction step, using the lemma for k=${claim.round + 1}`;
-  if (!('round' in claim))
-    return claim.kind === 'input' ? 'Claim, using the lemma for k=1' : 'Claim';
-  return `Lemma for k=${claim.round}${claim.round === chain.model.rounds ? ' (base case)' : ''}`;
+/** What a part changes. The link in the middle of an induction step does not repeat its title. */
+export function actionOf(level: ProofLevel, names: Names): string {
+  const { claim, parent } = level;
+  const action = levelAction(level, names);
+  if (!('to' in claim) || !parent || levelAction(parent, names) !== action) return action;
+  if (!level.isLink || !levelPlan(parent, names)) return action;
+  const verb = claim.kind === 'drop' ? 'lose' : 'deliver';
+  return `${verb} it while ${processName(names, claim.to)} is silent`;
 }
 
-function claimedChange({ claim }: ProofLevel, names: Names): string {
-  if (!('process' in claim)) return 'from the first of these executions to the last';
+/** The place of a ≈ in the textbook's induction. */
+export function claimName(level: ProofLevel, names: Names): string {
+  const { claim, chain } = level;
+  if (!levelPlan(level, names) || !('round' in claim)) return 'Claim';
+  if ('to' in claim) return 'Induction step';
+  const isBase = claim.round === chain.model.rounds;
+  return `Lemma for round ${claim.round}${isBase ? ' (base case)' : ''}`;
+}
+
+/** What a ≈ claims. For the textbook's lemma, that includes its hypothesis. */
+export function claimText(level: ProofLevel, names: Names): string {
+  const { claim, first } = level;
+  const same = 'the decision stays the same';
+  if (!('process' in claim)) return 'Both executions have the same decision.';
   const p = processName(names, claim.process);
-  if (claim.kind === 'input') return `if only ${p}’s input changes`;
+  if (claim.kind === 'input') return `If only ${p}’s input changes, ${same}.`;
   if ('to' in claim) {
     const fate = claim.kind === 'drop' ? 'is lost' : 'arrives again';
-    return `if ${p}’s round-${claim.round} message to ${processName(names, claim.to)} ${fate}`;
+    const message = `${p}’s round-${claim.round} message to ${processName(names, claim.to)}`;
+    return `If ${message} ${fate}, ${same}.`;
   }
-  return claim.kind === 'silence'
-    ? `if ${p} crashes and sends nothing from round ${claim.round} on`
-    : `if ${p} no longer crashes`;
+  if (claim.kind === 'restore') return `If ${p} no longer crashes, ${same}.`;
+  const crashed = [...faultyIn(first)];
+  const silence = `${p} can crash and be silent from round ${claim.round}`;
+  const lemma = `${silence} without changing the decision.`;
+  if (crashed.length === 0 || !levelPlan(level, names)) return lemma;
+  const have = plural(crashed.length, 'has', 'have');
+  return `Only ${processNames(crashed, names)} ${have} crashed, so ${lemma}`;
 }
 
-/** The argument for a valid ≈, as headings with their paragraphs. */
-export function levelReasons(
+/** How a ≈ follows from its parts or, without a known plan, why it is not a single link. */
+export function proofText(
   level: ProofLevel,
   ends: { readonly comparison: Comparison; readonly reason: LinkReason },
   names: Names,
-): Readonly<Record<string, string | undefined>> {
-  const { rounds } = level.chain.model;
-  const cost = crashPerRound(level.deepest, names);
-  return {
-    'Why not one link?': obstacle(ends.comparison, ends.reason, names),
-    'The lemma': cost && lemma(rounds) + hypothesis(level, names),
-    [LIMIT_HEADING]: cost,
-  };
-}
-
-export const LIMIT_HEADING = 'Why f+1 rounds break the proof';
-
-function lemma(rounds: number): string {
-  return (
-    'If at most k−1 processes crash, and they are silent from round k on, then any other process ' +
-    'can be silenced from round k without changing the decision. The proof is by induction from ' +
-    `the last round, k=${rounds}, down to k=1. With n ≥ f+2, two processes remain at the end: ` +
-    'one that notices, and a witness.'
-  );
-}
-
-function hypothesis({ claim, first }: ProofLevel, names: Names): string {
-  if (claim.kind !== 'silence' || first.crashes.length === 0) return '';
-  return (
-    ` Here k=${claim.round}, and only ` +
-    `${processNames([...faultyIn(first)], names)} crashed before.`
-  );
+): string {
+  const parts = `Each of the ${grouped(level.size)} parts preserves the decision.`;
+  return levelPlan(level, names) ?? `${obstacle(ends.comparison, ends.reason, names)} ${parts}`;
 }
 
 function obstacle(
@@ -85,11 +75,18 @@ function obstacle(
   const noticing = informed
     .map((it) => it.process)
     .filter((p) => !standings[p]!.faulty || news.some(({ from }) => from === p));
-  if (noticing.length === 0) return 'No process is correct in both and has the same view.';
-  const round = Math.max(...news.map((it) => it.round));
-  const spread = news.length === 0 ? '' : `, and the others would hear of it by round ${round}`;
-  return (
-    `${processNames(noticing, names)} would notice the change${spread}. ` +
-    'So no correct process has the same view at both ends.'
-  );
+  return noticing.length === 0
+    ? 'No process is correct in both and has the same view.'
+    : `One link is not enough, because ${processNames(noticing, names)} would notice the change.`;
+}
+
+/** What an extra round does to a level, given the link that it breaks there, if any. */
+export function extraRoundText(broken: BrokenLink, names: Names): string {
+  const { link, informer, isFinal } = broken;
+  const { f, rounds } = link.chain.model;
+  const q = processName(names, informer);
+  const leak = `${q} notices a change in round ${rounds} and reports it in round ${rounds + 1}.`;
+  return isFinal
+    ? `${leak} Silencing ${q} would take ${count(f + 1, 'crash', 'crashes')}.`
+    : `${leak} A crash is still left here to silence ${q}.`;
 }

@@ -4,7 +4,7 @@ import { sharedChromium } from './chromium.js';
 const chromium = sharedChromium();
 
 describe('the detail tabs of a link', () => {
-  test('show who notices the change, the views as trees, and the length breakdown', async () => {
+  test('show who notices the change, and the views as trees', async () => {
     const address = await chromium.write('explore -n 4 -f 2');
     const visit = await chromium.open(`${address}#link=6&tab=who-knows`);
     const { page } = visit;
@@ -12,16 +12,11 @@ describe('the detail tabs of a link', () => {
       expect.stringContaining('p3 is silent afterwards, so no other process finds out.'),
       expect.stringContaining('p1 and p2 learn it from p3.'),
     ]);
-    expect(await visit.text('.reason')).toContain('gets input 1 in link 19.');
     await page.getByRole('slider', { name: 'Rounds' }).press('Home');
     expect(await visit.text('.spread p')).toMatch(/^At the start, no process can distinguish/);
     expect(await visit.violations()).toEqual([]);
     await visit.choose('One process');
     expect(await visit.count('.view-trees li.same')).toBeGreaterThan(20);
-    expect(await visit.violations()).toEqual([]);
-    await visit.choose('Map of the proof');
-    await page.getByTitle('α^2 ≈ α^3: 37 links').click();
-    expect(await visit.title()).toBe('α2 ≈ α3');
     expect(await visit.violations()).toEqual([]);
   });
 });

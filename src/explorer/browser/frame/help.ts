@@ -6,7 +6,7 @@ type KeyRow = readonly [keys: string, meaning: string];
 
 const CHAIN_KEYS: readonly KeyRow[] = [
   ['↓ ↑', 'step into the highlighted part, step out'],
-  ['→ ←', 'step over to the next part, step back'],
+  ['→ ←', 'next step, previous step'],
   ['t', 'return to the theorem'],
   [', .', 'previous link, next link'],
   ['⇧← ⇧→', 'previous α^i, next α^i'],
@@ -40,6 +40,15 @@ const ON_EVERY_PAGE: readonly KeyRow[] = [
   ['?', 'this help'],
 ];
 
+const CHAIN_NOTES = [
+  'The lemma for round k: if at most k−1 processes crash, and they are silent from round k on, ' +
+    'then any other process can be silenced from round k without changing the decision. The ' +
+    'proof is by induction from the last round down. With n ≥ f+2, two processes remain at the ' +
+    'end: one that notices the change, and a witness.',
+  'In the notation, p1@2 crashes in round 2 and sends nothing, p1@2:p2 reaches only p2, and ' +
+    'p1@2-p2 reaches all but p2.',
+];
+
 const KEYS = { chain: CHAIN_KEYS, run: RUN_KEYS, lesson: LESSON_KEYS } as const;
 
 /** The pages that have their own keyboard shortcuts. */
@@ -47,15 +56,16 @@ export type HelpPage = keyof typeof KEYS;
 
 /** The button that lists a page's keyboard shortcuts. Pressing ? also opens the list. */
 export function helpButton(page: HelpPage): HTMLElement {
-  const it = button('?', 'Keyboard shortcuts (?)', () => openHelp(page));
+  const it = button('?', 'Help (?)', () => openHelp(page));
   listenTo(it, { '?': () => openHelp(page) });
   return it;
 }
 
 function openHelp(page: HelpPage): void {
   const onclose = (): void => dialog.remove();
-  const dialog = h('dialog', { class: 'help', 'aria-label': 'Keyboard shortcuts', onclose });
+  const dialog = h('dialog', { class: 'help', 'aria-label': 'Help', onclose });
   dialog.append(
+    ...(page === 'chain' ? [h('h2', {}, 'Reading the proof'), ...each('p', CHAIN_NOTES)] : []),
     h('h2', {}, 'Keyboard shortcuts'),
     h('dl', {}, [...KEYS[page], ...ON_EVERY_PAGE].map(keyRow)),
     h('p', { class: 'minor' }, 'The URL always records your position.'),
@@ -63,6 +73,7 @@ function openHelp(page: HelpPage): void {
   );
   document.body.append(dialog);
   dialog.showModal();
+  dialog.scrollTop = 0;
 }
 
 function keyRow([keys, meaning]: KeyRow): HTMLElement {

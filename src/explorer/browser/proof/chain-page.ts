@@ -1,38 +1,35 @@
 import { linkCount } from '../../../draw/model/outline.js';
-import type { ProofLevel } from '../../../lower-bound/levels/level.js';
-import { levelTitle } from '../../../lower-bound/levels/level-words.js';
 import { count } from '../../../text/count.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../../text/names.js';
 import { embeddedChain, refutedIn, rejectionOf } from '../../embedded-chain.js';
+import { deadEndNear } from '../../extra-round.js';
 import type { IndexedChain } from '../../indexed-chain.js';
 import { hasLesson } from '../../lesson/scenes.js';
 import { positionText } from '../../position.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { formatFragment, parseFragment } from '../../url-fragment.js';
-import { claimAndProof } from '../../views/level-reasons.js';
-import { type Child, each, fill, h, label, set } from '../dom.js';
+import { titleOf } from '../../views/level-reasons.js';
+import { each, fill, h, label, set } from '../dom.js';
 import type { AddressBar, HistoryMode } from '../frame/address-bar.js';
 import { header, type Mode, mainPane } from '../frame/page-frame.js';
 import { listenTo, presenterKeys } from '../keys.js';
 import { counterexamplePanel } from '../views/counterexample-panel.js';
-import { explained } from '../views/glossary-panel.js';
 import { GraphView } from '../views/graph-view.js';
-import { lengthPanel } from '../views/length-panel.js';
-import { linkSentence, motionPanel } from '../views/motion-panel.js';
+import { motionPanel } from '../views/motion-panel.js';
 import { ViewPanel } from '../views/view-panel.js';
 import { WhoKnows } from '../views/who-knows.js';
 import { PositionBar } from '../widgets/position-bar.js';
-import type { Track } from '../widgets/slider.js';
+import { claimOf, reasonOf } from './explanation.js';
 import { LevelNavigator } from './level-navigator.js';
 import { LinkView } from './link-view.js';
 import type { ChainContext, ChainPosition, Panel, ShownLink } from './panel.js';
-import { ReasonPanel } from './reason-panel.js';
-import { faultIn, shownLink } from './shown-link.js';
+import { ProofMap } from './proof-map.js';
+import { shownLink } from './shown-link.js';
 import { sizePicker } from './size-picker.js';
 import { verdictLine } from './verdict-line.js';
 
 /**
- * Shows a proof from the top down: the path from the theorem, one ≈ or link, and why it holds.
+ * Shows a proof from the top down: a map from the theorem, one ≈ or link, and why it holds.
  *
  * Call `follow` to show the theorem. The `subject` is a chain that the page generates itself, or
  * one from a file, which the checker may have rejected.
@@ -41,9 +38,10 @@ export class ChainPage implements Mode, ChainContext {
   readonly element: HTMLElement;
   readonly chain: IndexedChain;
   readonly names: Names;
+  readonly offersExtraRound: boolean;
   readonly #bar: PositionBar;
   readonly #navigator: LevelNavigator;
-  readonly #reason: ReasonPanel;
+  readonly #map: ProofMap;
   readonly #panels: readonly Panel[];
   readonly #menu: HTMLSelectElement = h('select', {
     'aria-label': 'View',
@@ -51,7 +49,8 @@ export class ChainPage implements Mode, ChainContext {
   });
   readonly #linkView = new LinkView();
   readonly #linkTitle = h('h2', { class: 'link-title' });
-  readonly #summary = h('div', { class: 'gist', role: 'status' });
+  readonly #claim = h('p', { class: 'gist', role: 'status' });
+  readonly #reason = h('p', { class: 'reason' });
   /** Selects the process whose view is highlighted. */
   readonly #viewer: HTMLSelectElement = h('select', {
     onchange: () => {
@@ -76,15 +75,22 @@ export class ChainPage implements Mode, ChainContext {
   ) {
     this.chain = embeddedChain(subject);
     this.names = subject.names ?? DEFAULT_NAMES;
-    const { whole, model, last } = this.chain;
+    const { whole, model, first, last, milestones } = this.chain;
     // A rejected chain ends at its fault.
     this.#position = { level: rejectionOf(subject) ? whole.link(last) : whole };
-    const isBroken = (level: ProofLevel): boolean => faultIn(level, subject) !== undefined;
-    this.#navigator = new LevelNavigator(this.names, isBroken, (level, how) =>
-      this.go({ level }, how),
-    );
-    this.#bar = new PositionBar(this.#track(), this.#goToLink, this.#navigator.buttons);
-    this.#reason = new ReasonPanel(this.names, this.go);
+    const algorithm = refutedIn(subject);
+    this.offersExtraRound = !algorithm && !rejectionOf(subject) && deadEndNear(whole) !== undefined;
+    this.#navigator = new LevelNavigator(this);
+    this.#map = new ProofMap(this);
+    const tipping = algorithm?.tipping && BigInt(algorithm.tipping.link);
+    const track = {
+      first: first < last ? first + 1n : last,
+      last,
+      noun: 'link',
+      milestones,
+      tipping,
+    };
+    this.#bar = new PositionBar(track, this.#goToLink, this.#navigator.buttons);
     this.#panels = this.#availablePanels();
     fill(
       this.#menu,
@@ -116,9 +122,9 @@ export class ChainPage implements Mode, ChainContext {
   follow(): void {
     document.title = this.#title;
     const { whole } = this.chain;
-    const { link, level: path, process, tab } = parseFragment(this.addressBar.read());
+    const { link, level: path, ...view } = parseFragment(this.addressBar.read());
     const level = link === undefined ? path && whole.descend(path) : whole.link(link);
-    this.#show({ level: level ?? this.#position.level, process, tab });
+    this.#show({ level: level ?? this.#position.level, ...view });
   }
 
   /** Moves to a position. 'push' adds a history entry, and 'write' replaces the current one. */
@@ -134,17 +140,6 @@ export class ChainPage implements Mode, ChainContext {
   readonly #goToLink = (link: bigint, how?: HistoryMode): void =>
     this.go({ level: this.chain.whole.link(link) }, how);
 
-  /**
-   * The slider's range and marks. If the page refutes an algorithm, `samples` are its decisions
-   * along the chain, and `tipping` is the link at which they change.
-   */
-  #track(): Track {
-    const { samples = [], tipping } = refutedIn(this.subject) ?? {};
-    const { first: start, last, milestones } = this.chain;
-    const marks = { milestones, samples, tipping: tipping && BigInt(tipping.link) };
-    return { first: start < last ? start + 1n : last, last, start, noun: 'link', ...marks };
-  }
-
   /** The views that have something to show for this chain. */
   #availablePanels(): readonly Panel[] {
     const { graph, algorithm } = this.subject.kind === 'generated' ? this.subject : {};
@@ -153,7 +148,6 @@ export class ChainPage implements Mode, ChainContext {
       motionPanel(this),
       new WhoKnows(),
       new ViewPanel(this.names),
-      lengthPanel(this),
       graph && new GraphView(graph, this.#goToLink),
       algorithm && counterexamplePanel(algorithm, this),
     ].filter((it) => it !== undefined);
@@ -166,15 +160,15 @@ export class ChainPage implements Mode, ChainContext {
   #build(): HTMLElement {
     const { subject } = this;
     const picker = sizePicker(subject);
-    const { path, parts } = this.#navigator;
     const views = this.#panels.map((it) => it.element);
     const main = mainPane(
       [this.#linkTitle, this.#viewerLabel, this.#menu],
-      this.#summary,
-      parts,
+      this.#claim,
+      this.#reason,
+      this.#navigator.parts,
       views,
     );
-    const columns = h('div', { class: 'columns' }, path, main, this.#reason.element);
+    const columns = h('div', { class: 'columns' }, this.#map.element, main);
     return h(
       'div',
       { class: 'mode' },
@@ -187,7 +181,7 @@ export class ChainPage implements Mode, ChainContext {
         title: subject.kind === 'generated' ? subject.theorem : subject.file,
         verdict: verdictLine(subject),
         picker,
-        facts: factsOf(subject, this.chain.last).slice(picker ? 2 : 0),
+        facts: factsOf(subject, this.chain.last),
         help: 'chain',
         picture: () => ({
           name: `link-${positionText(this.link).replaceAll(',', '').replace('…', '--')}`,
@@ -199,15 +193,18 @@ export class ChainPage implements Mode, ChainContext {
     );
   }
 
-  #show({ level, process: asked, tab }: ChainPosition): void {
-    const process = (asked ?? 0) < this.chain.model.n ? asked : undefined;
-    this.#position = { level, process, tab };
-    if (this.#shown?.level !== level) this.#shown = shownLink(this, level);
+  #show({ level, tab, ...asked }: ChainPosition): void {
+    const process = (asked.process ?? 0) < this.chain.model.n ? asked.process : undefined;
+    const hasExtraRound = this.offersExtraRound && asked.hasExtraRound === true;
+    this.#position = { level, process, tab, hasExtraRound };
+    if (this.#shown?.level !== level || this.#shown.hasExtraRound !== hasExtraRound)
+      this.#shown = shownLink(this, level, hasExtraRound);
     const [shown, panel] = [{ ...this.#shown, process }, this.#panel];
+    set(this.element, 'data-below-top', level.parent !== undefined);
     this.#showHeader(shown, panel);
-    this.#navigator.show(level);
+    this.#map.show(this.#position);
+    this.#navigator.show(shown);
     for (const it of this.#panels) set(it.element, 'hidden', it !== panel);
-    this.#reason.show(shown);
     this.#bar.show(this.link, !level.isLink);
     // Always draw both executions, so that they are ready for their view and the download menu.
     this.#linkView.show(shown);
@@ -216,9 +213,10 @@ export class ChainPage implements Mode, ChainContext {
 
   #showHeader(shown: ShownLink, panel: Panel): void {
     const { level, process, names } = shown;
-    const title = level.isLink ? `Link ${positionText(level.to)}` : levelTitle(level, names);
+    const title = level.isLink ? `Link ${positionText(level.to)}` : titleOf(level, names);
     fill(this.#linkTitle, label(level.links === 0n ? 'The only execution' : title));
-    fill(this.#summary, summaryOf(shown));
+    fill(this.#claim, claimOf(shown));
+    fill(this.#reason, reasonOf(shown));
     this.#viewer.selectedIndex = process === undefined ? 0 : process + 1;
     this.#viewer.options[0]!.text = level.isLink ? 'the witness' : 'no process';
     this.#menu.value = panel.name;
@@ -230,24 +228,14 @@ export class ChainPage implements Mode, ChainContext {
   }
 }
 
-function summaryOf(shown: ShownLink): Child {
-  const { level, names, fault } = shown;
-  if (level.isLink) return label(linkSentence(shown));
-  const paragraphs = Object.entries(claimAndProof(level, names));
-  return (
-    fault ??
-    paragraphs.map(([name, words]) => h('p', {}, h('b', {}, `${name}. `), explained(words)))
-  );
-}
-
+/** The theorem above a generated chain already states its size. */
 function factsOf(subject: ChainSubject, links: bigint): readonly string[] {
   const { n, f, rounds, failures = 'crash', values = 2 } = subject.model;
   const strategy = subject.kind === 'generated' ? subject.strategy : 'textbook';
   return [
-    `n = ${n}`,
-    `f = ${f}`,
-    count(rounds, 'round'),
-    linkCount(links),
+    ...(subject.kind === 'given'
+      ? [`n = ${n}`, `f = ${f}`, count(rounds, 'round'), linkCount(links)]
+      : []),
     ...(strategy === 'textbook' ? [] : [`${strategy} chain`]),
     ...(failures === 'crash' ? [] : [`failures: ${failures}`]),
     ...(values === 2 ? [] : [`${values} values`]),

@@ -211,8 +211,8 @@ export class LinkView implements Panel {
   }
 
   #relationOf(): Exclude<DrawnRelation, { kind: 'asked' }> {
-    const { comparison, witness, level, fault } = this.#link;
-    if (!level.isLink && !fault) return { kind: 'connected', witness };
+    const { comparison, witness, level, fault, broken } = this.#link;
+    if (!level.isLink && !fault && !broken?.isFinal) return { kind: 'connected', witness };
     const isSimilar = witness !== undefined && comparison.witnesses.includes(witness);
     return { kind: isSimilar ? 'similar' : 'different', witness };
   }

@@ -6,6 +6,7 @@ import type { ProofLevel } from '../../../lower-bound/levels/level.js';
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import type { LinkReason } from '../../../lower-bound/link/link-reason.js';
 import type { Names } from '../../../text/names.js';
+import type { BrokenLink } from '../../extra-round.js';
 import type { IndexedChain } from '../../indexed-chain.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import type { PageFragment } from '../../url-fragment.js';
@@ -34,6 +35,10 @@ export interface ShownLink {
   readonly reason: LinkReason;
   /** Why the checker rejects this link, or a link within this ≈. */
   readonly fault: string | undefined;
+  readonly status: LevelStatus | undefined;
+  /** Whether the executions are compared after f+1 rounds, and the link that this breaks. */
+  readonly hasExtraRound: boolean;
+  readonly broken: BrokenLink | undefined;
   /** What any correct algorithm would have to decide at each end, if the chain shows that. */
   readonly forced: readonly (ForcedDecision<string> | undefined)[];
   readonly names: Names;
@@ -44,11 +49,16 @@ export interface ShownLink {
   readonly decisions: { readonly before: Decisions; readonly after: Decisions } | undefined;
 }
 
+/** What sets a level apart from those that the author wrote and the checker accepts. */
+export type LevelStatus = 'invalid' | 'gap' | 'has gaps';
+
 /** The parts of the page that a panel can access. */
 export interface ChainContext {
   readonly subject: ChainSubject;
   readonly chain: IndexedChain;
   readonly names: Names;
+  /** Whether the reader can switch to f+1 rounds, and see where the proof then fails. */
+  readonly offersExtraRound: boolean;
   /**
    * Navigates to a position, keeping omitted fields unchanged. Back undoes a jump (the default).
    */
@@ -56,6 +66,6 @@ export interface ChainContext {
 }
 
 /** The selected level, the process whose view is shown, and the name of the panel. */
-export interface ChainPosition extends Pick<PageFragment, 'process' | 'tab'> {
+export interface ChainPosition extends Pick<PageFragment, 'process' | 'tab' | 'hasExtraRound'> {
   readonly level: ProofLevel;
 }

@@ -6,15 +6,22 @@ import { compare } from '../../../lower-bound/link/comparison.js';
 import { linkReason } from '../../../lower-bound/link/link-reason.js';
 import { valueName } from '../../../text/names.js';
 import { refutedIn, rejectionOf } from '../../embedded-chain.js';
+import { brokenLinkIn, compareLonger } from '../../extra-round.js';
 import { endsOf } from '../../indexed-chain.js';
 import type { ChainSubject } from '../../subject/subject.js';
-import type { ChainContext, ShownLink } from './panel.js';
+import type { ChainContext, LevelStatus, ShownLink } from './panel.js';
 
 /** Compares the ends of a level, and adds what the page knows about them. */
-export function shownLink(page: ChainContext, level: ProofLevel): ShownLink {
+export function shownLink(
+  page: ChainContext,
+  level: ProofLevel,
+  hasExtraRound: boolean,
+): ShownLink {
   const { subject, chain, names } = page;
   const [before, after] = endsOf(level);
-  const comparison = compare(chain.model, before.execution, after.execution);
+  const comparison = hasExtraRound
+    ? compareLonger(level)
+    : compare(chain.model, before.execution, after.execution);
   const tipping = level.isLink ? refutedIn(subject)?.tipping : undefined;
   return {
     level,
@@ -24,15 +31,28 @@ export function shownLink(page: ChainContext, level: ProofLevel): ShownLink {
     names,
     reason: linkReason(comparison),
     fault: faultIn(level, subject),
-    forced: [before, after].map((it) => forcedAt(it, page)),
+    status: statusOf(level, subject),
+    hasExtraRound,
+    broken: hasExtraRound ? brokenLinkIn(level) : undefined,
+    forced: hasExtraRound ? [] : [before, after].map((it) => forcedAt(it, page)),
     witness: level.isLink ? (after.witness ?? comparison.witnesses[0]) : undefined,
     process: undefined,
     decisions: tipping?.link === String(after.index) ? tipping : undefined,
   };
 }
 
+export function statusOf(level: ProofLevel, subject: ChainSubject): LevelStatus | undefined {
+  if (subject.kind === 'generated') return undefined;
+  if (faultIn(level, subject)) return 'invalid';
+  const gap = subject.filled?.find(
+    ([from, to]) => BigInt(from) < level.to && level.from < BigInt(to),
+  );
+  if (gap === undefined) return undefined;
+  return BigInt(gap[0]) <= level.from && level.to <= BigInt(gap[1]) ? 'gap' : 'has gaps';
+}
+
 /** Why the checker rejects a level. A rejected chain ends at its invalid link. */
-export function faultIn(level: ProofLevel, subject: ChainSubject): string | undefined {
+function faultIn(level: ProofLevel, subject: ChainSubject): string | undefined {
   const { link, reason, hint } = rejectionOf(subject) ?? {};
   if (link !== Number(level.to)) return undefined;
   if (!level.isLink) return `This part proves nothing, because link ${link} is invalid.`;

@@ -1,8 +1,7 @@
 import type { Figure } from '../../../draw/layout/figure.js';
-import { changeSentences } from '../../../lower-bound/link/reason-sentences.js';
-import { processName } from '../../../text/names.js';
 import { algorithmDecisions, forcedDecisions, type ShownDecisions } from '../../views/decisions.js';
 import { each, h } from '../dom.js';
+import { linkSentence } from '../proof/explanation.js';
 import type { ChainContext, Panel, ShownLink } from '../proof/panel.js';
 import { BoardView } from '../widgets/board-view.js';
 
@@ -53,21 +52,15 @@ class MotionView implements Panel {
     this.#board.show({ comparison, marks, names, viewer: process, ...this.#decisions(this.#link) });
   }
 
-  #decisions({ after: { execution, index }, witness }: ShownLink): ShownDecisions {
+  #decisions({ after, witness, hasExtraRound }: ShownLink): ShownDecisions {
+    const { execution, index } = after;
     const { subject, chain } = this.page;
-    if (subject.kind === 'given') return { decisions: execution.inputs.map(() => '?') };
+    if (subject.kind === 'given' || hasExtraRound)
+      return { decisions: execution.inputs.map(() => '?') };
     if (subject.algorithm !== undefined)
       return algorithmDecisions(subject.algorithm, execution, index, witness);
     // The first link starts at the first execution, so that execution's rule is shown there.
     const end = index === chain.last ? 'last' : index === chain.first + 1n ? 'first' : undefined;
     return forcedDecisions(this.#choice.value === '1' ? '1' : '0', execution, end);
   }
-}
-
-/** What changes in a link, and which process has the same view. */
-export function linkSentence({ comparison, reason, witness, names }: ShownLink): string {
-  const change = changeSentences(reason, names).join(' ');
-  return witness !== undefined && comparison.witnesses.includes(witness)
-    ? `${change} ${processName(names, witness)} has the same view.`
-    : change;
 }

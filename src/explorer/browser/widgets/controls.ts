@@ -40,20 +40,6 @@ export function menu<Entry>(
   return list;
 }
 
-/** A side pane. Clicking its heading collapses or expands it. */
-export function sidePane(side: 'left' | 'right', title: string, body: HTMLElement): HTMLElement {
-  const [tag, kind] =
-    side === 'left' ? (['nav', 'outline'] as const) : (['aside', 'reason'] as const);
-  const fold = (): void => {
-    const isFolded = pane.toggleAttribute('data-folded');
-    set(heading, 'aria-expanded', String(!isFolded));
-    set(pane.parentElement!, `data-folded-${side}`, isFolded);
-  };
-  const heading = textButton(title, fold, { class: 'fold', 'aria-expanded': 'true' });
-  const pane = h(tag, { class: kind, 'aria-label': title }, h('h2', {}, heading), body);
-  return pane;
-}
-
 const NAMES: Readonly<Record<Theme, string>> = {
   auto: 'System',
   light: 'Light',

@@ -1,25 +1,35 @@
 import { abbreviated } from '../../../text/count.js';
-import { clamp, type Milestone, parsePosition } from '../../position.js';
+import { clamp, type Milestone, type PositionRange, parsePosition } from '../../position.js';
 import { h, label, set } from '../dom.js';
 import type { HistoryMode } from '../frame/address-bar.js';
 import { arrowKeys, type Keys } from '../keys.js';
-import { button, icon, menu, textButton } from './controls.js';
+import { button, icon, textButton } from './controls.js';
 import { Player } from './player.js';
-import { Slider, type Track } from './slider.js';
+
+/** The positions on the position bar. `noun` says whether they are links or steps. */
+export interface Track extends PositionRange {
+  readonly noun: string;
+  readonly milestones: readonly Milestone[];
+  /** The link at which an algorithm's decision changes. */
+  readonly tipping?: bigint | undefined;
+}
 
 /** Steps per second. */
 const SPEEDS = [1, 2, 5, 10, 25];
 
 /**
- * The bar that shows the current position and holds all the navigation controls.
+ * The bar with the controls that step, play and jump.
  *
  * The controls only call `onGo`, and the owner then calls `show`. A jump adds a history entry
- * ('push'), but a step does not ('write'). Milestones are named positions, such as α^2, and the
- * tipping point is the link at which an algorithm's decision changes.
+ * ('push'), but a step does not ('write'). Milestones are named positions, such as α^2.
  */
 export class PositionBar {
   readonly element: HTMLElement;
-  readonly #slider: Slider;
+  readonly #slider: HTMLInputElement = h('input', {
+    type: 'range',
+    'aria-label': 'Position',
+    oninput: () => this.#go(BigInt(this.#slider.value), 'write'),
+  });
   readonly #player: Player;
   readonly #speed = h(
     'select',
@@ -29,7 +39,7 @@ export class PositionBar {
   readonly #jump: JumpForm;
   #position: bigint;
 
-  /** `moves` replace the buttons that step from one position to the next. */
+  /** `moves` replace the slider, and the buttons that step from one position to the next. */
   constructor(
     readonly track: Track,
     readonly onGo: (position: bigint, how: HistoryMode) => void,
@@ -37,7 +47,6 @@ export class PositionBar {
   ) {
     const go = (position: bigint, how?: HistoryMode): void => this.#go(position, how);
     this.#position = track.first;
-    this.#slider = new Slider(track, go);
     this.#jump = new JumpForm(track, go);
     const played = {
       begin: () => this.#position !== track.last,
@@ -46,26 +55,18 @@ export class PositionBar {
     };
     this.#player = new Player('Play', played, ' (space)');
     this.#player.button.className = 'play';
-    const bar = { class: 'bar', 'aria-label': 'Position' };
-    this.element = h('footer', bar, this.#slider.element, this.#controls());
-  }
-
-  #controls(): HTMLElement {
-    const { tipping, samples, milestones } = this.track;
-    const jump = ({ index }: Milestone): void => this.#go(index);
-    return h(
-      'div',
-      { class: 'controls row' },
-      this.moves
-        ? [h('span', { class: 'group moves' }, this.moves), this.#player.button]
-        : this.#stepButtons(),
+    const { tipping } = track;
+    this.element = h(
+      'footer',
+      { class: 'bar controls row', 'aria-label': 'Position' },
+      moves
+        ? [h('span', { class: 'group moves' }, moves), this.#player.button]
+        : [this.#stepButtons(), this.#slider],
       this.#speed,
       this.#jump.element,
-      milestones[1] && menu('Jump to', 'Jump to …', milestones, (it) => it.name, jump),
       tipping === undefined
         ? undefined
         : textButton('◆ Tipping point', () => this.#go(tipping), { class: 'tip' }),
-      samples.length === 0 ? undefined : decisionLegend(),
     );
   }
 
@@ -85,7 +86,7 @@ export class PositionBar {
   /** With `isAhead`, the reader is just before the position, and the next step leads to it. */
   show(position: bigint, isAhead = false): void {
     this.#position = isAhead ? position - 1n : position;
-    this.#slider.show(position);
+    Object.assign(this.#slider, { max: String(this.track.last), value: String(position) });
     this.#jump.show(isAhead ? '' : String(position));
     if (position === this.track.last) this.#player.stop();
   }
@@ -126,24 +127,12 @@ export class PositionBar {
   }
 }
 
-/** What the colours of the slider mean. */
-function decisionLegend(): HTMLElement {
-  const key = (decides: string, words: string): HTMLElement =>
-    h('span', {}, h('span', { class: `swatch decides-${decides}` }), words);
-  return h(
-    'span',
-    { class: 'legend row minor' },
-    key('0', 'all decide 0'),
-    key('1', 'all decide 1'),
-    key('broken', 'they disagree'),
-  );
-}
-
 /** The form in which the reader types a position to jump to. */
 class JumpForm {
   readonly element: HTMLElement;
   readonly #input = h('input', {
     type: 'text',
+    enterkeyhint: 'go',
     autocomplete: 'off',
     spellcheck: 'false',
     'aria-describedby': 'jump-help',
@@ -159,7 +148,6 @@ class JumpForm {
       { class: 'jump row', onsubmit: (event: Event) => this.#submit(event) },
       h('label', {}, track.noun, this.#input),
       h('span', { class: 'of' }, label(`of ${abbreviated(track.last)}`)),
-      h('button', { type: 'submit' }, 'Go'),
       h('span', { id: 'jump-help', class: 'hidden' }, 'A number of any size, α^2, or 50%'),
       this.#error,
     );

@@ -162,15 +162,6 @@ describe('the page of a generated chain', () => {
       });
   });
 
-  test('collapses the path’s pane and navigates with the "Jump to" menu', async () => {
-    const visit = await chromium.explore('-n 3 -f 1');
-    await visit.click('Path');
-    expect(await visit.page.locator('.path').isVisible()).toBe(false);
-    await visit.page.getByLabel('Jump to').selectOption('α^2');
-    await visit.choose('All executions');
-    await visit.page.waitForURL(/#link=10&tab=graph$/);
-  });
-
   test.each([360, 1280])(
     'fits in a window %d pixels wide and has no axe-core accessibility violations',
     async (width) => {
@@ -281,11 +272,9 @@ describe('the page of a chain that the user wrote', () => {
     const names = await visit.page.locator('.execution svg text.process').allTextContents();
     expect(names).toEqual(['p0!', 'p1', 'p2', 'p3', 'p0', 'p1', 'p2', 'p3?']);
     expect(await visit.text('.board-legend')).toContain('! omits to send? omits to receive');
-    const why = await visit.text('.reason');
-    expect(why).toContain(
+    expect(await visit.text('.gist')).toContain(
       'p0 no longer fails, but this changes no message. p3 fails, but this changes no message.',
     );
-    expect(why).toContain('omits to send in the first execution');
     await visit.sees('All 3 links were just checked in your browser.');
     await visit.page.getByLabel('as seen by').selectOption('p3');
     await visit.press('v');

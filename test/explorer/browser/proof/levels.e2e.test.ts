@@ -6,7 +6,12 @@ import { sharedChromium, type Visit } from '../chromium.js';
 const chromium = sharedChromium();
 
 const pathOf = async ({ page }: Visit) =>
-  (await page.locator('.path li').allTextContents()).map((it) => it.trim());
+  (await page.locator('.levels button > :first-child').allTextContents()).map((it) => it.trim());
+
+const crashesOf = ({ page }: Visit) =>
+  page
+    .locator('.tokens')
+    .evaluateAll((all) => all.map((it) => it.querySelectorAll('.used').length));
 
 const SOURCES = {
   'a generated chain': async () => '',
@@ -30,20 +35,22 @@ test.each(Object.keys(SOURCES))(
       'decides 0, but validity requires 1: contradiction',
     ]);
     await visit.press('ArrowDown', 'ArrowDown', 'ArrowDown');
-    expect(await visit.text('.gist')).toMatch(/p1’s round-1 message to p2 is lost.*silence p2/);
-    expect(await visit.text('.reason')).toMatch(/p2 would notice.*by round 2.*With 3 rounds/);
+    expect(await visit.text('.gist')).toContain('If p1’s round-1 message to p2 is lost');
+    expect(await visit.text('.reason')).toMatch(/p2 would tell the others in round 2.*silence p2/);
     await visit.press('ArrowDown', 'ArrowDown');
     expect(await pathOf(visit)).toEqual([
-      'α0 ≈ α4',
+      source === 'a sketch' ? 'α0 ≈ α4 gap' : 'α0 ≈ α4',
       'α1 ≈ α2',
-      'silence p1 from round 1 +1 crash: p1',
+      'silence p1 from round 1',
       'lose p1→p2 in round 1',
-      'silence p2 from round 2 +1 crash: p2',
+      'silence p2 from round 2',
       'lose p2→p3 in round 2',
     ]);
+    expect(await crashesOf(visit)).toEqual([0, 0, 1, 1, 2, 2]);
     expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 46', '~p0']);
-    await visit.click('one more round');
-    expect(await visit.text('.spread:last-child')).toContain('p3 learns it from p0');
+    await visit.click('3 rounds');
+    expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 46', '≁p0']);
+    expect(await visit.text('.dead-end')).toBe('silence p3 from round 3: no crash left');
   },
 );
 
@@ -52,14 +59,15 @@ test.each(['a proof', 'a sketch'])(
   async (source) => {
     const visit = await explore(source, '-n 10 -f 8');
     await visit.press(...new Array(17).fill('ArrowDown'));
-    expect((await pathOf(visit)).filter((it) => it.includes('+1 crash'))).toHaveLength(8);
+    expect(await crashesOf(visit)).toEqual([0, 0, 1, 1, 2, 6, 7, 7, 8, 8]);
+    await visit.sees('8 more levels');
     expect(await visit.text('.verdict')).toMatch(
       source === 'a proof' ? /^accepted/ : /^sketch: .*too many links to check/,
     );
   },
 );
 
-test('a phone steps over, into and out by touch, and keeps the path in view', async () => {
+test('a phone steps over, into and out by touch, and follows the map', async () => {
   const visit = await chromium.explore('-n 5 -f 3', {
     viewport: { width: 390, height: 700 },
     hasTouch: true,
@@ -67,19 +75,64 @@ test('a phone steps over, into and out by touch, and keeps the path in view', as
   for (const [name, title] of [
     ['change p0’s input', 'α0 ≈ α1'],
     ['Step into', 'silence p0 from round 1'],
-    ['Step over', 'Link 181'],
-    ['Step over', 'restore p0 from round 1'],
+    ['Next step', 'Link 181'],
+    ['Next step', 'restore p0 from round 1'],
     ['Step out', 'α0 ≈ α1'],
     ['Step into', 'restore p0 from round 1'],
-    ['Step over', 'α1 ≈ α2'],
+    ['Next step', 'α1 ≈ α2'],
     ['Step back', 'α0 ≈ α1'],
   ] as const) {
     await visit.page.getByRole('button', { name }).tap();
     expect(await visit.title()).toBe(title);
   }
-  await visit.page.evaluate(() => scrollTo(0, 400));
-  expect((await visit.page.locator('.path').boundingBox())!.y).toBeGreaterThanOrEqual(0);
   await visit.page.waitForURL(/#level=0$/);
+  await visit.page.locator('.levels button').first().tap();
+  expect(await visit.title()).toBe('α0 ≈ α5');
+});
+
+test('a segment of the map opens its part, and the map’s old address still works', async () => {
+  const visit = await chromium.explore('-n 4 -f 2 #link=6&tab=length');
+  expect(await visit.title()).toBe('Link 6');
+  expect((await pathOf(visit)).slice(-2)).toEqual([
+    'lose p0→p3 in round 1',
+    'lose it while p3 is silent',
+  ]);
+  await visit.page.locator('.span').nth(1).locator('i').nth(2).click();
+  expect(await visit.title()).toBe('α2 ≈ α3');
+});
+
+test('the switch to f+1 rounds keeps the place, and leads to the link that fails', async () => {
+  const visit = await chromium.explore('-n 5 -f 3 #level=1.0');
+  await visit.click('4 rounds');
+  await visit.page.waitForURL(/#level=1\.0&extra-round$/);
+  expect(await visit.count('.forced')).toBe(0);
+  expect(await visit.violations()).toEqual([]);
+  await visit.click('no crash left');
+  expect(await visit.text('.reason')).toBe(
+    'With 4 rounds, this link fails. p0 notices a change in round 3 and reports it in round 4. ' +
+      'Silencing p0 would take 4 crashes.',
+  );
+  await visit.click('3 rounds');
+  expect([await visit.text('.relation'), await visit.count('.dead-end')]).toEqual(['~p4', 0]);
+});
+
+test('a sketch marks its gaps, and uses its author’s names', async () => {
+  const stdin = `n=3 f=1
+    S := 000
+    Q := 000 p0@1
+    S ~ 000 p0@1-p2 ~ Q ~ 100 p0@1 ≈ 100 ≈ 111`;
+  const visit = await chromium.explore('-', { stdin });
+  const parts = () =>
+    visit.page
+      .locator('.sub-proofs button')
+      .evaluateAll((all) => all.map((it) => it.getAttribute('data-status')));
+  expect(await parts()).toEqual(['has gaps', 'gap']);
+  await visit.page.locator('.sub-proofs button').first().click();
+  expect(await parts()).toEqual([null, null, 'gap']);
+  await visit.page.locator('.sub-proofs button').first().click();
+  expect(await visit.title()).toBe('S ≈ Q');
+  await visit.press('End');
+  expect(await visit.text('.reason')).toContain('leaves this as a gap');
 });
 
 test('a part with an invalid link claims nothing', async () => {

@@ -1,6 +1,6 @@
-import type { ProofLevel } from '../lower-bound/levels/level.js';
-import { type Names, processName } from '../text/names.js';
-import { positionText } from './position.js';
+import type { ProofLevel } from '../../lower-bound/levels/level.js';
+import { type Names, processName } from '../../text/names.js';
+import { positionText } from '../position.js';
 
 /**
  * Derives a link's purpose from the levels above it: either a process is silenced to hide a later

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { describeSpread } from '../../src/explorer/lesson/step-sentences.js';
-import { purposeOf } from '../../src/explorer/purpose.js';
-import { at } from '../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
-import { ProofLevel } from '../../src/lower-bound/levels/level.js';
-import { compare } from '../../src/lower-bound/link/comparison.js';
+import { purposeOf } from '../../../src/explorer/lesson/purpose.js';
+import { describeSpread } from '../../../src/explorer/lesson/step-sentences.js';
+import { at } from '../../../src/lower-bound/chain/chain.js';
+import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { ProofLevel } from '../../../src/lower-bound/levels/level.js';
+import { compare } from '../../../src/lower-bound/link/comparison.js';
 
 const lemmas = new ProofLevel(textbook({ n: 4, f: 2, rounds: 2 }));
 

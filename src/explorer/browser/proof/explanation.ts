@@ -1,0 +1,86 @@
+import { whyWitnessIn } from '../../../lower-bound/link/deadline-witness.js';
+import {
+  changeSentences,
+  propagationSentences,
+} from '../../../lower-bound/link/reason-sentences.js';
+import { theoremText } from '../../../report/pictures/levels-picture.js';
+import { processName } from '../../../text/names.js';
+import { positionText } from '../../position.js';
+import { brokenConclusion, conclusion } from '../../views/decisions.js';
+import { claimName, claimText, extraRoundText, proofText } from '../../views/level-reasons.js';
+import { endText } from '../../views/spread.js';
+import { type Child, h, label } from '../dom.js';
+import { explained } from '../views/glossary-panel.js';
+import type { ShownLink } from './panel.js';
+
+/** The general help, which only the top level shows. */
+const HOW_TO_READ =
+  'In each link (~), a correct process cannot distinguish two executions, so both have the same ' +
+  'decision.';
+
+const GAP = 'The file leaves this as a gap, which sameview filled.';
+
+/** What a ≈ claims, or what changes in a link. */
+export function claimOf(shown: ShownLink): Child {
+  const { level, names, fault, hasExtraRound } = shown;
+  if (level.isLink) return label(linkSentence(shown));
+  if (fault) return fault;
+  const theorem = level.parent || hasExtraRound ? undefined : theoremText(level, names);
+  return paragraph(theorem ? 'Goal' : claimName(level, names), theorem ?? claimText(level, names));
+}
+
+/** Why this step holds, or why it does not. */
+export function reasonOf(shown: ShownLink): Child {
+  const { level, names, fault, broken, comparison, status } = shown;
+  if (fault) return level.isLink ? [propagation(shown), ' ', faultText(fault)] : undefined;
+  if (broken) {
+    const failure = level.isLink ? 'this link fails' : 'a link below fails';
+    const outcome = broken.isFinal ? failure : 'this needs a longer chain';
+    const heading = `With ${comparison.model.rounds} rounds, ${outcome}`;
+    const look = { class: broken.isFinal && 'fault' };
+    return h('span', look, paragraph(heading, extraRoundText(broken, names)));
+  }
+  const gap = status === 'gap' ? h('span', { class: 'filled' }, ` ${GAP}`) : undefined;
+  if (level.isLink) return [paragraph('Why', propagation(shown)), ' ', conclusionOf(shown), gap];
+  const help = level.parent ? '' : ` ${HOW_TO_READ}`;
+  return [paragraph('Why', proofText(level, shown, names) + help), gap];
+}
+
+/** What changes in a link, and which process has the same view. */
+export function linkSentence({ comparison, reason, witness, names }: ShownLink): string {
+  const change = changeSentences(reason, names).join(' ');
+  return witness !== undefined && comparison.witnesses.includes(witness)
+    ? `${change} ${processName(names, witness)} has the same view.`
+    : change;
+}
+
+function paragraph(heading: string, words: string): Child {
+  return [h('b', {}, `${heading}. `), explained(words)];
+}
+
+function propagation({ reason, names }: ShownLink): string {
+  return propagationSentences(reason, names).join(' ');
+}
+
+function conclusionOf(link: ShownLink): Child {
+  const { before, after, comparison, witness, decisions, names } = link;
+  if (witness === undefined || comparison.witnesses.length === 0)
+    return faultText(endText(comparison, names));
+  const why = comparison.standings[witness]?.faulty
+    ? 'is faulty'
+    : 'can distinguish the executions';
+  if (!comparison.witnesses.includes(witness))
+    return faultText(`${processName(names, witness)} is not a witness, because it ${why}.`);
+  if (decisions === undefined)
+    return explained(whyWitnessIn(comparison, witness, names) ?? conclusion(witness, names));
+  const [first, second] = [before, after].map(({ index }) => `execution ${positionText(index)}`);
+  const sides = [
+    { name: first!, decisions: decisions.before },
+    { name: second!, decisions: decisions.after },
+  ] as const;
+  return faultText(brokenConclusion(comparison, witness, sides, names));
+}
+
+function faultText(words: string): HTMLElement {
+  return h('span', { class: 'fault' }, label(words));
+}

@@ -1,0 +1,157 @@
+import { linkCount } from '../../../draw/model/outline.js';
+import type { ProofLevel } from '../../../lower-bound/levels/level.js';
+import { failuresOf } from '../../../model/failures/failure-kinds.js';
+import { count } from '../../../text/count.js';
+import { processNames } from '../../../text/list.js';
+import { processName } from '../../../text/names.js';
+import { refutedIn } from '../../embedded-chain.js';
+import { type BrokenLink, deadEndNear } from '../../extra-round.js';
+import { titleOf } from '../../views/level-reasons.js';
+import { type Child, fill, h, label, set } from '../dom.js';
+import { textButton } from '../widgets/controls.js';
+import { decisionLegend, decisionStrips } from './decision-strips.js';
+import type { ChainContext, ChainPosition } from './panel.js';
+import { statusOf } from './shown-link.js';
+
+/** A longer path is shown with only this many levels at each end. */
+const PATH_END = 5;
+
+/** In a bar with more parts, each segment stands for several. */
+const MAX_SEGMENTS = 40;
+
+/** With a larger f, the crashes are given as a number. */
+const MAX_TOKENS = 8;
+
+/**
+ * The map of a proof, with one row for each level from the theorem down to the current one. A row's
+ * bar enlarges the span that is lit in the row above, and its tokens count the crashes in use.
+ */
+export class ProofMap {
+  readonly element: HTMLElement;
+  readonly #rows = h('ol', { class: 'levels' });
+  /** The buttons for f and f+1 rounds. There are none if the extra round would break nothing. */
+  readonly #rounds: readonly HTMLElement[];
+
+  constructor(readonly page: ChainContext) {
+    const { chain, subject, go } = page;
+    const { rounds } = chain.model;
+    const choice = (extra: 0 | 1): HTMLElement =>
+      textButton(count(rounds + extra, 'round'), () => go({ hasExtraRound: extra === 1 }));
+    this.#rounds = page.offersExtraRound ? [choice(0), choice(1)] : [];
+    const { blamesProcesses } = failuresOf(chain.model);
+    const tokens = chain.model.failures?.includes('omission') ? 'faulty' : 'crashes';
+    this.element = h(
+      'nav',
+      { class: 'outline map', 'aria-label': 'Map of the proof' },
+      h(
+        'div',
+        { class: 'map-head row minor' },
+        h('h2', {}, 'Map'),
+        h('span', { class: 'group' }, this.#rounds),
+        blamesProcesses ? h('span', {}, tokens) : undefined,
+      ),
+      this.#rows,
+      refutedIn(subject)?.samples.length ? decisionLegend() : undefined,
+    );
+  }
+
+  show({ level, hasExtraRound = false }: ChainPosition): void {
+    for (const [i, it] of this.#rounds.entries())
+      set(it, 'aria-pressed', String(hasExtraRound === (i === 1)));
+    const deadEnd = hasExtraRound ? deadEndNear(level) : undefined;
+    const isBelow = deadEnd && level.from <= deadEnd.link.from && deadEnd.link.to <= level.to;
+    const { path } = isBelow ? deadEnd.link : level;
+    const depth = level.path.length - 1;
+    const isShown = (i: number): boolean =>
+      i < PATH_END || i >= path.length - PATH_END || i === depth || path.length <= 2 * PATH_END + 1;
+    const rows = path.map((it, i): Child => {
+      if (isShown(i)) return this.#row(it, i - depth);
+      const hidden = path.findIndex((_, j) => j > i && isShown(j)) - i;
+      return isShown(i - 1) ? h('li', { class: 'minor' }, `… ${hidden} more levels`) : undefined;
+    });
+    const hadFocus = this.#rows.contains(document.activeElement);
+    fill(this.#rows, rows, deadEnd && this.#deadEndRow(deadEnd, isBelow === true));
+    if (hadFocus) this.#rows.querySelector<HTMLElement>('[aria-current]')?.focus();
+  }
+
+  /** `offset` is the number of levels by which the row lies below the current one. */
+  #row(level: ProofLevel, offset: number): HTMLElement {
+    const { names, subject, go } = this.page;
+    const own = statusOf(level, subject);
+    const status = level.parent && statusOf(level.parent, subject) === own ? undefined : own;
+    const content = [
+      h('span', {}, label(titleOf(level, names)), status && h('small', {}, ` ${status}`)),
+      this.#tokens(level.faulty),
+    ];
+    const [from, to] = level.parent ? litSpan(level.parent) : [0, 1];
+    return h(
+      'li',
+      { 'data-ahead': offset > 0, style: `--from: ${100 * from}%; --to: ${100 * to}%` },
+      textButton(content, () => go({ level }), {
+        title: linkCount(level.links),
+        'aria-current': offset === 0 && 'step',
+      }),
+      h('div', { class: 'span', 'aria-hidden': 'true' }, this.#segments(level)),
+    );
+  }
+
+  /** The level and its neighbours. The whole chain shows an algorithm's decisions instead. */
+  #segments(level: ProofLevel): Child {
+    const { names, subject, chain, go } = this.page;
+    const { parent } = level;
+    const algorithm = refutedIn(subject);
+    if (!parent) return algorithm ? decisionStrips(algorithm, chain) : h('i', { class: 'lit' });
+    const length = Math.min(parent.size, MAX_SEGMENTS);
+    return Array.from({ length }, (_, i) => {
+      const isLit = i === segmentOf(level);
+      // A part is built only when it is needed, because a level can have thousands.
+      const part = (): ProofLevel =>
+        isLit ? level : parent.part(Math.ceil((i * parent.size) / length));
+      const segment: HTMLElement = h('i', {
+        class: isLit && 'lit',
+        'data-status': subject.kind === 'given' && statusOf(part(), subject),
+        onclick: () => go({ level: part() }),
+        onpointerenter: () => set(segment, 'title', titleOf(part(), names)),
+      });
+      return segment;
+    });
+  }
+
+  #deadEndRow({ link, informer }: BrokenLink, isBelow: boolean): HTMLElement {
+    const { names, chain, go } = this.page;
+    const step = `silence ${processName(names, informer)} from round ${chain.model.rounds + 1}`;
+    const content = [
+      h('span', {}, label(`${isBelow ? step : 'in another part'}: no crash left`)),
+      this.#tokens([...link.faulty, informer]),
+    ];
+    return h(
+      'li',
+      { class: 'dead-end' },
+      textButton(content, () => go({ level: link })),
+    );
+  }
+
+  #tokens(faulty: readonly number[]): HTMLElement | undefined {
+    const { model } = this.page.chain;
+    if (!failuresOf(model).blamesProcesses) return undefined;
+    const used = `${faulty.length} of ${model.f}`;
+    const who = faulty.length === 0 ? '' : `: ${processNames(faulty, this.page.names)}`;
+    const tokens = Array.from({ length: Math.max(model.f, faulty.length) }, (_, i) =>
+      h('i', { class: i >= model.f ? 'missing' : i < faulty.length && 'used' }),
+    );
+    const title = `${used} faulty${who}`;
+    const look = { class: 'tokens', role: 'img', title, 'aria-label': title };
+    return h('span', look, model.f > MAX_TOKENS ? used : tokens);
+  }
+}
+
+function segmentOf({ parent, index }: ProofLevel): number {
+  return Math.floor((index * Math.min(parent!.size, MAX_SEGMENTS)) / parent!.size);
+}
+
+/** The start and end of the lit segment in a level's row, as fractions of the bar. */
+function litSpan(level: ProofLevel): readonly [number, number] {
+  if (!level.parent) return [0, 1];
+  const segments = Math.min(level.parent.size, MAX_SEGMENTS);
+  return [segmentOf(level) / segments, (segmentOf(level) + 1) / segments];
+}
