@@ -3,7 +3,7 @@ import { levelAction, levelPlan, levelTitle } from '../../lower-bound/levels/lev
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 import type { LinkReason } from '../../lower-bound/link/link-reason.js';
 import { faultyIn } from '../../model/failures/omissions.js';
-import { count, grouped, plural } from '../../text/count.js';
+import { count, grouped } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import { type Names, processName } from '../../text/names.js';
 import type { BrokenLink } from '../extra-round.js';
@@ -31,12 +31,12 @@ export function claimName(level: ProofLevel, names: Names): string {
   if (!levelPlan(level, names) || !('round' in claim)) return 'Claim';
   if ('to' in claim) return 'Induction step';
   const isBase = claim.round === chain.model.rounds;
-  return `Lemma for round ${claim.round}${isBase ? ' (base case)' : ''}`;
+  return `Lemma for k=${claim.round}${isBase ? ' (base case)' : ''}`;
 }
 
-/** What a ≈ claims. For the textbook's lemma, that includes its hypothesis. */
+/** What a ≈ claims. */
 export function claimText(level: ProofLevel, names: Names): string {
-  const { claim, first } = level;
+  const { claim } = level;
   const same = 'the decision stays the same';
   if (!('process' in claim)) return 'Both executions have the same decision.';
   const p = processName(names, claim.process);
@@ -46,13 +46,22 @@ export function claimText(level: ProofLevel, names: Names): string {
     const message = `${p}’s round-${claim.round} message to ${processName(names, claim.to)}`;
     return `If ${message} ${fate}, ${same}.`;
   }
-  if (claim.kind === 'restore') return `If ${p} no longer crashes, ${same}.`;
+  return claim.kind === 'restore'
+    ? `If ${p} no longer crashes, ${same}.`
+    : `If ${p} is silenced from round ${claim.round}, ${same}.`;
+}
+
+/** The textbook's lemma with a level's own processes filled in, if the level is an instance. */
+export function lemmaText(level: ProofLevel, names: Names): string | undefined {
+  const { claim, first } = level;
   const crashed = [...faultyIn(first)];
-  const silence = `${p} can crash and be silent from round ${claim.round}`;
-  const lemma = `${silence} without changing the decision.`;
-  if (crashed.length === 0 || !levelPlan(level, names)) return lemma;
-  const have = plural(crashed.length, 'has', 'have');
-  return `Only ${processNames(crashed, names)} ${have} crashed, so ${lemma}`;
+  if (claim.kind !== 'silence' || crashed.length >= claim.round || !levelPlan(level, names))
+    return undefined;
+  const who = crashed.length === 0 ? 'none' : processNames(crashed, names);
+  return (
+    `If fewer than k processes have crashed (here ${who}), another can crash and be silent from ` +
+    `round k (here ${processName(names, claim.process)}) without changing the decision.`
+  );
 }
 
 /** How a ≈ follows from its parts or, without a known plan, why it is not a single link. */

@@ -153,6 +153,10 @@ export class ChainPage implements Mode, ChainContext {
     ].filter((it) => it !== undefined);
   }
 
+  get #hasLesson(): boolean {
+    return this.subject.kind === 'generated' && hasLesson(this.subject.model);
+  }
+
   get #panel(): Panel {
     return this.#panels.find(({ name }) => name === this.#position.tab) ?? this.#linkView;
   }
@@ -187,7 +191,7 @@ export class ChainPage implements Mode, ChainContext {
           name: `link-${positionText(this.link).replaceAll(',', '').replace('…', '--')}`,
           figure: this.#panel.figure?.() ?? this.#linkView.figure(),
         }),
-        hasLesson: subject.kind === 'generated' && hasLesson(subject.model),
+        hasLesson: this.#hasLesson,
       }),
       h('div', { class: 'proof' }, columns, this.#bar.element),
     );
@@ -216,7 +220,9 @@ export class ChainPage implements Mode, ChainContext {
     const title = level.isLink ? `Link ${positionText(level.to)}` : titleOf(level, names);
     fill(this.#linkTitle, label(level.links === 0n ? 'The only execution' : title));
     fill(this.#claim, claimOf(shown));
-    fill(this.#reason, reasonOf(shown));
+    const isStart = !level.parent && !level.isLink && !shown.hasExtraRound && this.#hasLesson;
+    const lesson = h('a', { href: '#lesson' }, 'start with the lesson');
+    fill(this.#reason, reasonOf(shown), isStart ? [' Select a part, or ', lesson, '.'] : []);
     this.#viewer.selectedIndex = process === undefined ? 0 : process + 1;
     this.#viewer.options[0]!.text = level.isLink ? 'the witness' : 'no process';
     this.#menu.value = panel.name;

@@ -7,26 +7,34 @@ import { theoremText } from '../../../report/pictures/levels-picture.js';
 import { processName } from '../../../text/names.js';
 import { positionText } from '../../position.js';
 import { brokenConclusion, conclusion } from '../../views/decisions.js';
-import { claimName, claimText, extraRoundText, proofText } from '../../views/level-reasons.js';
+import {
+  claimName,
+  claimText,
+  extraRoundText,
+  lemmaText,
+  proofText,
+} from '../../views/level-reasons.js';
 import { endText } from '../../views/spread.js';
 import { type Child, h, label } from '../dom.js';
 import { explained } from '../views/glossary-panel.js';
 import type { ShownLink } from './panel.js';
 
-/** The general help, which only the top level shows. */
+/** The general help, which appears where the diagrams first show processes that notice a change. */
 const HOW_TO_READ =
-  'In each link (~), a correct process cannot distinguish two executions, so both have the same ' +
-  'decision.';
+  'Every process may distinguish the two ends of a ≈. But they are joined by links (~), and in ' +
+  'each link some correct process has the same view in both executions.';
 
 const GAP = 'The file leaves this as a gap, which sameview filled.';
 
 /** What a ≈ claims, or what changes in a link. */
 export function claimOf(shown: ShownLink): Child {
-  const { level, names, fault, hasExtraRound } = shown;
+  const { level, names, fault, broken } = shown;
   if (level.isLink) return label(linkSentence(shown));
   if (fault) return fault;
-  const theorem = level.parent || hasExtraRound ? undefined : theoremText(level, names);
-  return paragraph(theorem ? 'Goal' : claimName(level, names), theorem ?? claimText(level, names));
+  if (broken) return paragraph('Unproved', claimText(level, names));
+  const theorem = level.parent ? undefined : theoremText(level, names);
+  if (theorem) return paragraph('Goal', theorem);
+  return paragraph(claimName(level, names), lemmaText(level, names) ?? claimText(level, names));
 }
 
 /** Why this step holds, or why it does not. */
@@ -42,7 +50,7 @@ export function reasonOf(shown: ShownLink): Child {
   }
   const gap = status === 'gap' ? h('span', { class: 'filled' }, ` ${GAP}`) : undefined;
   if (level.isLink) return [paragraph('Why', propagation(shown)), ' ', conclusionOf(shown), gap];
-  const help = level.parent ? '' : ` ${HOW_TO_READ}`;
+  const help = level.path.length === 2 ? ` ${HOW_TO_READ}` : '';
   return [paragraph('Why', proofText(level, shown, names) + help), gap];
 }
 

@@ -34,6 +34,8 @@ export class LevelNavigator {
   #level!: ProofLevel;
   /** The part that Into opens. A link has none. */
   #inner: ProofLevel | undefined;
+  /** Whether that part fails with f+1 rounds. */
+  #isBroken = false;
 
   constructor(readonly page: ChainContext) {}
 
@@ -45,6 +47,7 @@ export class LevelNavigator {
       ? undefined
       : (broken?.link.path[level.path.length] ?? left ?? level.deeper);
     this.#level = level;
+    this.#isBroken = broken?.isFinal === true;
     const hadFocus = this.parts.contains(document.activeElement);
     set(this.parts, 'hidden', level.isLink);
     if (this.#inner) this.#showParts(this.#inner);
@@ -96,16 +99,17 @@ export class LevelNavigator {
   }
 
   #part(part: ProofLevel): HTMLElement {
-    const status = statusOf(part, this.page.subject);
+    const isNext = part.index === this.#inner?.index;
+    const status = isNext && this.#isBroken ? 'invalid' : statusOf(part, this.page.subject);
     const content = [
       h('strong', {}, status === 'invalid' ? '≁' : part.isLink ? '~' : '≈'),
-      status && h('small', {}, status),
+      status && status !== 'invalid' ? h('small', {}, status) : undefined,
       h('span', {}, label(actionOf(part, this.page.names))),
     ];
     return textButton(content, () => this.#go(part), {
       title: linkCount(part.links),
       'data-status': status,
-      'data-next': part.index === this.#inner?.index,
+      'data-next': isNext,
     });
   }
 }

@@ -4,6 +4,7 @@ import { layOut } from '../../../draw/layout/layout.js';
 import { legendOf } from '../../../draw/layout/legend.js';
 import { decisionPhrases } from '../../../draw/model/decision.js';
 import { defaultMessages, linkDiagrams } from '../../../draw/model/link-diagrams.js';
+import { linkCount } from '../../../draw/model/outline.js';
 import {
   type DrawnRelation,
   namedCell,
@@ -218,13 +219,15 @@ export class LinkView implements Panel {
   }
 
   #showRelation(): void {
+    const { level, names } = this.#link;
     const relation = this.#relationOf();
-    const { sign, witness } = symbolOf(namedRelation(relation, this.#link.names));
+    const { sign, witness } = symbolOf(namedRelation(relation, names));
     set(this.#relation, 'class', `relation ${relation.kind}`);
     fill(
       this.#relation,
       h('span', { class: 'sign' }, sign),
       h('span', { class: 'who' }, label(witness)),
+      relation.kind === 'connected' ? h('small', {}, label(linkCount(level.links))) : undefined,
     );
   }
 }

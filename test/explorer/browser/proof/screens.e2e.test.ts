@@ -36,7 +36,7 @@ async function measure<T>(width: number, height: number, inPage: () => T) {
   return results;
 }
 
-test('a phone shows the claim and the changed messages of every level without scrolling', async () => {
+test('a phone shows each level’s claim and changed messages without scrolling', async () => {
   const results = await measure(390, 760 - SITE_HEADER, () => {
     const end = document.querySelector('.bar')!.getBoundingClientRect().top;
     const boxes = [...document.querySelectorAll('.gist, .pair .message.changed')].map((it) =>
