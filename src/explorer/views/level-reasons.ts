@@ -57,10 +57,11 @@ export function lemmaText(level: ProofLevel, names: Names): string | undefined {
   const crashed = [...faultyIn(first)];
   if (claim.kind !== 'silence' || crashed.length >= claim.round || !levelPlan(level, names))
     return undefined;
+  const p = processName(names, claim.process);
   const who = crashed.length === 0 ? 'none' : processNames(crashed, names);
   return (
-    `If fewer than k processes have crashed (here ${who}), another can crash and be silent from ` +
-    `round k (here ${processName(names, claim.process)}) without changing the decision.`
+    `If fewer than k processes have crashed (here ${who}), another one (here ${p}) can crash ` +
+    'and be silent from round k without changing the decision.'
   );
 }
 

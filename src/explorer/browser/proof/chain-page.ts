@@ -9,7 +9,7 @@ import { positionText } from '../../position.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { formatFragment, parseFragment } from '../../url-fragment.js';
 import { titleOf } from '../../views/level-reasons.js';
-import { each, fill, h, label, set } from '../dom.js';
+import { type Child, each, fill, h, label, set } from '../dom.js';
 import type { AddressBar, HistoryMode } from '../frame/address-bar.js';
 import { header, type Mode, mainPane } from '../frame/page-frame.js';
 import { listenTo, presenterKeys } from '../keys.js';
@@ -18,6 +18,7 @@ import { GraphView } from '../views/graph-view.js';
 import { motionPanel } from '../views/motion-panel.js';
 import { ViewPanel } from '../views/view-panel.js';
 import { WhoKnows } from '../views/who-knows.js';
+import { textButton } from '../widgets/controls.js';
 import { PositionBar } from '../widgets/position-bar.js';
 import { claimOf, reasonOf } from './explanation.js';
 import { LevelNavigator } from './level-navigator.js';
@@ -205,6 +206,7 @@ export class ChainPage implements Mode, ChainContext {
       this.#shown = shownLink(this, level, hasExtraRound);
     const [shown, panel] = [{ ...this.#shown, process }, this.#panel];
     set(this.element, 'data-below-top', level.parent !== undefined);
+    set(this.element, 'data-extra-round', hasExtraRound);
     this.#showHeader(shown, panel);
     this.#map.show(this.#position);
     this.#navigator.show(shown);
@@ -215,14 +217,24 @@ export class ChainPage implements Mode, ChainContext {
     if (panel !== this.#linkView) panel.show(shown);
   }
 
+  /** Where to go next: to the link that an extra round breaks, or from the top to the lesson. */
+  #invitation({ level, broken }: ShownLink): Child {
+    if (level.isLink) return undefined;
+    if (broken)
+      return [
+        ' ',
+        textButton('Show it', () => this.go({ level: broken.link }), { class: 'inline' }),
+      ];
+    if (level.parent || !this.#hasLesson) return undefined;
+    return [' Select a part, or ', h('a', { href: '#lesson' }, 'start with the lesson'), '.'];
+  }
+
   #showHeader(shown: ShownLink, panel: Panel): void {
     const { level, process, names } = shown;
     const title = level.isLink ? `Link ${positionText(level.to)}` : titleOf(level, names);
     fill(this.#linkTitle, label(level.links === 0n ? 'The only execution' : title));
     fill(this.#claim, claimOf(shown));
-    const isStart = !level.parent && !level.isLink && !shown.hasExtraRound && this.#hasLesson;
-    const lesson = h('a', { href: '#lesson' }, 'start with the lesson');
-    fill(this.#reason, reasonOf(shown), isStart ? [' Select a part, or ', lesson, '.'] : []);
+    fill(this.#reason, reasonOf(shown), this.#invitation(shown));
     this.#viewer.selectedIndex = process === undefined ? 0 : process + 1;
     this.#viewer.options[0]!.text = level.isLink ? 'the witness' : 'no process';
     this.#menu.value = panel.name;

@@ -2,6 +2,7 @@ import { linkCount } from '../../../draw/model/outline.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { ProofLevel } from '../../../lower-bound/levels/level.js';
 import { grouped } from '../../../text/count.js';
+import { brokenLinkIn } from '../../extra-round.js';
 import { actionOf, titleOf } from '../../views/level-reasons.js';
 import { type Child, each, fill, h, label, set } from '../dom.js';
 import type { HistoryMode } from '../frame/address-bar.js';
@@ -34,12 +35,11 @@ export class LevelNavigator {
   #level!: ProofLevel;
   /** The part that Into opens. A link has none. */
   #inner: ProofLevel | undefined;
-  /** Whether that part fails with f+1 rounds. */
-  #isBroken = false;
+  #hasExtraRound = false;
 
   constructor(readonly page: ChainContext) {}
 
-  show({ level, broken }: ShownLink): void {
+  show({ level, broken, hasExtraRound }: ShownLink): void {
     const left = this.#level?.path.find(
       ({ parent }) => parent?.from === level.from && parent.to === level.to,
     );
@@ -47,7 +47,7 @@ export class LevelNavigator {
       ? undefined
       : (broken?.link.path[level.path.length] ?? left ?? level.deeper);
     this.#level = level;
-    this.#isBroken = broken?.isFinal === true;
+    this.#hasExtraRound = hasExtraRound;
     const hadFocus = this.parts.contains(document.activeElement);
     set(this.parts, 'hidden', level.isLink);
     if (this.#inner) this.#showParts(this.#inner);
@@ -99,8 +99,8 @@ export class LevelNavigator {
   }
 
   #part(part: ProofLevel): HTMLElement {
-    const isNext = part.index === this.#inner?.index;
-    const status = isNext && this.#isBroken ? 'invalid' : statusOf(part, this.page.subject);
+    const fails = this.#hasExtraRound && brokenLinkIn(part)?.isFinal;
+    const status = fails ? 'invalid' : statusOf(part, this.page.subject);
     const content = [
       h('strong', {}, status === 'invalid' ? '≁' : part.isLink ? '~' : '≈'),
       status && status !== 'invalid' ? h('small', {}, status) : undefined,
@@ -109,7 +109,7 @@ export class LevelNavigator {
     return textButton(content, () => this.#go(part), {
       title: linkCount(part.links),
       'data-status': status,
-      'data-next': isNext,
+      'data-next': part.index === this.#inner?.index,
     });
   }
 }

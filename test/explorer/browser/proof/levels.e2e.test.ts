@@ -106,8 +106,14 @@ test('the switch to f+1 rounds keeps the place, and leads to the link that fails
   await visit.click('4 rounds');
   await visit.page.waitForURL(/#level=1\.0&extra-round$/);
   expect(await visit.count('.forced')).toBe(0);
+  // Silencing p1 from round 2 has a crash to spare, but losing its round-1 messages has none.
+  expect(await visit.page.locator('.sub-proofs strong').allTextContents()).toEqual([...'≈≁≁≁≁']);
   expect(await visit.violations()).toEqual([]);
+  await visit.click('Show it');
+  const failing = await visit.title();
+  await visit.page.goBack();
   await visit.click('no crash left');
+  expect(await visit.title()).toBe(failing);
   expect(await visit.text('.reason')).toBe(
     'With 4 rounds, this link fails. p0 notices a change in round 3 and reports it in round 4. ' +
       'Silencing p0 would take 4 crashes.',
@@ -117,7 +123,8 @@ test('the switch to f+1 rounds keeps the place, and leads to the link that fails
 });
 
 test('a sketch marks its gaps, and uses its author’s names', async () => {
-  const stdin = `n=3 f=1
+  const stdin = `sameview/chain 3
+    n=3 f=1
     S := 000
     Q := 000 p0@1
     S ~ 000 p0@1-p2 ~ Q ~ 100 p0@1 ≈ 100 ≈ 111`;
