@@ -135,14 +135,17 @@ class Writer {
     return group;
   }
 
-  /** A group that is used only once is inlined, in its parent's coordinates. */
+  /** A group that is used only once is inlined, usually in its parent's coordinates. */
   #lines(parts: readonly Part[], at: Point): readonly string[] {
     return parts.flatMap((part) => {
       if (!('group' in part))
         return [at === ORIGIN ? part.element : element(part.item, at, this.pen)];
       const { group } = part;
       const inner = at === ORIGIN ? part.at : sum(at, part.at);
-      return isShared(group) ? [use(group, inner)] : this.#lines(group.parts, inner);
+      if (isShared(group)) return [use(group, inner)];
+      if (!repeatsOffset(group, inner)) return this.#lines(group.parts, inner);
+      const content = this.#lines(group.parts, ORIGIN).join('');
+      return [`<g transform="translate(${point(inner)})">${content}</g>`];
     });
   }
 }
@@ -151,6 +154,16 @@ const ORIGIN: Point = { x: 0, y: 0 };
 
 function isShared(group: SharedGroup): boolean {
   return group.uses > 1;
+}
+
+/**
+ * Whether a group inlined at `at` would repeat that offset so often that one `transform` is
+ * shorter. Each execution of a long chain is about ten shared layers at the same place.
+ */
+function repeatsOffset({ parts }: SharedGroup, at: Point): boolean {
+  const isOrigin = ({ x, y }: Point): boolean => x === 0 && y === 0;
+  const layers = parts.filter((it) => 'group' in it && isShared(it.group) && isOrigin(it.at));
+  return !isOrigin(at) && layers.length >= 3;
 }
 
 function use({ id }: SharedGroup, at: Point): string {
