@@ -341,6 +341,29 @@ test('a cell of the table of bounds gives an algorithm that the Algorithm tab pr
   expect(await visit.text('.report')).toContain('The problem is atomic commit');
 });
 
+test.for([
+  { width: 1280, height: 800 },
+  { width: 390, height: 760 },
+])('at $width pixels, the table of bounds stays still and its figure is legible', async (size) => {
+  const visit = await open(undefined, { viewport: size });
+  const { page } = visit;
+  await page.evaluate(() => location.assign('#bounds'));
+  const table = page.locator('.questions table');
+  const before = await table.boundingBox();
+  await table.getByRole('button').nth(1).click();
+  await visit.sees('solved: uniform consensus');
+  await page.locator('.result:not([aria-busy]) .picture svg').waitFor();
+  const fontSizes = await page
+    .locator('.picture text')
+    .evaluateAll((all: SVGTextElement[]) =>
+      all.map((it) => Number(it.getAttribute('font-size')) * it.getScreenCTM()!.a),
+    );
+  expect.soft(Math.min(...fontSizes)).toBeGreaterThanOrEqual(11);
+  if (!(await table.isVisible())) await visit.click('Input');
+  expect(await table.boundingBox()).toEqual(before);
+  expect(await page.getByRole('button', { name: 'Undo' }).isVisible()).toBe(true);
+});
+
 test('on a phone, the result is a pane of its own, in which carets stay aligned', async () => {
   const text = MINE.replace('send: (own) => own', `send: (own) => ${'own + '.repeat(8)}own own`);
   const { page } = await open(mine(text), { viewport: { width: 390, height: 760 } });

@@ -8,6 +8,10 @@ const BEGINNING = ['--count', '24'] as const;
 
 /** The file to which `solve` writes its algorithm. */
 const ALGORITHM = 'solved.ts';
+const SOLVED_FILES = ['--chain', 'solved.chain', '--algorithm', ALGORITHM, '-o', 'solved.svg'];
+
+/** A chain's diagrams are sized for print. This brings their smallest labels to 12 pixels. */
+const ENLARGED = ['--scale', '1.4'] as const;
 
 /** Both names of the failure model whose proofs are not chains, and so cannot be cut short. */
 const BYZANTINE = /^(?:--failures=)?(?:byzantine|lying)$/;
@@ -53,17 +57,8 @@ function plainDrawing(
     case 'solve':
       // `draw` fits a chain to the width. The figure of `solve` itself is for a proof with lemmas.
       return [
-        [
-          name,
-          ...withProblem(rest),
-          '--chain',
-          'solved.chain',
-          '--algorithm',
-          ALGORITHM,
-          '-o',
-          'solved.svg',
-        ],
-        ['draw', 'solved.chain'],
+        [name, ...withProblem(rest), ...SOLVED_FILES],
+        ['draw', 'solved.chain', ...ENLARGED],
       ];
     case 'similar':
     case 'view':

@@ -78,8 +78,8 @@ export class SourcePanel {
       'section',
       { class: 'source', 'aria-label': 'Input' },
       this.#hint,
-      this.#toolbar,
       this.#questions,
+      this.#toolbar,
       this.editing.body,
       this.#notice,
     );
