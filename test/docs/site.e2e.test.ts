@@ -85,14 +85,16 @@ test.for([
   { width: 1280, height: 800 },
   { width: 390, height: 760 },
 ])(
-  'without JavaScript, the home page shows the proof and three links at $width pixels wide',
+  'without JavaScript, the home page shows the problem, the proof and four links at $width pixels',
   async (viewport, context) => {
     await chromium.start(context);
     const visit = await chromium.visit(site.home, { viewport, javaScriptEnabled: false });
+    expect(await visit.text('.claim')).toMatch(/^In consensus, .* decide on the same/);
     expect(await visit.count('.proof .pair svg:has(.message)')).toBe(2);
     const choices = visit.page.locator('.choices').getByRole('link');
     expect(await choices.locator('strong').allTextContents()).toEqual([
       'Learn the proof',
+      'Explore the proof',
       'Test an algorithm',
       'Teach a course',
     ]);
@@ -155,9 +157,21 @@ test('every kind of page has the same header, and follows one choice of theme', 
   expect(visit.complaints).toEqual([]);
 });
 
-test('the explorer opens on n=3 and f=1, and its fields choose another size', async (context) => {
+test('the home page leads to the explorer, which opens on n=4 and f=2', async (context) => {
   await chromium.start(context);
-  const visit = await chromium.visit(`${site.home}explorer.html`);
+  const visit = await chromium.visit(site.home);
+  await visit.click('Explore the proof', 'link');
+  await visit.sees('in 2 rounds with n=4 processes');
+  // The URL names the size, so a copy of it still does once it records a position.
+  expect(visit.page.url()).toContain('/explorer.html?n=4&f=2');
+  expect(visit.complaints).toEqual([]);
+  await visit.page.goBack();
+  await visit.sees('Why consensus needs');
+});
+
+test('an explorer URL without a size shows n=3 and f=1, and fields change it', async (context) => {
+  await chromium.start(context);
+  const visit = await chromium.visit(`${site.home}explorer.html#level=`);
   await visit.sees('All 15 links were just checked');
   const choose = async (name: string, value: string) => {
     await visit.page.getByLabel(name).fill(value);

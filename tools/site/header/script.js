@@ -30,6 +30,10 @@ function completeHeader() {
 
 // A page in a frame, or one that was saved, has no site around it.
 root.classList.toggle('on-site', window === top && location.protocol !== 'file:');
+// The explorer (the page with this link) opens on the smallest size with a recursion. The size goes
+// into the URL, because a link that has a position but no size refers to the page's own chain.
+if (document.querySelector('link[rel="self"]') && location.search + location.hash === '')
+  history.replaceState(null, '', '?n=4&f=2');
 followTheme(tellGenerators);
 system.addEventListener('change', tellGenerators);
 window.addEventListener('storage', tellGenerators);

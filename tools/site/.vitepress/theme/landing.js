@@ -12,6 +12,12 @@ const CHOICES = [
     target: '_self',
   },
   {
+    title: 'Explore the proof',
+    words: 'Follow its recursion, level by level.',
+    link: '/explorer.html',
+    target: '_self',
+  },
+  {
     title: 'Test an algorithm',
     words: 'Write it in Python, and see what breaks it.',
     link: '/playground.html#algorithm',
@@ -24,7 +30,7 @@ const CHOICES = [
   },
 ];
 
-/** The site's first page: the theorem, its proof in motion, and three ways to go on. */
+/** The site's first page: the problem, its proof in motion, and four ways to go on. */
 export function Landing() {
   const choices = CHOICES.map(({ title, words, link, target }) =>
     h('li', h('a', { href: withBase(link), target }, [h('strong', title), h('span', words)])),
@@ -34,8 +40,8 @@ export function Landing() {
     h(
       'p',
       { class: 'claim' },
-      'See why no deterministic algorithm survives f crashes in f rounds, and find the execution ' +
-        'that breaks your own.',
+      'In consensus, each process has an input, and all must decide on the same one. See ' +
+        'why no deterministic algorithm can do this in f rounds if up to f processes may crash.',
     ),
     h(ProofPlayer),
     h('ul', { class: 'choices' }, choices),
