@@ -219,12 +219,30 @@ test('the site search finds a diagnostic code without external requests', async 
   expect(complaints).toEqual([]);
 });
 
-test('a search for "notation" finds the page on notation first', async (context) => {
+test('the search ranks guides above diagnostics, unless it is given a code', async (context) => {
   await chromium.start(context);
   const { page } = await chromium.visit(site.home);
   await page.getByRole('button', { name: 'Search' }).click();
-  await page.getByRole('searchbox').fill('notation');
-  expect(await page.locator('a.result').first().getAttribute('href')).toContain('/notation');
+  const search = async (query: string): Promise<readonly string[]> => {
+    const results = page.locator('a.result');
+    await page.getByRole('searchbox').fill('');
+    await results.first().waitFor({ state: 'detached' });
+    await page.getByRole('searchbox').fill(query);
+    await results.first().waitFor();
+    return results.evaluateAll((all) => all.map((it) => it.getAttribute('href')!));
+  };
+  for (const [query, first] of [
+    ['lemma', /how-to\/proofs/],
+    ['witness', /tutorials|how-to/],
+    ['share link', /how-to\/playground.*#share-a-link/],
+    ['notation', /reference\/notation/],
+  ] as const) {
+    const best = (await search(query)).slice(0, 3);
+    expect.soft(best[0], query).toMatch(first);
+    expect.soft(best.join(' '), query).not.toContain('diagnostics');
+  }
+  for (const code of ['claim.witness', 'view-differs'])
+    expect((await search(code))[0]).toMatch(new RegExp(`diagnostics/.*${code.replace('.', '')}$`));
 });
 
 test.for(['tutorials/first-proof', 'explanation/speed', 'explanation/graph'])(

@@ -4,6 +4,7 @@ import { defineConfig } from 'vitepress';
 import { headerAssets } from '../header/assets.ts';
 import { HEADER_LINKS } from '../header/header.ts';
 import { forTheSite, githubSlug, pageOf } from './markdown.js';
+import { MINI_SEARCH } from './search.js';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -45,7 +46,7 @@ export default defineConfig({
     config: forTheSite,
   },
   themeConfig: {
-    search: { provider: 'local' },
+    search: { provider: 'local', options: { miniSearch: MINI_SEARCH } },
     headerLinks: HEADER_LINKS,
     sidebar: sidebar(readFileSync(`${ROOT}docs/README.md`, 'utf8')),
     outline: { level: [2, 3] },
