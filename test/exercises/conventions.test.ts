@@ -164,3 +164,12 @@ test('an open chain is not listed among the algorithms', async () => {
   expect(stdout).toMatch(/Chains that need review, by cause:\n +2×/);
   expect(stdout).not.toContain('Algorithms');
 });
+
+test('a remark that starts like a model is not part of the chain below it', async () => {
+  const parts = ['one', 'two'].map((name) => ({ name, model: MODEL }));
+  const assignment = { format: 'sameview/assignment', version: 1, title: 'T', parts };
+  const proof = chain(EXECUTIONS, WITNESSES).replace('n=3 f=1\n', '');
+  const text = `one:\nf=1 means that one process may crash.\n${proof}two:\nf=1 n=3\n${proof}`;
+  const files = { 'hw.json': JSON.stringify(assignment), 'in/ada/all.txt': text };
+  expect((await graded(files, 'grade hw.json in')).totals).toEqual([2]);
+});

@@ -6,8 +6,7 @@ import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import type { Student } from '../class/student.js';
-import type { FeedbackHints } from '../grading/assignment.js';
-import { isAlgorithmTask, type Part } from '../grading/assignment.js';
+import { type FeedbackHints, isAlgorithmTask, type Part } from '../grading/assignment.js';
 import {
   computedPoints,
   diagnosticsFor,
