@@ -319,14 +319,20 @@ async function drawFile(
   if (given.processes === undefined && looksLikeName(path) && !(await exists(context.files, path)))
     throw usageError(`${visible(path)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
   if (!others.every((it) => isExecutionText(it.replaceAll('$', ''))))
-    throw usageError('cannot draw several files', 'draw one file at a time');
+    throw usageError(
+      'cannot draw several files',
+      'pass one file, perhaps followed by names that it defines, such as "A_{2,j}"',
+    );
   const selection = selectionOf(given);
   const file = await openFor(context, path, given.levels ? 'draw --levels' : 'draw');
   const format = file.input.format?.name;
   const options = optionsForFile(given, format);
   // `windows` is the file format of the Byzantine proof.
-  if (format === 'windows' || options === undefined)
+  if (format === 'windows' || options === undefined) {
+    if (others.length > 0)
+      throw usageError('a Byzantine proof has no named executions', 'pass only the file');
     return drawByzantineProof(context, given, file);
+  }
   file.input.reading.first = options.first ?? 0;
   if (others.length > 0) {
     const { familyExcerpt } = await import('./draw/family.js');

@@ -114,3 +114,26 @@ test.each([
     `n=3 f=1\n${fixed}`,
   );
 });
+
+test('a blank member of a family may be selected by any name for it', async () => {
+  const blank = (name: string) => run(['draw', '-', 'A_{2,j}', '--blank-executions', name], PROOF);
+  expect((await blank('A_{n-1,1}')).stdout).toBe((await blank('1')).stdout);
+});
+
+test.each([[[]], [['C_0 p1@1']], [['--levels']]])(
+  'draw %j leaves out a name with a failure if the processes are renamed',
+  async (words) => {
+    const text = 'n=3 f=1 first=1\nC_0 := 000\nC_0 ≈ C_0 p1@1 ~ 100 p1@1 ≈ 100\n';
+    const draw = async (...options: string[]) =>
+      (await run(['draw', '-', ...words, ...options], text)).stdout;
+    expect(await draw()).toContain('C_0 p1@1');
+    expect(await draw('--first-process', '0')).not.toContain('C_0 p1@1');
+    expect(await draw('--process-names', 'a,b,c')).not.toContain('C_0 p1@1');
+  },
+);
+
+test('a name after a Byzantine proof is an error', async () => {
+  const proof = await sameview('generate -n 3 -f 1 --failures byzantine');
+  const { exit, stderr } = await run(['draw', '-', 'A_1'], proof.stdout);
+  expect([exit, stderr]).toEqual([2, expect.stringContaining('has no named executions')]);
+});

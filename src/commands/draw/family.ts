@@ -46,7 +46,7 @@ export async function familyExcerpt(
   const members = texts.flatMap((text) => membersOf(text, definitions));
   assertChainDrawable(definitions.model, members.length);
   const steps = members.map((it, i) => ({ ...it, index: BigInt(i), witness: undefined }));
-  return { excerpt: { model: definitions.model, steps }, checked };
+  return { excerpt: { model: definitions.model, steps, definitions, hasLabels: true }, checked };
 }
 
 type Member = Pick<NumberedStep, 'execution' | 'name'>;

@@ -9,7 +9,7 @@ import type { Facts } from '../../report/answer.js';
 import { statusNote } from '../../report/chain/status.js';
 import { levelRowFacts } from '../../report/pictures/facts.js';
 import { levelsPicture } from '../../report/pictures/levels-picture.js';
-import { isGeneratedComment, ownNamesOf } from '../../report/pictures/step-titles.js';
+import { isGeneratedComment, isStaleLabel, ownNamesOf } from '../../report/pictures/step-titles.js';
 import { groupedCount } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
 import { describedChain, isProof } from '../chain/described-chain.js';
@@ -78,7 +78,9 @@ export async function drawFileLevels(
 ): Promise<DrawnLevels> {
   const described = await describedChain(context, file, { ...options, values: options.valueCount });
   if (!('chain' in described)) throw new CommandError(described, file.name);
-  const { chain, status, steps, first } = described;
+  const { chain, status, first } = described;
+  const names = drawnNames(chain.model, { ...options, first });
+  const steps = described.steps.filter(({ label }) => !isStaleLabel(label, names, first));
   const derivation = isProof(file)
     ? chain.derivation
     : groupSteps(chain.start, children(chain.derivation));

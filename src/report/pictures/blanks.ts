@@ -1,7 +1,6 @@
 import type { DrawnStep } from '../../draw/model/picture.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
-import { FAILURE_SIGN } from '../../model/failures/omissions.js';
-import { isGeneratedComment, rowNames } from './step-titles.js';
+import { hasFailure, isGeneratedComment, rowNames } from './step-titles.js';
 
 /** The parts of a row of executions that are left for a student to fill in. */
 export interface Blanks {
@@ -22,9 +21,6 @@ export function asksSimilarity(
   return steps.length === 2 && blankWitnesses === true && blankIndices === undefined;
 }
 
-/** A name such as `A_1 p3@2` spells out a part of its execution. */
-const FAILURE = new RegExp(`p\\d+${FAILURE_SIGN}\\d`);
-
 /** The steps of a solution, without the blank parts and without anything that reveals them. */
 export function withBlanks(
   steps: readonly DrawnStep[],
@@ -41,7 +37,7 @@ export function withBlanks(
     const title = titles[i];
     const isName = title !== undefined && !isGeneratedComment(title);
     if (isBlank(i)) {
-      const isKept = isName && !isNotation && !FAILURE.test(title);
+      const isKept = isName && !isNotation && !hasFailure(title);
       return { run: step.run, name: isKept ? title : `${index}: ?`, blank: true, relation };
     }
     // Any other title says what has changed since the previous execution.

@@ -3,6 +3,7 @@ import type { ChainStep } from '../../lower-bound/chain/check/step-keeper.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { type LinkChange, linkReason } from '../../lower-bound/link/link-reason.js';
+import { FAILURE_SIGN } from '../../model/failures/omissions.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { parseTextbookName, textbookNameOf } from '../../model/notation/textbook-name.js';
 import { type Names, processName, valueName } from '../../text/names.js';
@@ -83,15 +84,28 @@ export function isGeneratedComment(name = ''): boolean {
   return GENERATED_COMMENT.test(name);
 }
 
+const FAILURE = new RegExp(`p\\d+${FAILURE_SIGN}\\d`);
+
+/** Whether a name spells out a part of its execution, as `A_1 p3@2` does. */
+export function hasFailure(name: string): boolean {
+  return FAILURE.test(name);
+}
+
 /**
- * Drops a file's generated comments if the figure has other names than the file.
+ * Whether a file's label uses names that the figure has replaced.
  * @param first the number of the first process in the file
  */
+export function isStaleLabel(label: string | undefined, names: Names, first = 0): boolean {
+  if (label === undefined || !/\bp\d/.test(label)) return false;
+  if ((names.first ?? 0) !== first || names.processes)
+    return isGeneratedComment(label) || hasFailure(label);
+  return names.values !== undefined && isGeneratedComment(label);
+}
+
 export function withoutStaleLabels(excerpt: Excerpt, names: Names, first = 0): Excerpt {
-  const isRenamed = (names.first ?? 0) !== first || names.processes || names.values;
-  if (!excerpt.hasLabels || !isRenamed) return excerpt;
+  if (!excerpt.hasLabels) return excerpt;
   const steps = excerpt.steps.map((it) =>
-    /\bp\d/.test(it.name ?? '') && isGeneratedComment(it.name) ? { ...it, name: undefined } : it,
+    isStaleLabel(it.name, names, first) ? { ...it, name: undefined } : it,
   );
   return { ...excerpt, steps };
 }
