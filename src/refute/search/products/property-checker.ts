@@ -24,8 +24,8 @@ export interface PropertyChecker extends PropertyMemory {
    */
   violationIn(product: Product, at: CheckContext): Work<readonly Member[] | undefined>;
   /**
-   * Is shown products before `violationIn` is asked about each, in case it is faster to check many
-   * at once.
+   * Checks the next few products at once, if that is faster. It only caches what passes, so
+   * `violationIn` must still be called for each.
    * @throws like `violationIn`
    */
   checkAhead?(products: Iterable<Product>, at: CheckContext): Work<void>;

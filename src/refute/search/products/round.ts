@@ -115,7 +115,7 @@ export class Round {
   /**
    * The products that follow these, in order and with repeats. It also yields undefined from time
    * to time, so that the caller can pause.
-   * @param preview is shown the next few successors before they are yielded
+   * @param preview is called with the next few successors before they are yielded
    * @throws Misbehaviour from `send`. One from `receive` leads to `MISBEHAVED` instead
    */
   *successors(products: Products, preview?: Preview): Generator<Successor | undefined, void> {
