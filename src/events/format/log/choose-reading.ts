@@ -4,7 +4,7 @@ import type { ReadRun, RunResult } from '../result.js';
 import { matchingLayouts, sampledEvents, sampleOf } from './choose-layout.js';
 import { parseClock } from './clock.js';
 import { type Entries, entriesOf } from './entries.js';
-import { FIRST_WORD, suggestParser } from './first-word.js';
+import { firstWordLayout, suggestParser } from './first-word.js';
 import { type Layout, positionIn, type RawEvent, type Span } from './layout.js';
 
 /** A layout under which a log's clocks form a run. */
@@ -45,8 +45,11 @@ export function chooseReading(
   const layouts = matchingLayouts(sample);
   const attempts = layouts.map(read);
   const known = attempts.filter((it) => it.kind === 'reading');
-  const hasRival = competes(eventsIn(FIRST_WORD), eventsIn(known[0]?.layout ?? layouts[0]!), known);
-  const all = hasRival ? [...attempts, read(FIRST_WORD)] : attempts;
+  const firstWord = firstWordLayout(sample);
+  const hasRival = competes(eventsIn(firstWord), eventsIn(known[0]?.layout ?? layouts[0]!), {
+    isSettled: layouts.length === 1 && known.length === 1,
+  });
+  const all = hasRival ? [...attempts, read(firstWord)] : attempts;
   const ordered = all.filter((it) => it.kind === 'reading').filter(isInOrder);
   // A known layout allows a host's lines in any order, but that is weaker evidence.
   const [chosen, ...others] = ordered.length > 0 ? ordered : known;
@@ -65,18 +68,19 @@ const LAYOUT_ERRORS: ReadonlySet<string> = new Set(['log.layout', 'log.no-event'
 
 /**
  * Whether the first words are worth reading as hosts. They must account for as many events as the
- * known layout, and say something else. If that layout gives a run, they must also put one of its
- * names in another place, since a name could then mean either of two hosts.
+ * known layout, and say something else. If that layout is the only match and gives a run
+ * (`isSettled`), they must also put one of its names in another place, since a name could then mean
+ * either of two hosts.
  */
 function competes(
   byFirstWord: readonly RawEvent[],
   byLayout: readonly RawEvent[],
-  known: readonly LogReading[],
+  { isSettled }: { readonly isSettled: boolean },
 ): boolean {
   if (byFirstWord.length < byLayout.length) return false;
   const hostAt = new Map(byLayout.map(({ end, host }) => [end, bareName(host)]));
   const disputed = byFirstWord.filter(({ end, host }) => hostAt.get(end) !== bareName(host));
-  if (known.length === 0) return disputed.length > 0;
+  if (!isSettled) return disputed.length > 0;
   if (hasFallingClock(byFirstWord)) return false;
   const names = new Set(hostAt.values());
   const firstWords = new Set(byFirstWord.map(({ host }) => bareName(host)));
@@ -97,8 +101,8 @@ function hasFallingClock(events: readonly RawEvent[]): boolean {
   return false;
 }
 
-/** A name such as `P1` at the start of a text, and at its end. */
-const PROCESS_AT_EDGE = [/^(?:process )?\[?p(\d+)\b/i, /\bp(\d+)\]?$/i];
+/** The first name such as `P1` in a text, and one at its end. */
+const PROCESS_NAMES = [/\bp(\d+)\b/i, /\bp(\d+)\]?$/i];
 
 /**
  * Clocks without names fit any words that happen to vary with the host, such as "sent" and
@@ -107,14 +111,12 @@ const PROCESS_AT_EDGE = [/^(?:process )?\[?p(\d+)\b/i, /\bp(\d+)\]?$/i];
 function overlooksHosts(events: readonly RawEvent[]): boolean {
   const isUnproven = ({ host, clock }: RawEvent): boolean =>
     !/^p?\d+$/i.test(bareName(host)) && Array.isArray(parseClock(clock));
-  return PROCESS_AT_EDGE.some((edge) => {
-    const numbers = events.map(({ text }) => edge.exec(text)?.[1]);
-    const hosts = new Set(events.map(({ host }) => host));
-    return (
-      !numbers.includes(undefined) &&
-      new Set(numbers).size === hosts.size &&
-      events.some(isUnproven)
-    );
+  const hosts = new Set(events.map(({ host }) => host));
+  return PROCESS_NAMES.some((pattern) => {
+    const numbers = events.map(({ text }) => pattern.exec(text)?.[1]);
+    const pairs = new Set(events.map(({ host }, i) => `${host} ${numbers[i]}`));
+    const isOneToOne = pairs.size === hosts.size && new Set(numbers).size === hosts.size;
+    return !numbers.includes(undefined) && isOneToOne && events.some(isUnproven);
   });
 }
 

@@ -1,20 +1,48 @@
 import { bareName } from '../process-name.js';
 import type { ParserSuggestion } from '../result.js';
+import { sampledEvents } from './choose-layout.js';
 import { isClockOf, parseClock } from './clock.js';
 import { CLOCKS, TIME } from './known-layouts.js';
 import { type Layout, matchesIn, type RawEvent, type Span } from './layout.js';
 
-/** Free-form lines that start with their host, such as `P1 sent m1, clock is now [1, 0]`. */
-export const FIRST_WORD: Layout = { title: 'host first, then text with a clock', events };
+/** Maximum number of words before the host that all lines share. */
+const MAX_SHARED_WORDS = 3;
 
-const LINE = new RegExp(
-  String.raw`^[ \t]*(?:${TIME})?(?:(?:[Pp]rocess|PROCESS)[ \t]+)?(?<host>\S+)(?<rest>.*)`,
-);
+/**
+ * Free-form lines that start with their host, such as `P1 sent m1, clock is now [1, 0]`. Words that
+ * start every line of the sample, such as `INFO` or `Node`, are skipped.
+ */
+export function firstWordLayout(sample: string): Layout {
+  for (let skipped = 0; skipped <= MAX_SHARED_WORDS; skipped++) {
+    const layout = layoutAfter(skipped);
+    const [first, ...others] = sampledEvents(sample, layout);
+    if (others.some(({ host }) => host !== first!.host)) return layout;
+    if (first === undefined || isKnownHost(first)) break;
+  }
+  return layoutAfter(0);
+}
+
+/** Whether the word is a host even if it starts every line, because it is numbered or a key. */
+function isKnownHost({ host, clock }: RawEvent): boolean {
+  return NUMBERED_HOST.test(bareName(host)) || parseClock(clock) instanceof Map;
+}
+
+function layoutAfter(skipped: number): Layout {
+  const prefix = String.raw`^[ \t]*(?:${TIME})?(?:\S+[ \t]+){${skipped}}`;
+  const pattern = new RegExp(
+    String.raw`${prefix}(?:(?:[Pp]rocess|PROCESS)[ \t]+)?(?<host>\S+)(?<rest>.*)`,
+  );
+  return {
+    title: 'host first, then text with a clock',
+    events: (logText, span) => eventsIn(pattern, logText, span),
+  };
+}
+
 const CLOCK_PATTERNS = [...CLOCKS, String.raw`<[\d, ]+>`];
 const ANY_CLOCK = new RegExp(CLOCK_PATTERNS.join('|'), 'g');
 
-function* events(logText: string, span: Span): Generator<RawEvent> {
-  for (const { 0: line, index: start, groups } of matchesIn(LINE, logText, span)) {
+function* eventsIn(pattern: RegExp, logText: string, span: Span): Generator<RawEvent> {
+  for (const { 0: line, index: start, groups } of matchesIn(pattern, logText, span)) {
     const { host, rest } = groups as { readonly host: string; readonly rest: string };
     const found = clocksIn(rest).findLast(([clock]) => isClockOf(clock, host));
     if (found === undefined) continue;

@@ -65,7 +65,7 @@ function processOrRefusal(named: NamedRun, name: string): number | undefined {
 const NAMES = ['P1 P2 P3 P4 P5', 'p0 p1 p2 p3 p4', '1 2 3 4 5', 'n1 n2 n3 n4 n5', 'e d c b a'];
 const LINES = [
   ...['H C E', 'H: C E', 'H E C', 'H, E C', 'Process H E, clock is now C', 'H: E C ok'],
-  ...['E H C', 'E at H: C', 'E C H', 'C H E', 'C E H'],
+  ...['E H C', 'E at H: C', 'E C H', 'C H E', 'C E H', 'Node H E C', '# node H E C'],
 ];
 const WORDINGS = [
   { send: 'sent', receive: 'received', checkpoint: 'checkpoint' },
@@ -117,6 +117,9 @@ test.each([
   ['P1 [1, 0] sent to P2\nP2 [1, 1] received from P1', ['P1', 'P2']],
   ['P1 sent to P2 [1, 0]\nP2 received m1 [1, 1]', ['P1', 'P2']],
   ['Process p0 checkpoint, now [1, 0]', ['p0']],
+  ['INFO Node 1 sent, now [1, 0]\nINFO Node 2 received, now [1, 1]', ['1', '2']],
+  ['P1 starts, now [1, 0]\nP1 stops, now [2, 0]', ['P1']],
+  ['a [1, 0] sent p1\na [2, 0] sent p2\nb [1, 1] got p1\nb [2, 2] got p2', ['a', 'b']],
   ['a [1, 0] sent p1\nb [1, 1] received p1', ['a', 'b']],
 ])('the hosts of %j are %j', async (log, names) => {
   expect((await readIn(log, {})).names).toEqual(names);
@@ -124,10 +127,18 @@ test.each([
 
 test.each([
   'P1 sent to P2 [1, 0]\nP2 received from P1 [1, 1]',
-  'at node P1 the clock is [1, 0] now\nat node P2 the clock is [1, 1] now',
+  'Node P1 sent to P2 [1, 0]\nNode P2 received from P1 [1, 1]',
+  'first at P1 the clock is [1, 0] now\nthen at P2 the clock is [1, 1] now',
 ])('a log with unclear hosts is rejected with a pattern that reads it: %j', async (log) => {
   const result = await readRun(log, {});
   if (result.kind === 'run') expect.unreachable();
   const parser = new RegExp(result.suggestion!.pattern);
   expect(await told(log, { parser })).toContain('p0 P1: m1!\np1 P2: m1?');
+});
+
+test('if two known layouts match, the first words compete even with other names', async () => {
+  expect(await readRun('1 checkpoint [1, 0]\n2 checkpoint [0, 1]', {})).toMatchObject({
+    diagnostic: { code: 'log.layout' },
+    suggestion: { host: '1' },
+  });
 });
