@@ -59,6 +59,17 @@ test('a range of sizes gives one verdict, which claims only those sizes', async 
   expect(files).toMatchObject([{ verdict: 'rejected' }, { verdict: 'accepted', model: { n: 3 } }]);
 });
 
+test('a range that includes Byzantine windows gives a verdict for each size', async () => {
+  const words = ['check', '-n', '3..4', '-f', '1', '-r', '1', '--failures', 'byzantine'];
+  const { exit, stdout } = await run(words, '');
+  expect([exit, stdout]).toEqual([0, expect.stringMatching(/n=3: .* windows.*n=4: .* links/s)]);
+});
+
+test('a range names the size for which a file cannot be read', async () => {
+  const { stdout } = await run(['check', '-', '-n', '1..2'], 'f=1\nα_j^i ~ α_{j+1}^i');
+  expect(stdout).toContain(' as a chain for n=1; nothing is proven');
+});
+
 test('the error for a word as a name is printed once for a whole range', async () => {
   const { stdout } = await run(['check', '-', '-n', '3..8'], 'f=1\nGood_m := 0^m 1^{n-m}');
   expect(stdout.match(/one capital or Greek letter/g)).toHaveLength(1);

@@ -38,12 +38,8 @@ import { typedLink } from './typed-link.js';
 
 /** The start of a verdict's line. Among several verdicts, it names the file. */
 export function verdictHead(verdict: string, file: string, screen: Screen): string {
-  const subject = subjectOf(file, screen);
+  const subject = [screen.isOneOfSeveral && visible(file), screen.size].filter(Boolean).join(', ');
   return subject ? `${verdict}: ${subject}: ` : `${verdict}: `;
-}
-
-function subjectOf(file: string, { isOneOfSeveral, size }: Screen): string | undefined {
-  return isOneOfSeveral ? [visible(file), size].filter(Boolean).join(', ') : size;
 }
 
 /** The answer for an accepted file of any format: what it proves, one sentence per line. */
@@ -72,8 +68,9 @@ export function faultAnswer(result: NotAccepted): Answer {
     const { style } = screen;
     if (result.kind !== 'invalid')
       return verdictHead(style[verdict === 'rejected' ? 'bad' : 'warning'](verdict), file, screen);
-    const input = (screen.isOneOfSeveral && subjectOf(file, screen)) || 'the input';
-    return `${style.bad(`could not read ${input} as ${result.expected}`)}; `;
+    const input = screen.isOneOfSeveral ? visible(file) : 'the input';
+    const size = screen.size ? ` for ${screen.size}` : '';
+    return `${style.bad(`could not read ${input} as ${result.expected}${size}`)}; `;
   };
   return {
     outcome: verdict === 'rejected' ? 'fails' : verdict,

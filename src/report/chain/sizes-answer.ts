@@ -37,7 +37,10 @@ export function sizesAnswer(
   const combined = combineAnswers([head, ...others]);
   const reports = answers.map((it) => it.data as SizeReport);
   const [first] = reports as [SizeReport];
-  const isAlike = reports.every((it) => it.verdict === first.verdict && it.claim === first.claim);
+  // A proof with windows has no links, and its verdict covers any number of rounds.
+  const isAlike = reports.every(
+    (it) => it.verdict === first.verdict && it.claim === first.claim && it.links !== undefined,
+  );
   // A text that cannot be read has the same error for every size.
   const errors = new Set(answers.map((it) => JSON.stringify(it.findings)));
   if (first.verdict === 'invalid' && errors.size === 1)
