@@ -70,6 +70,11 @@ test('a range names the size for which a file cannot be read', async () => {
   expect(stdout).toContain(' as a chain for n=1; nothing is proven');
 });
 
+test('an argument may have a model line and statements on several lines', async () => {
+  const { exit, stdout } = await run(['check', 'n=3 f=1\nA := 000\nA ~ A p0@1-p1'], '');
+  expect([exit, stdout]).toEqual([0, expect.stringContaining('accepted: 1 link')]);
+});
+
 test('the error for a word as a name is printed once for a whole range', async () => {
   const { stdout } = await run(['check', '-', '-n', '3..8'], 'f=1\nGood_m := 0^m 1^{n-m}');
   expect(stdout.match(/one capital or Greek letter/g)).toHaveLength(1);

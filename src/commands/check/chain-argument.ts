@@ -22,9 +22,14 @@ export async function openFileOrChain(context: Context, path: string): Promise<I
   return { path, name, quoted: shellWord(path, context.shell), input };
 }
 
-/** Whether a text has a sign between two executions. */
+/** Whether a text has a sign between two executions, on one line or across a line break. */
 function isChain(text: string): boolean {
-  const terms = [...termsOf(plainNotation(text.replaceAll('\n', ' ')))];
+  const lines = text.split(/\r?\n/);
+  return [lines.join(' '), ...lines].some(hasStep);
+}
+
+function hasStep(line: string): boolean {
+  const terms = [...termsOf(plainNotation(line))];
   const executions = terms.map((it) => it.text).filter((it) => it !== '…');
   return executions.some((it, i) => i > 0 && isExecution(it) && isExecution(executions[i - 1]!));
 }
