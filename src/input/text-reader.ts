@@ -284,7 +284,8 @@ export class TextReader<Result> implements Reader<Result> {
 
   #takeModel(line: TextLine, grammar: ModelGrammar): Result | Invalid | undefined {
     this.#expectedModel = undefined;
-    const isModel = /^\s*(?:[a-z]+|N)\s*=/.test(line.text);
+    // An unknown key in lower case is a mistake in the model, and not a name.
+    const isModel = /^\s*[a-z]+\s*=/.test(line.text) || startsModel(line.text, grammar);
     if (grammar.mayBeMissing && !isModel) return this.#hold(line);
     const model = this.#readModel(line, grammar);
     if (model.kind === 'invalid') return model;
@@ -302,10 +303,12 @@ export class TextReader<Result> implements Reader<Result> {
   }
 }
 
-/** Whether a line starts with a key of the model. Any other capital letter may be a name. */
+/** Whether a line starts with a key of the model, in any case. */
 function startsModel(text: string, { needed, optional }: ModelGrammar): boolean {
-  const [, key = ''] = /^\s*(\w+) *=/.exec(text) ?? [];
-  return key === 'N' || needed.includes(key) || optional.includes(key);
+  const [, key = ''] = /^\s*(\w+)\s*=/.exec(text) ?? [];
+  // `F = 100` defines a name, unless another field follows.
+  if (key === 'F' && !/^[^=]*=\s*\d+[\s,;]+[a-z]+\s*=/i.test(text)) return false;
+  return [...needed, ...optional].includes(key.toLowerCase());
 }
 
 /** Rewrites `N = 3, F = 1` as `n=3   f=1`, keeping each key in its column. */

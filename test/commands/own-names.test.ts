@@ -75,6 +75,14 @@ test('an argument may have a model line and statements on several lines', async 
   expect([exit, stdout]).toEqual([0, expect.stringContaining('accepted: 1 link')]);
 });
 
+test.each(['F=1 N=3', 'F = 1, n = 3', 'Rounds=1 n=3 f=1', 'F = 000'])(
+  'with -n and -f, the line %s is still read as the model or as a definition',
+  async (line) => {
+    const text = `sameview/chain 1\n${line}\n000 ~ 000 p0@1-p1`;
+    expect((await run(['check', '-', '-n', '3', '-f', '1'], text)).stdout).toMatch(/^accepted/);
+  },
+);
+
 test('the error for a word as a name is printed once for a whole range', async () => {
   const { stdout } = await run(['check', '-', '-n', '3..8'], 'f=1\nGood_m := 0^m 1^{n-m}');
   expect(stdout.match(/one capital or Greek letter/g)).toHaveLength(1);

@@ -85,7 +85,7 @@ export function provesBoundUnder(
   return !modelFault(other) && areForcedApart(other, start, end);
 }
 
-/** What a caller asks of a chain, including the requires that depend on the chain's model. */
+/** What a caller asks of a chain, including requirements that depend on the chain's model. */
 export interface ChainRequest {
   readonly demands?: ChainDemands | undefined;
   /** The number of processes, whichever one the text states. */
