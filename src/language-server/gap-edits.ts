@@ -2,11 +2,12 @@ import { type CodeAction, CodeActionKind, type Range, type TextEdit } from 'vsco
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { groupBy } from '../collections/groups.js';
 import { type Chain, stepsFrom } from '../lower-bound/chain/chain.js';
-import { length } from '../lower-bound/chain/derivation.js';
+import { length, reverse } from '../lower-bound/chain/derivation.js';
 import { plainNotation } from '../lower-bound/chain/format/markup.js';
 import type { CheckedChain } from '../lower-bound/chain-file/checked-chain.js';
 import type { DecidedGap } from '../lower-bound/sketch/fill-gaps.js';
 import { formatNumbered } from '../model/notation/notation.js';
+import { isSame } from '../model/notation/same-execution.js';
 import { groupedCount } from '../text/count.js';
 import { checkText, lineOf, stepsAround, typedRange } from './chain-text.js';
 
@@ -56,7 +57,7 @@ function faultsIn(checked: CheckedChain): number {
  */
 async function inPlace(
   document: TextDocument,
-  { at, end }: DecidedGap,
+  { at, end, to }: DecidedGap,
   chain: Chain,
   first: number,
   signal: AbortSignal,
@@ -68,7 +69,10 @@ async function inPlace(
     start: { line: at.line - 1, character: at.column - 1 },
     end: sign ? typedRange(written, signAt, signEnd).end : { line: end.line - 1, character: 0 },
   };
-  const lines = linesOf(chain, first);
+  // The path through a file's statements may cross a gap from right to left.
+  const isForwards = isSame(written.execution, to, chain.model.rounds);
+  const derivation = reverse(chain.derivation) as Chain['derivation'];
+  const lines = linesOf(isForwards ? chain : { ...chain, start: to, derivation }, first);
   const lastSign = lines.pop()!.replace(/ .*/, '');
   const comments = document.getText(range).match(/[#%].*/g) ?? [];
   const space = /^\s/.test(lineOf(document, range.end.line).slice(range.end.character)) ? '' : ' ';

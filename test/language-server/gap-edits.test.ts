@@ -16,6 +16,7 @@ test.each([
   'n=3 f=1\n$\\alpha^0 \\approx \\texttt{111}$ # mine',
   'n=3 f=1\nα^i ≈ α^{i+1} # mine',
   'n=3 f=1\nα^0 # mine\n...\nα^n',
+  'n=3 f=1\nA := 000\nA ~ α_1^0\nα^n ≈ α_1^0 # mine',
 ])('filling the gaps of %j gives a proof, and keeps the comment', async (text) => {
   let document = documentOf(text);
   for (let line = document.lineCount - 1; line >= 2; line--) {
