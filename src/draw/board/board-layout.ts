@@ -44,11 +44,13 @@ export class BoardLayout {
   readonly geometry: Geometry;
   readonly #boxes: MessageBoxes | undefined;
   readonly #board: Board | undefined;
+  readonly #n: number;
 
   /** For an algorithm's run, pass the `board`, whose names, labels and decisions need room. */
   constructor(model: Model, width: number, height: number, board?: Board) {
     this.isWide = width > 620;
     this.#board = board;
+    this.#n = model.n;
     const empty = emptyDiagram(model, board ? byzantineOn(board) : [], board?.names);
     const diagram = { ...empty, rows: board?.run?.rows ?? empty.rows };
     const base = { ...BOARD_METRICS, tail: this.isWide ? 190 : 60 };
@@ -86,12 +88,18 @@ export class BoardLayout {
     const { process, to } = message;
     const [box, [from, end]] = [this.box(message), this.ends(message)];
     if (box) return distance(from, box.at) / distance(from, end);
-    const fractionsBySpan = this.isWide ? [0.2, 0.42] : [0.25, process === 0 ? 0.39 : 0.78];
-    const fraction = fractionsBySpan[Math.abs(process - to) - 1] ?? 0.45;
+    const fraction = this.#fractionFor(process, Math.abs(process - to));
     const isCovered = this.#board && earlyDecisionRound(this.#board, process) === message.round - 1;
     return isCovered
       ? fraction + ((1 - fraction) * EARLY_DECISION_SIZE) / (end.x - from.x)
       : fraction;
+  }
+
+  /** `span` is the number of rows that the sender's message crosses. */
+  #fractionFor(sender: number, span: number): number {
+    // Each span gets a column of its own, in which every bead is a quarter of a row off a line.
+    if (this.#n > 4) return (Math.floor((2 * span ** 2) / this.#n) + 0.5) / (2 * span);
+    return (this.isWide ? [0.2, 0.42] : [0.25, sender === 0 ? 0.39 : 0.78])[span - 1] ?? 0.45;
   }
 
   handlePoint(handle: Handle): Point {
