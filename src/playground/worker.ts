@@ -52,6 +52,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
       printed += text;
       if (printed.length > 2 * MAX_PRINTED) printed = `…${printed.slice(-MAX_PRINTED)}`;
     },
+    isPage: true,
     holdInterrupts: () => nothing,
     pageAssets: async () => ({ ...input.assets, algorithmWorker: input.script }),
   };

@@ -86,7 +86,9 @@ async function rejectedAnswer(
   await saveResult(context, options, model, diagnostic);
   const step = hints === 'all' && fault.kind === 'rejected' && !fault.isGap ? fault : undefined;
   const rejected = diagnostic.hint === NUMBER_FROM_ONE ? undefined : step?.rejected;
-  const hinted = withBetweenHint(diagnostic, rejected, { model, first }, context.shell);
+  const hinted = context.isPage
+    ? diagnostic
+    : withBetweenHint(diagnostic, rejected, { model, first }, context.shell);
   const result = {
     file,
     diagnostic: { ...hinted, ...validityHint(rejected, model) },

@@ -21,6 +21,8 @@ export interface System {
   readonly checkPool?: ((jobs?: number) => Promise<CheckPool | undefined>) | undefined;
   /** The shell for which printed commands are quoted. The default is a POSIX shell. */
   readonly shell?: UserShell | undefined;
+  /** Set in a web page, where hints do not suggest a command that prints the answer. */
+  readonly isPage?: true | undefined;
   /** Receives what the user's algorithm prints. By default, that goes to standard error. */
   readonly printed?: ((text: string) => void) | undefined;
   readonly developerTools?: DeveloperTools | undefined;

@@ -75,6 +75,7 @@ export function contextOf(
     scratch: host.scratch,
     recordScenario: host.recordScenario,
     printed: host.printed,
+    isPage: host.isPage,
     stdin: () =>
       sources.record(
         STDIN,
