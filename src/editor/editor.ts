@@ -1,12 +1,4 @@
-import {
-  defaultKeymap,
-  history,
-  historyKeymap,
-  indentWithTab,
-  isolateHistory,
-  redo,
-  undo,
-} from '@codemirror/commands';
+import { defaultKeymap, indentWithTab } from '@codemirror/commands';
 import {
   bracketMatching,
   HighlightStyle,
@@ -14,13 +6,7 @@ import {
   syntaxHighlighting,
 } from '@codemirror/language';
 import { type Diagnostic as Mark, setDiagnostics } from '@codemirror/lint';
-import {
-  Compartment,
-  EditorState,
-  type Extension,
-  type Text,
-  Transaction,
-} from '@codemirror/state';
+import { Compartment, EditorState, type Extension, type Text } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { indentedWrapping } from './wrapping.js';
@@ -49,27 +35,25 @@ export class Editor {
   readonly #language = new Compartment();
   readonly #label = new Compartment();
   readonly #view: EditorView;
-  readonly history: UndoHistory;
   /** Called after the text has changed or the cursor has moved, for whatever reason. */
   onUpdate: (() => void) | undefined;
   #isProgrammaticEdit = false;
 
   /**
    * `changed` is called for the user's edits, but not for programmatic ones. `languageOf` selects
-   * the language for a file name. Without `undoHistory`, the editor keeps its own.
+   * the language for a file name.
    */
   constructor(
     readonly changed: (text: string, isTyped: boolean) => void,
     readonly languageOf: (name: string) => Extension,
-    undoHistory?: UndoHistory,
+    readonly history: UndoHistory,
   ) {
-    this.history = undoHistory ?? { undo: () => undo(this.#view), redo: () => redo(this.#view) };
     this.element.className = 'editor';
     const root = this.element.attachShadow({ mode: 'open' });
     const state = EditorState.create({
       extensions: [
         lineNumbers(),
-        undoHistory ? undoKeys(undoHistory) : [history(), keymap.of(historyKeymap)],
+        undoKeys(history),
         bracketMatching(),
         indentOnInput(),
         highlightActiveLine(),
@@ -80,7 +64,7 @@ export class Editor {
         this.#language.of([]),
         this.#label.of([]),
         EditorView.updateListener.of(({ docChanged, selectionSet, transactions }) => {
-          const isTyped = !transactions.some((it) => it.annotation(isolateHistory));
+          const isTyped = !transactions.some((it) => it.isUserEvent('rewrite'));
           if (docChanged && !this.#isProgrammaticEdit) this.changed(this.text, isTyped);
           if (docChanged || selectionSet) this.onUpdate?.();
         }),
@@ -113,7 +97,7 @@ export class Editor {
       changes: { from, to, insert },
       selection: { anchor: from + insert.length },
       scrollIntoView: true,
-      annotations: isolateHistory.of('full'),
+      userEvent: 'rewrite',
     });
   }
 
@@ -123,7 +107,6 @@ export class Editor {
     this.#view.dispatch({
       changes: { from: 0, to: this.#view.state.doc.length, insert: text },
       selection: { anchor: 0 },
-      annotations: Transaction.addToHistory.of(false),
       scrollIntoView: true,
       effects: [
         this.#language.reconfigure(this.languageOf(name)),

@@ -1,6 +1,7 @@
 import { readableText } from '../input/bytes.js';
 import type { ChainDemands } from '../lower-bound/chain/check/demands.js';
 import { TextWriter } from '../lower-bound/chain/format/text-writer.js';
+import { abbreviated } from '../text/count.js';
 import { embeddedChain, rejectionOf } from './embedded-chain.js';
 import type { ChainSubject, PageSubject } from './subject/subject.js';
 
@@ -10,10 +11,14 @@ export interface ChainOptions {
   readonly first?: number | undefined;
 }
 
-/** A chain file as its author wrote it. */
+/** A chain or proof file as its author wrote it. */
 export interface ChainSource extends ChainOptions {
   readonly file: string;
   readonly text: string;
+  /** The command line that checks it in the playground. */
+  readonly line: string;
+  /** What the reader must know if the text is not the whole chain. */
+  readonly notice?: string | undefined;
 }
 
 /** The maximum number of executions that is practical to edit by hand. */
@@ -28,7 +33,7 @@ export function isEditable(subject: PageSubject): boolean {
 }
 
 /** A page's chain as file text, or only its start if the reader picked too large a size. */
-export function editableText(subject: ChainSubject): string {
+export function writtenSource(subject: ChainSubject): ChainSource {
   const { model, first, last, at } = embeddedChain(subject);
   const writer = new TextWriter(subject.names?.first);
   writer.begin(model);
@@ -38,5 +43,11 @@ export function editableText(subject: ChainSubject): string {
     writer.execution(execution, witness, name);
   }
   writer.end();
-  return readableText(writer.take());
+  const notice =
+    end < last
+      ? `This chain has ${abbreviated(last - first)} links, which is too many to edit. ` +
+        'Only its first execution is shown.'
+      : undefined;
+  const text = readableText(writer.take());
+  return { file: 'mine.chain', line: 'check mine.chain', text, notice };
 }

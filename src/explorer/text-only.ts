@@ -15,13 +15,18 @@ class NoJson implements ChainReader {
   }
 
   end(): Invalid {
-    return invalid(
-      'format.syntax',
-      { line: 1, column: 1 },
-      'this page does not support JSON chains',
-      'use the text format, which starts with "sameview/chain 1"',
-    );
+    return readJson();
   }
 }
 
 export const JsonReader: new (sink: ChainSink) => ChainReader = NoJson;
+
+/** Replaces the JSON proof reader. */
+export function readJson(): Invalid {
+  return invalid(
+    'format.syntax',
+    { line: 1, column: 1 },
+    'this page does not support JSON',
+    'use the text format, which starts with "sameview/chain 1" or "sameview/proof 1"',
+  );
+}

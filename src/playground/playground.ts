@@ -1,5 +1,8 @@
 import { unpackText } from '../editor/packed-text.js';
+import type { DocumentHistory } from '../editor/store/document-history.js';
+import { Documents } from '../editor/store/documents.js';
 import { fill, h, set } from '../explorer/browser/dom.js';
+import { documentMenu, missingDocument } from '../explorer/browser/editing/source-editor.js';
 import { embeddedText } from '../explorer/browser/frame/embedded.js';
 import { menu, textButton, themeButton } from '../explorer/browser/widgets/controls.js';
 import { commandsOf } from '../scenario/command-line.js';
@@ -16,10 +19,8 @@ import {
   type Session,
   withRenamed,
 } from './session.js';
-import { Documents } from './source/documents.js';
 import { textsOf } from './source/opened-files.js';
 import { SourcePanel } from './source/source-panel.js';
-import type { TabHistory } from './source/tab-history.js';
 import { EXAMPLES, TABS, type Tab, tabFor } from './tabs.js';
 
 /** Fills the page. The program and the examples are stored in separate, inert elements. */
@@ -79,45 +80,55 @@ class Playground {
   readonly #examples: ReadonlyMap<string, Example>;
   readonly #documents: ReadonlyMap<Tab, Documents>;
   readonly #documentMenu = h('span');
+  readonly #copy = textButton('Copy URL', () => void this.#share(), {
+    title: 'Copy a link to your work',
+  });
+  readonly #workbench = h('main', { class: 'workbench' });
+  readonly #missing = missingDocument('#');
   readonly #options: OptionFields;
   readonly #runner: SessionRunner;
   readonly element: HTMLElement;
   #tab = TABS[0]!;
-  #shown: TabHistory | undefined;
+  #shown: DocumentHistory | undefined;
 
   constructor({ examples, options }: PlaygroundData, python: PythonSupport | undefined) {
     this.#examples = new Map(examples.map((it) => [it.name, it]));
-    this.#documents = new Map(TABS.map((tab) => [tab, new Documents(tab, this.#startOf(tab))]));
+    this.#documents = new Map(TABS.map((tab) => [tab, new Documents(tab.id, this.#startOf(tab))]));
     this.#options = new OptionFields(options, (line) => this.#onTyped({ ...this.#session, line }));
     this.#runner = new SessionRunner(
       python,
       (remarks) => this.#source.mark(remarks),
       (session) => this.#load(session),
     );
-    this.#runner.explorer.onEdit = (text) => {
-      if (this.#source.editing.builder.element.hidden) this.#source.actions.openChain(text);
+    this.#runner.explorer.onEdit = (source) => {
+      const text = String(Object.values(source.files)).trim();
+      const isOpen = Object.values(this.#session.files).some((it) => String(it).trim() === text);
+      if (!isOpen) this.#load(source);
       this.#showPane('Input');
     };
     this.element = this.#build();
     this.#showPane('Input');
   }
 
-  /** Opens the document that the URL names, or loads the session that it contains. */
+  /**
+   * Opens the document that the URL names, or loads the session that it contains. `#last-or-TAB`
+   * names the document that was edited last, or a tab if there is none.
+   */
   follow(): void {
-    const fragment = location.hash.slice(1);
+    const fragment = location.hash.slice(1) || `last-or-${TABS[0]!.id}`;
+    const [, tab] = /^last-or-(.*)/.exec(fragment) ?? [];
     const shared = parseSession(fragment);
     if (shared) this.#load(shared);
-    else this.#select(fragment || TABS[0]!.id);
+    else this.#select(tab === undefined ? fragment : (this.#lastEdited() ?? tab));
   }
 
   /** Keeps this window in step with another one that has saved the same document. */
   catchUp(): void {
-    if (!this.#history.catchUp()) return;
-    this.#show(this.#tab, DELAY.algorithm);
-    this.#source.tell('This document was changed in another window. Undo takes that change back.');
+    const show = (): void => this.#show(this.#tab, DELAY.algorithm);
+    if (this.#missing.hidden) this.#source.editing.catchUp(this.#documents.get(this.#tab)!, show);
   }
 
-  get #history(): TabHistory {
+  get #history(): DocumentHistory {
     return this.#documents.get(this.#tab)!.history();
   }
 
@@ -125,11 +136,26 @@ class Playground {
     return this.#history.current;
   }
 
+  #lastEdited(): string | undefined {
+    const edited = [...this.#documents.values()].filter((it) => it.history().isEdited);
+    return edited.sort((a, b) => b.history().editedAt - a.history().editedAt)[0]?.id;
+  }
+
   #select(id: string): void {
-    const owner = [...this.#documents.values()].find(({ ids }) => ids.includes(id));
-    if (owner) owner.id = id;
-    this.#show(owner?.tab ?? TABS[0]!);
-    if (!owner) this.#source.tell('The link is incomplete, or its document is in another browser.');
+    const tab = TABS.find((it) => this.#documents.get(it)!.ids.includes(id));
+    if (tab) {
+      this.#documents.get(tab)!.id = id;
+      this.#show(tab);
+    } else this.#showTab(undefined);
+  }
+
+  /** Without a tab, the page says only that the link's document is missing. */
+  #showTab(tab: Tab | undefined): void {
+    set(this.#missing, 'hidden', tab !== undefined);
+    for (const it of [this.#workbench, this.#copy]) set(it, 'hidden', tab === undefined);
+    this.#tabMenu.value = tab?.title ?? '';
+    for (const [i, it] of this.#tabButtons.entries())
+      set(it, 'aria-pressed', String(TABS[i] === tab));
   }
 
   #build(): HTMLElement {
@@ -140,17 +166,14 @@ class Playground {
     const panes = h('span', { class: 'panes group' }, this.#paneButtons);
     status.element.append(h('span', { class: 'actions row' }, saveFigure, this.#explore), panes);
     const answer = [settings, status.element, this.#source.editing.builder.element, result.element];
+    fill(this.#workbench, this.#source.element, h('div', { class: 'answer' }, answer));
     return h(
       'div',
       { class: 'playground' },
       this.#header(),
       h('nav', { 'aria-label': 'What to try' }, this.#tabButtons, this.#tabMenu, this.#tools()),
-      h(
-        'main',
-        { class: 'workbench' },
-        this.#source.element,
-        h('div', { class: 'answer' }, answer),
-      ),
+      this.#workbench,
+      this.#missing,
       explorer.element,
     );
   }
@@ -176,7 +199,7 @@ class Playground {
       { class: 'tools row' },
       this.#documentMenu,
       menu('Examples', 'Examples', offered, (it) => it.title, choose),
-      textButton('Copy URL', () => void this.#share(), { title: 'Copy a link to your work' }),
+      this.#copy,
     );
   }
 
@@ -202,22 +225,21 @@ class Playground {
       this.#showPane('Input');
     }
     this.#tab = tab;
-    this.#tabMenu.selectedIndex = TABS.indexOf(tab);
-    const { fragment, ids, id, start } = documents;
+    this.#showTab(tab);
+    const { ids, id } = documents;
+    // A document that is not stored yet can only be opened again from its contents.
+    const fragment = id === tab.id || this.#history.isEdited ? id : formatSession(this.#session);
     if (location.hash !== `#${fragment}`) history.replaceState(undefined, '', `#${fragment}`);
-    const title = (it: string): string => `${it === id ? '✓ ' : ''}${documents.title(it)}`;
     fill(
       this.#documentMenu,
-      menu('Documents', 'Documents', ids, title, (it) => this.#select(it)),
+      documentMenu(documents, ids, (it) => this.#select(it)),
     );
     set(this.#documentMenu, 'hidden', ids.length < 2);
-    for (const [i, it] of this.#tabButtons.entries())
-      set(it, 'aria-pressed', String(TABS[i] === tab));
     const { line } = this.#session;
     if (this.#line.value !== line) this.#line.value = line;
     this.#options.follow(line);
     set(this.#explore, 'hidden', exploreCommands(commandsOf(line)) === undefined);
-    this.#source.show(tab, start, this.#history);
+    this.#source.show(tab, this.#startOf(tab), documents);
     this.#runner.run(this.#session, delay);
   }
 
@@ -244,9 +266,8 @@ class Playground {
 
   #discard(): void {
     const documents = this.#documents.get(this.#tab)!;
-    const { id, start } = documents;
-    if (id === this.#tab.id) this.#history.change(start);
-    else if (confirm(`Delete ${documents.title(id)}? This cannot be undone.`)) documents.delete();
+    if (documents.id === this.#tab.id) this.#history.change(documents.start);
+    else documents.delete();
     this.#show(this.#tab);
   }
 
@@ -258,7 +279,7 @@ class Playground {
   async #open(chosen: readonly File[]): Promise<void> {
     const files = await textsOf(chosen);
     // A string is an error message.
-    if (typeof files === 'string') return this.#source.tell(files);
+    if (typeof files === 'string') return this.#source.editing.tell(files);
     const [tab, name] =
       Object.keys(files).flatMap((file) =>
         TABS.filter((it) => it.files?.test(file)).map((it) => [it, file] as const),
@@ -276,7 +297,9 @@ class Playground {
     const url = new URL(`#${formatSession(this.#session)}`, location.href).href;
     try {
       await navigator.clipboard.writeText(url);
-      this.#source.tell('Copied a link that contains this document’s files and command line.');
+      this.#source.editing.tell(
+        'Copied a link that contains this document’s files and command line.',
+      );
     } catch {
       window.prompt('Copy this link:', url);
     }

@@ -1,11 +1,8 @@
 import { packText, unpackText } from '../editor/packed-text.js';
+import { type Session, sessionIn } from '../editor/store/session.js';
 import { commandsOf, lineOf } from '../scenario/command-line.js';
 
-/** A command line and the files available to it. A binary file is stored as a list of bytes. */
-export interface Session {
-  readonly line: string;
-  readonly files: Readonly<Record<string, string | readonly number[]>>;
-}
+export type { Session };
 
 /** A named session to start from. */
 export interface Example extends Session {
@@ -24,18 +21,6 @@ export function parseSession(address: string): Session | undefined {
   } catch {
     return undefined;
   }
-}
-
-/** Checks that parsed JSON is a session. */
-export function sessionIn(value: unknown): Session | undefined {
-  const { line, files = {} } = (value ?? {}) as Partial<Session>;
-  if (typeof line !== 'string' || typeof files !== 'object' || files === null) return undefined;
-  const isWhole = Object.values(files).every((it) => typeof it === 'string' || Array.isArray(it));
-  return isWhole ? { line, files } : undefined;
-}
-
-export function isSameSession(a: Session, b: Session): boolean {
-  return a.line === b.line && JSON.stringify(a.files) === JSON.stringify(b.files);
 }
 
 /** The names of the files that can be edited. */

@@ -71,8 +71,10 @@ describe.each(FILES)('a chain with the status %s, %j', (status, body) => {
     const { stdout, stderr } = await sameview('explore - -o -', { stdin: text });
     const subject = /id="subject">(.*?)<\/script>/.exec(stdout)?.[1];
     expect(statusIn(subject ? JSON.stringify(JSON.parse(subject).verdict) : stderr)).toBe(status);
-    expect(statusIn((await checkSource({ file: 'a.chain', text })).verdict)).toBe(status);
-    const found = await diagnose(text, 'chain', new AbortController().signal);
+    const { signal } = new AbortController();
+    const edited = await checkSource({ file: 'a.chain', line: 'check a.chain', text }, signal);
+    expect(statusIn(edited.verdict)).toBe(status);
+    const found = await diagnose(text, 'chain', signal);
     expect(statusIn(JSON.stringify(found))).toBe(status === 'unfinished' ? 'proof' : status);
   });
 });

@@ -104,6 +104,15 @@ describe('explore', () => {
     },
   );
 
+  test.each(['proof', 'proof-json'])('the page for a %s has its source as text', async (format) => {
+    const { stdout: stdin } = await sameview(`generate -n 3 -f 1 --format ${format}`);
+    const { stdout } = await sameview('explore - -n 4 -f 2', { stdin });
+    expect(JSON.parse(/id="source">(.*?)<\/script>/s.exec(stdout)![1]!)).toMatchObject({
+      line: 'check mine.proof -n 4 -f 2',
+      text: expect.stringMatching(/^sameview\/proof 1\nn=3 f=1/),
+    });
+  });
+
   test('--header applies only to a replication log', async () => {
     const folder = 'scenarios/trace-of-another-log';
     const [line, log] = [`explore --header ${folder}/header.json`, `${folder}/server.log`];

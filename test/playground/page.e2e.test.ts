@@ -157,12 +157,19 @@ test('a half-typed line keeps the diagram', async () => {
   expect(await visit.page.locator('.board > svg').isVisible()).toBe(true);
 });
 
-test('editing in the explorer returns to the playground’s document', async () => {
-  const visit = await open(chain(UNFINISHED));
+const PROOF =
+  'sameview/proof 1\nn=3 f=1 rounds=0\n' +
+  'theorem:\n  for each other p, highest first:\n    p proposes 1\n';
+
+test.each([
+  ['a.chain', UNFINISHED],
+  ['a.proof', PROOF],
+])('editing in the explorer returns to the playground’s document %s', async (name, text) => {
+  const visit = await open({ line: `check ${name}`, files: { [name]: text } });
   await visit.click('Explore');
   await visit.page.frameLocator('iframe').locator('[href="#edit"]').dispatchEvent('click');
   await visit.page.locator('dialog').waitFor({ state: 'hidden' });
-  expect(await editorText(visit)).toBe(UNFINISHED);
+  expect(await visit.saved('Download')).toEqual({ name, text });
 });
 
 test('links and examples are separate documents, which leave other windows alone', async () => {
@@ -183,6 +190,27 @@ test('links and examples are separate documents, which leave other windows alone
   expect(await second.page.evaluate(() => Object.values(localStorage))).toEqual([
     expect.stringContaining('~p1 111'),
   ]);
+  await second.page.close();
+});
+
+test('a link whose document is missing says only that, and offers the last one', async () => {
+  const first = await open(chain(UNFINISHED));
+  await append(first, '# mine');
+  await first.page.evaluate(() => location.assign('#chain/123'));
+  await first.sees('document is missing');
+  expect(await first.page.locator('.verdict, .editor').filter({ visible: true }).count()).toBe(0);
+  await first.click('Open the editor', 'link');
+  await expect.poll(() => editorText(first)).toBe(`${UNFINISHED}# mine`);
+});
+
+test('the playground reopens the document that was edited last, in whatever tab', async () => {
+  const first = await open();
+  await append(first, '# earlier');
+  await first.page.getByLabel('Examples').selectOption('Rolling back after a bank crashes');
+  await append(first, '# later');
+  const second = await otherWindow(first, '#last-or-algorithm');
+  expect(second.page.url()).toBe(first.page.url());
+  expect(await second.text('nav [aria-pressed=true]')).toBe('Checkpoints');
   await second.page.close();
 });
 

@@ -2,12 +2,12 @@ import { basename } from 'node:path';
 import type { ChainSource } from '../../explorer/editable-text.js';
 import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
 import { givenChainSubject } from '../../explorer/subject/given-chain.js';
+import { givenProofSubject } from '../../explorer/subject/given-proof.js';
 import { recoverySubject } from '../../explorer/subject/recovery.js';
 import type { PageSubject, SubjectResult } from '../../explorer/subject/subject.js';
 import { replicationSubject, traceSubject } from '../../explorer/subject/trace.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
-import { claimOf } from '../../lower-bound/chain/check/demands.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
 import { textbookModelFor } from '../../lower-bound/chain/generators/construction.js';
@@ -15,7 +15,7 @@ import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { problemName } from '../../model/problem/describe.js';
 import { recordTrace } from '../../replication/trace/recorded-trace.js';
-import { conclusion, impossibility } from '../../report/chain/conclusion.js';
+import { impossibility } from '../../report/chain/conclusion.js';
 import { capitalize } from '../../text/capitalize.js';
 import { groupedCount } from '../../text/count.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
@@ -37,7 +37,7 @@ import { readNamedRun } from '../recover/run-file.js';
 import { playStoryFile } from '../replicate/story.js';
 import type { SubjectOptions } from './options.js';
 import { ringSubject } from './ring-subject.js';
-import { withSource } from './source-text.js';
+import { editorSource, withText } from './source-text.js';
 
 /**
  * Reads a file as the subject of an `explore` page, which is the data that the page shows.
@@ -47,7 +47,7 @@ export async function fileSubject(
   context: Context,
   path: string,
   given: OrByzantine<SubjectOptions>,
-): Promise<{ subject: PageSubject; source?: ChainSource }> {
+): Promise<{ subject: PageSubject; source?: ChainSource | undefined }> {
   const file = await (given.header === undefined
     ? openFor(context, path, logOptions(given) ? 'explore --log' : 'explore')
     : openFile(context, path));
@@ -63,12 +63,13 @@ export async function fileSubject(
     assertApplicable(options, format === 'proof' ? 'proofFile' : 'runFile');
   }
   file.input.reading.first = options.first ?? 0;
-  const { input, ...page } = isChain ? await withSource(file, options) : { input: file.input };
+  const { input, text } = await withText(file.input, isChain);
   const result = await subjectOf(context, { ...file, input }, options);
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
-  if (isChain && result.subject.kind === 'given')
-    assertSameProblem(result.subject.model, given.question);
-  return { ...page, subject: result.subject };
+  const { subject } = result;
+  if (subject.kind !== 'given') return { subject };
+  if (isChain) assertSameProblem(subject.model, given.question);
+  return { subject, source: editorSource(path, text, subject, options) };
 }
 
 /**
@@ -119,17 +120,8 @@ async function proofSubject(
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
   const result = await checkProof(context, name, read, proofModel(read.model, options, name));
   if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
-  const { model, cases, start, end } = result.verdict;
-  assertExpandable(model);
-  const names = figureNames(options);
-  const isProof = claimOf(model, start, end) === 'bound';
-  const verdict = { kind: 'accepted', isProof, words: conclusion(result.verdict, names) } as const;
-  const lemmas = {
-    proof: read.proof,
-    cases: cases.map((it) => ({ ...it, links: String(it.links) })),
-  };
-  const steps = { from: 0, total: 0, executions: [], witnesses: [] };
-  return { kind: 'given', file: basename(name), model, names, verdict, lemmas, ...steps };
+  assertExpandable(result.verdict.model);
+  return givenProofSubject(basename(name), read.proof, result.verdict, figureNames(options));
 }
 
 /**

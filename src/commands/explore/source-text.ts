@@ -1,8 +1,12 @@
 import { basename } from 'node:path';
 import type { ChainSource } from '../../explorer/editable-text.js';
+import type { GivenChain } from '../../explorer/subject/subject.js';
 import { GrowingBuffer, readableText } from '../../input/bytes.js';
 import { Input } from '../../input/input.js';
-import type { InputFile } from '../framework/input.js';
+import { readProof } from '../../lower-bound/proof/format/read.js';
+import { writeProof } from '../../lower-bound/proof/format/write.js';
+import { shellWord } from '../../text/shell.js';
+import { modelArguments } from '../options/model.js';
 import { modelRequirements } from '../options/requirements.js';
 import type { SubjectOptions } from './options.js';
 
@@ -10,15 +14,15 @@ import type { SubjectOptions } from './options.js';
 const MAX_BYTES = 1_000_000;
 
 /**
- * Reads a whole text for the page's editor, since the checker stops at the first mistake. There is
- * no source for JSON or a long file. The returned input replaces the given one.
+ * Reads a whole chain or proof for the page's editor, since the checker stops at the first mistake.
+ * There is no text for a JSON chain or a long file. The returned input replaces the given one.
  */
-export async function withSource(
-  { path, input: given }: InputFile,
-  options: SubjectOptions,
-): Promise<{ input: Input; source?: ChainSource }> {
+export async function withText(
+  given: Input,
+  isChain: boolean,
+): Promise<{ input: Input; text?: string }> {
   const { format, isJson, fault, head, rest, reading } = given;
-  if (isJson || fault) return { input: given };
+  if (fault || (isChain ? isJson : format?.name !== 'proof')) return { input: given };
   const buffer = new GrowingBuffer();
   let chunk: Uint8Array | undefined = head;
   while (chunk) {
@@ -28,10 +32,28 @@ export async function withSource(
   }
   const input = new Input(format, isJson, fault, buffer.bytes, rest, reading);
   if (chunk) return { input };
-  const file = path === '-' ? 'mine.chain' : basename(path);
-  const text = readableText(buffer.bytes);
-  return {
-    input,
-    source: { file, text, demands: modelRequirements(options), first: options.first },
-  };
+  if (!isJson) return { input, text: readableText(buffer.bytes) };
+  const read = await readProof(buffer.bytes);
+  return read.kind === 'proof' ? { input, text: writeProof(read.written, read.model) } : { input };
+}
+
+/** A file's text for the page's editor, with the options that say how to check it. */
+export function editorSource(
+  path: string,
+  text: string | undefined,
+  { model, lemmas }: GivenChain,
+  options: SubjectOptions,
+): ChainSource | undefined {
+  if (text === undefined) return undefined;
+  const { first } = options;
+  const file = path === '-' ? `mine.${lemmas ? 'proof' : 'chain'}` : basename(path);
+  const demands = modelRequirements(options);
+  const words = [
+    `check ${shellWord(file)}`,
+    demands.model && modelArguments(model),
+    first && !lemmas && `--first ${first}`,
+  ];
+  const line = words.filter(Boolean).join(' ');
+  // A size in the options replaces the one in a proof, but only has to match the one in a chain.
+  return { file, text, line, first, demands: lemmas && demands.model ? { model } : demands };
 }

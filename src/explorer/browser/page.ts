@@ -2,7 +2,7 @@ import { refutedIn } from '../embedded-chain.js';
 import { hasLesson, LARGER } from '../lesson/scenes.js';
 import type { ChainSubject } from '../subject/subject.js';
 import { currentFragment, modeOf } from '../url-fragment.js';
-import { EditPage } from './editing/edit-page.js';
+import { editMode } from './editing/edit-mode.js';
 import { AddressBar } from './frame/address-bar.js';
 import { hasEditor, type Mode, modeLink, openPage } from './frame/page-frame.js';
 import { LessonPage, stored } from './lesson/lesson-page.js';
@@ -30,7 +30,7 @@ function open(): void {
   addressBar.follow(() => {
     if (size !== location.search) {
       [size, builders] = [location.search, modesOf(pickedSubject(embedded), addressBar)];
-      for (const [name, mode] of built) if (!mode.isEdited) built.delete(name);
+      built.clear();
     }
     const name = modeOf(addressBar.read(), Object.keys(builders), start);
     const mode = built.get(name) ?? builders[name]!();
@@ -39,14 +39,13 @@ function open(): void {
       shown?.element.remove();
       document.body.append(mode.element);
     }
+    mode.follow(shown);
     shown = mode;
-    mode.follow();
   });
 }
 
 /** The modes that this page has, by the name that selects each one in the URL. */
 function modesOf(subject: ChainSubject, addressBar: AddressBar): Record<string, () => Mode> {
-  let page: ChainPage | undefined;
   const links = [modeLink('proof', 'Full proof')];
   const algorithm = refutedIn(subject);
   if (algorithm)
@@ -59,8 +58,8 @@ function modesOf(subject: ChainSubject, addressBar: AddressBar): Record<string, 
   return {
     ...(offersLesson && Object.fromEntries(bonus)),
     ...(offersLesson && { lesson: () => new LessonPage(addressBar, links) }),
-    proof: () => (page = new ChainPage(subject, addressBar)),
-    ...(hasEditor() && { edit: () => new EditPage(subject, addressBar, () => page?.link) }),
+    proof: () => new ChainPage(subject, addressBar),
+    ...(hasEditor() && { edit: () => editMode(subject, addressBar) }),
   };
 }
 

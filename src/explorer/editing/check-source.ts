@@ -1,6 +1,8 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { type Input, openInput } from '../../input/input.js';
 import { Reading } from '../../input/reading.js';
+import type { Accepted } from '../../kernel/chain/verdict.js';
+import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { isUnparsed } from '../../lower-bound/chain/check/faults.js';
 import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
 import { diagnosticsOf } from '../../lower-bound/chain-file/checked-chain.js';
@@ -8,7 +10,9 @@ import { formatNumbered } from '../../model/notation/notation.js';
 import { conclusion } from '../../report/chain/conclusion.js';
 import type { ChainSource } from '../editable-text.js';
 import { givenChainSubject } from '../subject/given-chain.js';
-import type { SubjectResult } from '../subject/subject.js';
+import { givenProofSubject } from '../subject/given-proof.js';
+import { refused, type SubjectResult } from '../subject/subject.js';
+import { checkEditedProof } from './check-proof.js';
 import { missingFrom, UNFINISHED } from './status.js';
 
 /** Filling gaps blocks the page, so the editor allows only this part of the usual limit. */
@@ -22,7 +26,19 @@ export interface SourceStatus {
   readonly fault?: Diagnostic;
 }
 
-export async function checkSource(source: ChainSource): Promise<SourceStatus> {
+/** The format that the header names or, while that is being edited, the file's extension. */
+export function formatOf({ file, text }: ChainSource): 'chain' | 'proof' {
+  const name = /^\W*sameview\W*(chain|proof)/im.exec(text)?.[1] ?? file;
+  return /(^|\.)proof$/i.test(name) ? 'proof' : 'chain';
+}
+
+/** `signal` stops a long check, whose result is then meaningless. */
+export async function checkSource(source: ChainSource, signal: AbortSignal): Promise<SourceStatus> {
+  if (formatOf(source) === 'proof') {
+    const proof = await checkEditedProof(await inputOf(source), source.demands?.model, signal);
+    if (proof.verdict === 'accepted') return validStatus(proof.result, source.first ?? 0);
+    return { ...proof, tone: proof.verdict === 'not finished' ? 'open' : 'bad' };
+  }
   const options = { demands: source.demands, gaps: 'check', share: FILLED_SHARE } as const;
   const checked = await checkChain(await inputOf(source), options);
   if (checked.status === 'undecided')
@@ -33,16 +49,28 @@ export async function checkSource(source: ChainSource): Promise<SourceStatus> {
     const [fault] = await diagnosticsOf(checked);
     return { verdict: isUnparsed(checked.faulty) ? 'error' : 'rejected', tone: 'bad', fault };
   }
-  const { verdict, first } = checked;
+  return validStatus(checked.verdict, checked.first);
+}
+
+function validStatus(verdict: Accepted | ProofAccepted, first: number): SourceStatus {
   const [start, end] = [verdict.start, verdict.end].map((it) => formatNumbered(it, first));
   const words = missingFrom({ ...verdict, verdict: 'accepted', start, end });
   if (words) return { verdict: UNFINISHED, tone: 'open', words };
   return { verdict: 'accepted', tone: 'good', words: conclusion(verdict, { first })[1] };
 }
 
-export async function sourceSubject(source: ChainSource): Promise<SubjectResult> {
-  const { file, demands } = source;
-  return givenChainSubject(await inputOf(source), file, demands, { share: FILLED_SHARE });
+export async function sourceSubject(
+  source: ChainSource,
+  signal: AbortSignal,
+): Promise<SubjectResult> {
+  const { file, demands, first } = source;
+  const input = await inputOf(source);
+  if (formatOf(source) === 'chain')
+    return givenChainSubject(input, file, demands, { share: FILLED_SHARE });
+  const checked = await checkEditedProof(input, demands?.model, signal);
+  if (checked.verdict !== 'accepted') return refused(checked.fault);
+  const subject = givenProofSubject(file, checked.proof, checked.result, { first });
+  return { kind: 'subject', subject };
 }
 
 function inputOf({ text, first = 0 }: ChainSource): Promise<Input> {

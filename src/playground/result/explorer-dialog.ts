@@ -1,3 +1,4 @@
+import { type Session, sessionIn } from '../../editor/store/session.js';
 import type { OfferingFrame, RunnerOffer } from '../../explorer/algorithm/runner.js';
 import { h } from '../../explorer/browser/dom.js';
 import { button } from '../../explorer/browser/widgets/controls.js';
@@ -13,14 +14,15 @@ export class ExplorerDialog {
     h('div', { class: 'row' }, this.#save, this.#close),
     this.#frame,
   );
-  /** Called with the chain's text when the reader chooses Edit in the explorer. */
-  onEdit: ((text: string) => void) | undefined;
+  /** Called with the page's source when the reader chooses Edit in the explorer. */
+  onEdit: ((source: Session) => void) | undefined;
 
   constructor() {
     window.addEventListener('message', ({ source, data }) => {
-      if (source !== this.#frame.contentWindow || typeof data !== 'string') return;
+      const session = sessionIn(data);
+      if (source !== this.#frame.contentWindow || session === undefined) return;
       this.element.close();
-      this.onEdit?.(data);
+      this.onEdit?.(session);
     });
     window.addEventListener('popstate', () => this.element.close());
   }

@@ -1,14 +1,15 @@
 import { Editor, type UndoHistory } from '../../editor/editor.js';
+import type { DocumentHistory } from '../../editor/store/document-history.js';
+import type { Documents } from '../../editor/store/documents.js';
 import { type Child, fill, h, set } from '../../explorer/browser/dom.js';
 import { type FileRemark, SourceEditor } from '../../explorer/browser/editing/source-editor.js';
+import { BoardView } from '../../explorer/browser/widgets/board-view.js';
 import { textButton } from '../../explorer/browser/widgets/controls.js';
 import type { ChainOptions } from '../../explorer/editable-text.js';
 import { type Example, mainFile, type Session, textFiles, withRenamed } from '../session.js';
 import { hintFor, type Tab } from '../tabs.js';
-import { keyOf } from './documents.js';
 import { languageIn } from './languages.js';
 import { questionButtons } from './questions.js';
-import type { TabHistory } from './tab-history.js';
 
 /**
  * What the user can do in the panel. The owner applies each action and then calls `show`. A session
@@ -37,7 +38,6 @@ export class SourcePanel {
     // A phone shows only its first line until it is tapped.
     onclick: (): boolean => this.#hint.classList.toggle('open'),
   });
-  readonly #notice = h('p', { class: 'notice', role: 'status' });
   readonly #name = h('input', {
     class: 'name',
     'aria-label': 'File name',
@@ -56,12 +56,17 @@ export class SourcePanel {
   readonly #questions = h('div', { class: 'questions' });
   readonly editing: SourceEditor;
   readonly element: HTMLElement;
-  #history: TabHistory | undefined;
+  #history: DocumentHistory | undefined;
   #session: Session = { line: '', files: {} };
 
   constructor(readonly actions: SourceActions) {
     const editor = new Editor((text, isTyped) => this.#edit(text, isTyped), languageIn, actions);
-    this.editing = new SourceEditor(editor, () => this.#chainOptions(), actions.openChain);
+    this.editing = new SourceEditor(
+      editor,
+      BoardView,
+      () => this.#chainOptions(),
+      actions.openChain,
+    );
     this.#picker.onchange = () => {
       actions.open([...this.#picker.files!]);
       this.#picker.value = '';
@@ -81,14 +86,14 @@ export class SourcePanel {
       this.#questions,
       this.#toolbar,
       this.editing.body,
-      this.#notice,
     );
   }
 
   /** `start` is the session with which the tab began. */
-  show(tab: Tab, start: Example, history: TabHistory): void {
+  show(tab: Tab, start: Example, documents: Documents): void {
+    const history = documents.history();
     const session = history.current;
-    const { editor, builder, download, undo, redo } = this.editing;
+    const { editor, builder, download } = this.editing;
     const isSameLine = session.line === this.#session.line;
     const names = textFiles(session);
     const isSameFile = history === this.#history && names.includes(this.editing.file);
@@ -98,23 +103,16 @@ export class SourcePanel {
     if (!isSameLine) builder.show(this.#chainOptions());
     if (history !== this.#history) fill(this.#questions, questionButtons(tab, this.actions.ask));
     this.#history = history;
-    fill(this.#discard, history.key === keyOf(tab.id) ? 'Reset' : 'Delete');
+    fill(this.#discard, documents.id === tab.id ? 'Reset' : 'Delete');
     fill(this.#hint, withCode(hintFor(tab, start, session)));
     fill(this.#files, ...names.map((it) => new Option(it, it, false, it === this.editing.file)));
     set(this.#files, 'hidden', names.length < 2);
-    set(this.#toolbar, 'hidden', names.length === 0 && !history.canUndo && !history.canRedo);
+    set(this.#toolbar, 'hidden', names.length === 0 && !history.isEdited);
     for (const it of [this.#name, download, editor.element]) set(it, 'hidden', names.length === 0);
     set(this.#questions, 'hidden', names.length > 0);
     for (const it of this.#questions.querySelectorAll('button'))
       set(it, 'aria-pressed', String(it.value === session.line));
-    set(undo, 'aria-disabled', String(!history.canUndo));
-    set(redo, 'aria-disabled', String(!history.canRedo));
-    this.tell(history.isSaved ? '' : NOT_SAVED);
-  }
-
-  /** Shows a sentence until the next change. */
-  tell(words: string): void {
-    fill(this.#notice, words);
+    this.editing.showHistory(history);
   }
 
   mark(all: readonly FileRemark[]): void {
@@ -148,8 +146,10 @@ export class SourcePanel {
     this.#name.value = this.editing.file;
     if (name === this.editing.file) return;
     if (!/^[\p{L}\p{N}_][^#\\]*$/u.test(name))
-      this.tell('A file name must start with a letter or a digit, and cannot contain # or \\.');
-    else if (Object.hasOwn(this.#session.files, name)) this.tell(`${name} already exists.`);
+      this.editing.tell(
+        'A file name must start with a letter or a digit, and cannot contain # or \\.',
+      );
+    else if (Object.hasOwn(this.#session.files, name)) this.editing.tell(`${name} already exists.`);
     else this.actions.change(withRenamed(this.#session, this.editing.file, name));
   }
 }
@@ -158,5 +158,3 @@ export class SourcePanel {
 function withCode(text: string): Child {
   return text.split(/[“”]/).map((part, i) => (i % 2 === 0 ? part : h('code', {}, part)));
 }
-
-const NOT_SAVED = 'This browser does not save your work here. Download it before you leave.';

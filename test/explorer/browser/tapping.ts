@@ -27,6 +27,8 @@ export async function expectProofByTapping(visit: Visit): Promise<void> {
   await hasStatus(visit, 'Valid so far');
   await tapLink(visit, 'i0');
   await visit.sees('No process is a witness');
+  await visit.sees('Hint: on the diagram');
+  expect(await visit.page.getByText('sameview generate').count()).toBe(0);
   await tapLink(visit, 'i0');
   await tapLink(visit, '021', 2);
   await hasStatus(visit, 'Rejected');

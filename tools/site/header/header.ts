@@ -8,7 +8,7 @@ const BASE = process.env['SITE_BASE'] ?? '/';
 const LINKS = [
   ['Lesson', 'lesson.html', ' target="_self"'],
   ['Explorer', 'explorer.html', ' target="_self"'],
-  ['Playground', 'playground.html#algorithm', ' target="_self"'],
+  ['Playground', 'playground.html#last-or-algorithm', ' target="_self"'],
   ['Docs', 'docs/', ''],
   ['Library', 'api/index.html', ' target="_self" class="wide"'],
 ] as const;

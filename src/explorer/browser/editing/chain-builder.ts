@@ -15,7 +15,7 @@ import {
 import { goalOf } from '../../editing/status.js';
 import { promptFor, tappableBoard, withStep } from '../../editing/step-board.js';
 import { type Child, fill, h, set } from '../dom.js';
-import { BoardView } from '../widgets/board-view.js';
+import type { BoardView } from '../widgets/board-view.js';
 import { textButton } from '../widgets/controls.js';
 
 /** The maximum number of processes, and of rounds, whose messages a finger can tell apart. */
@@ -34,18 +34,11 @@ const GENERAL = 'Tapping is off for definitions and variables, so edit the text 
  */
 export class ChainBuilder {
   readonly #facts = h('dl');
-  readonly #view = new BoardView((name) => this.#tap?.(name));
+  readonly #view: BoardView;
   readonly #prompt = h('p', { 'aria-live': 'polite' });
   readonly #choices = h('div', { class: 'row', role: 'group', 'aria-label': 'Witness' });
   readonly #empty = textButton('Start empty', () => this.#startEmpty());
-  readonly element = h(
-    'section',
-    { class: 'builder', 'aria-label': 'Build the chain', hidden: true },
-    h('div', { class: 'row' }, this.#facts, this.#empty),
-    h('div', { class: 'board-scroller' }, this.#view.element),
-    this.#prompt,
-    this.#choices,
-  );
+  readonly element: HTMLElement;
   #tap: ((name: string | undefined) => void) | undefined;
   /** What the draft was read from, so that moving the cursor does not read it again. */
   #key: string | undefined;
@@ -54,8 +47,23 @@ export class ChainBuilder {
   /** `open` is called with the text of a new chain. */
   constructor(
     readonly editor: Editor,
+    View: typeof BoardView,
     readonly open: (text: string) => void,
-  ) {}
+  ) {
+    this.#view = new View((name) => this.#tap?.(name));
+    this.element = h(
+      'section',
+      { class: 'builder', 'aria-label': 'Build the chain', hidden: true },
+      h('div', { class: 'row' }, this.#facts, this.#empty),
+      h('div', { class: 'board-scroller' }, this.#view.element),
+      this.#prompt,
+      this.#choices,
+    );
+  }
+
+  get canTap(): boolean {
+    return !this.element.hidden && !this.#view.element.inert;
+  }
 
   /** A string is the reason why the text cannot be tapped. Undefined means that it is no chain. */
   show(options: ChainOptions | string | undefined): void {

@@ -1,81 +1,139 @@
+import { Editor } from '../../../editor/editor.js';
+import { languageOf } from '../../../editor/language.js';
+import { packText, unpackText } from '../../../editor/packed-text.js';
+import { Documents } from '../../../editor/store/documents.js';
+import { isSameSession, type Session } from '../../../editor/store/session.js';
 import { capitalize } from '../../../text/capitalize.js';
-import type { ChainSource } from '../../editable-text.js';
+import { type ChainSource, writtenSource } from '../../editable-text.js';
+import { checkSource, formatOf, sourceSubject } from '../../editing/check-source.js';
 import type { ChainSubject } from '../../subject/subject.js';
-import { fill, h } from '../dom.js';
+import { fill, h, set } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';
-import { editorParts, embeddedText } from '../frame/embedded.js';
+import { embeddedText } from '../frame/embedded.js';
 import type { Mode } from '../frame/page-frame.js';
-import { ChainPage } from '../proof/chain-page.js';
+import type { ChainPage } from '../proof/chain-page.js';
+import type { BoardView } from '../widgets/board-view.js';
 import { textButton } from '../widgets/controls.js';
-import type { SourceEditor } from './source-editor.js';
+import { documentMenu, missingDocument, SourceEditor } from './source-editor.js';
 
 /** The delay between the last keystroke and checking the chain, in milliseconds. */
 const DEBOUNCE_MS = 150;
 
+/** The documents outlive a change of size, in case the browser does not store them. */
+let keptDocuments: Documents | undefined;
+
 /**
- * The editor at `#edit=TEXT`, and the explorer for the edited chain at `#edit=TEXT&POSITION`. Both
- * URLs contain the text, so it survives a reload.
+ * The editor at `#edit=TEXT`, and the explorer for the edited chain at `#edit=TEXT&POSITION`.
+ * `#edit` opens the source of what was on the screen. Every edit is stored in a document, and the
+ * URL contains the text as well, so that it can be shared.
  */
 export class EditPage implements Mode {
   readonly element = h('div', { class: 'mode' });
-  readonly #parts = editorParts();
   readonly #original: ChainSource;
+  readonly #documents: Documents;
   readonly #editing: SourceEditor;
   readonly #status = h('div', { class: 'row', role: 'status' });
+  readonly #menu = h('span');
+  readonly #delete = textButton('Delete', () => {
+    if (this.#documents.delete()) this.#go(this.#hash(this.#original.text));
+  });
   readonly #leave = textButton('Explore', () =>
-    this.#go(this.isEdited ? `${this.#hash()}&proof` : '#proof'),
+    this.#source.text === this.#original.text
+      ? location.assign('#proof')
+      : this.#go(`${this.#hash()}&proof`),
   );
   readonly #form: HTMLElement;
+  /** The source of the chain that was on the screen before editing. */
+  #viewed: ChainSource;
   #page: ChainPage | undefined;
-  #timer: number | undefined;
+  #check = new AbortController();
 
-  /** `linkInProof` returns the link that the reader was viewing before editing. */
+  /** `page` has the classes of the page's own script, so that this script needs no copy. */
   constructor(
     subject: ChainSubject,
     readonly addressBar: AddressBar,
-    readonly linkInProof: () => bigint | undefined,
+    readonly page: { readonly ChainPage: typeof ChainPage; readonly BoardView: typeof BoardView },
   ) {
-    const parts = this.#parts;
-    const source = embeddedText('source');
-    this.#original = source
-      ? JSON.parse(source)
-      : { file: 'mine.chain', text: parts.editableText(subject) };
-    this.#editing = new parts.SourceEditor(
-      new parts.Editor(() => this.#onEdit(), parts.languageOf),
-      () => this.#original,
-      (text) => this.#go(this.#hash(text)),
+    this.#original = this.#viewed = sourceOf(subject);
+    const { file, text } = this.#original;
+    keptDocuments ??= new Documents(formatOf(this.#original), this.#sessionOf(text));
+    this.#documents = keptDocuments;
+    const step = (direction: 'undo' | 'redo') => (): void => {
+      this.#documents.history()[direction]();
+      this.#show();
+    };
+    const onEdit = (edited: string, isTyped: boolean): void => {
+      this.#documents.history().change(this.#sessionOf(edited), isTyped ? Date.now() : undefined);
+      this.#show();
+    };
+    this.#editing = new SourceEditor(
+      new Editor(onEdit, languageOf, { undo: step('undo'), redo: step('redo') }),
+      page.BoardView,
+      () => (formatOf(this.#source) === 'chain' ? this.#original : undefined),
+      (empty) => this.#go(this.#hash(empty)),
     );
-    this.#editing.open(this.#original.file, this.#original.text);
-    const { file, buttons, body, builder } = this.#editing;
-    const toolbar = h('div', { class: 'toolbar row' }, h('h1', {}, file), buttons, this.#leave);
+    const { buttons, body, builder } = this.#editing;
+    const tools = [h('h1', {}, file), this.#menu, buttons, this.#delete, this.#leave];
+    const toolbar = h('div', { class: 'toolbar row' }, tools);
     this.#form = h(
       'main',
       { class: 'workbench edit' },
       h('section', { class: 'source', 'aria-label': 'Your chain' }, toolbar, body),
       h('div', { class: 'answer' }, this.#status, builder.element),
     );
+    window.onstorage = () => {
+      if (this.#form.isConnected) this.#editing.catchUp(this.#documents, () => this.#show());
+    };
   }
 
-  readonly follow = (): void => {
-    const { editor } = this.#editing;
-    const [, packed = '', place] = /=([^&]*)(?:&(.*))?/.exec(this.addressBar.read()) ?? [];
-    editor.update(this.#parts.unpackText(packed) ?? editor.text);
-    // In the playground's frame, the playground edits the chain, because it also stores it.
-    if (location.protocol === 'blob:' && parent !== window) parent.postMessage(editor.text, '*');
-    else if (place === undefined) this.#showEditor();
-    else void this.#explore(place);
+  readonly follow = (before?: Mode): void => {
+    const [, packed, place] = /=([^&]*)(?:&(.*))?/.exec(this.addressBar.read()) ?? [];
+    if (before?.subject) this.#viewed = sourceOf(before.subject);
+    const isExplored = before === this && this.#page?.element.isConnected;
+    const [shown, page] = isExplored ? [this.#source, this.#page] : [this.#viewed, before];
+    const text = packed ? unpackText(packed) : shown.text;
+    if (text === undefined) fill(this.element, missingDocument('#edit'));
+    // In the playground's frame, the playground edits the chain, because it has more commands.
+    else if (location.protocol === 'blob:' && parent !== window)
+      parent.postMessage(this.#sessionOf(text), '*');
+    else {
+      this.#select(text);
+      if (place === undefined) this.#showEditor(page?.link);
+      else void this.#explore(place);
+    }
   };
 
-  get isEdited(): boolean {
-    return this.#source.text !== this.#original.text;
+  get #source(): ChainSource {
+    const { files } = this.#documents.history().current;
+    return { ...this.#original, text: String(files[this.#original.file] ?? '') };
   }
 
-  get #source(): ChainSource {
-    return { ...this.#original, text: this.#editing.editor.text };
+  /** The edited documents that this page checks as their command line says. */
+  get #editedIds(): readonly string[] {
+    return this.#documents.ids.filter((id) => {
+      const { isEdited, current } = this.#documents.history(id);
+      return isEdited && current.line === this.#original.line;
+    });
+  }
+
+  #sessionOf(text: string): Session {
+    return { line: this.#original.line, files: { [this.#original.file]: text } };
+  }
+
+  /** Continues the document that has this text, or else opens a new one. */
+  #select(text: string): void {
+    const documents = this.#documents;
+    const session = this.#sessionOf(text);
+    for (const id of documents.ids) documents.history(id).catchUp();
+    const same = this.#editedIds.filter((id) =>
+      isSameSession(documents.history(id).current, session),
+    );
+    if (same.length === 0) documents.open(session);
+    else if (!same.includes(documents.id)) documents.id = same.at(-1)!;
   }
 
   #hash(text = this.#source.text): string {
-    return `#edit=${this.#parts.packText(text)}`;
+    return `#edit=${packText(text)}`;
   }
 
   #go(hash: string): void {
@@ -83,27 +141,54 @@ export class EditPage implements Mode {
     this.follow();
   }
 
-  #showEditor(): void {
+  /** Opens the current document, with the cursor at a link. */
+  #showEditor(link?: bigint): void {
     const { builder, editor } = this.#editing;
+    fill(this.element, this.#form);
+    this.#editing.open(this.#original.file, this.#source.text);
     const { steps = [] } = builder.draft ?? {};
-    const link = this.isEdited ? this.#page?.link : this.linkInProof();
     // The explorer also counts the links inside a gap, which have no line.
     const step = steps.some((it) => it.isGap) ? undefined : steps[Number(link)];
-    fill(this.element, this.#form);
     if (step) editor.goTo({ ...step.at, message: '' });
-    this.#onEdit();
+    this.#show();
   }
 
-  #onEdit(): void {
+  /** Brings the page and the URL up to date with the current document. */
+  #show(): void {
+    const history = this.#documents.history();
+    const { text } = this.#source;
+    const ids = this.#editedIds;
+    const hasOthers = ids.some((it) => it !== this.#documents.id);
+    this.#editing.editor.update(text);
+    this.#editing.showHistory(history, [
+      text === this.#viewed.text ? this.#viewed.notice : undefined,
+      hasOthers && !history.isEdited ? 'Your earlier work is under Documents.' : undefined,
+    ]);
+    const choose = (id: string): void => {
+      this.#documents.id = id;
+      this.#go(this.#hash());
+    };
+    fill(this.#menu, documentMenu(this.#documents, ids, choose));
+    set(this.#menu, 'hidden', !hasOthers);
+    set(this.#delete, 'hidden', !history.isEdited);
     this.addressBar.write(this.#hash());
-    window.clearTimeout(this.#timer);
-    this.#timer = window.setTimeout(() => void this.#check(), DEBOUNCE_MS);
+    const signal = this.#restartCheck();
+    setTimeout(() => signal.aborted || void this.#showStatus(signal), DEBOUNCE_MS);
   }
 
-  async #check(): Promise<void> {
-    const { verdict, tone, words, fault } = await this.#parts.checkSource(this.#source);
+  #restartCheck(): AbortSignal {
+    this.#check.abort();
+    this.#check = new AbortController();
+    return this.#check.signal;
+  }
+
+  async #showStatus(signal: AbortSignal): Promise<void> {
+    const { verdict, tone, words, fault } = await checkSource(this.#source, signal);
+    if (signal.aborted) return;
     fill(this.#status, h('p', { class: `verdict ${tone}` }, capitalize(verdict)), words);
-    this.#leave.disabled = verdict === 'error' || verdict === 'not finished';
+    // A rejected proof has no chain to show.
+    const hasLinks = verdict === 'rejected' && formatOf(this.#source) === 'chain';
+    this.#leave.disabled = fault !== undefined && !hasLinks;
     const place = { file: this.#editing.file, line: 1, column: 1, ...fault?.at };
     this.#editing.mark(
       fault ? [{ ...place, hint: fault.hint, message: `${fault.code}: ${fault.message}` }] : [],
@@ -111,10 +196,12 @@ export class EditPage implements Mode {
   }
 
   async #explore(place: string): Promise<void> {
-    const result = await this.#parts.sourceSubject(this.#source);
+    const signal = this.#restartCheck();
+    const result = await sourceSubject(this.#source, signal);
+    if (signal.aborted) return;
     if (result.kind === 'invalid' || result.subject.kind !== 'given') return this.#showEditor();
     const prefix = `${this.#hash()}&`;
-    const page = new ChainPage(result.subject, {
+    const page = new this.page.ChainPage(result.subject, {
       read: () => `#${place}`,
       write: (hash) => this.addressBar.write(prefix + hash.slice(1)),
       push: (hash) => this.addressBar.push(prefix + hash.slice(1)),
@@ -123,4 +210,10 @@ export class EditPage implements Mode {
     fill(this.element, page.element);
     page.follow();
   }
+}
+
+/** The file that the page was made from, or else its chain written out. */
+function sourceOf(subject: ChainSubject): ChainSource {
+  const embedded = embeddedText('source');
+  return embedded ? JSON.parse(embedded) : writtenSource(subject);
 }

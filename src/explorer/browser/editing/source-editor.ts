@@ -1,7 +1,11 @@
 import type { Editor, ErrorMark } from '../../../editor/editor.js';
+import type { DocumentHistory } from '../../../editor/store/document-history.js';
+import type { Documents } from '../../../editor/store/documents.js';
+import { SMALLER_LINKS } from '../../../lower-bound/chain/check/explain-rejection.js';
 import type { ChainOptions } from '../../editable-text.js';
-import { type Child, each, fill, h } from '../dom.js';
-import { textButton } from '../widgets/controls.js';
+import { type Child, each, fill, h, set } from '../dom.js';
+import type { BoardView } from '../widgets/board-view.js';
+import { menu, textButton } from '../widgets/controls.js';
 import { save } from '../widgets/download.js';
 import { ChainBuilder } from './chain-builder.js';
 
@@ -18,10 +22,11 @@ export class SourceEditor {
   readonly download = textButton('Download', () =>
     save(this.file, new Blob([this.editor.text], { type: 'application/octet-stream' })),
   );
-  readonly undo = textButton('Undo', () => this.editor.history.undo());
-  readonly redo = textButton('Redo', () => this.editor.history.redo());
-  readonly buttons = [this.download, h('span', { class: 'group' }, this.undo, this.redo)];
+  readonly #undo = textButton('Undo', () => this.editor.history.undo());
+  readonly #redo = textButton('Redo', () => this.editor.history.redo());
+  readonly buttons = [this.download, h('span', { class: 'group' }, this.#undo, this.#redo)];
   readonly #remarks = h('ul', { class: 'remarks', 'aria-live': 'polite' });
+  readonly #notice = h('p', { class: 'notice', role: 'status' });
   readonly body: Child;
   readonly builder: ChainBuilder;
   file = '';
@@ -29,12 +34,14 @@ export class SourceEditor {
   /** `options` gives the argument of `ChainBuilder.show`, and `openChain` gets a new text. */
   constructor(
     readonly editor: Editor,
+    View: typeof BoardView,
     options: () => ChainOptions | string | undefined,
     openChain: (text: string) => void,
   ) {
     const keys = 'Tab indents. To leave the editor, press Escape and then Tab.';
-    this.body = [editor.element, h('p', { class: 'editor-keys minor' }, keys), this.#remarks];
-    this.builder = new ChainBuilder(editor, openChain);
+    const help = h('p', { class: 'editor-keys minor' }, keys);
+    this.body = [this.#notice, editor.element, help, this.#remarks];
+    this.builder = new ChainBuilder(editor, View, openChain);
     editor.onUpdate = () => this.builder.show(options());
   }
 
@@ -44,8 +51,30 @@ export class SourceEditor {
     this.editor.open(file, text);
   }
 
+  /** Shows what can be undone, and the `notices` unless the work is not saved. */
+  showHistory(history: DocumentHistory, notices: readonly (string | undefined)[] = []): void {
+    set(this.#undo, 'aria-disabled', String(!history.canUndo));
+    set(this.#redo, 'aria-disabled', String(!history.canRedo));
+    this.tell(history.isSaved ? notices.join(' ').trim() : NOT_SAVED);
+  }
+
+  /** Calls `show` if another window has saved the current document. */
+  catchUp(documents: Documents, show: () => void): void {
+    if (!documents.history().catchUp()) return;
+    show();
+    this.tell('This document was changed in another window. Undo takes that change back.');
+  }
+
+  /** Shows a sentence until the next change. */
+  tell(words: string): void {
+    fill(this.#notice, words || undefined);
+  }
+
   /** Marks the errors in the open file, and lists those of all files, each with its fix first. */
-  mark(remarks: readonly FileRemark[], showFile?: (file: string) => void): void {
+  mark(all: readonly FileRemark[], showFile?: (file: string) => void): void {
+    const remarks = all.map((it) =>
+      this.builder.canTap && it.hint === SMALLER_LINKS ? { ...it, hint: SMALLER_TAPS } : it,
+    );
     const goTo = (remark: FileRemark): void => {
       if (remark.file !== this.file) showFile?.(remark.file);
       this.mark(remarks, showFile);
@@ -60,4 +89,28 @@ export class SourceEditor {
     ]);
     fill(this.#remarks, each('li', items));
   }
+}
+
+const SMALLER_TAPS = 'on the diagram, first drop the messages that reveal this change, one by one';
+const NOT_SAVED = 'This browser does not save your work here. Download it before you leave.';
+
+/** A menu of these documents, in which the current one is ticked. */
+export function documentMenu(
+  documents: Documents,
+  ids: readonly string[],
+  choose: (id: string) => void,
+): HTMLElement {
+  const title = (id: string): string => `${id === documents.id ? '✓ ' : ''}${documents.title(id)}`;
+  return menu('Documents', 'Documents', ids, title, choose);
+}
+
+/** All that is shown for a link without a document. `href` leads to the editor. */
+export function missingDocument(href: string): HTMLElement {
+  return h(
+    'main',
+    { class: 'no-document' },
+    h('strong', {}, 'This link’s document is missing'),
+    h('p', {}, 'The link is incomplete, or its document is stored in another browser.'),
+    h('a', { href }, 'Open the editor'),
+  );
 }

@@ -1,4 +1,4 @@
-import type { PageSubject } from '../../subject/subject.js';
+import type { ChainSubject, PageSubject } from '../../subject/subject.js';
 import { type Child, each, h, label } from '../dom.js';
 import { listenTo } from '../keys.js';
 import { toggleGlossary } from '../views/glossary-panel.js';
@@ -18,10 +18,11 @@ export function openPage(): PageSubject {
 /** A part of the page that fills the window, like the lesson and the proof. */
 export interface Mode {
   readonly element: HTMLElement;
-  /** Whether it holds the reader's own work, and so must outlive a change of size. */
-  readonly isEdited?: boolean;
-  /** Shows whatever the URL selects. */
-  readonly follow: () => void;
+  /** The chain and the link on the screen, at which the editor opens. */
+  readonly subject?: ChainSubject;
+  readonly link?: bigint;
+  /** Shows whatever the URL selects. `before` is the mode that was shown until now. */
+  readonly follow: (before?: Mode) => void;
 }
 
 /** Whether the page includes the editor script. */

@@ -17,7 +17,7 @@ const MAX_BYTES = 1 << 20;
 export function readProof(chunks: TextSource): Promise<ProofResult> {
   return read<ProofResult>(chunks, async ({ isJson, reading }) =>
     isJson
-      ? new WholeReader(MAX_BYTES, (await import('./json.js')).readJson)
+      ? new WholeReader(MAX_BYTES, (await import('#proof-json')).readJson)
       : new TextReader(new ProofGrammar(), MAX_BYTES, reading),
   );
 }

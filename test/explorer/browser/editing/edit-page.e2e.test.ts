@@ -1,6 +1,7 @@
 import type { BrowserContextOptions } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { unpackText } from '../../../../src/editor/packed-text.js';
+import { sameview } from '../../../cli/sameview.js';
 import { sharedChromium, type Visit } from '../chromium.js';
 import { editorText, expectProofByTapping, hasStatus, PHONE, tapLink } from '../tapping.js';
 
@@ -36,12 +37,13 @@ test('the editor opens at the link where the reader was', async () => {
   expect(await visit.text('.cm-activeLine')).toMatch(/^~p1 1000 p0@1 /);
 });
 
-test('leaving the editor restores the browser tab’s title', async () => {
+test('Explore returns to an unedited chain, and restores the browser tab’s title', async () => {
   const visit = await chromium.explore('-n 3 -f 1 #link=2');
   const title = await visit.page.title();
   await visit.click('Edit', 'link');
   await hasStatus(visit, 'accepted');
-  await visit.page.goBack();
+  await visit.click('Explore');
+  await visit.page.getByRole('link', { name: 'Edit' }).waitFor();
   await expect.poll(() => visit.page.title()).toBe(title);
 });
 
@@ -69,19 +71,89 @@ const START = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n';
 const editFile = async (stdin: string, options = '') =>
   edit(`${await chromium.write(`explore -${options}`, { stdin })}#edit`, PHONE);
 
-test('new links survive exploring, reloading and a visit to the original chain', async () => {
+test('Edit opens the chain on the screen, and Documents has the edited one', async () => {
   const visit = await editFile(START);
   expect(await visit.text('.verdict.open')).toBe('Valid so far');
   await tapLink(visit, '011', 2);
   await visit.click('Explore');
   await visit.page.reload();
   await visit.page.getByText('2 links').first().waitFor({ state: 'attached' });
+  await visit.click('Edit', 'link');
+  await expect.poll(() => editorText(visit)).toBe(`${START}~p2 000 p0@1\n`);
   await visit.page.evaluate(() => location.assign('#proof'));
   await visit.page.getByText('1 link').first().waitFor({ state: 'attached' });
-  await visit.page.evaluate(() => location.assign('#edit'));
+  await visit.click('Edit', 'link');
+  await visit.sees('Your earlier work is under Documents');
+  expect(await editorText(visit)).toBe(START);
+  await visit.page.getByLabel('Documents').selectOption({ index: 1 });
   await expect.poll(() => editorText(visit)).toBe(`${START}~p2 000 p0@1\n`);
+  await visit.click('Undo');
+  expect(await editorText(visit)).toBe(`${START}~ 000 p0@1\n`);
+  visit.page.once('dialog', (it) => void it.accept());
+  await visit.click('Delete');
+  expect(await editorText(visit)).toBe(START);
+  expect(await visit.page.evaluate(() => localStorage.length)).toBe(0);
   // The reload has requested the page again.
   visit.requests.shift();
+});
+
+test('a page that cannot store an edit says so, and warns before it is left', async () => {
+  const visit = await editFile(START);
+  const { page } = visit;
+  const isWarned = () =>
+    page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  await tapLink(visit, '011');
+  expect(await isWarned()).toBe(false);
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new Error('blocked');
+    };
+  });
+  await visit.click('Undo');
+  await visit.sees('This browser does not save your work');
+  await page.evaluate(() => location.assign('#proof'));
+  expect(await isWarned()).toBe(true);
+});
+
+test('a proof is edited as it was written, and checked for the page’s size', async () => {
+  const { stdout } = await sameview('generate -n 3 -f 1 --format proof');
+  const text = `${stdout}# my note\n`;
+  const visit = await editFile(text, ' -n 4 -f 2');
+  await visit.sees('in 2 rounds with n=4');
+  expect(await visit.saved('Download')).toEqual({ name: 'mine.proof', text });
+  await visit.page.locator('.cm-content').focus();
+  await visit.press('Control+End', '#');
+  await visit.click('Explore');
+  await visit.click('Edit', 'link');
+  expect((await visit.saved('Download')).text).toBe(`${text}#`);
+  await visit.page.locator('.cm-content').focus();
+  await visit.press('Control+A', 'Backspace');
+  await visit.page.keyboard.insertText(text.replace(/^ *remove .*\n/m, ''));
+  await hasStatus(visit, 'Rejected');
+  expect(await visit.text('.remarks')).toMatch(/^Line \d+.*proof\./s);
+  expect(await visit.page.getByRole('button', { name: 'Explore' }).isDisabled()).toBe(true);
+});
+
+test('Edit follows the size in the URL, and says when that chain is too long', async () => {
+  const { stdout } = await sameview('explore -n 3 -f 1');
+  const address = chromium.save(stdout.replace('</head>', '<link rel="self" href="x"></head>'));
+  const visit = await edit(`${address}#edit`);
+  await visit.click('Start empty');
+  await visit.page.evaluate(() => {
+    history.pushState(null, '', '?n=5&f=3#proof');
+    dispatchEvent(new PopStateEvent('popstate'));
+  });
+  await visit.click('Edit', 'link');
+  await visit.sees('too many to edit');
+  expect(await editorText(visit)).toContain('n=5 f=3');
+});
+
+test('a link with a truncated text says only that', async () => {
+  const visit = await chromium.visit(`${await chromium.write('explore -n 3 -f 1')}#edit=K07MTS`);
+  await visit.sees('document is missing');
+  expect(await visit.count('.verdict, .editor')).toBe(0);
+  await visit.click('Open the editor', 'link');
+  await hasStatus(visit, 'Accepted');
 });
 
 test.each([

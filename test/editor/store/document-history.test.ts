@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type SessionStore, TabHistory } from '../../../src/playground/source/tab-history.js';
+import { DocumentHistory, type SessionStore } from '../../../src/editor/store/document-history.js';
 
 const session = (text: string) => ({ line: 'check a.chain', files: { 'a.chain': text } });
 const START = session('start');
@@ -17,7 +17,7 @@ function memory(initial?: string): SessionStore & { text: string | null } {
   };
 }
 
-const opened = (store: SessionStore) => new TabHistory(store, 'key', START);
+const opened = (store: SessionStore) => new DocumentHistory(store, 'key', START);
 
 test('any sequence of edits, undos, redos and reloads gives the expected text', () => {
   const step = fc.oneof(fc.constantFrom('undo', 'redo', 'reload'), fc.nat(5));

@@ -1,4 +1,4 @@
-import { isSameSession, type Session, sessionIn } from '../session.js';
+import { isSameSession, type Session, sessionIn } from './session.js';
 
 /** The part of `localStorage` that a history needs. Both methods may throw. */
 export type SessionStore = Pick<Storage, 'getItem' | 'setItem'>;
@@ -9,6 +9,7 @@ interface Versions {
   readonly current: Session;
   /** Nearest first. */
   readonly future: readonly Session[];
+  readonly editedAt?: number | undefined;
 }
 
 /** Keystrokes are undone together unless there are this many milliseconds between them. */
@@ -21,7 +22,7 @@ const MAX_STORED = 500_000;
  * A document's session (its command line and files) with its undo history, saved after every
  * change. Typing, tapping, renaming and resetting are all steps of this one history.
  */
-export class TabHistory {
+export class DocumentHistory {
   #versions: Versions;
   /** What the store held when this window last used it. */
   #stored: string | null = null;
@@ -47,6 +48,15 @@ export class TabHistory {
 
   get canRedo(): boolean {
     return this.#versions.future.length > 0;
+  }
+
+  get isEdited(): boolean {
+    return this.canUndo || this.canRedo;
+  }
+
+  /** The time of the last change, as from `Date.now`, or 0 if none is known. */
+  get editedAt(): number {
+    return this.#versions.editedAt ?? 0;
   }
 
   /** Records a new session. `typedAt` is the time of the keystroke, if there was one. */
@@ -85,7 +95,7 @@ export class TabHistory {
     const own = allIn(versions);
     const other = this.#readNew();
     const unseen = other ? allIn(other).filter((it) => !own.some((x) => isSameSession(it, x))) : [];
-    this.#versions = { ...versions, past: [...versions.past, ...unseen] };
+    this.#versions = { ...versions, past: [...versions.past, ...unseen], editedAt: Date.now() };
     this.#lastTyped = Number.NEGATIVE_INFINITY;
     try {
       const text = JSON.stringify(withinLimit(this.#versions));
@@ -103,8 +113,8 @@ export class TabHistory {
       const text = this.store.getItem(this.key);
       if (text === this.#stored) return undefined;
       this.#stored = text;
-      const { past, current, future } = JSON.parse(text ?? '') as Versions;
-      return [...past, current, ...future].every(sessionIn) ? { past, current, future } : undefined;
+      const versions = JSON.parse(text ?? '') as Versions;
+      return allIn(versions).every(sessionIn) ? versions : undefined;
     } catch {
       return undefined;
     }
@@ -115,8 +125,8 @@ function allIn({ past, current, future }: Versions): readonly Session[] {
   return [...past, ...future, current];
 }
 
-function withinLimit({ past, current, future }: Versions): Versions {
-  return { past: nearest(past.toReversed()).toReversed(), current, future: nearest(future) };
+function withinLimit({ past, future, ...rest }: Versions): Versions {
+  return { ...rest, past: nearest(past.toReversed()).toReversed(), future: nearest(future) };
 }
 
 /** The first sessions that fit into half of the limit. The very first is always kept. */

@@ -1,0 +1,17 @@
+/** A command line and the files available to it. A binary file is stored as a list of bytes. */
+export interface Session {
+  readonly line: string;
+  readonly files: Readonly<Record<string, string | readonly number[]>>;
+}
+
+/** Checks that parsed JSON is a session. */
+export function sessionIn(value: unknown): Session | undefined {
+  const { line, files = {} } = (value ?? {}) as Partial<Session>;
+  if (typeof line !== 'string' || typeof files !== 'object' || files === null) return undefined;
+  const isWhole = Object.values(files).every((it) => typeof it === 'string' || Array.isArray(it));
+  return isWhole ? { line, files } : undefined;
+}
+
+export function isSameSession(a: Session, b: Session): boolean {
+  return a.line === b.line && JSON.stringify(a.files) === JSON.stringify(b.files);
+}

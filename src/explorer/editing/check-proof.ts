@@ -1,0 +1,51 @@
+import type { Diagnostic } from '../../input/diagnostic.js';
+import type { Input } from '../../input/input.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Proof } from '../../kernel/proof/proof.js';
+import type { ProofAccepted } from '../../kernel/proof/verdict.js';
+import { checkingProof, explainVerdict } from '../../lower-bound/proof/check.js';
+import { readProof } from '../../lower-bound/proof/format/read.js';
+
+/** How long a check may block the page, in milliseconds. */
+const SLICE_MS = 30;
+
+/**
+ * Checks a proof without blocking the page. `size` replaces the model that the proof declares. An
+ * aborted check is reported as not finished.
+ */
+export async function checkEditedProof(
+  input: Input,
+  size: Partial<Model> | undefined,
+  signal: AbortSignal,
+): Promise<
+  | { readonly verdict: 'accepted'; readonly proof: Proof<number>; readonly result: ProofAccepted }
+  | { readonly verdict: 'error' | 'rejected' | 'not finished'; readonly fault: Diagnostic }
+> {
+  const read = await readProof(input);
+  if (read.kind === 'invalid') return { verdict: 'error', fault: read.diagnostic };
+  const { n, f, rounds } = { ...read.model, ...size };
+  if (n === undefined || f === undefined || rounds === undefined)
+    return { verdict: 'error', fault: NO_MODEL };
+  const model = { n, f, rounds };
+  const work = checkingProof(read.proof, model);
+  let step = work.next();
+  while (!step.done) {
+    await new Promise((resume) => setTimeout(resume));
+    if (signal.aborted) return { verdict: 'not finished', fault: STOPPED };
+    const end = Date.now() + SLICE_MS;
+    while (!step.done && Date.now() < end) step = work.next();
+  }
+  const result = step.value;
+  if (result.kind === 'accepted') return { verdict: 'accepted', proof: read.proof, result };
+  const verdict = result.kind === 'too-long' ? 'not finished' : 'rejected';
+  return { verdict, fault: explainVerdict(read, model, result) };
+}
+
+const NO_MODEL: Diagnostic = {
+  code: 'proof.no-model',
+  at: undefined,
+  message: 'the proof does not declare a model',
+  hint: 'add a second line such as "n=4 f=2"',
+};
+
+const STOPPED: Diagnostic = { code: 'proof.too-large', at: undefined, message: 'check stopped' };
