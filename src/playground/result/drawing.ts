@@ -104,9 +104,9 @@ function checkedChainCommands(
   const file = args.find(
     (it, i) => it === '-' || (!it.startsWith('-') && (i === 0 || /\.[a-z]+$/i.test(it))),
   );
-  if (file?.endsWith('.proof'))
+  if (viewer === 'draw' && file?.endsWith('.proof'))
     return [
-      ['expand', ...args, ...(viewer === 'draw' ? BEGINNING : [])],
+      ['expand', ...args, ...BEGINNING],
       [viewer, '-'],
     ];
   if (file === undefined && before.length === 0) return [[viewer, ...args]];
