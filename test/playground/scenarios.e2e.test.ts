@@ -32,7 +32,9 @@ test.each(found.map((it) => [it.name, it] as const))(
     const commands = commandsOf(scenario.run);
     const input = { commands, folder: join('/scenarios', relative(ROOT, folder)) };
     const here = await pipeline(commands, folder);
-    const expected = { ...here, stdout: withPlaygroundWorker(here.stdout) };
+    // A page does not suggest the command that fills a gap.
+    const stdout = here.stdout.replace(/\. To find links to paste here[^"\n]*/, '');
+    const expected = { ...here, stdout: withPlaygroundWorker(stdout) };
     expect(await program!.evaluate((run, it) => run(it), input)).toMatchObject(expected);
   },
 );
