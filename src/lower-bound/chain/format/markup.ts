@@ -105,6 +105,8 @@ function tableRow(_: string, row: string): string {
     .replaceAll('|', ' ');
 }
 
+const TABLE_NOTE = 'a Markdown table was read row by row';
+
 /** The rules apply in this order, because a list item or a table cell may contain LaTeX. */
 const MARKUP: readonly { readonly message: string; readonly rules: readonly Rule[] }[] = [
   {
@@ -126,18 +128,17 @@ const MARKUP: readonly { readonly message: string; readonly rules: readonly Rule
       ...SIGNS.map((sign) => spelling(sign, String.raw`(?=\\)`)),
     ],
   },
+  {
+    message: TABLE_NOTE,
+    // A header row has no digits, names, ellipses or question mark placeholders. Its words, such as
+    // "approx", are not signs.
+    rules: [[/^\s*\|[\p{L}\s|:().-]*$/gu, blank]],
+  },
   ...SIGNS.map((sign) => ({
     message: `another spelling of ${sign} was read as that sign`,
     rules: [spelling(sign, '')],
   })),
-  {
-    message: 'a Markdown table was read row by row',
-    rules: [
-      // A header row has no digits, names, ellipses or question mark placeholders.
-      [/^\s*\|[\p{L}\s|:().-]*$/gu, blank],
-      [/^\s*\|.*/gs, tableRow],
-    ],
-  },
+  { message: TABLE_NOTE, rules: [[/^\s*\|.*/gs, tableRow]] },
   {
     message: 'a list marker was skipped',
     rules: [[/^\s*(?:[-*+•◦‣·]|\(?(?:\d{1,3}|[a-z])\)|\d{1,3}[.:])(?:\s+|(?=[~≈]))/g, blank]],

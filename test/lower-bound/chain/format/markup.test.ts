@@ -54,6 +54,11 @@ test.each([
   expect([exit, stdout]).toEqual([2, expect.stringContaining('format.syntax')]);
 });
 
+test('a table’s header may contain words that spell a sign elsewhere', async () => {
+  const stdin = `${HEADER}| no | approx | execution |\n|---|---|---|\n| 0 | | 0000 |\n`;
+  expect((await sameview('check -', { stdin })).exit).toBe(0);
+});
+
 test.each([
   ['1. ~p3 1111', '5:5: link.', 'a list marker was skipped'],
   ['| p3 | 1111 |', '5:3: link.', 'a Markdown table was read'],
