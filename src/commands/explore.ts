@@ -124,8 +124,9 @@ export const declare: Declare = (command, context, toAction) => {
         const hasAlgorithm = (typed.algorithm ?? typed.exec) !== undefined;
         const algorithm = hasAlgorithm ? referenceOf(typed.algorithm, typed) : undefined;
         const options = { ...typed, algorithm };
-        if (file === undefined) assertApplicable(options, 'generated');
         if (!hasAlgorithm) assertApplicable(options, 'proofPage');
+        const isChain = hasAlgorithm || asChainOptions(proofOptions(options)) !== undefined;
+        if (file === undefined && isChain) assertApplicable(options, 'generated');
         const given = Object.keys(typed).filter((it) => command.getOptionValueSource(it) === 'cli');
         const isLesson = file === undefined && given.every((it) => it === 'output');
         const form = formOf(options.output, given, isLesson);

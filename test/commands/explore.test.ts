@@ -13,6 +13,14 @@ describe('explore', () => {
     expect(stderr).toContain('add -o FILE.html');
   });
 
+  test.each(['--log', '--incomplete', '--send-first', '--crash-event crash', '--header h.json'])(
+    'a Byzantine proof ignores %s with a note',
+    async (given) => {
+      const { exit, stderr } = await sameview(`explore -n 3 -f 1 --failures byzantine ${given}`);
+      expect([exit, stderr]).toEqual([0, expect.stringMatching(/^note: --\S+ is ignored, .*\n$/)]);
+    },
+  );
+
   test('the page opens on the proof if given -n and -f, and otherwise on the lesson', async () => {
     expect((await subject('explore -n 4 -f 2')).opensOn).toBe('proof');
     expect((await subject('explore -o -')).opensOn).toBe('lesson');

@@ -6,6 +6,7 @@
 import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { list } from '../../text/list.js';
 import { type OptionUse, traitsOf } from './option.js';
+import { inapplicableOptionNotes } from './option-rules.js';
 
 export const IMAGES = ['svg', 'png', 'pdf'];
 export const LATEX = ['tikz', 'beamer'];
@@ -30,9 +31,10 @@ export async function ignoredOptionNotes(
         (whyNotDrawn(formats, drawn) ?? (await whyNotSupported(option, answers)));
     if (reason) flagsByReason.set(reason, [...(flagsByReason.get(reason) ?? []), option.long!]);
   }
-  return Array.from(flagsByReason, ([reason, flags]) => {
+  const notes = Array.from(flagsByReason, ([reason, flags]) => {
     return `note: ${list(flags)} ${flags.length === 1 ? 'has' : 'have'} no effect ${reason}\n`;
   });
+  return [...inapplicableOptionNotes(command.opts()), ...notes];
 }
 
 function isGiven(command: CommandUnknownOpts, option: Option): boolean {

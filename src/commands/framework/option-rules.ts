@@ -11,12 +11,16 @@ import { type CommandSubject, SUBJECTS } from './subjects.js';
 /** The key under which parsed options, and every copy of them, carry their declarations. */
 const DECLARATIONS = Symbol('declarations');
 
+/** Likewise for the subjects that the command has turned out to work on. */
+const FOUND_SUBJECTS = Symbol('subjects');
+
 /**
  * Checks the rules that do not depend on a command's subject, before the command runs.
  * @throws CommandError
  */
 export async function checkOptions(command: CommandUnknownOpts, files: Files): Promise<void> {
-  const given = givenIn(Object.assign(command.opts(), { [DECLARATIONS]: command.options }));
+  const carried = { [DECLARATIONS]: command.options, [FOUND_SUBJECTS]: new Set() };
+  const given = givenIn(Object.assign(command.opts(), carried));
   for (const option of given) {
     const { requires } = traitsOf(option);
     if (requires && !given.some(({ long }) => requires.includes(long!)))
@@ -31,10 +35,23 @@ export async function checkOptions(command: CommandUnknownOpts, files: Files): P
 /** @throws CommandError if one of a command's parsed options does not apply to its subjects */
 export function assertApplicable(options: object, ...subjects: readonly CommandSubject[]): void {
   for (const subject of subjects) {
+    foundSubjects(options).add(subject);
     const option = givenIn(options).find((it) => traitsOf(it).notFor?.includes(subject));
     const [error, hint]: readonly string[] = SUBJECTS[subject];
     if (option) throw usageError(`${option.short ?? option.long} ${error}`, hint);
   }
+}
+
+/** Notes on the given options that are ignored for a subject passed to `assertApplicable`. */
+export function inapplicableOptionNotes(options: object): readonly string[] {
+  return givenIn(options).flatMap((option) => {
+    const subject = traitsOf(option).ignoredFor?.find((it) => foundSubjects(options).has(it));
+    return subject ? [`note: ${option.long} is ignored, because it ${SUBJECTS[subject][0]}\n`] : [];
+  });
+}
+
+function foundSubjects(options: object): Set<CommandSubject> {
+  return Reflect.get(options, FOUND_SUBJECTS);
 }
 
 /** The options whose value is not the default. */

@@ -37,6 +37,8 @@ export interface OptionTraits {
   readonly path?: PathKind;
   /** The subjects for which giving it is an error. */
   readonly notFor?: readonly CommandSubject[];
+  /** The subjects for which it only causes a note, because a release ignored it there. */
+  readonly ignoredFor?: readonly CommandSubject[];
   /** Giving it without one of these options is an error. */
   readonly requires?: readonly string[];
   /** For a diagram option, the formats in which it has an effect, unless that is all of them. */

@@ -49,5 +49,11 @@ export const ALL_BUT_CHAIN_FILES: Subjects = [
 /** The files that fix n, f and the number of rounds. */
 export const WITH_OWN_SIZE: Subjects = ['simplicesFile', 'runFile', 'assignment'];
 
+/** The traits of an option that says how to read a log or a trace. */
+export const ONLY_FOR_FILES: Readonly<Record<'notFor' | 'ignoredFor', Subjects>> = {
+  notFor: ['generated'],
+  ignoredFor: ['windows'],
+};
+
 /** The documents that cannot be written in parts. */
 export const ALWAYS_WHOLE: Subjects = ['proof', 'coq', 'simplices', 'windows'];

@@ -6,6 +6,7 @@ import {
 } from '@commander-js/extra-typings';
 import type { LogOptions } from '../../events/format/log/read-log.js';
 import { option } from '../framework/option.js';
+import { ONLY_FOR_FILES } from '../framework/subjects.js';
 
 /** Parses an option that is a regular expression. */
 function regularExpression(text: string): RegExp {
@@ -42,41 +43,41 @@ const OPTIONS: readonly Option[] = [
   option('--log', 'read the file as a vector-clock log (ShiViz, GoVector and others)', {
     group: 'log',
     common: true,
-    notFor: ['generated'],
+    ...ONLY_FOR_FILES,
   }),
   option(
     '--parser <regex>',
     "pattern for a log event, with the groups event, host and clock (default: the log's first " +
       'line, or the best-matching known layout)',
-    { group: 'log', notFor: ['generated'] },
+    { group: 'log', ...ONLY_FOR_FILES },
   ).argParser(eventExpression),
   option(
     '--separator <regex>',
     'pattern for the line between two executions in a log; the group trace names the next one',
-    { group: 'log', notFor: ['generated'] },
+    { group: 'log', ...ONLY_FOR_FILES },
   ).argParser(regularExpression),
   option('--execution <name>', 'execution to read from the log, by name or number (from 1)', {
     group: 'log',
-    notFor: ['generated'],
+    ...ONLY_FOR_FILES,
   }),
   option(
     '--checkpoint-event <regex>',
     'pattern for checkpoint events in a log (default: the word "checkpoint")',
-    { group: 'log', notFor: ['generated'] },
+    { group: 'log', ...ONLY_FOR_FILES },
   ).argParser(regularExpression),
   option('--crash-event <regex>', 'pattern for crash events in a log (default: none)', {
     group: 'log',
-    notFor: ['generated'],
+    ...ONLY_FOR_FILES,
   }).argParser(regularExpression),
   option(
     '--send-first',
     'if a log event both sends and checkpoints, put the send first (default: checkpoint first)',
-    { group: 'log', notFor: ['generated'] },
+    { group: 'log', ...ONLY_FOR_FILES },
   ),
   option(
     '--incomplete',
     'allow missing log events; messages from hosts with no events are treated as external',
-    { group: 'log', notFor: ['generated'] },
+    { group: 'log', ...ONLY_FOR_FILES },
   ),
 ];
 

@@ -4,12 +4,13 @@ import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { openFile } from '../framework/input.js';
 import { option } from '../framework/option.js';
+import { ONLY_FOR_FILES } from '../framework/subjects.js';
 
 export function headerOption() {
   return option(
     '--header <file>',
     'header file for a Raft log or Paxos trace; can map your own field names',
-    { group: 'log', common: true, path: 'input', notFor: ['generated'] },
+    { group: 'log', common: true, path: 'input', ...ONLY_FOR_FILES },
   );
 }
 
