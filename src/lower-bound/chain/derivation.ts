@@ -123,7 +123,7 @@ function reverseLink(forwards: Link): Link {
     witness: forwards.witness,
   };
   if (forwards.title === undefined) return link;
-  return { ...link, ...claiming(reversedClaim(claimOf(forwards))) };
+  return { ...link, ...claiming(reversedClaim(stepClaimOf(forwards))) };
 }
 
 /** Returns a derivation's net changes, in order. */
@@ -140,12 +140,12 @@ export function title(derivation: Derivation): string {
 /** Like `title`, in the reader's names. */
 export function titleIn(derivation: Derivation, names: Names): string {
   const own = derivation.kind !== 'reversal' && names === DEFAULT_NAMES && derivation.title;
-  return own || claimTitle(claimOf(derivation), names);
+  return own || claimTitle(stepClaimOf(derivation), names);
 }
 
 /** Without a claim, a derivation is known by its title, or else by its changes. */
-export function claimOf(derivation: Derivation): StepClaim {
-  if (derivation.kind === 'reversal') return reversedClaim(claimOf(derivation.of));
+export function stepClaimOf(derivation: Derivation): StepClaim {
+  if (derivation.kind === 'reversal') return reversedClaim(stepClaimOf(derivation.of));
   const { claim, title, wording } = derivation;
   if (claim !== undefined) return claim;
   return title === undefined

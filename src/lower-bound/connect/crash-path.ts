@@ -6,7 +6,6 @@ import type { Chain } from '../chain/chain.js';
 import { linkTo } from '../chain/changes-between.js';
 import {
   type Change,
-  claimOf,
   crashChange,
   type Derivation,
   effect,
@@ -16,6 +15,7 @@ import {
   length,
   netChanges,
   reverse,
+  stepClaimOf,
   totalLength,
 } from '../chain/derivation.js';
 import { TextbookLemmas } from '../chain/generators/crash-chain.js';
@@ -235,7 +235,7 @@ export class CrashPaths {
       link,
       ...this.#replace({ ...ends, before: hiding }),
     ];
-    return parts.length === 1 ? link : lemmaOf(claimOf(link), parts);
+    return parts.length === 1 ? link : lemmaOf(stepClaimOf(link), parts);
   }
 
   /** The crash that silences p from `round` on. None is needed after the last round. */

@@ -8,13 +8,13 @@ import { type Chain, changesSoFar } from '../chain/chain.js';
 import { withChange } from '../chain/changes-between.js';
 import {
   type Change,
-  claimOf,
   type Derivation,
   effect,
   length,
   linksOf,
   type Parts,
   partsOf,
+  stepClaimOf,
 } from '../chain/derivation.js';
 import { claimBetween, isTextbookClaim, type LevelClaim } from './claim.js';
 
@@ -50,7 +50,7 @@ export class ProofLevel {
 
   readonly #end = once(() => changed(this.#start, effect(this.derivation)));
   readonly #claim = once(() => {
-    const own = claimOf(this.derivation);
+    const own = stepClaimOf(this.derivation);
     return isTextbookClaim(own) ? own : claimBetween(this.chain.model, this.#start, this.#end());
   });
   readonly #division = once(() => divide(this.derivation, this.from));

@@ -9,11 +9,11 @@ import { type IterableChain, iterable } from '../chain/chain.js';
 import { crashesBetween } from '../chain/changes-between.js';
 import {
   type Change,
-  claimOf,
   type Derivation,
   type Lemma,
   type Parts,
   reverse,
+  stepClaimOf,
 } from '../chain/derivation.js';
 import { PROOF_NAMES } from '../chain/name.js';
 import { named, type StepClaim } from '../chain/step-claim.js';
@@ -106,7 +106,7 @@ class Expansion {
     const inside = steps();
     if (inside.length === 1) return this.#derivation(inside[0]!.action);
     const link = inside.map(({ action }) => action).find((action) => action.kind === 'link')?.link;
-    const claim = link ? claimOf(link) : named((names) => processName(names, process));
+    const claim = link ? stepClaimOf(link) : named((names) => processName(names, process));
     return this.#sequence(claim, from, inside);
   }
 

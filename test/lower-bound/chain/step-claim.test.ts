@@ -4,11 +4,11 @@ import { type Chain, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { withChange } from '../../../src/lower-bound/chain/changes-between.js';
 import {
   children,
-  claimOf,
   type Derivation,
   type Link,
   length,
   reverse,
+  stepClaimOf,
   title,
 } from '../../../src/lower-bound/chain/derivation.js';
 import { earlyUniformChain } from '../../../src/lower-bound/chain/generators/early-uniform-chain.js';
@@ -82,7 +82,7 @@ function falseClaims(chain: Chain): readonly string[] {
   const found: string[] = [];
   const visit = (part: Derivation, from: number): number => {
     const to = from + Number(length(part));
-    const claim = claimOf(part);
+    const claim = stepClaimOf(part);
     const isTrue =
       holds(claim, executions[from]!, executions[to]!, chain.model.rounds) &&
       holds(reversedClaim(claim), executions[to]!, executions[from]!, chain.model.rounds);
