@@ -28,7 +28,7 @@ export interface SourceStatus {
 
 /** The format that the header names or, while that is being edited, the file's extension. */
 export function formatOf({ file, text }: ChainSource): 'chain' | 'proof' {
-  const name = /^\W*sameview\W*(chain|proof)/im.exec(text)?.[1] ?? file;
+  const name = /^[^\w#\n]*sameview\W*(chain|proof)/im.exec(text)?.[1] ?? file;
   return /(^|\.)proof$/i.test(name) ? 'proof' : 'chain';
 }
 
