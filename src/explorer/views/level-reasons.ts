@@ -53,10 +53,11 @@ export function claimText(level: ProofLevel, names: Names): string {
 
 /** The textbook's lemma with a level's own processes filled in, if the level is an instance. */
 export function lemmaText(level: ProofLevel, names: Names): string | undefined {
-  const { claim, first } = level;
+  const { claim, first, chain } = level;
   const crashed = [...faultyIn(first)];
-  if (claim.kind !== 'silence' || crashed.length >= claim.round || !levelPlan(level, names))
-    return undefined;
+  if (claim.kind !== 'silence' || !levelPlan(level, names)) return undefined;
+  // The lemma needs a crash for each round, so it is false with more than f rounds.
+  if (crashed.length >= claim.round || chain.model.rounds > chain.model.f) return undefined;
   const p = processName(names, claim.process);
   const who = crashed.length === 0 ? 'none' : processNames(crashed, names);
   return (
@@ -90,12 +91,12 @@ function obstacle(
     : `One link is not enough, because ${processNames(noticing, names)} would notice the change.`;
 }
 
-/** What an extra round does to a level, given the link that it breaks there, if any. */
+/** Why an extra round breaks a link, and whether a crash is left to repair it. */
 export function extraRoundText(broken: BrokenLink, names: Names): string {
   const { link, informer, isFinal } = broken;
   const { f, rounds } = link.chain.model;
   const q = processName(names, informer);
-  const leak = `${q} notices a change in round ${rounds} and reports it in round ${rounds + 1}.`;
+  const leak = `${q} notices a change and reports it in round ${rounds + 1}.`;
   return isFinal
     ? `${leak} Silencing ${q} would take ${count(f + 1, 'crash', 'crashes')}.`
     : `${leak} A crash is still left here to silence ${q}.`;

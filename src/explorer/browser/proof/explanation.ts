@@ -4,6 +4,7 @@ import {
   propagationSentences,
 } from '../../../lower-bound/link/reason-sentences.js';
 import { theoremText } from '../../../report/pictures/levels-picture.js';
+import { count } from '../../../text/count.js';
 import { processName } from '../../../text/names.js';
 import { positionText } from '../../position.js';
 import { brokenConclusion, conclusion } from '../../views/decisions.js';
@@ -41,10 +42,11 @@ export function claimOf(shown: ShownLink): Child {
 export function reasonOf(shown: ShownLink): Child {
   const { level, names, fault, broken, comparison, status } = shown;
   if (fault) return level.isLink ? [propagation(shown), ' ', faultText(fault)] : undefined;
+  if (level.links === 0n) return undefined;
   if (broken) {
     const failure = level.isLink ? 'this link fails' : 'a link below fails';
     const outcome = broken.isFinal ? failure : 'this needs a longer chain';
-    const heading = `With ${comparison.model.rounds} rounds, ${outcome}`;
+    const heading = `With ${count(comparison.model.rounds, 'round')}, ${outcome}`;
     const look = { class: broken.isFinal && 'fault' };
     return h('span', look, paragraph(heading, extraRoundText(broken, names)));
   }
@@ -55,7 +57,8 @@ export function reasonOf(shown: ShownLink): Child {
 }
 
 /** What changes in a link, and which process has the same view. */
-export function linkSentence({ comparison, reason, witness, names }: ShownLink): string {
+export function linkSentence({ level, comparison, reason, witness, names }: ShownLink): string {
+  if (level.links === 0n) return 'There is no link yet.';
   const change = changeSentences(reason, names).join(' ');
   return witness !== undefined && comparison.witnesses.includes(witness)
     ? `${change} ${processName(names, witness)} has the same view.`

@@ -212,8 +212,11 @@ export class LinkView implements Panel {
   }
 
   #relationOf(): Exclude<DrawnRelation, { kind: 'asked' }> {
-    const { comparison, witness, level, fault, broken } = this.#link;
-    if (!level.isLink && !fault && !broken?.isFinal) return { kind: 'connected', witness };
+    const { comparison, level, fault, broken } = this.#link;
+    if (!level.isLink && !fault && !broken?.isFinal)
+      return { kind: 'connected', witness: undefined };
+    // The ends of a ≈ can be similar even if a link between them fails.
+    const witness = this.#link.witness ?? comparison.witnesses[0];
     const isSimilar = witness !== undefined && comparison.witnesses.includes(witness);
     return { kind: isSimilar ? 'similar' : 'different', witness };
   }

@@ -5,7 +5,7 @@ import { count } from '../../../text/count.js';
 import { processNames } from '../../../text/list.js';
 import { processName } from '../../../text/names.js';
 import { refutedIn } from '../../embedded-chain.js';
-import { type BrokenLink, deadEndNear } from '../../extra-round.js';
+import { type BrokenLink, deadEndNear, faultyAtOnce } from '../../extra-round.js';
 import { titleOf } from '../../views/level-reasons.js';
 import { type Child, fill, h, label, set } from '../dom.js';
 import { textButton } from '../widgets/controls.js';
@@ -81,7 +81,7 @@ export class ProofMap {
     const status = level.parent && statusOf(level.parent, subject) === own ? undefined : own;
     const content = [
       h('span', {}, label(titleOf(level, names)), status && h('small', {}, ` ${status}`)),
-      this.#tokens(level.faulty),
+      this.#tokens(faultyAtOnce(level)),
     ];
     const [from, to] = level.parent ? litSpan(level.parent) : [0, 1];
     return h(
@@ -122,7 +122,7 @@ export class ProofMap {
     const step = `silence ${processName(names, informer)} from round ${chain.model.rounds + 1}`;
     const content = [
       h('span', {}, label(`${isBelow ? step : 'in another part'}: no crash left`)),
-      this.#tokens([...link.faulty, informer]),
+      this.#tokens([...faultyAtOnce(link), informer]),
     ];
     return h(
       'li',

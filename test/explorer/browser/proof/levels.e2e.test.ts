@@ -115,7 +115,7 @@ test('the switch to f+1 rounds keeps the place, and leads to the link that fails
   await visit.click('no crash left');
   expect(await visit.title()).toBe(failing);
   expect(await visit.text('.reason')).toBe(
-    'With 4 rounds, this link fails. p0 notices a change in round 3 and reports it in round 4. ' +
+    'With 4 rounds, this link fails. p0 notices a change and reports it in round 4. ' +
       'Silencing p0 would take 4 crashes.',
   );
   await visit.click('3 rounds');
@@ -172,4 +172,18 @@ test('the size picker keeps the focus, and Back returns to the previous size', a
   }
   await visit.page.goBack();
   await expect.poll(() => visit.title()).toBe('α0 ≈ α5');
+});
+
+test('a chain of one execution is not explained as a link', async () => {
+  const visit = await chromium.explore('-', { stdin: 'sameview/chain 1\nn=3 f=1\n000\n' });
+  expect(await visit.text('.gist')).toBe('There is no link yet.');
+  expect(await visit.text('.reason')).toBe('');
+});
+
+test('equal executions stay similar when the extra round breaks a link between them', async () => {
+  const stdin = 'sameview/chain 1\nn=4 f=1\n0000\n~p1 0000 p0@1-p2\n~p1 0000\n';
+  const visit = await chromium.explore('-', { stdin });
+  await visit.click('2 rounds');
+  expect(await visit.text('.reason')).toContain('a link below fails');
+  expect(await visit.count('.relation.similar')).toBe(1);
 });
