@@ -8,6 +8,7 @@ import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
 import { diagnosticsOf, type ValidChain } from '../../lower-bound/chain-file/checked-chain.js';
 import { expansionOf, keepAll, MAX_WRITTEN } from '../../lower-bound/chain-file/expansion.js';
 import { expand } from '../../lower-bound/proof/expand.js';
+import { tooLargeToExpand } from '../../lower-bound/proof/expansion-limit.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
@@ -98,18 +99,8 @@ const TOO_MANY = diagnosticOf(
   'expand only the part that has gaps',
 );
 
-/**
- * Expansion keeps one lemma open per round, each with up to n steps of up to n messages. This many
- * messages take 2 GB.
- */
-const MAX_MESSAGES = 200_000_000;
-
-export function assertExpandable({ n, f, rounds }: Model): void {
-  if (rounds * n ** 2 <= MAX_MESSAGES) return;
-  throw new CommandError({
-    code: 'proof.too-large',
-    at: undefined,
-    message: `the chain for n=${n}, f=${f}, rounds=${rounds} is too large to expand`,
-    hint: 'use fewer processes or rounds, or run "sameview check", which needs no expansion',
-  });
+/** @throws CommandError */
+export function assertExpandable(model: Model): void {
+  const diagnostic = tooLargeToExpand(model);
+  if (diagnostic) throw new CommandError(diagnostic);
 }

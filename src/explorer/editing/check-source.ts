@@ -6,6 +6,7 @@ import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { isUnparsed } from '../../lower-bound/chain/check/faults.js';
 import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
 import { diagnosticsOf } from '../../lower-bound/chain-file/checked-chain.js';
+import { tooLargeToExpand } from '../../lower-bound/proof/expansion-limit.js';
 import { formatNumbered } from '../../model/notation/notation.js';
 import { conclusion } from '../../report/chain/conclusion.js';
 import type { ChainSource } from '../editable-text.js';
@@ -69,6 +70,8 @@ export async function sourceSubject(
     return givenChainSubject(input, file, demands, { share: FILLED_SHARE });
   const checked = await checkEditedProof(input, demands?.model, signal);
   if (checked.verdict !== 'accepted') return refused(checked.fault);
+  const tooLarge = tooLargeToExpand(checked.result.model);
+  if (tooLarge) return refused(tooLarge);
   const subject = givenProofSubject(file, checked.proof, checked.result, { first });
   return { kind: 'subject', subject };
 }
