@@ -31,6 +31,15 @@ import { criticalRound, normalForm, silent, upTo } from './critical-round.js';
  * starts from the later crashes of one execution, and the last one ends at those of the other. So
  * nothing is undone only to be done again, and the path between two executions of the textbook
  * chain is no longer than that stretch of it.
+ *
+ * For example, with n=3 and f=1, the path from `000 p0@1` to `110 p1@1` has 6 links:
+ *
+ *   000 p0@1 ~ 100 p0@1        p0 is silent already, so its input changes at once
+ *   ~ 100 p0@1-p2 ~ 100        p0 is restored
+ *   ~ 100 p1@1-p2 ~ 100 p1@1   p1 is silenced
+ *   ~ 110 p1@1                 its input changes, and it stays silent
+ *
+ * Going through the failure-free executions 000 and 110 would take 14 links.
  */
 
 /** The crashes that are still to be matched, in the order of `normalForm`. */

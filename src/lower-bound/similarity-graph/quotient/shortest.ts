@@ -14,6 +14,15 @@ import type { States } from './states.js';
  * process number in the chain. A state's roots are all the processes that it has heard of,
  * including crashed ones (`naming.ts`). The chain leads from α^0 to α^n, the failure-free
  * executions with all inputs 0 and 1.
+ *
+ * For example, with n=3, f=1 and one round, α^n is 8 links from α^0, and the chain ends with:
+ *
+ *   101 p1@1-p2 ~p2 111 p1@1-p2 ~p0 111
+ *
+ * We start with p0's view in 111, at distance 7. The search offers a view at distance 6: that of
+ * some other process, which sees two 1s and misses a third process. Naming these processes p2 and
+ * p1 gives `111 p1@1-p2`, which contains both views. The next view sees a 0 at the process that p2
+ * missed. That process needs the only free name, p1, which gives `101 p1@1-p2`.
  */
 
 /** A view with a name for each root of its state. */
