@@ -12,6 +12,7 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
     'lower-bound/chain/parallel/judge-in-blocks.ts',
     'lower-bound/chain/parallel/check-block.ts',
   ],
+  '`check` of a sketch or statements': ['lower-bound/chain-file/check-chain.ts'],
   '`check` of a proof': ['kernel/proof/checker.ts', 'lower-bound/proof/format/read.ts'],
   '`check` of simplices': [
     'kernel/set-agreement/checker.ts',

@@ -50,7 +50,8 @@ function diagnosticsPage(): string {
   return `# Diagnostic codes
 
 Errors have the form \`file:line:column: code: message\`. A code never changes its meaning. Run
-\`sameview explain CODE\` to see it with an example and a fix.
+\`sameview explain CODE\` to see it with an example and a fix. In an example, \`-\` marks the faulty
+lines and \`+\` marks the fix.
 
 ${table(
   ['Code', 'Meaning'],
