@@ -22,7 +22,7 @@ export type {
   RoundOutcome,
   /** @deprecated Now called RoundOutcome. */ RoundOutcome as Ways,
 } from '../model/failures/failure-kind.js';
-export { FAILURES, failuresOf as failureModelOf } from '../model/failures/failure-kinds.js';
+export { FAILURES } from '../model/failures/failure-kinds.js';
 export {
   type Explanation,
   explainExecutionFault,
@@ -76,6 +76,7 @@ export {
   type ChainWriter,
   chainWriter,
 } from './chain/format/write.js';
+export { failureModelOf } from './chain/generators/failure-model.js';
 export { notProvable } from './chain/generators/provable.js';
 export {
   /** @deprecated Now called shortChain. */ short,

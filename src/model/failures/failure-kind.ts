@@ -100,8 +100,8 @@ export interface FailureKind extends FailureModel {
    */
   readonly consensus: Bound<Model>;
   readonly setAgreement: Bound<SetAgreementModel>;
-  /** The construction of the chain from α^0 to α^n, which `textbook` looks up. */
-  readonly chain: 'crashes' | 'one-per-round' | 'losses';
+  /** Names the construction of the textbook chain from α^0 to α^n. */
+  readonly construction: 'crashes' | 'one-per-round' | 'losses';
   /** Explains why a strategy cannot build a chain that exists. Returns undefined if it can. */
   unbuilt(strategy: 'textbook' | 'short', model: Model): string | undefined;
   /**

@@ -105,7 +105,7 @@ function faultyProcesses(
     setAgreement: mayOmit
       ? OMISSIONS_IN_SET_AGREEMENT
       : withFewCrashes(CRASHES_IN_SET_AGREEMENT, mostAtOnce),
-    chain: isLimited ? 'one-per-round' : 'crashes',
+    construction: isLimited ? 'one-per-round' : 'crashes',
     // The short chain uses all f crashes, even if there are more crashes than rounds.
     unbuilt: (strategy, { f, rounds }) =>
       strategy === 'short' && rounds > 0 && f > mostAtOnce

@@ -34,7 +34,7 @@ export const MESSAGE_LOSS: FailureKind = {
     () => 0,
     () => 'this construction relies on crashes, and this model has none',
   ),
-  chain: 'losses',
+  construction: 'losses',
   unbuilt,
   coq: 'Failing MessageLoss',
 };

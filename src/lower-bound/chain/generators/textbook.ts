@@ -14,11 +14,13 @@ import { notProvable, whyNotBuildable } from './provable.js';
 export function textbook(model: Model): IterableChain {
   const refused = notProvable(model) ?? whyNotBuildable('textbook', model);
   if (refused) throw new RangeError(refused.message);
-  return iterable(CONSTRUCTIONS[failuresOf(model).chain](model));
+  return iterable(CONSTRUCTIONS[failuresOf(model).construction](model));
 }
 
-const CONSTRUCTIONS: Readonly<Record<FailureKind['chain'], (model: Model) => Chain>> = {
-  crashes: crashChain,
-  'one-per-round': (model) => ({ ...crashChain(model), spelling: onePerRound }),
-  losses: lossChain,
-};
+/** The textbook chain for each kind of failures. These functions do not check that it exists. */
+export const CONSTRUCTIONS: Readonly<Record<FailureKind['construction'], (model: Model) => Chain>> =
+  {
+    crashes: crashChain,
+    'one-per-round': (model) => ({ ...crashChain(model), spelling: onePerRound }),
+    losses: lossChain,
+  };
