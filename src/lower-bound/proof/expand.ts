@@ -35,7 +35,7 @@ import {
  */
 export function expand(
   proof: Proof<number>,
-  accepted: Pick<ProofAccepted, 'model' | 'cases'>,
+  accepted: ProofAccepted | Pick<ProofAccepted, 'model' | 'cases'>,
 ): IterableChain {
   const { model } = accepted;
   const derivation = new Expansion(proof, accepted).theorem();

@@ -72,7 +72,7 @@ export class TraceChecker {
   }
 
   /** True if the server accepted the proposal, or could have learned that it was chosen. */
-  mayReport(name: string, report: Omit<ReportedProposal, 'value'>): boolean {
+  mayReport(name: string, report: ReportedProposal | Omit<ReportedProposal, 'value'>): boolean {
     const server = this.#state.servers.get(name);
     return server !== undefined && this.#proposal(report)?.mayBeKnownTo(server.id) === true;
   }
