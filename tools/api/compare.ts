@@ -1,38 +1,84 @@
-import type { Surface } from './surface.js';
+import { canHave, isLiteral, isParameter, isSupplied, pathTo, type Shape } from './shape.js';
 
-/** The changes from `old` to `current` that can stop a program from compiling. */
-export function breakingChanges(old: Surface, current: Surface): string[] {
-  return Object.entries(old).flatMap(([key, before]) => {
-    const after = Object.hasOwn(current, key) ? current[key]! : [];
-    const has = (parts: readonly string[], part: string): boolean =>
-      parts.includes(nameOf(part)) || parts.includes(`${nameOf(part)}?`);
-    const isRequired = (part: string): boolean => !/^=|\?$/.test(part);
-    const isCall = key.endsWith('()');
-    return [
-      ...before.filter((it) => !has(after, it)).map((it) => `${key} lost ${nameOf(it)}`),
-      ...after
-        .filter((it) => isRequired(it) && !before.includes(it))
-        .map((it) => `${key} now requires ${it}`),
-      ...before
-        .filter((it) => !isCall && isRequired(it) && after.includes(`${it}?`))
-        .map((it) => `${key} may now lack ${it}`),
-    ];
+/** Whether a program receives the values of a type from the library, or builds them itself. */
+type Use = 'receives' | 'builds';
+
+/** The two shapes that one path leads to. */
+interface Comparison {
+  readonly path: string;
+  readonly before: Shape;
+  readonly after: Shape;
+  readonly use: Use;
+}
+
+/**
+ * The changes from `old` to `current` that can stop a program from compiling or running. A change
+ * in a type that is reachable on several paths is reported on a shortest one.
+ */
+export function breakingChanges(old: Shape, current: Shape): string[] {
+  const queue: Comparison[] = [{ path: '', before: old, after: current, use: 'receives' }];
+  const seen = { receives: new Map<Shape, Set<Shape>>(), builds: new Map<Shape, Set<Shape>>() };
+  const changes: string[] = [];
+  for (const comparison of queue) {
+    const { before, after, use } = comparison;
+    const compared = seen[use].get(before) ?? new Set();
+    if (compared.has(after) || after.kinds.has('any')) continue;
+    seen[use].set(before, compared.add(after));
+    changes.push(...kindChanges(comparison), ...memberChanges(comparison));
+    queue.push(...comparisonsIn(comparison));
+  }
+  return [...new Set(changes)].sort();
+}
+
+function comparisonsIn({ path, before, after, use }: Comparison): Comparison[] {
+  return [...before.members].flatMap(([label, { shape }]) => {
+    const other = after.members.get(label)?.shape;
+    if (!other) return [];
+    // A program cannot build an instance of a class, so a new method breaks nothing.
+    const uses: readonly Use[] = shape.kinds.has('instance') ? ['receives'] : usesOf(label, use);
+    return uses.map((it) => ({ path: pathTo(label, path), before: shape, after: other, use: it }));
   });
 }
 
-/** What both releases promise. Where they disagree on whether a part is optional, `later` wins. */
-export function merged(earlier: Surface, later: Surface): Surface {
-  const keys = [...new Set([...Object.keys(earlier), ...Object.keys(later)])].sort();
-  const partsIn = (surface: Surface, key: string): string[] =>
-    Object.hasOwn(surface, key) ? surface[key]! : [];
-  return Object.fromEntries(
-    keys.map((key) => {
-      const parts = [...partsIn(earlier, key), ...partsIn(later, key)];
-      return [key, [...new Map(parts.map((it) => [nameOf(it), it])).values()]];
-    }),
-  );
+/** How a program uses a member, given how it uses the owner. */
+function usesOf(label: string, use: Use): readonly Use[] {
+  if (label.startsWith('type ')) return ['receives', 'builds'];
+  if (isParameter(label)) return [use === 'receives' ? 'builds' : 'receives'];
+  return [use];
 }
 
-function nameOf(part: string): string {
-  return part.replace(/\?$/, '');
+function kindChanges({ path, before, after, use }: Comparison): string[] {
+  const agreed = new Set([...before.kinds].filter((kind) => !before.disputed.has(kind)));
+  // No program depends on receiving undefined, or a value that it knows nothing about.
+  const mayGo = (kind: string): boolean =>
+    kind === 'literal' || (use === 'receives' && ['undefined', 'null', 'unknown'].includes(kind));
+  const lost = [...before.kinds].filter((kind) => !mayGo(kind) && !allows(after.kinds, kind));
+  // Unions of literals may grow.
+  const gained = [...after.kinds].filter((kind) => !isLiteral(kind) && !allows(agreed, kind));
+  return [
+    ...lost.map((kind) => `${path} is no longer ${kind}`),
+    ...(use === 'receives' ? gained.map((kind) => `${path} may now be ${kind}`) : []),
+  ];
+}
+
+function allows(kinds: ReadonlySet<string>, kind: string): boolean {
+  const wider = /^=\d+$/.test(kind) ? 'number' : 'string';
+  const isWidened = (isLiteral(kind) || kind === 'literal') && kinds.has(wider);
+  return isWidened || kinds.has(kind) || kinds.has('unknown') || kinds.has('any');
+}
+
+function memberChanges({ path: owner, before, after, use }: Comparison): string[] {
+  if (after.kinds.has('unknown')) return [];
+  const labels = [...new Set([...before.members.keys(), ...after.members.keys()])];
+  const comparable = labels.filter((label) => canHave(before, label) && canHave(after, label));
+  return comparable.flatMap((label) => {
+    const path = pathTo(label, owner);
+    const old = before.members.get(label)?.presence ?? 'optional';
+    const current = after.members.get(label)?.presence;
+    if (current === undefined) return [`${path} is gone`];
+    if (!isSupplied(label) || old === current) return [];
+    if (usesOf(label, use).includes('builds'))
+      return current === 'required' ? [`${path} is now required`] : [];
+    return current === 'optional' ? [`${path} may now be missing`] : [];
+  });
 }

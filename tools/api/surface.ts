@@ -1,32 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
+import { emptyShape, type Shape } from './shape.js';
 
-/*
- * Reduces the library's declarations to what users' programs can depend on, so that a test can
- * compare them with earlier releases. Each key names something, and its value lists its parts:
- *
- *   "sameview/chain": the exported names
- *   "ChainSink": the fields, with "?" after an optional one
- *   "Verdict<accepted>": the fields of the union member with that `kind`
- *   "Code", "Model.failures": the alternatives of a union, each as "=value"
- *   "readChain()": the parameters by position, with "?" after an optional one
- */
-export type Surface = Record<string, string[]>;
-
-/** The public surface of the checkout in `root`. */
-export function surfaceOf(root: string): Surface {
+/** The shapes of all types that are reachable from an export of the checkout in `root`. */
+export function surfaceOf(root: string): Shape {
   const entries = entriesOf(root);
   const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile);
   const { options } = ts.parseJsonConfigFileContent(config, ts.sys, root);
   const program = ts.createProgram([...entries.values()], options);
-  const checker = program.getTypeChecker();
-  const describer = new Describer(checker);
-  for (const [entry, file] of entries) {
-    const module = checker.getSymbolAtLocation(program.getSourceFile(file)!)!;
-    for (const symbol of checker.getExportsOfModule(module)) describer.addExport(entry, symbol);
-  }
-  return describer.surface;
+  const describer = new Describer(program);
+  const surface = emptyShape();
+  for (const [entry, file] of entries)
+    surface.members.set(entry, { presence: 'required', shape: describer.moduleShape(file) });
+  return surface;
 }
 
 function entriesOf(root: string): Map<string, string> {
@@ -47,79 +34,196 @@ function entriesOf(root: string): Map<string, string> {
   );
 }
 
+const PRIMITIVES: readonly (readonly [ts.TypeFlags, string])[] = [
+  [ts.TypeFlags.StringLike, 'string'],
+  [ts.TypeFlags.NumberLike, 'number'],
+  [ts.TypeFlags.BigIntLike, 'bigint'],
+  [ts.TypeFlags.BooleanLike, 'boolean'],
+  [ts.TypeFlags.ESSymbolLike, 'symbol'],
+  [ts.TypeFlags.VoidLike, 'undefined'],
+  [ts.TypeFlags.Null, 'null'],
+  [ts.TypeFlags.NonPrimitive, 'object'],
+  [ts.TypeFlags.Any, 'any'],
+  [ts.TypeFlags.Unknown | ts.TypeFlags.Instantiable, 'unknown'],
+];
+
+const DISCRIMINANTS = ['code', 'kind', 'event'];
+
 class Describer {
-  readonly surface: Surface = {};
+  readonly #checker: ts.TypeChecker;
+  readonly #ids = new Map<ts.Type, number>();
+  /** The shapes by the IDs of their alternatives, which ends the recursion of recursive types. */
+  readonly #shapes = new Map<string, Shape>();
 
-  constructor(readonly checker: ts.TypeChecker) {}
-
-  addExport(entry: string, exported: ts.Symbol): void {
-    const { checker } = this;
-    const { name } = exported;
-    const isAlias = exported.flags & ts.SymbolFlags.Alias;
-    const symbol = isAlias ? checker.getAliasedSymbol(exported) : exported;
-    this.#add(entry, `=${name}`);
-    if (symbol.flags & ts.SymbolFlags.Type)
-      this.#addType(name, checker.getDeclaredTypeOfSymbol(symbol), true);
-    if (symbol.flags & ts.SymbolFlags.Value) this.#addCall(name, checker.getTypeOfSymbol(symbol));
+  constructor(readonly program: ts.Program) {
+    this.#checker = program.getTypeChecker();
   }
 
-  #add(key: string, part: string): void {
-    const parts = Object.hasOwn(this.surface, key) ? this.surface[key]! : [];
-    this.surface[key] = parts.includes(part) ? parts : [...parts, part];
+  moduleShape(file: string): Shape {
+    const checker = this.#checker;
+    const shape = emptyShape();
+    const module = checker.getSymbolAtLocation(this.program.getSourceFile(file)!)!;
+    for (const exported of checker.getExportsOfModule(module)) {
+      const isAlias = exported.flags & ts.SymbolFlags.Alias;
+      const symbol = isAlias ? checker.getAliasedSymbol(exported) : exported;
+      if (symbol.flags & ts.SymbolFlags.Type)
+        this.#add(shape, `type ${exported.name}`, [checker.getDeclaredTypeOfSymbol(symbol)]);
+      if (symbol.flags & ts.SymbolFlags.Value)
+        this.#add(shape, exported.name, [checker.getTypeOfSymbol(symbol)]);
+    }
+    return shape;
   }
 
-  #addType(key: string, type: ts.Type, withFields: boolean): void {
-    for (const member of type.isUnion() ? type.types : [type]) {
-      if (member.isStringLiteral() || member.isNumberLiteral()) this.#add(key, `=${member.value}`);
-      else if (withFields && this.#hasFields(member))
-        this.#addFields(type.isUnion() ? `${key}<${this.#kindOf(member)}>` : key, member);
+  /** Adds a member that may have any of these types. */
+  #add(owner: Shape, label: string, types: readonly ts.Type[], isOptional = false): void {
+    const absent = ts.TypeFlags.Never | (isOptional ? ts.TypeFlags.Undefined : 0);
+    const alternatives = new Set(types.flatMap((it) => this.#alternativesOf(it)));
+    const shape = this.#shapeOf([...alternatives].filter((it) => !(it.flags & absent)));
+    owner.members.set(label, { presence: isOptional ? 'optional' : 'required', shape });
+  }
+
+  /** A type parameter counts as its default, so that adding one to a type changes nothing. */
+  #alternativesOf(type: ts.Type): readonly ts.Type[] {
+    if (type.isUnion()) return type.types.flatMap((it) => this.#alternativesOf(it));
+    const fallback = type.isTypeParameter() && type.getDefault();
+    return fallback ? this.#alternativesOf(fallback) : [type];
+  }
+
+  #shapeOf(types: readonly ts.Type[]): Shape {
+    return this.#cached('union', types, (shape) => {
+      const groups = new Map<string, ts.Type[]>();
+      const numbers = types.filter((it) => it.isNumberLiteral());
+      for (const type of types) {
+        const kind = this.#kindOf(type, numbers.length > 1);
+        shape.kinds.add(kind);
+        if (kind === 'literal') shape.kinds.add(`=${(type as ts.LiteralType).value}`);
+        const group = kind === 'variant' ? `{${this.#discriminantOf(type)}}` : kind;
+        groups.set(group, [...(groups.get(group) ?? []), type]);
+      }
+      for (const [group, members] of groups) this.#addGroup(shape, group, members);
+    });
+  }
+
+  #cached(role: string, types: readonly ts.Type[], describe: (shape: Shape) => void): Shape {
+    for (const type of types) if (!this.#ids.has(type)) this.#ids.set(type, this.#ids.size);
+    const key = `${role} ${types.map((it) => this.#ids.get(it)).sort()}`;
+    if (!this.#shapes.has(key)) {
+      this.#shapes.set(key, emptyShape());
+      describe(this.#shapes.get(key)!);
+    }
+    return this.#shapes.get(key)!;
+  }
+
+  #kindOf(type: ts.Type, hasOtherNumbers: boolean): string {
+    // The value of a numeric constant and the wording of a text may change.
+    if (type.isStringLiteral() && /^[\w./-]+$/.test(type.value)) return 'literal';
+    if (type.isNumberLiteral() && hasOtherNumbers) return 'literal';
+    const parts = type.isIntersection() ? type.types : [type];
+    const primitive = PRIMITIVES.find(([flags]) => parts.some((it) => it.flags & flags));
+    if (primitive) return primitive[1];
+    if (this.#checker.isArrayType(type) || this.#checker.isTupleType(type)) return 'array';
+    if (signaturesOf(type).length > 0) return 'callable';
+    const symbol = type.getSymbol();
+    const isNamed = symbol && symbol.flags & (ts.SymbolFlags.Class | ts.SymbolFlags.Interface);
+    if (isNamed && isForeign(symbol)) return symbol.name.replace(/^Readonly/, '');
+    if (isNamed && symbol.flags & ts.SymbolFlags.Class) return 'instance';
+    return this.#discriminantOf(type) === undefined ? 'object' : 'variant';
+  }
+
+  /** What identifies an object as a member of a union, even if it is not in one yet. */
+  #discriminantOf(type: ts.Type): string | undefined {
+    const field = DISCRIMINANTS.flatMap((name) => type.getProperty(name) ?? [])[0];
+    const value = field && this.#checker.getTypeOfSymbol(field);
+    return value?.isStringLiteral() ? value.value : undefined;
+  }
+
+  /** Adds the members of the alternatives that have the same kind or the same discriminant. */
+  #addGroup(shape: Shape, group: string, types: readonly ts.Type[]): void {
+    if (group.startsWith('{')) {
+      const variant = this.#cached('variant', types, (it) => {
+        it.kinds.add('object');
+        this.#addFields(it, types);
+      });
+      shape.members.set(group, { presence: 'required', shape: variant });
+    } else if (group === 'callable') {
+      this.#addSignatures(shape, types.flatMap(signaturesOf));
+      this.#addFields(shape, types);
+    } else if (group === 'object' || group === 'instance') this.#addFields(shape, types);
+    else if (group === 'array') {
+      const elements = types.flatMap((it) => this.#argumentsOf(it));
+      this.#add(shape, '[]', elements);
+    } else {
+      const lists = types.map((it) => this.#argumentsOf(it));
+      for (const [i, column] of columnsOf(lists).entries()) this.#add(shape, `<${i + 1}>`, column);
     }
   }
 
-  #hasFields(type: ts.Type): boolean {
-    const isObject = (type.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection)) !== 0;
-    return isObject && !this.checker.isArrayLikeType(type);
+  #argumentsOf(type: ts.Type): readonly ts.Type[] {
+    const { target } = type as Partial<ts.TypeReference>;
+    if (!target?.typeParameters) return [];
+    const all = this.#checker.getTypeArguments(type as ts.TypeReference);
+    // The checker appends the type of `this`.
+    return all.slice(0, target.typeParameters.length);
   }
 
-  #kindOf(type: ts.Type): string {
-    const kind = ['code', 'kind', 'event'].flatMap((name) => type.getProperty(name) ?? [])[0];
-    const value = kind && this.checker.getTypeOfSymbol(kind);
-    return value?.isStringLiteral() ? value.value : '';
-  }
-
-  #addFields(key: string, type: ts.Type): void {
-    // Members of a union without a discriminant cannot be told apart, so no field is required.
-    const isMixed = key.endsWith('<>');
-    // Users cannot implement a class's type, so a new method breaks nothing.
-    const isClass = type.isClass();
-    for (const field of type.getProperties()) {
-      const file = field.declarations?.[0]?.getSourceFile().fileName ?? '';
-      if (/^(?:#|__)/.test(field.name) || file.includes('node_modules')) continue;
-      const isOptional = isMixed || isClass || field.flags & ts.SymbolFlags.Optional;
-      this.#addField(key, field.name, Boolean(isOptional));
-      const value = this.checker.getNonNullableType(this.checker.getTypeOfSymbol(field));
-      // A named union is listed under its own name.
-      if (value.isUnion() && !value.aliasSymbol)
-        this.#addType(`${key}.${field.name}`, value, false);
+  /** A field is optional unless all of the types require it. */
+  #addFields(shape: Shape, types: readonly ts.Type[]): void {
+    const fields = types.flatMap((type) => type.getProperties().filter(isPublic));
+    for (const name of new Set(fields.map(nameOf))) {
+      const found = fields.filter((it) => nameOf(it) === name);
+      const isOptional =
+        found.length < types.length || found.some((it) => it.flags & ts.SymbolFlags.Optional);
+      this.#add(shape, `.${name}`, this.#typesOf(found), isOptional);
     }
+    const values = types.flatMap((type) => type.getStringIndexType() ?? []);
+    if (values.length > 0) this.#add(shape, '[string]', values);
   }
 
-  /** Two members of a union may share a key. A field is optional if it is in either of them. */
-  #addField(key: string, name: string, isOptional: boolean): void {
-    const parts = Object.hasOwn(this.surface, key) ? this.surface[key]! : [];
-    if (parts.includes(`${name}?`)) return;
-    if (isOptional) this.surface[key] = parts.filter((it) => it !== name);
-    this.#add(key, isOptional ? `${name}?` : name);
+  /** A parameter is optional unless all of the overloads require it. */
+  #addSignatures(shape: Shape, signatures: readonly ts.Signature[]): void {
+    const isOptional = ({ valueDeclaration: node }: ts.Symbol): boolean =>
+      node !== undefined &&
+      ts.isParameter(node) &&
+      (node.dotDotDotToken !== undefined || this.#checker.isOptionalParameter(node));
+    for (const [i, found] of columnsOf(signatures.map((it) => it.parameters)).entries()) {
+      const mayOmit = found.length < signatures.length || found.some(isOptional);
+      this.#add(shape, `(${i + 1})`, this.#typesOf(found), mayOmit);
+    }
+    const results = signatures.map((it) => it.getReturnType());
+    this.#add(shape, '()', results);
   }
 
-  #addCall(name: string, type: ts.Type): void {
-    const signatures = [...type.getCallSignatures(), ...type.getConstructSignatures()];
-    const lists = signatures.map(({ declaration }) =>
-      (declaration?.parameters ?? []).filter(ts.isParameter),
-    );
-    const isOptional = (it: ts.ParameterDeclaration | undefined): boolean =>
-      it === undefined || it.dotDotDotToken !== undefined || this.checker.isOptionalParameter(it);
-    for (let i = 0; lists.some((list) => i < list.length); i++)
-      this.#add(`${name}()`, `${i + 1}${lists.some((list) => isOptional(list[i])) ? '?' : ''}`);
+  #typesOf(symbols: readonly ts.Symbol[]): ts.Type[] {
+    return symbols.map((it) => this.#checker.getTypeOfSymbol(it));
   }
+}
+
+function signaturesOf(type: ts.Type): ts.Signature[] {
+  return [...type.getCallSignatures(), ...type.getConstructSignatures()];
+}
+
+function isForeign(symbol: ts.Symbol): boolean {
+  return symbol.declarations?.[0]?.getSourceFile().fileName.includes('/node_modules/') ?? false;
+}
+
+/** Whether a field is this library's own, and is in its API reference. */
+function isPublic(field: ts.Symbol): boolean {
+  const modifiers = field.valueDeclaration
+    ? ts.getCombinedModifierFlags(field.valueDeclaration)
+    : 0;
+  const isHidden = modifiers & ts.ModifierFlags.NonPublicAccessibilityModifier;
+  const isInherited = isForeign(field) && !field.name.startsWith('__@');
+  const isInternal = field.getJsDocTags().some((tag) => tag.name === 'internal');
+  return !(isHidden || isInherited || isInternal || /^(?:#|prototype$)/.test(field.name));
+}
+
+/** The checker calls `[Symbol.iterator]` `__@iterator@12`, with a number that varies. */
+function nameOf(field: ts.Symbol): string {
+  return field.name.replace(/^__(@\w+)@\d+$/, '$1');
+}
+
+/** The items at each position, from the lists that are long enough. */
+function columnsOf<T>(lists: readonly (readonly T[])[]): T[][] {
+  const length = Math.max(...lists.map((list) => list.length));
+  return Array.from({ length }, (_, i) => lists.flatMap((list) => list.slice(i, i + 1)));
 }
