@@ -7,7 +7,7 @@ test('a comment that mentions a proof does not turn a chain into one', async () 
   expect((await checkSource(source, new AbortController().signal)).verdict).toBe('sketch');
 });
 
-test('a proof that is too large to expand is refused before the page tries to show it', async () => {
+test('a proof that is too large to expand gets an error instead of a page', async () => {
   const text = `sameview/proof 1
 n=1000 f=998 rounds=998
 theorem:
