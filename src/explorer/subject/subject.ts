@@ -113,7 +113,7 @@ export interface RefutedAlgorithm {
 }
 
 /** What the correct processes decide in execution `index`. `broken` means that they disagree. */
-export interface DecisionSample {
+interface DecisionSample {
   readonly index: string;
   readonly decides: '0' | '1' | 'broken';
 }

@@ -111,7 +111,7 @@ function messagesName(
 }
 
 /** The processes as a title lists them: `p0,p2`. */
-export function groupName(processes: readonly number[], names: Names): string {
+function groupName(processes: readonly number[], names: Names): string {
   return processes.map((p) => processName(names, p)).join(',');
 }
 
