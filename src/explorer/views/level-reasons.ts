@@ -29,7 +29,7 @@ export function actionOf(level: ProofLevel, names: Names): string {
 export function claimName(level: ProofLevel, names: Names): string {
   const { claim, chain } = level;
   if (!levelPlan(level, names) || !('round' in claim)) return 'Claim';
-  if ('to' in claim) return 'Induction step';
+  if ('to' in claim) return `Induction step, by the lemma for k=${claim.round + 1}`;
   const isBase = claim.round === chain.model.rounds;
   return `Lemma for k=${claim.round}${isBase ? ' (base case)' : ''}`;
 }
@@ -47,7 +47,7 @@ export function claimText(level: ProofLevel, names: Names): string {
     return `If ${message} ${fate}, ${same}.`;
   }
   return claim.kind === 'restore'
-    ? `If ${p} no longer crashes, ${same}.`
+    ? `If ${p} does not crash after all, ${same}.`
     : `If ${p} is silenced from round ${claim.round}, ${same}.`;
 }
 

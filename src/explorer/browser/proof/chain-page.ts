@@ -226,7 +226,7 @@ export class ChainPage implements Mode, ChainContext {
         textButton('Show it', () => this.go({ level: broken.link }), { class: 'inline' }),
       ];
     if (level.parent || !this.#hasLesson) return undefined;
-    return [' Select a part, or ', h('a', { href: '#lesson' }, 'start with the lesson'), '.'];
+    return [' Step into a part, or ', h('a', { href: '#lesson' }, 'start with the lesson'), '.'];
   }
 
   #showHeader(shown: ShownLink, panel: Panel): void {

@@ -22,8 +22,8 @@ import type { ShownLink } from './panel.js';
 
 /** The general help, which appears where the diagrams first show processes that notice a change. */
 const HOW_TO_READ =
-  'Every process may distinguish the two ends of a ≈. But they are joined by links (~), and in ' +
-  'each link some correct process has the same view in both executions.';
+  'The ends of a ≈ may look different to everyone. But it is a chain of links (~), and in each ' +
+  'link a correct process has the same view, so the decision cannot change.';
 
 const GAP = 'The file leaves this as a gap, which sameview filled.';
 
@@ -32,7 +32,7 @@ export function claimOf(shown: ShownLink): Child {
   const { level, names, fault, broken } = shown;
   if (level.isLink) return label(linkSentence(shown));
   if (fault) return fault;
-  if (broken) return paragraph('Unproved', claimText(level, names));
+  if (broken) return paragraph('This can no longer be shown', claimText(level, names));
   const theorem = level.parent ? undefined : theoremText(level, names);
   if (theorem) return paragraph('Goal', theorem);
   return paragraph(claimName(level, names), lemmaText(level, names) ?? claimText(level, names));
