@@ -43,7 +43,7 @@ function leadsSomewhere(link: string, page: string): boolean {
   const file = fileOf(pathname);
   if (file === undefined || hash === '') return file !== undefined;
   if (pathname === '/playground.html')
-    return hash === '#algorithm' || parseSession(hash.slice(1)) !== undefined;
+    return /^#(last-or-)?algorithm$/.test(hash) || parseSession(hash.slice(1)) !== undefined;
   return readFileSync(file, 'utf8').includes(`id="${decodeURIComponent(hash.slice(1))}"`);
 }
 

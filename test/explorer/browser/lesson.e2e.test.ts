@@ -172,7 +172,7 @@ test('a proof that is still playing does not change the URL of the lesson', asyn
   const visit = await chromium.explore('-n 4 -f 2');
   await visit.page.clock.install();
   await visit.press('Space');
-  await visit.click('Lesson', 'link');
+  await visit.click(/^Lesson$/, 'link');
   await visit.sees('1. How many rounds');
   await visit.page.clock.runFor(2000);
   expect(await visit.page.evaluate(() => location.hash)).toBe('#lesson');
