@@ -1,6 +1,7 @@
 import { defaultKeymap, indentWithTab } from '@codemirror/commands';
 import {
   bracketMatching,
+  forceParsing,
   HighlightStyle,
   indentOnInput,
   syntaxHighlighting,
@@ -58,7 +59,7 @@ export class Editor {
         indentOnInput(),
         highlightActiveLine(),
         // Escape, then Tab, leaves the editor.
-        keymap.of([...defaultKeymap, indentWithTab]),
+        keymap.of([{ key: 'Enter', run: finishParsing }, ...defaultKeymap, indentWithTab]),
         indentedWrapping,
         appearance,
         this.#language.of([]),
@@ -216,3 +217,15 @@ const theme = EditorView.theme({
 });
 
 const appearance: Extension = [theme, syntaxHighlighting(highlighting)];
+
+/** How long a new line may wait for the parser, in milliseconds. */
+const MAX_PARSE_MS = 1000;
+
+/**
+ * A new line is indented by the syntax tree, which lags behind the text on a busy machine. Returns
+ * false, so that the key still has its usual effect.
+ */
+function finishParsing(view: EditorView): boolean {
+  forceParsing(view, view.viewport.to, MAX_PARSE_MS);
+  return false;
+}
