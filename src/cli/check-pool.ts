@@ -6,7 +6,7 @@ import {
   type CheckTask,
   type CheckTaskResult,
   TaskRunner,
-} from '../lower-bound/chain/parallel/task.js';
+} from '../lower-bound/check/parallel/task.js';
 
 /** Each thread needs its own heap, and one reader cannot keep more of them busy. */
 const MAX_DEFAULT_JOBS = 8;

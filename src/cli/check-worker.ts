@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads';
-import { type CheckTask, TaskRunner } from '../lower-bound/chain/parallel/task.js';
+import { type CheckTask, TaskRunner } from '../lower-bound/check/parallel/task.js';
 
 /* The entry point of the threads in `check-pool.ts`. */
 

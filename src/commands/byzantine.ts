@@ -10,7 +10,7 @@ import {
   checkWindows,
   formatWindows,
 } from '../lower-bound/byzantine/format.js';
-import type { Hints } from '../lower-bound/chain/check/explain-fault.js';
+import type { Hints } from '../lower-bound/faults/explain-fault.js';
 import { statedProblem } from '../model/problem/question.js';
 import type { Answer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';

@@ -1,10 +1,10 @@
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import { chainFromSteps } from '../lower-bound/chain/changes-between.js';
-import { isProvenInCoq } from '../lower-bound/chain/format/coq.js';
-import { notBuilt, STRATEGIES, STRATEGY_NAMES } from '../lower-bound/chain/generators/strategy.js';
+import { notBuilt, STRATEGIES, STRATEGY_NAMES } from '../lower-bound/generate/strategy.js';
 import { textbookProof } from '../lower-bound/proof/textbook.js';
 import { canUseSymmetry, MAX_PROCESSES, shortest } from '../lower-bound/similarity-graph/survey.js';
+import { isProvenInCoq } from '../lower-bound/write/coq.js';
 import { FAILURES, failuresOf } from '../model/failures/failure-kinds.js';
 import { describeModel, isBinaryCrashModel } from '../model/variant.js';
 import type { Content } from '../report/answer.js';

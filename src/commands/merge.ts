@@ -1,8 +1,8 @@
 import { dirname, join } from 'node:path';
 import type { Claim } from '../kernel/chain/verdict.js';
-import type { FiledShard } from '../lower-bound/chain/shard/inconsistent-shard.js';
-import { type Incomplete, type MergeResult, merge } from '../lower-bound/chain/shard/merge.js';
-import { formatRanges, type Range } from '../lower-bound/chain/shard/shard.js';
+import type { FiledShard } from '../lower-bound/check/shard/inconsistent-shard.js';
+import { type Incomplete, type MergeResult, merge } from '../lower-bound/check/shard/merge.js';
+import { formatRanges, type Range } from '../lower-bound/check/shard/shard.js';
 import type { Answer, Pieces } from '../report/answer.js';
 import { faultAnswer, provenAnswer } from '../report/chain/check-answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';

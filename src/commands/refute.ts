@@ -1,7 +1,7 @@
 import { svg } from '../draw/render/svg.js';
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import { sourceOf } from '../isolation/load/reference.js';
-import { provableRounds } from '../lower-bound/chain/generators/provable.js';
+import { provableRounds } from '../lower-bound/generate/provable.js';
 import { type FullSetting, settingOf } from '../refute/algorithm/setting.js';
 import type { Judgement, Refuted, TooSlow } from '../refute/plan/refutation.js';
 import type { Method } from '../refute/plan/request.js';

@@ -1,9 +1,9 @@
 import { Argument } from '@commander-js/extra-typings';
 import { runSchema } from '../events/format/schema.js';
 import { assignmentSchema } from '../exercises/grading/assignment-schema.js';
-import { chainSchema } from '../lower-bound/chain/format/schema.js';
-import { shardSchema } from '../lower-bound/chain/shard/schema.js';
+import { shardSchema } from '../lower-bound/check/shard/schema.js';
 import { proofSchema } from '../lower-bound/proof/format/schema.js';
+import { chainSchema } from '../lower-bound/read/schema.js';
 import { replicationSchema } from '../replication/story/story-schema.js';
 import { replicationTraceSchema } from '../replication/trace/schema.js';
 import { refutationSchema, runResultSchema } from '../report/refute/refutation-schema.js';

@@ -8,7 +8,7 @@ import { ProofChecker } from '../kernel/proof/checker.js';
 import type { Proof } from '../kernel/proof/proof.js';
 import type { ProofAccepted } from '../kernel/proof/verdict.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
-import { parseShardResult, type ReadShardResult } from '../lower-bound/chain/shard/read.js';
+import { parseShardResult, type ReadShardResult } from '../lower-bound/check/shard/read.js';
 import * as expanding from '../lower-bound/proof/expand.js';
 import * as proofs from '../lower-bound/proof/format/read.js';
 import type { ProofResult } from '../lower-bound/proof/format/result.js';

@@ -87,7 +87,7 @@ export { /** @deprecated Use stepAt. */ at } from '../lower-bound/chain/chain.js
 export { /** @deprecated Use countLinks. */ length } from '../lower-bound/chain/derivation.js';
 export {
   /** @deprecated Use shortChain. */ short,
-} from '../lower-bound/chain/generators/short/short.js';
+} from '../lower-bound/generate/short/short.js';
 export {
   /** @deprecated Moved to sameview/chain. */ type ChainFormat,
   /** @deprecated Moved to sameview/chain. */ type ChainSink,

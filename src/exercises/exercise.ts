@@ -1,8 +1,8 @@
 import type { Picture } from '../draw/model/picture.js';
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
-import type { ChainDemands } from '../lower-bound/chain/check/demands.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
+import type { ChainDemands } from '../lower-bound/requirements/requirements.js';
 import type { Random } from '../random.js';
 import { DEFAULT_NAMES, type Names, processName } from '../text/names.js';
 import { type Wording, worded } from './prose.js';

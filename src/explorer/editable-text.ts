@@ -1,6 +1,6 @@
 import { readableText } from '../input/bytes.js';
-import type { ChainDemands } from '../lower-bound/chain/check/demands.js';
-import { TextWriter } from '../lower-bound/chain/format/text-writer.js';
+import type { ChainDemands } from '../lower-bound/requirements/requirements.js';
+import { TextWriter } from '../lower-bound/write/text-writer.js';
 import { abbreviated } from '../text/count.js';
 import { embeddedChain, rejectionOf } from './embedded-chain.js';
 import type { ChainSubject, PageSubject } from './subject/subject.js';

@@ -1,6 +1,6 @@
 import { type Invalid, invalid } from '../input/diagnostic.js';
-import type { ChainReader } from '../lower-bound/chain/format/chain-reader.js';
-import type { ChainSink } from '../lower-bound/chain/format/result.js';
+import type { ChainReader } from '../lower-bound/read/chain-reader.js';
+import type { ChainSink } from '../lower-bound/read/result.js';
 
 /** A stub that replaces the much larger JSON chain reader in the editor script. */
 class NoJson implements ChainReader {

@@ -5,7 +5,7 @@ import { variablesText } from '../input/diagnostic.js';
 import type { Path } from '../kernel/model/model.js';
 import { describeByzantine } from '../lower-bound/byzantine/explain.js';
 import { checkWindows } from '../lower-bound/byzantine/format.js';
-import type { WrittenStep } from '../lower-bound/chain/format/written-step.js';
+import type { WrittenStep } from '../lower-bound/read/written-step.js';
 import { briefExecution } from '../model/notation/notation.js';
 import { knownInputs, processView, renderProcessView } from '../report/chain/process-view.js';
 import { renderComparisons, similarityText } from '../report/chain/similarity.js';

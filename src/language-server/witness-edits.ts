@@ -8,7 +8,7 @@ import {
   type TextEdit,
 } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import type { WrittenStep } from '../lower-bound/chain/format/written-step.js';
+import type { WrittenStep } from '../lower-bound/read/written-step.js';
 import { faultyIn } from '../model/failures/omissions.js';
 import { lineOf, linkOf, stepAt, stepsAround, typedRange } from './chain-text.js';
 

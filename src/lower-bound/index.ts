@@ -51,11 +51,6 @@ export {
   type Step,
   Walk,
 } from './chain/chain.js';
-export type { ChainJudgement, Gap } from './chain/check/chain-judge.js';
-export type { ChainDemands, DemandFault } from './chain/check/demands.js';
-export { explainFault, explainFaults, type Hints } from './chain/check/explain-fault.js';
-export { explainRejection } from './chain/check/explain-rejection.js';
-export type { ChainFault, FaultyChain } from './chain/check/faults.js';
 export {
   type Change,
   children,
@@ -69,35 +64,22 @@ export {
   reverse,
   title,
 } from './chain/derivation.js';
-export type { ChainSink, InvalidExecution, Leap, ReadResult } from './chain/format/result.js';
-export { chainSchema } from './chain/format/schema.js';
-export {
-  type ChainFormat,
-  type ChainWriter,
-  chainWriter,
-} from './chain/format/write.js';
-export { failureModelOf } from './chain/generators/failure-model.js';
-export { notProvable } from './chain/generators/provable.js';
-export {
-  /** @deprecated Now called shortChain. */ short,
-  short as shortChain,
-} from './chain/generators/short/short.js';
-export { notBuilt, STRATEGIES, type Strategy } from './chain/generators/strategy.js';
-export { textbook } from './chain/generators/textbook.js';
-export { formatResult } from './chain/shard/format-result.js';
-export type { FiledShard } from './chain/shard/inconsistent-shard.js';
+export type { ChainJudgement, Gap } from './check/chain-judge.js';
+export { judgeChain, judgeSketch, readChain, type SketchJudgement } from './check/library.js';
+export { formatResult } from './check/shard/format-result.js';
+export type { FiledShard } from './check/shard/inconsistent-shard.js';
 export {
   type Incomplete,
   type Merged,
   type MergeResult,
   merge,
-} from './chain/shard/merge.js';
+} from './check/shard/merge.js';
 export {
   type ReadShard,
   type ReadShardResult,
   readShardResult,
-} from './chain/shard/read.js';
-export { shardSchema } from './chain/shard/schema.js';
+} from './check/shard/read.js';
+export { shardSchema } from './check/shard/schema.js';
 export type {
   Generated,
   Origin as ShardOrigin,
@@ -105,12 +87,23 @@ export type {
   ShardOutcome,
   ShardResult,
   Similar,
-} from './chain/shard/shard.js';
-export { type Shard, type Stretch, stretchOf } from './chain/shard/shard.js';
-export { StretchCheck } from './chain/shard/stretch-check.js';
-export { judgeChain, judgeSketch, readChain, type SketchJudgement } from './chain-file/library.js';
+} from './check/shard/shard.js';
+export { type Shard, type Stretch, stretchOf } from './check/shard/shard.js';
+export { StretchCheck } from './check/shard/stretch-check.js';
 export { type Connection, Connector } from './connect/connector.js';
 export type { Separation } from './connect/critical-round.js';
+export type { FilledGap, Sketch } from './connect/fill-gaps.js';
+export { explainFault, explainFaults, type Hints } from './faults/explain-fault.js';
+export { explainRejection } from './faults/explain-rejection.js';
+export type { ChainFault, FaultyChain } from './faults/faults.js';
+export { failureModelOf } from './generate/failure-model.js';
+export { notProvable } from './generate/provable.js';
+export {
+  /** @deprecated Now called shortChain. */ short,
+  short as shortChain,
+} from './generate/short/short.js';
+export { notBuilt, STRATEGIES, type Strategy } from './generate/strategy.js';
+export { textbook } from './generate/textbook.js';
 export { explainStanding } from './link/explain-difference.js';
 export { expand } from './proof/expand.js';
 export { readProof } from './proof/format/read.js';
@@ -118,6 +111,9 @@ export type { ProofResult, ReadProof } from './proof/format/result.js';
 export { proofSchema } from './proof/format/schema.js';
 export { writeProof, writeProofJson } from './proof/format/write.js';
 export { textbookProof } from './proof/textbook.js';
+export type { ChainSink, InvalidExecution, Leap, ReadResult } from './read/result.js';
+export { chainSchema } from './read/schema.js';
+export type { ChainDemands, DemandFault } from './requirements/requirements.js';
 export { subdivision } from './set-agreement/subdivision.js';
 export type { Deliveries } from './similarity-graph/deliveries.js';
 export type { ExecutionTree, Level } from './similarity-graph/execution-tree.js';
@@ -143,4 +139,8 @@ export {
   sizesOf,
   survey,
 } from './similarity-graph/survey.js';
-export type { FilledGap, Sketch } from './sketch/fill-gaps.js';
+export {
+  type ChainFormat,
+  type ChainWriter,
+  chainWriter,
+} from './write/write.js';

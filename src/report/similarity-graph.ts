@@ -1,7 +1,7 @@
 import type { Model } from '../kernel/model/model.js';
 import { length } from '../lower-bound/chain/derivation.js';
-import { notBuilt } from '../lower-bound/chain/generators/strategy.js';
-import { textbook } from '../lower-bound/chain/generators/textbook.js';
+import { notBuilt } from '../lower-bound/generate/strategy.js';
+import { textbook } from '../lower-bound/generate/textbook.js';
 import type { Extent } from '../lower-bound/similarity-graph/quotient/counts.js';
 import type { Sizes, Survey } from '../lower-bound/similarity-graph/survey.js';
 import { problemName } from '../model/problem/describe.js';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { version } from '../../src/commands/framework/version.js';
-import { formatResult } from '../../src/lower-bound/chain/shard/format-result.js';
+import { formatResult } from '../../src/lower-bound/check/shard/format-result.js';
 import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
 import { x } from '../notation.js';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { namedExecution } from '../../src/commands/options/named-execution.js';
 import { Walk } from '../../src/lower-bound/chain/chain.js';
 import { findMilestone } from '../../src/lower-bound/chain/find-milestone.js';
-import { crashChain } from '../../src/lower-bound/chain/generators/crash-chain.js';
+import { crashChain } from '../../src/lower-bound/generate/crash-chain.js';
 import { parseTextbookName } from '../../src/model/notation/textbook-name.js';
 import { sameview } from '../cli/sameview.js';
 

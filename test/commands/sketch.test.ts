@@ -1,8 +1,8 @@
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { embeddedChain } from '../../src/explorer/embedded-chain.js';
-import { judgeChain, judgeSketch } from '../../src/lower-bound/chain-file/library.js';
-import { checkFilled, type Sketch } from '../../src/lower-bound/sketch/fill-gaps.js';
+import { judgeChain, judgeSketch } from '../../src/lower-bound/check/library.js';
+import { checkFilled, type Sketch } from '../../src/lower-bound/connect/fill-gaps.js';
 import { runToEnd } from '../../src/work.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';

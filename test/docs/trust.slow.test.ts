@@ -9,17 +9,17 @@ const PAGE = new URL('../../docs/reference/trusted-code.md', import.meta.url);
 const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`Checker` in a program': ['kernel/chain/checker.ts'],
   '`check` of a chain': [
-    'lower-bound/chain/parallel/judge-in-blocks.ts',
-    'lower-bound/chain/parallel/check-block.ts',
+    'lower-bound/check/parallel/read-in-blocks.ts',
+    'lower-bound/check/parallel/check-block.ts',
   ],
-  '`check` of a sketch or statements': ['lower-bound/chain-file/check-chain.ts'],
+  '`check` of a sketch or statements': ['lower-bound/check/check-chain.ts'],
   '`check` of a proof': ['kernel/proof/checker.ts', 'lower-bound/proof/format/read.ts'],
   '`check` of simplices': [
     'kernel/set-agreement/checker.ts',
     'lower-bound/set-agreement/format.ts',
   ],
   '`check` of windows': ['lower-bound/byzantine/format.ts'],
-  '`merge`': ['lower-bound/chain/shard/merge.ts', 'lower-bound/chain/shard/read.ts'],
+  '`merge`': ['lower-bound/check/shard/merge.ts', 'lower-bound/check/shard/read.ts'],
   '`graph`': ['lower-bound/similarity-graph/survey.ts'],
   '`recover`': ['rollback-recovery/recovery.ts', 'events/format/read.ts'],
   '`replicate trace`': ['replication/trace/check.ts'],

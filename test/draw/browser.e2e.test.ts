@@ -6,7 +6,7 @@ import { overview } from '../../src/draw/layout/overview.js';
 import { link, single } from '../../src/draw/model/picture.js';
 import { svg } from '../../src/draw/render/svg.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { launchBrowser } from '../browser.js';
 import { sameview } from '../cli/sameview.js';
 import { sampled, tried } from '../law.js';

@@ -4,7 +4,7 @@ import { rollback } from '../../src/draw/model/rollback.js';
 import type { Event, Run } from '../../src/events/run.js';
 import { unfold } from '../../src/events/unfold.js';
 import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { chainPicture, lemmasOf, shownSteps } from '../../src/report/pictures/chain-picture.js';
 import { runToEnd } from '../../src/work.js';
 import { x } from '../notation.js';

@@ -7,7 +7,7 @@ import { readTable } from '../../src/exercises/class/table.js';
 import { variantsOf } from '../../src/exercises/class/variants.js';
 import { de } from '../../src/exercises/texts/de.js';
 import { worksheet } from '../../src/exercises/worksheet.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { runToEnd } from '../../src/work.js';
 import { draws, law, premise } from '../law.js';
 import { graded, ONE, SHEET } from './graded.js';

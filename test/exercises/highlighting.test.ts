@@ -6,7 +6,7 @@ import type { Picture } from '../../src/draw/model/picture.js';
 import { DIFFICULTIES } from '../../src/exercises/exercise.js';
 import { worded } from '../../src/exercises/prose.js';
 import { EXERCISE_NAMES, worksheet } from '../../src/exercises/worksheet.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { draws, law } from '../law.js';
 
 /** Everything in a picture that draws the eye: emphasised items, bands, halos, = and ≠. */

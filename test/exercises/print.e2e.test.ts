@@ -7,7 +7,7 @@ import { latex } from '../../src/exercises/print/latex.js';
 import { pagesOf } from '../../src/exercises/print/pages.js';
 import { de } from '../../src/exercises/texts/de.js';
 import { worksheet } from '../../src/exercises/worksheet.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { launchBrowser } from '../browser.js';
 import { sharedFolder } from '../folder.js';
 import { tool } from '../tool.js';

@@ -7,7 +7,7 @@ import { moodle } from '../../src/exercises/print/moodle.js';
 import type { SheetStyle } from '../../src/exercises/print/sheet-text.js';
 import { LANGUAGES } from '../../src/exercises/texts/languages.js';
 import { EXERCISE_NAMES, type Worksheet, worksheet } from '../../src/exercises/worksheet.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { tried } from '../law.js';
 
 const chain = textbook({ n: 3, f: 1, rounds: 1 });

@@ -5,7 +5,7 @@ import { dominoRun } from '../../src/exercises/kinds/recovery.js';
 import { worded } from '../../src/exercises/prose.js';
 import { EXERCISE_NAMES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { Random } from '../../src/random.js';
 import { recover } from '../../src/rollback-recovery/recovery.js';
 import { draws, law } from '../law.js';

@@ -5,7 +5,7 @@ import { checkDigits } from '../../src/exercises/salted-seed.js';
 import { worksheet } from '../../src/exercises/worksheet.js';
 import { Checker } from '../../src/kernel/chain/checker.js';
 import type { Verdict } from '../../src/kernel/chain/verdict.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { draws, law } from '../law.js';
 import { x } from '../notation.js';
 import { graded } from './graded.js';

@@ -9,7 +9,7 @@ import {
 import { givenChainSubject } from '../../src/explorer/subject/given-chain.js';
 import { lemmaText } from '../../src/explorer/views/level-reasons.js';
 import { openInput } from '../../src/input/input.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { ProofLevel } from '../../src/lower-bound/levels/level.js';
 import { DEFAULT_NAMES } from '../../src/text/names.js';
 

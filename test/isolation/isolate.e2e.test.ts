@@ -6,7 +6,7 @@ import { expect, test, vi } from 'vitest';
 import { refuteIsolated, replayIsolated } from '../../src/isolation/isolate.js';
 import { loadAlgorithm } from '../../src/isolation/load/load.js';
 import { length } from '../../src/lower-bound/chain/derivation.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { diagnose } from '../../src/refute/algorithm/diagnose.js';
 import type { Limits } from '../../src/refute/algorithm/limits.js';
 import type { Refutation } from '../../src/refute/plan/refutation.js';

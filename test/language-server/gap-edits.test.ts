@@ -3,7 +3,7 @@ import { TextDocument } from 'vscode-languageserver-textdocument';
 import { diagnose, toLspDiagnostic } from '../../src/language-server/diagnose.js';
 import { fillGapActions } from '../../src/language-server/gap-edits.js';
 import { hover } from '../../src/language-server/hover.js';
-import { judgeChain } from '../../src/lower-bound/chain-file/library.js';
+import { judgeChain } from '../../src/lower-bound/check/library.js';
 
 const { signal } = new AbortController();
 const documentOf = (text: string) =>

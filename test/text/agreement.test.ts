@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { spreadText } from '../../src/explorer/views/spread.js';
 import type { Model } from '../../src/kernel/model/model.js';
-import { notProvable } from '../../src/lower-bound/chain/generators/provable.js';
+import { notProvable } from '../../src/lower-bound/generate/provable.js';
 import { compare } from '../../src/lower-bound/link/comparison.js';
 import { executionSummary } from '../../src/lower-bound/link/execution-summary.js';
 import { linkReason } from '../../src/lower-bound/link/link-reason.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright-core';
 import { length } from '../../src/lower-bound/chain/derivation.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 
 /*
  * How quick a page of `sameview explore` is in Chromium: from navigation to the first picture on

@@ -16,9 +16,9 @@ import type { Fate } from './runner.js';
 const TESTS: Readonly<Record<string, readonly string[]>> = {
   'src/kernel': ['test/kernel', 'test/rejects'],
   'src/input': ['test/input'],
-  'src/lower-bound/chain/format': [
-    'test/lower-bound/chain/format',
-    'test/lower-bound/chain/check/chain-judge.test.ts',
+  'src/lower-bound/read': [
+    'test/lower-bound/read',
+    'test/lower-bound/check/check-chain.test.ts',
     'test/rejects',
   ],
   'src/lower-bound/proof/format': ['test/lower-bound/proof/format', 'test/kernel/proof/rejects'],

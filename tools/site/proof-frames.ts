@@ -6,7 +6,7 @@ import { type PictureCell, symbolOf } from '../../src/draw/model/picture.js';
 import { elements } from '../../src/draw/render/svg.js';
 import { length } from '../../src/lower-bound/chain/derivation.js';
 import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
-import { textbook } from '../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { chainAnimation } from '../../src/report/pictures/chain-animation.js';
 
 /** One scene of the landing page's animation. */

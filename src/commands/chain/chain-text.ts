@@ -1,10 +1,10 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { at, type Chain, Walk } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
-import { type ChainFormat, chainWriter } from '../../lower-bound/chain/format/write.js';
 import { inNames } from '../../lower-bound/chain/name.js';
-import { type Shard, type Stretch, stretchOf } from '../../lower-bound/chain/shard/shard.js';
+import { type Shard, type Stretch, stretchOf } from '../../lower-bound/check/shard/shard.js';
+import { TextWriter } from '../../lower-bound/write/text-writer.js';
+import { type ChainFormat, chainWriter } from '../../lower-bound/write/write.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { normalizeModel } from '../../model/variant.js';
 import type { Facts, Pieces } from '../../report/answer.js';

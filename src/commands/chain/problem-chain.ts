@@ -1,8 +1,8 @@
 import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
-import { constructedChain } from '../../lower-bound/chain/generators/construction.js';
-import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
+import { constructedChain } from '../../lower-bound/generate/construction.js';
+import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import { describeModel } from '../../model/variant.js';
 import { LimitReached } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';

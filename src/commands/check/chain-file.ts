@@ -2,17 +2,17 @@ import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Accepted, Rejected } from '../../kernel/chain/verdict.js';
 import { type Model, modelFault } from '../../kernel/model/model.js';
-import { claimOf } from '../../lower-bound/chain/check/demands.js';
-import { isUnparsed } from '../../lower-bound/chain/check/faults.js';
-import { NO_MODEL } from '../../lower-bound/chain/format/text.js';
-import type { CheckPool } from '../../lower-bound/chain/parallel/task.js';
-import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
+import { checkChain } from '../../lower-bound/check/check-chain.js';
 import {
   diagnosticsOf,
   NUMBER_FROM_ONE,
   type RejectedChain,
-} from '../../lower-bound/chain-file/checked-chain.js';
-import type { Sketch } from '../../lower-bound/sketch/fill-gaps.js';
+} from '../../lower-bound/check/checked-chain.js';
+import type { CheckPool } from '../../lower-bound/check/parallel/task.js';
+import type { Sketch } from '../../lower-bound/connect/fill-gaps.js';
+import { isUnparsed } from '../../lower-bound/faults/faults.js';
+import { NO_MODEL } from '../../lower-bound/read/text.js';
+import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { briefExecution } from '../../model/notation/notation.js';
 import type { Answer } from '../../report/answer.js';

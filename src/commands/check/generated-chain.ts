@@ -1,12 +1,10 @@
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
-import { claimOf } from '../../lower-bound/chain/check/demands.js';
-import { explainRejection } from '../../lower-bound/chain/check/explain-rejection.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import type { StretchTask } from '../../lower-bound/chain/parallel/task.js';
-import { formatResult } from '../../lower-bound/chain/shard/format-result.js';
-import { matchesChain } from '../../lower-bound/chain/shard/inconsistent-shard.js';
-import type { ReadShard } from '../../lower-bound/chain/shard/read.js';
+import type { StretchTask } from '../../lower-bound/check/parallel/task.js';
+import { formatResult } from '../../lower-bound/check/shard/format-result.js';
+import { matchesChain } from '../../lower-bound/check/shard/inconsistent-shard.js';
+import type { ReadShard } from '../../lower-bound/check/shard/read.js';
 import {
   type Origin,
   type ShardOutcome,
@@ -14,7 +12,9 @@ import {
   stretchOf,
   titleOf,
   WHOLE,
-} from '../../lower-bound/chain/shard/shard.js';
+} from '../../lower-bound/check/shard/shard.js';
+import { explainRejection } from '../../lower-bound/faults/explain-rejection.js';
+import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import type { Answer } from '../../report/answer.js';
 import { firstFaultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
 import type { ProvenChain } from '../../report/chain/conclusion.js';

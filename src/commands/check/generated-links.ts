@@ -1,9 +1,9 @@
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
-import { SplitStretchCheck } from '../../lower-bound/chain/parallel/split-stretch-check.js';
-import type { CheckPool, StretchTask } from '../../lower-bound/chain/parallel/task.js';
-import type { Similar } from '../../lower-bound/chain/shard/shard.js';
-import { StretchCheck } from '../../lower-bound/chain/shard/stretch-check.js';
+import { SplitStretchCheck } from '../../lower-bound/check/parallel/split-stretch-check.js';
+import type { CheckPool, StretchTask } from '../../lower-bound/check/parallel/task.js';
+import type { Similar } from '../../lower-bound/check/shard/shard.js';
+import { StretchCheck } from '../../lower-bound/check/shard/stretch-check.js';
 
 /** The amount of work between checks of the clock and signals, measured as links × n². */
 const BATCH_WORK = 1 << 18;

@@ -1,8 +1,8 @@
 import type { Claim } from '../../kernel/chain/verdict.js';
-import type { Hints } from '../../lower-bound/chain/check/explain-fault.js';
-import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
-import type { CheckPool } from '../../lower-bound/chain/parallel/task.js';
-import type { Shard } from '../../lower-bound/chain/shard/shard.js';
+import type { CheckPool } from '../../lower-bound/check/parallel/task.js';
+import type { Shard } from '../../lower-bound/check/shard/shard.js';
+import type { Hints } from '../../lower-bound/faults/explain-fault.js';
+import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import type { Answer } from '../../report/answer.js';
 import type { Context } from '../framework/context.js';
 import type { InputFile } from '../framework/input.js';

@@ -1,8 +1,8 @@
-import { isUnparsed } from '../../lower-bound/chain/check/faults.js';
 import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
-import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
-import { diagnosticsOf } from '../../lower-bound/chain-file/checked-chain.js';
-import { knownPattern } from '../../lower-bound/chain-file/places.js';
+import { checkChain } from '../../lower-bound/check/check-chain.js';
+import { diagnosticsOf } from '../../lower-bound/check/checked-chain.js';
+import { knownPattern } from '../../lower-bound/check/places.js';
+import { isUnparsed } from '../../lower-bound/faults/faults.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';

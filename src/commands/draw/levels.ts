@@ -1,7 +1,7 @@
 import type { ProofLevels } from '../../draw/levels/proof-levels.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
-import type { ChainStep } from '../../lower-bound/chain/check/step-keeper.js';
 import { children } from '../../lower-bound/chain/derivation.js';
+import type { ChainStep } from '../../lower-bound/check/step-keeper.js';
 import { groupSteps } from '../../lower-bound/levels/group-steps.js';
 import { ProofLevel } from '../../lower-bound/levels/level.js';
 import { formatExecution } from '../../model/notation/notation.js';

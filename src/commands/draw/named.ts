@@ -3,7 +3,7 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { findMilestone } from '../../lower-bound/chain/find-milestone.js';
-import { type ChainPlace, isAt } from '../../lower-bound/chain-file/places.js';
+import { type ChainPlace, isAt } from '../../lower-bound/check/places.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import { Definitions } from '../../model/notation/definitions.js';
 import {

@@ -1,6 +1,6 @@
 import type { Failures } from '../../kernel/model/model.js';
-import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
-import type { ChainPlace } from '../../lower-bound/chain-file/places.js';
+import type { ChainPlace } from '../../lower-bound/check/places.js';
+import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import type { AlgorithmModel } from '../../model/failures/adversary.js';
 import { namesFor } from '../../model/problem/describe.js';
 import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';

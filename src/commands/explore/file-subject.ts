@@ -9,10 +9,10 @@ import { replicationSubject, traceSubject } from '../../explorer/subject/trace.j
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
-import { textbookModelFor } from '../../lower-bound/chain/generators/construction.js';
-import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
+import { textbookModelFor } from '../../lower-bound/generate/construction.js';
+import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
+import { TextWriter } from '../../lower-bound/write/text-writer.js';
 import { problemName } from '../../model/problem/describe.js';
 import { recordTrace } from '../../replication/trace/recorded-trace.js';
 import { impossibility } from '../../report/chain/conclusion.js';

@@ -1,4 +1,4 @@
-import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
+import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import type { LimitOptions, ProblemOptions } from '../options/algorithm.js';
 import type { LogFileOptions } from '../options/log.js';
 import type { ModelOptions } from '../options/model.js';

@@ -1,6 +1,6 @@
 import type { PageAssets } from '../../explorer/html.js';
 import type { Reading } from '../../input/reading.js';
-import type { CheckPool } from '../../lower-bound/chain/parallel/task.js';
+import type { CheckPool } from '../../lower-bound/check/parallel/task.js';
 import type { Answer } from '../../report/answer.js';
 import type { Style } from '../../report/style.js';
 import type { UserShell } from '../../text/shell.js';

@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { stepsFrom } from '../../lower-bound/chain/chain.js';
-import { TextWriter } from '../../lower-bound/chain/format/text-writer.js';
-import { constructedChain } from '../../lower-bound/chain/generators/construction.js';
+import { constructedChain } from '../../lower-bound/generate/construction.js';
+import { TextWriter } from '../../lower-bound/write/text-writer.js';
 import { allPropose } from '../../model/failures/omissions.js';
 import { processName } from '../../text/names.js';
 

@@ -6,7 +6,7 @@ import {
   STRATEGIES,
   STRATEGY_NAMES,
   type Strategy,
-} from '../../lower-bound/chain/generators/strategy.js';
+} from '../../lower-bound/generate/strategy.js';
 import { CommandError } from '../framework/command-error.js';
 import { option } from '../framework/option.js';
 import { ALWAYS_WHOLE } from '../framework/subjects.js';

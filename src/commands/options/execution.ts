@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
-import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
+import { unexpected } from '../../lower-bound/read/syntax-hint.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import type { AlgorithmExecutionFault } from '../../model/failures/failure-kind.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';

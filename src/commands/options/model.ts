@@ -7,7 +7,7 @@ import {
   modelFault,
 } from '../../kernel/model/model.js';
 import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
-import { notProvable } from '../../lower-bound/chain/generators/provable.js';
+import { notProvable } from '../../lower-bound/generate/provable.js';
 import {
   type AlgorithmFailures,
   type AlgorithmModel,

@@ -3,7 +3,7 @@ import type { FormatName } from '../../input/format.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import type { ChainDemands, ChainRequest } from '../../lower-bound/chain/check/demands.js';
+import type { ChainDemands, ChainRequest } from '../../lower-bound/requirements/requirements.js';
 import { parseTextbookName } from '../../model/notation/textbook-name.js';
 import { option, withTraits } from '../framework/option.js';
 import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';

@@ -17,7 +17,7 @@ import {
 } from '../../exercises/worksheet.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
+import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { option } from '../framework/option.js';

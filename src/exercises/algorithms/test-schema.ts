@@ -1,4 +1,4 @@
-import { problemProperties } from '../../lower-bound/chain/format/schema.js';
+import { problemProperties } from '../../lower-bound/read/schema.js';
 import { FORGES } from '../../model/failures/adversary.js';
 import { ALGORITHM_FAILURES } from '../../model/failures/failure-kinds.js';
 import { PROBLEM_NAMES } from '../../model/problem/question.js';

@@ -1,4 +1,4 @@
-import { modelSchema } from '../../lower-bound/chain/format/schema.js';
+import { modelSchema } from '../../lower-bound/read/schema.js';
 import { algorithmSchema, questionProperties } from '../algorithms/test-schema.js';
 import { FEEDBACK_HINTS } from './assignment.js';
 

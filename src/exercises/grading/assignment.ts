@@ -1,4 +1,4 @@
-import type { ChainDemands } from '../../lower-bound/chain/check/demands.js';
+import type { ChainDemands } from '../../lower-bound/requirements/requirements.js';
 import type { ProblemName } from '../../model/problem/question.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';

@@ -1,6 +1,6 @@
 import type { Code } from '../../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
-import type { Hints } from '../../lower-bound/chain/check/explain-fault.js';
+import type { Hints } from '../../lower-bound/faults/explain-fault.js';
 import type { SeatMatch } from '../class/seating.js';
 import type { Student } from '../class/student.js';
 import { shareOf, sumOf } from '../points.js';

@@ -1,8 +1,8 @@
 import { openInput } from '../../input/input.js';
 import type { Reading } from '../../input/reading.js';
-import { type ChainDemands, claimOf } from '../../lower-bound/chain/check/demands.js';
-import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
-import type { CheckedChain } from '../../lower-bound/chain-file/checked-chain.js';
+import { checkChain } from '../../lower-bound/check/check-chain.js';
+import type { CheckedChain } from '../../lower-bound/check/checked-chain.js';
+import { type ChainDemands, claimOf } from '../../lower-bound/requirements/requirements.js';
 import { needsStandardValidity } from '../../report/chain/conclusion.js';
 
 interface JudgingOptions {

@@ -2,7 +2,7 @@ import { addToGroup } from '../../collections/groups.js';
 import { once } from '../../collections/lazy.js';
 import { type Diagnostic, diagnosticOf, type Position } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
-import type { Hints } from '../../lower-bound/chain/check/explain-fault.js';
+import type { Hints } from '../../lower-bound/faults/explain-fault.js';
 import { quote } from '../../text/json.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import {

@@ -8,8 +8,8 @@ import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import type { ChainDemands } from '../../lower-bound/chain/check/demands.js';
-import { exampleFor, unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
+import { exampleFor, unexpected } from '../../lower-bound/read/syntax-hint.js';
+import type { ChainDemands } from '../../lower-bound/requirements/requirements.js';
 import {
   explainExecutionFault,
   explainModelFault,

@@ -3,9 +3,9 @@ import type { ProcessComparison } from '../../kernel/chain/process-comparison.js
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { ChainDemands } from '../../lower-bound/chain/check/demands.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { excerpt } from '../../lower-bound/chain/excerpt.js';
+import type { ChainDemands } from '../../lower-bound/requirements/requirements.js';
 import { formatExecution, formatNumbered } from '../../model/notation/notation.js';
 import { modelText } from '../../model/variant.js';
 import { shownSteps } from '../../report/pictures/chain-picture.js';

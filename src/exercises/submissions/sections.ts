@@ -1,6 +1,6 @@
-import { plainNotation, wrapSeparator } from '../../lower-bound/chain/format/markup.js';
-import { isExecution } from '../../lower-bound/chain/format/syntax-hint.js';
-import { termsOf } from '../../lower-bound/chain/format/terms.js';
+import { plainNotation, wrapSeparator } from '../../lower-bound/read/markup.js';
+import { isExecution } from '../../lower-bound/read/syntax-hint.js';
+import { termsOf } from '../../lower-bound/read/terms.js';
 import { NAME_LETTER } from '../../model/notation/letters.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';

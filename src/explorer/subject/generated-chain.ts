@@ -2,7 +2,7 @@ import type { Decisions } from '../../draw/model/execution-diagram.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { STRATEGIES, type Strategy } from '../../lower-bound/chain/generators/strategy.js';
+import { STRATEGIES, type Strategy } from '../../lower-bound/generate/strategy.js';
 import { componentAround } from '../../lower-bound/similarity-graph/component.js';
 import { facetOf } from '../../lower-bound/similarity-graph/facet-of.js';
 import { notationOf } from '../../lower-bound/similarity-graph/outline.js';

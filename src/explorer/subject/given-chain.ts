@@ -2,19 +2,19 @@ import type { Chunks } from '../../input/input.js';
 import type { Accepted, LinkFault, Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Step, stepsFrom } from '../../lower-bound/chain/chain.js';
-import { type ChainDemands, claimOf } from '../../lower-bound/chain/check/demands.js';
-import { explainFault } from '../../lower-bound/chain/check/explain-fault.js';
-import { explainLinkFault, isLinkFault } from '../../lower-bound/chain/check/explain-rejection.js';
-import { isUnparsed } from '../../lower-bound/chain/check/faults.js';
-import type { ChainStep, StepKeeper } from '../../lower-bound/chain/check/step-keeper.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { checkChain } from '../../lower-bound/chain-file/check-chain.js';
+import { checkChain } from '../../lower-bound/check/check-chain.js';
 import {
   type ChainContents,
   diagnosticsOf,
   type RejectedChain,
-} from '../../lower-bound/chain-file/checked-chain.js';
+} from '../../lower-bound/check/checked-chain.js';
+import type { ChainStep, StepKeeper } from '../../lower-bound/check/step-keeper.js';
+import { explainFault } from '../../lower-bound/faults/explain-fault.js';
+import { explainLinkFault, isLinkFault } from '../../lower-bound/faults/explain-rejection.js';
+import { isUnparsed } from '../../lower-bound/faults/faults.js';
 import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
+import { type ChainDemands, claimOf } from '../../lower-bound/requirements/requirements.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
 import { sketchConclusion } from '../../report/chain/sketch.js';

@@ -1,6 +1,6 @@
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { claimOf } from '../../lower-bound/chain/check/demands.js';
+import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { conclusion } from '../../report/chain/conclusion.js';
 import type { Names } from '../../text/names.js';
 import type { GivenChain } from './subject.js';

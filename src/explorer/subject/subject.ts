@@ -5,7 +5,7 @@ import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { ProvenCase } from '../../kernel/proof/verdict.js';
-import type { Strategy } from '../../lower-bound/chain/generators/strategy.js';
+import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import type { GraphComponent } from '../../lower-bound/similarity-graph/component.js';
 import type { SlotHistory, SlotStep } from '../../report/replication/slot-grid.js';
 import type { Names } from '../../text/names.js';

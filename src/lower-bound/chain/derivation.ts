@@ -1,7 +1,7 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { type Change, inverted } from './change.js';
-import { named, reversedClaim, type StepClaim } from './step-claim.js';
+import { named, reversedClaim, type StepClaim } from './step-action.js';
 import { claiming, claimTitle } from './step-titles.js';
 
 export type { Change };

@@ -4,7 +4,7 @@ import { lostBy } from '../../model/failures/omissions.js';
 import { plural } from '../../text/count.js';
 import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
 import type { Change } from './change.js';
-import type { StepClaim, TextbookClaim } from './step-claim.js';
+import type { StepClaim, TextbookClaim } from './step-action.js';
 
 /** The fields of a link or lemma that makes a claim. */
 export function claiming(claim: StepClaim): { readonly title: string; readonly claim: StepClaim } {

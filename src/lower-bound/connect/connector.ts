@@ -9,7 +9,7 @@ import { type IterableChain, iterable } from '../chain/chain.js';
 import { linkTo } from '../chain/changes-between.js';
 import { type Derivation, type Link, lemmaOf } from '../chain/derivation.js';
 import { EXECUTION_NAMES } from '../chain/name.js';
-import { named } from '../chain/step-claim.js';
+import { named } from '../chain/step-action.js';
 import { hasMoreWitnesses } from '../link/deadline-witness.js';
 import { searchableGraph, shortestBetween } from '../similarity-graph/between.js';
 import type { SimilarityGraph } from '../similarity-graph/similarity-graph.js';

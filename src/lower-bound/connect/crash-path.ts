@@ -18,10 +18,10 @@ import {
   stepClaimOf,
   totalLength,
 } from '../chain/derivation.js';
-import { TextbookLemmas } from '../chain/generators/crash-chain.js';
-import { onePerRound } from '../chain/generators/one-per-round.js';
-import { named, type StepClaim } from '../chain/step-claim.js';
+import { named, type StepClaim } from '../chain/step-action.js';
 import { claiming } from '../chain/step-titles.js';
+import { TextbookLemmas } from '../generate/crash-chain.js';
+import { onePerRound } from '../generate/one-per-round.js';
 import { criticalRound, normalForm, silent, upTo } from './critical-round.js';
 
 /*

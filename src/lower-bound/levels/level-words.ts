@@ -6,8 +6,8 @@ import { count, plural } from '../../text/count.js';
 import { type Names, processName, valueName } from '../../text/names.js';
 import { titleIn } from '../chain/derivation.js';
 import { claimTitle } from '../chain/step-titles.js';
-import type { LevelClaim } from './claim.js';
 import type { ProofLevel } from './level.js';
+import type { LevelClaim } from './level-action.js';
 
 /*
  * What figures, the lesson and the explorer say about a level. Each sentence is derived from the

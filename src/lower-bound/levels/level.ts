@@ -16,7 +16,7 @@ import {
   partsOf,
   stepClaimOf,
 } from '../chain/derivation.js';
-import { claimBetween, isTextbookClaim, type LevelClaim } from './claim.js';
+import { claimBetween, isTextbookClaim, type LevelClaim } from './level-action.js';
 
 /**
  * One level of a proof that is read from the top down: the whole chain, a ≈ within it, or a single

@@ -16,7 +16,7 @@ import {
   stepClaimOf,
 } from '../chain/derivation.js';
 import { PROOF_NAMES } from '../chain/name.js';
-import { named, type StepClaim } from '../chain/step-claim.js';
+import { named, type StepClaim } from '../chain/step-action.js';
 import { claiming } from '../chain/step-titles.js';
 import {
   type AppliedLemma,

@@ -16,10 +16,10 @@ import {
   type NotationFault,
   parseExecution,
 } from '../../model/notation/notation.js';
-import { modelOfLine } from '../chain/format/model-line.js';
-import type { ReadResult } from '../chain/format/result.js';
-import { unexpected } from '../chain/format/syntax-hint.js';
-import { readNormalized } from '../chain/format/text.js';
+import { modelOfLine } from '../read/model-line.js';
+import type { ReadResult } from '../read/result.js';
+import { unexpected } from '../read/syntax-hint.js';
+import { readNormalized } from '../read/text.js';
 import { explainSetAgreementModelFault, explainSimplicesFault } from './explain.js';
 import { setAgreementModelText } from './provable.js';
 

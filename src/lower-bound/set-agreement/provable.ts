@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { SetAgreementModel } from '../../kernel/set-agreement/model.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
-import { beyondBound } from '../chain/generators/provable.js';
+import { beyondBound } from '../generate/provable.js';
 
 /**
  * Explains why no simplices can prove that k-set agreement needs more rounds than this model has.

@@ -7,7 +7,7 @@ import { Views } from '../../kernel/set-agreement/views.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached, type Work } from '../../work.js';
 import { length } from '../chain/derivation.js';
-import { textbook } from '../chain/generators/textbook.js';
+import { textbook } from '../generate/textbook.js';
 import { type CoarseChain, coarsenChain } from './coarsen-chain.js';
 
 /**

@@ -1,6 +1,6 @@
 import type { Work } from '../../work.js';
-import { type ChainSink, continuesAfterError, type ReadResult } from '../chain/format/result.js';
-import type { WrittenStep } from '../chain/format/written-step.js';
+import { type ChainSink, continuesAfterError, type ReadResult } from '../read/result.js';
+import type { WrittenStep } from '../read/written-step.js';
 import type { StatedEdge, StatedGraph, StatedPath } from './stated-graph.js';
 
 /** Passes a path to a sink, as if its steps had been written one after another. */

@@ -10,16 +10,16 @@ import { executionOf, instantiate } from '../../model/notation/instantiate.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached, type Work } from '../../work.js';
-import type { ChainSink } from '../chain/format/result.js';
+import type { ChainSink } from '../read/result.js';
 import {
   type ChainStatement,
   patternOf,
   placeOf,
   type StatementText,
   tooManyAssignments,
-} from '../chain/format/statement-reader.js';
-import { StepFeeder } from '../chain/format/step-feeder.js';
-import type { ParsedTerm } from '../chain/format/terms.js';
+} from '../read/statement-reader.js';
+import { StepFeeder } from '../read/step-feeder.js';
+import type { ParsedTerm } from '../read/terms.js';
 
 /** The maximum number of executions in all instances. They take about half a gigabyte. */
 const MAX_EXECUTIONS = 1_000_000;

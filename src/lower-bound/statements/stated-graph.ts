@@ -3,8 +3,8 @@ import { UnionFind } from '../../collections/union-find.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { compareOmissions } from '../../model/notation/notation.js';
 import { canonical } from '../../model/notation/same-execution.js';
-import type { Leap } from '../chain/format/result.js';
-import type { WrittenStep } from '../chain/format/written-step.js';
+import type { Leap } from '../read/result.js';
+import type { WrittenStep } from '../read/written-step.js';
 
 /** Two nodes of the graph, and the text that joins them. */
 export interface StatedStep {

@@ -3,11 +3,11 @@ import { Checker } from '../../kernel/chain/checker.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
-import type { ChainFault, FaultList } from '../chain/check/faults.js';
-import type { ChainSink, InvalidExecution, Leap } from '../chain/format/result.js';
-import type { ParsedTerm } from '../chain/format/terms.js';
-import type { WrittenStep } from '../chain/format/written-step.js';
+import type { ChainFault, FaultList } from '../faults/faults.js';
 import { LinkTest } from '../link/link-test.js';
+import type { ChainSink, InvalidExecution, Leap } from '../read/result.js';
+import type { ParsedTerm } from '../read/terms.js';
+import type { WrittenStep } from '../read/written-step.js';
 import { StatedGraph, type StatedStep } from './stated-graph.js';
 
 /** A ≈ or an ellipsis in one instance. */

@@ -6,14 +6,13 @@ import type { Model } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
 import type { Work } from '../../work.js';
-import type { ChainDemands } from '../chain/check/demands.js';
-import { type ChainFault, FaultList, type FaultyChain } from '../chain/check/faults.js';
-import type { ChainSink, ReadResult } from '../chain/format/result.js';
-import { placeOf, type StatementText } from '../chain/format/statement-reader.js';
-import { StepFeeder } from '../chain/format/step-feeder.js';
 import type { Connector } from '../connect/connector.js';
+import { type ChainFault, FaultList, type FaultyChain } from '../faults/faults.js';
+import type { ChainSink, ReadResult } from '../read/result.js';
+import { placeOf, type StatementText } from '../read/statement-reader.js';
+import { StepFeeder } from '../read/step-feeder.js';
+import type { ChainDemands } from '../requirements/requirements.js';
 import { breakOff, breakOffText, endsToTry, milestone } from './chain-ends.js';
-import { addGaps, type DecidedClaims, decideClaims } from './claims.js';
 import { feedPath } from './feed-path.js';
 import {
   continueOneAnother,
@@ -22,6 +21,7 @@ import {
   type StatementInstances,
   sizeFault,
 } from './instances.js';
+import { addGaps, type DecidedClaims, decideClaims } from './stated-gaps.js';
 import type { StatedGraph, StatedPath } from './stated-graph.js';
 import { StatedLinks } from './stated-links.js';
 

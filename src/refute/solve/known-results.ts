@@ -10,8 +10,8 @@ import {
   constructedChain,
   hasTwoHalves,
   textbookModelFor,
-} from '../../lower-bound/chain/generators/construction.js';
-import { provableRounds } from '../../lower-bound/chain/generators/provable.js';
+} from '../../lower-bound/generate/construction.js';
+import { provableRounds } from '../../lower-bound/generate/provable.js';
 import {
   type AlgorithmFailures,
   type AlgorithmModel,

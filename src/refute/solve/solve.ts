@@ -10,8 +10,8 @@
 import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { textbookModelFor } from '../../lower-bound/chain/generators/construction.js';
-import { provableRounds } from '../../lower-bound/chain/generators/provable.js';
+import { textbookModelFor } from '../../lower-bound/generate/construction.js';
+import { provableRounds } from '../../lower-bound/generate/provable.js';
 import { failuresName } from '../../model/failures/adversary.js';
 import type { AsyncWork, Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';

@@ -6,7 +6,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { at } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import { textbook } from '../../lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../lower-bound/generate/textbook.js';
 import { Random } from '../../random.js';
 import { abbreviated, grouped } from '../../text/count.js';
 import { AlgorithmFaultError } from '../algorithm/fault.js';

@@ -10,7 +10,7 @@
 
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { provableRounds } from '../../lower-bound/chain/generators/provable.js';
+import { provableRounds } from '../../lower-bound/generate/provable.js';
 import type { AlgorithmExecutionFault } from '../../model/failures/failure-kind.js';
 import { LimitReached, runToEnd, type Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';

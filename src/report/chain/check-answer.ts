@@ -3,12 +3,12 @@ import type { FirstDifference, ProcessComparison } from '../../kernel/chain/proc
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { heard } from '../../kernel/model/view.js';
-import { claimOf } from '../../lower-bound/chain/check/demands.js';
-import { linkHeadline } from '../../lower-bound/chain/check/explain-rejection.js';
-import type { ChainFault, FaultyChain } from '../../lower-bound/chain/check/faults.js';
-import { formatShard } from '../../lower-bound/chain/shard/shard.js';
+import { formatShard } from '../../lower-bound/check/shard/shard.js';
+import { linkHeadline } from '../../lower-bound/faults/explain-rejection.js';
+import type { ChainFault, FaultyChain } from '../../lower-bound/faults/faults.js';
 import { hasMoreWitnesses, whyNoWitness } from '../../lower-bound/link/deadline-witness.js';
 import { describePropagation } from '../../lower-bound/link/explain-difference.js';
+import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';

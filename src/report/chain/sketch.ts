@@ -1,7 +1,7 @@
 import { groupBy } from '../../collections/groups.js';
-import { claimOf } from '../../lower-bound/chain/check/demands.js';
 import { length } from '../../lower-bound/chain/derivation.js';
-import type { FilledGap, Sketch } from '../../lower-bound/sketch/fill-gaps.js';
+import type { FilledGap, Sketch } from '../../lower-bound/connect/fill-gaps.js';
+import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import type { StatementsSummary } from '../../lower-bound/statements/statements-chain.js';
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
 import { count, grouped, groupedCount } from '../../text/count.js';

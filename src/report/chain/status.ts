@@ -1,6 +1,6 @@
 import type { Position } from '../../input/diagnostic.js';
-import { positionOf } from '../../lower-bound/chain/check/faults.js';
-import type { CheckedChain } from '../../lower-bound/chain-file/checked-chain.js';
+import type { CheckedChain } from '../../lower-bound/check/checked-chain.js';
+import { positionOf } from '../../lower-bound/faults/faults.js';
 
 /* How a figure or a document says that the chain in it is no finished proof. */
 

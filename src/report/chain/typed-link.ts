@@ -1,6 +1,6 @@
 import type { Position } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { termsOf } from '../../lower-bound/chain/format/terms.js';
+import { termsOf } from '../../lower-bound/read/terms.js';
 import { briefExecution, formatExecution, parseExecution } from '../../model/notation/notation.js';
 
 /** Maximum number of lines, counting comments and blank ones, that a link is looked for in. */

@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { ChainStep } from '../../lower-bound/chain/check/step-keeper.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
+import type { ChainStep } from '../../lower-bound/check/step-keeper.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { type LinkChange, linkReason } from '../../lower-bound/link/link-reason.js';
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';

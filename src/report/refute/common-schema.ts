@@ -1,8 +1,4 @@
-import {
-  headerSchema,
-  modelSchema,
-  problemProperties,
-} from '../../lower-bound/chain/format/schema.js';
+import { headerSchema, modelSchema, problemProperties } from '../../lower-bound/read/schema.js';
 import { ALGORITHM_FAILURES } from '../../model/failures/failure-kinds.js';
 import { VALIDITIES } from '../../refute/algorithm/property.js';
 

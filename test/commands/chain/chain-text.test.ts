@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { DiskFiles } from '../../../src/cli/disk-files.js';
 import { chainText } from '../../../src/commands/chain/chain-text.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { sameview } from '../../cli/sameview.js';
 import { testIo } from '../../io.js';
 import { posixTest, slowCases } from '../../law.js';

@@ -3,7 +3,7 @@ import type { Item, SimpleItem } from '../../../src/draw/layout/figure.js';
 import { frames, pictureSlides } from '../../../src/draw/layout/slides.js';
 import { tex } from '../../../src/draw/render/tex.js';
 import { excerpt } from '../../../src/lower-bound/chain/excerpt.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { chainPicture } from '../../../src/report/pictures/chain-picture.js';
 import { runToEnd } from '../../../src/work.js';
 import { sameview } from '../../cli/sameview.js';

@@ -8,7 +8,7 @@ import { outlineSlides, pictureSlides } from '../../../src/draw/layout/slides.js
 import { tikz } from '../../../src/draw/render/tikz.js';
 import { latex } from '../../../src/exercises/print/latex.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../../src/exercises/worksheet.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { render } from '../../../src/report/pictures/render.js';
 import { parseWidth } from '../../../src/report/pictures/width.js';
 import { sharedFolder } from '../../folder.js';

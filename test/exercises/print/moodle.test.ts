@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { moodle } from '../../../src/exercises/print/moodle.js';
 import { EXERCISE_NAMES, EXERCISES, worksheet } from '../../../src/exercises/worksheet.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { draws, law } from '../../law.js';
 import { graded } from '../graded.js';
 

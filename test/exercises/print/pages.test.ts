@@ -3,7 +3,7 @@ import type { Item } from '../../../src/draw/layout/figure.js';
 import { pagesOf, TEXT_HEIGHT } from '../../../src/exercises/print/pages.js';
 import { type ScaledFigure, TEXT_WIDTH } from '../../../src/exercises/print/sheet-figure.js';
 import { EXERCISE_NAMES, worksheet } from '../../../src/exercises/worksheet.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { slowTest } from '../../law.js';
 
 const ASKED = { isSolved: false, paper: 'letter' } as const;

@@ -5,7 +5,7 @@ import { markdown } from '../../../src/exercises/print/markdown.js';
 import { wholeForm } from '../../../src/exercises/print/sheet-text.js';
 import { de } from '../../../src/exercises/texts/de.js';
 import { EXERCISE_NAMES, worksheet } from '../../../src/exercises/worksheet.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { slowTest } from '../../law.js';
 
 const chain = textbook({ n: 4, f: 1, rounds: 1 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { purposeOf } from '../../../src/explorer/lesson/purpose.js';
 import { describeSpread } from '../../../src/explorer/lesson/step-sentences.js';
 import { at } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { ProofLevel } from '../../../src/lower-bound/levels/level.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
 

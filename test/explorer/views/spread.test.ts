@@ -11,7 +11,7 @@ import {
 } from '../../../src/explorer/views/spread.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { draws, law, premise } from '../../law.js';

@@ -4,7 +4,7 @@ import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Rejected } from '../../../src/kernel/chain/verdict.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { anyVariant, randomWalks, smallVariant } from '../../arbitraries.js';
 import { draws, law } from '../../law.js';
 import { x } from '../../notation.js';

@@ -6,7 +6,7 @@ import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { ProofChecker } from '../../../src/kernel/proof/checker.js';
 import { evaluate, holds, type Proof } from '../../../src/kernel/proof/proof.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { textbookProof } from '../../../src/lower-bound/proof/textbook.js';
 import { draws, largest, law, slowTest } from '../../law.js';
 import { provable } from '../../lower-bound/chain/sizes.js';

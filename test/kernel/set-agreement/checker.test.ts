@@ -7,7 +7,7 @@ import {
 } from '../../../src/kernel/set-agreement/model.js';
 import type { Simplex } from '../../../src/kernel/set-agreement/verdict.js';
 import { Walk } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { x } from '../../notation.js';
 import { simplicesOf, verdictOn } from './simplices.js';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { at, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { chainFromSteps } from '../../../src/lower-bound/chain/changes-between.js';
 import { length, type Reversal, reverse } from '../../../src/lower-bound/chain/derivation.js';
-import { STRATEGIES } from '../../../src/lower-bound/chain/generators/strategy.js';
+import { STRATEGIES } from '../../../src/lower-bound/generate/strategy.js';
 import { x } from '../../notation.js';
 import { provable } from './sizes.js';
 

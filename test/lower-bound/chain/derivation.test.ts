@@ -14,8 +14,8 @@ import {
   reverse,
   title,
 } from '../../../src/lower-bound/chain/derivation.js';
-import { STRATEGIES } from '../../../src/lower-bound/chain/generators/strategy.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { STRATEGIES } from '../../../src/lower-bound/generate/strategy.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { tried } from '../../law.js';
 import { x } from '../../notation.js';
 import { provable, sizes } from './sizes.js';

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt } from '../../../src/lower-bound/chain/excerpt.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
-import { readExcerpt } from '../../../src/lower-bound/chain-file/read-excerpt.js';
+import { readExcerpt } from '../../../src/lower-bound/check/read-excerpt.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { draws, law } from '../../law.js';
-import { written } from './format/reading.js';
+import { written } from '../read/reading.js';
 
 const CHAIN = textbook({ n: 4, f: 2, rounds: 2 });
 const LAST = Number(length(CHAIN.derivation));

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
-import { earlyUniformChain } from '../../../src/lower-bound/chain/generators/early-uniform-chain.js';
-import { STRATEGIES } from '../../../src/lower-bound/chain/generators/strategy.js';
-import { twoHalvesChain } from '../../../src/lower-bound/chain/generators/two-halves.js';
 import { inNames } from '../../../src/lower-bound/chain/name.js';
 import { Connector } from '../../../src/lower-bound/connect/connector.js';
+import { earlyUniformChain } from '../../../src/lower-bound/generate/early-uniform-chain.js';
+import { STRATEGIES } from '../../../src/lower-bound/generate/strategy.js';
+import { twoHalvesChain } from '../../../src/lower-bound/generate/two-halves.js';
 
 const model = { n: 4, f: 2, rounds: 2 };
 const steps = [...stepsFrom(STRATEGIES.textbook(model))];

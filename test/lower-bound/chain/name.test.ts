@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Execution, Value } from '../../../src/kernel/model/execution.js';
 import { type Chain, Walk } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { provable } from './sizes.js';
 
 test('for n = 3, the executions have the textbook names α^i, α_j^i and β_j^i, in order', () => {

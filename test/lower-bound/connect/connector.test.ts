@@ -6,9 +6,9 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { at, type IterableChain, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { children, length, title } from '../../../src/lower-bound/chain/derivation.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
 import { type Connection, Connector } from '../../../src/lower-bound/connect/connector.js';
 import { CrashPaths } from '../../../src/lower-bound/connect/crash-path.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { onePerRoundFacets } from '../../../src/lower-bound/similarity-graph/between.js';
 import { facetOf } from '../../../src/lower-bound/similarity-graph/facet-of.js';
 import {

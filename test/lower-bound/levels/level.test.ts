@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type Chain, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { chainFromSteps } from '../../../src/lower-bound/chain/changes-between.js';
 import { children } from '../../../src/lower-bound/chain/derivation.js';
-import { STRATEGIES } from '../../../src/lower-bound/chain/generators/strategy.js';
+import { STRATEGIES } from '../../../src/lower-bound/generate/strategy.js';
 import { groupSteps } from '../../../src/lower-bound/levels/group-steps.js';
 import { ProofLevel } from '../../../src/lower-bound/levels/level.js';
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { linkReason } from '../../../src/lower-bound/link/link-reason.js';
 import {

@@ -5,7 +5,7 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import type { Proof } from '../../../src/kernel/proof/proof.js';
 import { at, type Chain, stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { expand } from '../../../src/lower-bound/proof/expand.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { check as checkChain, expectLinksFrom } from '../../kernel/chain/judged.js';

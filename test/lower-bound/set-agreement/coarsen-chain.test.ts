@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { coarsenChain } from '../../../src/lower-bound/set-agreement/coarsen-chain.js';
 import { runToEnd } from '../../../src/work.js';
 import { nestedView } from '../../oracle/views.js';

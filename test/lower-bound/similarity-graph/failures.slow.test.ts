@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
-import { notProvable } from '../../../src/lower-bound/chain/generators/provable.js';
+import { notProvable } from '../../../src/lower-bound/generate/provable.js';
 import { facetOf } from '../../../src/lower-bound/similarity-graph/facet-of.js';
 import { executionWith } from '../../../src/lower-bound/similarity-graph/outline.js';
 import { ruleOf } from '../../../src/lower-bound/similarity-graph/rule.js';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judgeChain, judgeSketch, readChain } from '../../../src/lower-bound/chain-file/library.js';
+import { judgeChain, judgeSketch, readChain } from '../../../src/lower-bound/check/library.js';
 import { briefExecution } from '../../../src/model/notation/notation.js';
 import { sameview } from '../../cli/sameview.js';
 import { slowCases } from '../../law.js';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { checkChain } from '../../../src/lower-bound/chain-file/check-chain.js';
+import { checkChain } from '../../../src/lower-bound/check/check-chain.js';
 import { draws, law } from '../../law.js';
 import { isFinishedProof, type Setting } from '../../oracle/statements.js';
 

@@ -1,8 +1,5 @@
-import {
-  type ChainCheckOptions,
-  checkChain,
-} from '../../../src/lower-bound/chain-file/check-chain.js';
-import { diagnosticsOf } from '../../../src/lower-bound/chain-file/checked-chain.js';
+import { type ChainCheckOptions, checkChain } from '../../../src/lower-bound/check/check-chain.js';
+import { diagnosticsOf } from '../../../src/lower-bound/check/checked-chain.js';
 import { briefExecution } from '../../../src/model/notation/notation.js';
 
 /**

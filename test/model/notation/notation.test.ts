@@ -4,7 +4,7 @@ import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution, parseExecution } from '../../../src/model/notation/notation.js';
 import { anExecution, anyModel } from '../../arbitraries.js';
 import { draws, law } from '../../law.js';
-import { inOrder } from '../../lower-bound/chain/format/reading.js';
+import { inOrder } from '../../lower-bound/read/reading.js';
 import { x } from '../../notation.js';
 
 const executions = anyModel.chain(anExecution);

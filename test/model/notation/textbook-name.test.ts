@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { excerpt } from '../../../src/lower-bound/chain/excerpt.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import {
   familyMembers,
   formatTextbookName,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type Model, modelFault, VALIDITIES } from '../../../src/kernel/model/model.js';
 import { at, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
-import { textbookModelFor } from '../../../src/lower-bound/chain/generators/construction.js';
+import { textbookModelFor } from '../../../src/lower-bound/generate/construction.js';
 import { failureFields } from '../../../src/model/failures/adversary.js';
 import { DEFAULT_LIMITS } from '../../../src/refute/search/extent.js';
 import { Budget } from '../../../src/refute/solve/budget.js';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
 import { at } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { CONSENSUS, type Counterexample } from '../../../src/refute/algorithm/property.js';
 import { floodset } from '../../../src/refute/bundled/crash/floodset.js';
 import type { Refutation, Refuted } from '../../../src/refute/plan/refutation.js';

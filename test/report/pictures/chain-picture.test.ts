@@ -6,8 +6,8 @@ import { stagesOf, strip } from '../../../src/draw/model/picture.js';
 import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { excerpt } from '../../../src/lower-bound/chain/excerpt.js';
-import { textbook } from '../../../src/lower-bound/chain/generators/textbook.js';
-import { readExcerpt } from '../../../src/lower-bound/chain-file/read-excerpt.js';
+import { readExcerpt } from '../../../src/lower-bound/check/read-excerpt.js';
+import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import {
   type ChainPictureOptions,

@@ -6,7 +6,7 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { at, type Chain, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
-import { STRATEGIES } from '../../../src/lower-bound/chain/generators/strategy.js';
+import { STRATEGIES } from '../../../src/lower-bound/generate/strategy.js';
 import { linkPicture } from '../../../src/report/pictures/chain-picture.js';
 import { draws, IN_CI, law, tried } from '../../law.js';
 

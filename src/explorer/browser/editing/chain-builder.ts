@@ -2,7 +2,7 @@ import { handleName } from '../../../draw/board/board.js';
 import { minimumSize } from '../../../draw/board/board-size.js';
 import type { Editor } from '../../../editor/editor.js';
 import { readableText } from '../../../input/bytes.js';
-import { TextWriter } from '../../../lower-bound/chain/format/text-writer.js';
+import { TextWriter } from '../../../lower-bound/write/text-writer.js';
 import { formatNumbered } from '../../../model/notation/notation.js';
 import type { ChainOptions } from '../../editable-text.js';
 import {

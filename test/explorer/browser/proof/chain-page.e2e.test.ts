@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { at } from '../../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../../src/lower-bound/chain/derivation.js';
-import { short } from '../../../../src/lower-bound/chain/generators/short/short.js';
-import { textbook } from '../../../../src/lower-bound/chain/generators/textbook.js';
+import { short } from '../../../../src/lower-bound/generate/short/short.js';
+import { textbook } from '../../../../src/lower-bound/generate/textbook.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { sharedChromium } from '../chromium.js';
 

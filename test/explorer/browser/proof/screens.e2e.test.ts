@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textbook } from '../../../../src/lower-bound/chain/generators/textbook.js';
+import { textbook } from '../../../../src/lower-bound/generate/textbook.js';
 import { ProofLevel } from '../../../../src/lower-bound/levels/level.js';
 import { sharedChromium } from '../chromium.js';
 

@@ -1,0 +1,86 @@
+import type { Diagnostic } from '../../input/diagnostic.js';
+import type { Accepted } from '../../kernel/chain/verdict.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Definitions } from '../../model/notation/definitions.js';
+import type { DecidedGap, Sketch } from '../connect/fill-gaps.js';
+import { explainFaults, type Hints } from '../faults/explain-fault.js';
+import type { FaultyChain } from '../faults/faults.js';
+import type { ChainDemands } from '../requirements/requirements.js';
+import { breakOffText } from '../statements/chain-ends.js';
+import type { StatementsSummary } from '../statements/statements-chain.js';
+import type { ChainStep } from './step-keeper.js';
+
+/**
+ * A chain file and everything that is known about it.
+ * - `proof`: every link is written out and valid, and validity forces the ends apart.
+ * - `unfinished`: the same, but the ends prove no bound.
+ * - `sketch`: every step holds, but the author left out links.
+ * - `rejected`: a step is false, a demand is not met, or the text cannot be read.
+ * - `undecided`: no step is known to be false, but a gap is beyond the limits, or the caller's
+ *   keeper has left the rest of the text unread.
+ */
+export type CheckedChain = ValidChain | RejectedChain | UndecidedChain;
+
+export type ValidChain = AcceptedChain | SketchedChain;
+
+export interface ChainContents {
+  /** The number of the first process in the text. */
+  readonly first: number;
+  readonly demands: ChainDemands;
+  /** The steps that the caller's keeper has kept. */
+  readonly steps: readonly ChainStep[];
+  readonly gaps: readonly DecidedGap[];
+  /** Undefined only if the model is. */
+  readonly definitions: Definitions | undefined;
+  /** Set if the text has definitions or variables. */
+  readonly statements: StatementsSummary | undefined;
+}
+
+interface AcceptedChain extends ChainContents {
+  readonly status: 'proof' | 'unfinished';
+  readonly model: Model;
+  readonly verdict: Accepted;
+}
+
+interface SketchedChain extends ChainContents {
+  readonly status: 'sketch';
+  readonly model: Model;
+  readonly sketch: Sketch;
+}
+
+export interface RejectedChain extends ChainContents {
+  readonly status: 'rejected';
+  /** Undefined if the error is in or before the model line. */
+  readonly model: Model | undefined;
+  readonly faulty: FaultyChain;
+  /** Whether every step would hold if the processes were numbered from p1. */
+  readonly holdsFromOne: () => Promise<boolean>;
+}
+
+interface UndecidedChain extends ChainContents {
+  readonly status: 'undecided';
+  readonly model: Model;
+  readonly diagnostic: Diagnostic;
+  /** Set if all gaps are connected, and only have too many links to check. */
+  readonly sketch?: Sketch;
+}
+
+export const NUMBER_FROM_ONE =
+  'every step holds if the processes are numbered from p1, so add first=1 to the model line';
+
+/** One diagnostic for each fault, with processes numbered as in the text. */
+export async function diagnosticsOf(
+  checked: RejectedChain,
+  hints: Hints = 'all',
+): Promise<readonly [Diagnostic, ...Diagnostic[]]> {
+  const [first, ...others] = explainFaults(checked.faulty, checked.demands, hints);
+  const isWrongEnd = first!.code === 'claim.end' && first!.hint === undefined;
+  const hint = (await checked.holdsFromOne()) ? NUMBER_FROM_ONE : isWrongEnd && breakOffIn(checked);
+  return [hint ? { ...first!, hint } : first!, ...others];
+}
+
+/** Says where a file's statements break off, if it has any and they do. */
+function breakOffIn({ model, statements }: CheckedChain): string | undefined {
+  const k = statements?.breaksOff();
+  return k === undefined ? undefined : breakOffText(model!, k);
+}

@@ -1,0 +1,84 @@
+import { type Diagnostic, toInvalid } from '../../input/diagnostic.js';
+import { openInput, type TextSource } from '../../input/input.js';
+import type { Model } from '../../kernel/model/model.js';
+import { runToEnd } from '../../work.js';
+import type { Sketch } from '../connect/fill-gaps.js';
+import { explainFault } from '../faults/explain-fault.js';
+import { lookAhead } from '../read/look-ahead.js';
+import { parseChain } from '../read/read.js';
+import type { ChainSink, ReadResult } from '../read/result.js';
+import type { ChainDemands } from '../requirements/requirements.js';
+import type { ChainJudgement } from './chain-judge.js';
+import { checkChain } from './check-chain.js';
+import type { CheckedChain } from './checked-chain.js';
+
+/* The library's functions for chain files. */
+
+/**
+ * Reads a chain in text, JSON or NDJSON as a stream, in constant memory. If the model is known, a
+ * text may omit its header. For definitions and statements, the sink gets the chain that they give.
+ */
+export async function readChain(
+  chunks: TextSource,
+  sink: ChainSink,
+  known?: Model,
+): Promise<ReadResult> {
+  const { input, hasStatements } = await lookAhead(await openInput(chunks), known ?? {});
+  const parsed = await parseChain(input, sink, known, hasStatements);
+  if (parsed.kind !== 'statements') return parsed;
+  const { Connector } = await import('../connect/connector.js');
+  const { feedStatements } = await import('../statements/statements-chain.js');
+  const { model, first } = parsed.definitions;
+  const connector = new Connector(model);
+  const request = { sink, reading: input.reading, connector, demands: {}, all: false };
+  const { outcome } = runToEnd(feedStatements(parsed, request));
+  if (outcome.kind !== 'faulty') return outcome;
+  return toInvalid(explainFault(outcome.faults[0], model, {}, 'all', first));
+}
+
+/**
+ * Checks a chain while reading it. The kernel checks the links, and this function checks the other
+ * requirements. It stops at the first fault, unless `all` is set: then it continues as if a new
+ * chain started there. A gap is a fault; see `judgeSketch`.
+ */
+export async function judgeChain(
+  chunks: TextSource,
+  demands: ChainDemands,
+  all = false,
+): Promise<ChainJudgement> {
+  const checked = await checkChain(chunks, { demands, all, gaps: 'reject' });
+  if (checked.status !== 'undecided') return judgementOf(checked) as ChainJudgement;
+  // Statements that are too large to check prove nothing.
+  const { model, diagnostic } = checked;
+  const faults = [{ kind: 'unreadable', diagnostic }] as const;
+  return { kind: 'faulty', model, faults, more: 0, links: 0, right: 0 };
+}
+
+/** `undecided` means that no step is known to be false, but a gap is beyond the limits. */
+export type SketchJudgement =
+  | ChainJudgement
+  | Sketch
+  | { readonly kind: 'undecided'; readonly diagnostic: Diagnostic };
+
+/** Like `judgeChain`, but fills each gap with links, which the kernel checks. */
+export async function judgeSketch(
+  chunks: TextSource,
+  demands: ChainDemands,
+  all = false,
+): Promise<SketchJudgement> {
+  return judgementOf(await checkChain(chunks, { demands, all, gaps: 'check' }));
+}
+
+function judgementOf(checked: CheckedChain): SketchJudgement {
+  const { first } = checked;
+  switch (checked.status) {
+    case 'rejected':
+      return checked.faulty;
+    case 'sketch':
+      return checked.sketch;
+    case 'undecided':
+      return { kind: 'undecided', diagnostic: checked.diagnostic };
+    default:
+      return { kind: 'accepted', verdict: checked.verdict, ...(first !== 0 && { first }) };
+  }
+}

@@ -1,0 +1,67 @@
+import { GrowingBuffer } from '../../input/bytes.js';
+import { Input } from '../../input/input.js';
+import { Reading } from '../../input/reading.js';
+import { TextReader } from '../../input/text-reader.js';
+import type { Path } from '../../kernel/model/model.js';
+import type { ChainSink, SuppliedModel } from './result.js';
+import { FIRST_STEPS } from './step-feeder.js';
+import { ChainGrammar } from './text.js';
+
+/** How far to look ahead at most, because all of that is held in memory. */
+const MAX_BYTES = 4 << 20;
+
+/** A text with more syntax errors than this is hardly a chain, and each takes time to explain. */
+const MAX_ERRORS = 20;
+
+/** What the start of a chain shows. */
+export interface ChainPreview {
+  /** Replaces the input that was looked into, and starts where that one did. */
+  readonly input: Input;
+  /** Whether a definition or a variable occurs in the first steps. */
+  readonly hasStatements: boolean;
+  /** The text, if it is so short that all of it has been seen. It can be read again. */
+  readonly whole: Uint8Array | undefined;
+}
+
+/** Parses the first steps of a text without checking them. */
+export async function lookAhead(given: Input, supplied: SuppliedModel): Promise<ChainPreview> {
+  const { format, isJson, fault, head, rest, reading } = given;
+  if (isJson || fault) return { input: given, hasStatements: false, whole: undefined };
+  const preview = new Preview();
+  const own = new Reading(reading.isStrict, reading.first);
+  const reader = new TextReader(new ChainGrammar(preview, supplied, own), undefined, own);
+  const seen = new GrowingBuffer();
+  let chunk: Uint8Array | undefined = head;
+  let isParsed = false;
+  // Statements are read to the end before they are checked, so waiting for them delays nothing.
+  while (chunk) {
+    seen.add(chunk);
+    isParsed ||= reader.write(chunk) !== undefined;
+    if (seen.length > MAX_BYTES || (isParsed && !preview.hasStatements)) break;
+    chunk = (await rest.next()).value;
+  }
+  if (!isParsed && !chunk) reader.end();
+  const input = new Input(format, isJson, fault, seen.bytes, rest, reading);
+  return { input, hasStatements: preview.hasStatements, whole: chunk ? undefined : seen.bytes };
+}
+
+class Preview implements ChainSink {
+  readonly ignoresNames = true;
+  hasStatements = false;
+  #steps = 0;
+  #errors = 0;
+
+  model(): void {}
+
+  execution(): Path | undefined {
+    return ++this.#steps < FIRST_STEPS ? undefined : [];
+  }
+
+  foundStatement(): void {
+    this.hasStatements = true;
+  }
+
+  continueAfterError(): boolean {
+    return !this.hasStatements && this.#steps < FIRST_STEPS && ++this.#errors <= MAX_ERRORS;
+  }
+}

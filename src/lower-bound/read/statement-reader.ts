@@ -1,0 +1,271 @@
+import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
+import { typedPosition } from '../../input/lines.js';
+import { MAX_ASSIGNMENTS } from '../../model/notation/assignments.js';
+import type { ClauseCondition } from '../../model/notation/clause.js';
+import { type Definition, type Definitions, indicesOf } from '../../model/notation/definitions.js';
+import { variablesOf } from '../../model/notation/index-expression.js';
+import { executionOf } from '../../model/notation/instantiate.js';
+import {
+  type ExecutionPattern,
+  formatName,
+  formatPattern,
+  type NamePattern,
+} from '../../model/notation/pattern.js';
+import { isSame } from '../../model/notation/same-execution.js';
+import { grouped } from '../../text/count.js';
+import { LimitReached } from '../../work.js';
+import { looseEllipsis } from './step-feeder.js';
+import { undefinedName } from './syntax-hint.js';
+import type { ParsedTerm } from './terms.js';
+
+/** The maximum number of steps in a file with statements. They are all kept in memory. */
+const MAX_STATEMENT_STEPS = 10_000;
+
+/** The maximum number of definitions that build on one another. */
+const MAX_DEPTH = 500;
+
+/** One chain of ~, ≈ and =, which stands for each assignment of its variables. */
+export interface ChainStatement {
+  readonly terms: readonly ParsedTerm[];
+  /** In the order in which they first occur. */
+  readonly variables: readonly string[];
+  readonly conditions: readonly ClauseCondition[];
+  /** Whether it only defines a name, and claims nothing. */
+  readonly isDefinition: boolean;
+}
+
+/** A text that has a definition or a variable, before any of its statements is checked. */
+export interface StatementText {
+  readonly kind: 'statements';
+  readonly definitions: Definitions;
+  readonly statements: readonly ChainStatement[];
+  /** The position of the end of the text. */
+  readonly end: Position;
+}
+
+/** Groups the lines of a text into statements, and records its definitions. */
+export class StatementReader {
+  /** The number of steps so far. */
+  count = 0;
+  readonly #statements: ChainStatement[] = [];
+  /** The statement that the next line may continue, and its clauses. */
+  #terms: ParsedTerm[] = [];
+  #clauses: ParsedTerm[] = [];
+  /** For each letter, the length of the longest sequence of definitions that leads to it. */
+  readonly #depths = new Map<string, number>();
+
+  constructor(readonly definitions: Definitions) {}
+
+  /** Takes the terms of one line. */
+  add(line: Iterable<ParsedTerm>): Invalid | undefined {
+    const terms: ParsedTerm[] = [];
+    for (const term of line) {
+      if (++this.count > MAX_STATEMENT_STEPS) return tooManySteps(placeOf(term));
+      terms.push(term);
+    }
+    const fault = terms.length > 0 && !this.#isContinuedBy(terms) ? this.#close() : undefined;
+    for (const term of terms)
+      (term.value.kind === 'clause' ? this.#clauses : this.#terms).push(term);
+    return fault;
+  }
+
+  end(end: Position): StatementText | Invalid {
+    const { definitions } = this;
+    const fault = this.#close();
+    if (fault) return fault;
+    // Unlike a definition, a statement may use the definitions below it.
+    const unknown = this.#statements.flatMap((it) => it.terms).find((it) => !this.#isKnown(it));
+    if (unknown) return undefinedName(patternOf(unknown)!, placeOf(unknown), definitions);
+    return { kind: 'statements', definitions, statements: this.#statements, end };
+  }
+
+  #isContinuedBy([first, second]: readonly ParsedTerm[]): boolean {
+    const last = this.#terms.at(-1);
+    const [next, previous] = [first, last].map((it) => it && patternOf(it));
+    if (last === undefined || first!.sign || !next || !previous) return true;
+    const [head] = this.#terms;
+    const isDefinition = this.#terms.length === 2 && (last.sign === ':=' || !this.#isKnown(head!));
+    return !isDefinition && second?.sign !== ':=' && this.#isRepeated(previous, next);
+  }
+
+  /**
+   * In a chain from α^i to α^{i+1}, another spelling also counts, such as β_0^i for α^{i+1}, or 000
+   * for α^0.
+   */
+  #isRepeated(previous: ExecutionPattern, next: ExecutionPattern): boolean {
+    if (formatPattern(previous) === formatPattern(next)) return true;
+    const { definitions } = this;
+    const { n, rounds } = definitions.model;
+    if (definitions.size > 0 || ![previous, next].every(mayBeInTurn)) return false;
+    // Indices are linear, so the first and the last value of i settle this for all.
+    return [0, n - 1].every((i) => {
+      const [one, other] = [previous, next].map((it) => executionOf(it, { i }, definitions));
+      return one && other && isSame(one, other, rounds);
+    });
+  }
+
+  /** Ends the current statement. */
+  #close(): Invalid | undefined {
+    const terms = this.#terms;
+    const clauses = this.#clauses;
+    this.#terms = [];
+    this.#clauses = [];
+    if (terms.length === 0) return clauses[0] && error(clauses[0], 'this clause has no statement');
+    const ellipsis = [terms[0]!, terms.at(-1)!].find((it) => it.value.kind === 'ellipsis');
+    if (ellipsis) return looseEllipsis(placeOf(ellipsis));
+    if (terms.length === 1) return error(terms[0]!, LONE_EXECUTION, LONE_HINT);
+    const variables = variablesOf(
+      terms.flatMap((it) => [it.witness ?? [], patternOf(it) ?? []].flat()),
+    );
+    const conditions = clauses.flatMap(({ value }) =>
+      value.kind === 'clause' ? value.conditions : [],
+    );
+    const stray = strayVariable(clauses, variables);
+    if (stray) return stray;
+    const before = this.definitions.size;
+    for (const [i, term] of terms.entries()) {
+      const fault =
+        i > 0 && this.#define(terms[i - 1]!, term, terms.length === 2 ? conditions : []);
+      if (fault) return fault;
+    }
+    const isDefinition = terms.length === 2 && this.definitions.size > before;
+    this.#statements.push({ terms, variables, conditions, isDefinition });
+    return undefined;
+  }
+
+  /** Records the definition that a step makes, if it makes one. */
+  #define(
+    left: ParsedTerm,
+    right: ParsedTerm,
+    conditions: readonly ClauseCondition[],
+  ): Invalid | undefined {
+    if (right.sign !== ':=' && right.sign !== '=') return undefined;
+    const [forwards, backwards] = [
+      definitionOf(left, right, conditions),
+      definitionOf(right, left, conditions),
+    ];
+    try {
+      if (right.sign === '=') {
+        if (forwards && this.#hasNoMeaning(forwards)) return this.#add(forwards, right);
+        return backwards && this.#hasNoMeaning(backwards) ? this.#add(backwards, left) : undefined;
+      }
+      if (forwards === undefined) return error(left, NOT_A_NAME, NAME_HINT);
+      const earlier = this.definitions.overlap(forwards);
+      if (earlier === undefined) return this.#add(forwards, right);
+      const message = `${formatName(forwards.name)} is already defined on line ${earlier.line}`;
+      return error(left, message, 'use another name, or write = to claim that both are equal');
+    } catch (thrown) {
+      if (thrown instanceof LimitReached) return tooManyAssignments(placeOf(left));
+      throw thrown;
+    }
+  }
+
+  #hasNoMeaning(definition: Definition): boolean {
+    const { definitions } = this;
+    const { name } = definition;
+    return definitions.isOwn(name) ? !definitions.overlap(definition) : !definitions.has(name);
+  }
+
+  #add(definition: Definition, bodyTerm: ParsedTerm): Invalid | undefined {
+    const { name, body } = definition;
+    if (!this.#isKnown(bodyTerm)) return undefinedName(body, placeOf(bodyTerm), this.definitions);
+    const indices = variablesOf(indicesOf(name));
+    const free = body.variables.find((it) => !indices.includes(it));
+    if (free) {
+      const message = `the variable ${free} is not an index of ${formatName(name)}`;
+      return error(bodyTerm, message, `add ${free} to the name's indices, or write a number`);
+    }
+    const below = body.start.kind === 'name' ? this.#depths.get(body.start.letter) : undefined;
+    const depth = Math.max(1 + (below ?? 0), this.#depths.get(name.letter) ?? 0);
+    if (depth > MAX_DEPTH) {
+      const message = `at most ${MAX_DEPTH} definitions can build on one another`;
+      return invalid('format.too-long', placeOf(bodyTerm), message, 'write this execution out');
+    }
+    this.#depths.set(name.letter, depth);
+    this.definitions.add(definition);
+    return undefined;
+  }
+
+  #isKnown(term: ParsedTerm): boolean {
+    const start = patternOf(term)?.start;
+    return start?.kind !== 'name' || this.definitions.has(start);
+  }
+}
+
+/** The execution of a term as a pattern. An ellipsis and a clause have none. */
+export function patternOf({ value, text, textAt }: ParsedTerm): ExecutionPattern | undefined {
+  if (value.kind === 'pattern') return value.pattern;
+  if (value.kind !== 'parsed') return undefined;
+  const start = {
+    kind: 'literal',
+    execution: value.execution,
+    text: text.replace(/\s+/g, ' '),
+  } as const;
+  return { start, failures: [], variables: [], at: textAt };
+}
+
+/** Whether a pattern is plain notation, or a name with no variable but i. */
+function mayBeInTurn({ start, failures, variables }: ExecutionPattern): boolean {
+  return start.kind !== 'inputs' && failures.length === 0 && variables.every((it) => it === 'i');
+}
+
+function bareNameOf(pattern: ExecutionPattern | undefined): NamePattern | undefined {
+  return pattern?.start.kind === 'name' && pattern.failures.length === 0
+    ? pattern.start
+    : undefined;
+}
+
+/** Undefined unless `head` is a name, each index of which is one variable or has none. */
+function definitionOf(
+  head: ParsedTerm,
+  bodyTerm: ParsedTerm,
+  conditions: readonly ClauseCondition[],
+): Definition | undefined {
+  const name = bareNameOf(patternOf(head));
+  const body = patternOf(bodyTerm);
+  const isSimple = name && indicesOf(name).every((it) => (it.variables[0] ?? it.text) === it.text);
+  if (!isSimple || body === undefined) return undefined;
+  const own = variablesOf(indicesOf(name));
+  const applying = conditions.filter((it) => it.variables.every((letter) => own.includes(letter)));
+  return { name, body, conditions: applying, line: placeOf(head).line };
+}
+
+/** A condition on a variable that the statement does not have is probably mistyped. */
+function strayVariable(
+  clauses: readonly ParsedTerm[],
+  variables: readonly string[],
+): Invalid | undefined {
+  for (const { value, line } of clauses)
+    for (const condition of value.kind === 'clause' ? value.conditions : []) {
+      const stray = condition.variables.find((it) => !variables.includes(it));
+      const message = `the variable ${stray} does not occur in this statement`;
+      if (stray) return invalid('format.syntax', typedPosition(line, condition.at), message);
+    }
+  return undefined;
+}
+
+export function placeOf({ line, textAt }: ParsedTerm): Position {
+  return typedPosition(line, textAt);
+}
+
+function error(term: ParsedTerm, message: string, hint?: string): Invalid {
+  return invalid('format.syntax', placeOf(term), message, hint);
+}
+
+const LONE_EXECUTION = 'a single execution is no statement';
+const LONE_HINT = 'start the line with ~ or ≈ if it continues the previous one';
+const NOT_A_NAME = 'expected a name before :=';
+const NAME_HINT =
+  'write a capital or Greek letter whose indices are variables or numbers, as in A_{k,j}';
+
+function tooManySteps(at: Position): Invalid {
+  const limit = grouped(MAX_STATEMENT_STEPS);
+  const message = `a file with definitions or variables can have at most ${limit} steps`;
+  return invalid('format.too-long', at, message, 'state similar links once, with a variable');
+}
+
+export function tooManyAssignments(at: Position): Invalid {
+  const message = `the variables have more than ${grouped(MAX_ASSIGNMENTS)} assignments up to here`;
+  const hint = 'use fewer variables or processes, or narrow a variable with a for clause';
+  return invalid('chain.too-large', at, message, hint);
+}

@@ -1,0 +1,78 @@
+import type { TextLine } from '../../input/lines.js';
+import { CLAUSE_START, type ClauseCondition } from '../../model/notation/clause.js';
+import { INDEX_TERM, type IndexSum } from '../../model/notation/index-expression.js';
+import type { Notation } from '../../model/notation/notation.js';
+import type { ExecutionPattern } from '../../model/notation/pattern.js';
+
+/**
+ * One step of a line such as `α^0 ≈ α_2^0 ~p1 100 p0@1`: a sign, perhaps a witness, and the text up
+ * to the next sign. Offsets count from 0.
+ */
+export interface LineTerm {
+  /** Undefined for the text before a line's first sign. The text of a clause includes its `for`. */
+  readonly sign: '~' | '≈' | '=' | ':=' | 'for' | undefined;
+  /** The offset of the sign, or of the text if there is no sign. */
+  readonly signAt: number;
+  /** The offset after the sign and its witness. */
+  readonly signEnd: number;
+  /** The index of the witness as written, such as `1` or `n-1`. */
+  readonly witness: string | undefined;
+  /** An execution, a name or an ellipsis, unless it is mistyped. */
+  readonly text: string;
+  readonly textAt: number;
+}
+
+/** A term of a line, and what its text stands for. */
+export interface ParsedTerm extends Omit<LineTerm, 'witness'> {
+  readonly line: TextLine;
+  readonly witness: IndexSum | undefined;
+  readonly value:
+    | Extract<Notation, { readonly kind: 'parsed' }>
+    | { readonly kind: 'pattern'; readonly pattern: ExecutionPattern }
+    | { readonly kind: 'clause'; readonly conditions: readonly ClauseCondition[] }
+    | { readonly kind: 'ellipsis' };
+  /** The line's comment, if this is its last term. */
+  readonly comment?: string | undefined;
+}
+
+const SUM = `${INDEX_TERM}(?: ?[+-] ?${INDEX_TERM}){0,4}`;
+const WITNESS = String.raw`p(\d+)|p_\{(?!\d+\})(${SUM})\}|p_([a-oq-z])`;
+const SIGN = new RegExp(`([~≈])(?:${WITNESS})?|:?=`, 'g');
+
+/** Splits a line without a comment at its signs. */
+export function* termsOf(line: string): Generator<LineTerm> {
+  const at = line.search(CLAUSE_START);
+  if (at < 0) return yield* stepsOf(line);
+  const steps = line.slice(0, at).trimEnd();
+  yield* stepsOf(/[,;]$/.test(steps) ? steps.slice(0, -1).trimEnd() : steps);
+  yield {
+    sign: 'for',
+    signAt: at,
+    signEnd: at,
+    witness: undefined,
+    text: line.slice(at),
+    textAt: at,
+  };
+}
+
+function* stepsOf(line: string): Generator<LineTerm> {
+  const start = line.search(/\S|$/);
+  let head: Omit<LineTerm, 'text' | 'textAt'> = {
+    sign: undefined,
+    signAt: start,
+    signEnd: start,
+    witness: undefined,
+  };
+  const termUpTo = (end: number): LineTerm => {
+    const text = line.slice(head.signEnd, end);
+    const indent = text.search(/[^ \t]|$/);
+    return { ...head, text: text.slice(indent).trimEnd(), textAt: head.signEnd + indent };
+  };
+  for (const match of line.matchAll(SIGN)) {
+    const { 0: whole, 1: sign = whole, 2: number, 3: sum, 4: variable, index: signAt } = match;
+    if (head.sign || signAt > start) yield termUpTo(signAt);
+    const witness = number ?? sum?.replaceAll(' ', '') ?? variable;
+    head = { sign: sign as LineTerm['sign'], signAt, signEnd: signAt + whole.length, witness };
+  }
+  if (start < line.length) yield termUpTo(line.length);
+}

@@ -1,0 +1,141 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { type Input, openInput } from '../../../../src/input/input.js';
+import { ChainJudge, type ChainJudgement } from '../../../../src/lower-bound/check/chain-judge.js';
+import { judgeChain } from '../../../../src/lower-bound/check/library.js';
+import { judgeInBlocks } from '../../../../src/lower-bound/check/parallel/read-in-blocks.js';
+import type { CheckPool } from '../../../../src/lower-bound/check/parallel/task.js';
+import { explainFaults } from '../../../../src/lower-bound/faults/explain-fault.js';
+import type { ReadResult } from '../../../../src/lower-bound/read/result.js';
+import type { ChainDemands } from '../../../../src/lower-bound/requirements/requirements.js';
+import { sameview } from '../../../cli/sameview.js';
+import { draws, law } from '../../../law.js';
+import { x } from '../../../notation.js';
+import { damaged } from '../../read/reading.js';
+import { localPool } from './pool.js';
+
+const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;
+
+const TEXT = await generated('-n 4 -f 2');
+const FILES = [
+  TEXT,
+  TEXT.replaceAll('\n', '\r\n'),
+  TEXT.replace(/p(\d)/g, (_, p) => `p${Number(p) + 1}`).replace('rounds=2', 'rounds=2 first=1'),
+  await generated('-n 4 -f 2 --from 9 --count 99'),
+  await generated('-n 4 -f 2 --count 99 --no-names'),
+  await generated('-n 3 -f 2 -r 2 --failures message-loss'),
+  await generated('-n 4 -f 2 --format ndjson'),
+];
+
+/** Edits that keep the syntax, so that it takes the kernel or a demand to notice them. */
+const EDITS: readonly ((line: string) => string)[] = [
+  () => '',
+  (line) => line + line,
+  (line) => line.replace(/^~p\d/, '~p3').replace(/"witness":\d/, '"witness":3'),
+  (line) => line.replace(/^~p\d/, '~').replace(/,"witness":\d/, ''),
+  (line) => line.replace(/\b0(\d\d)/, '1$1'),
+  (line) => line.replace('@2', '@3'),
+  (line) => line.replace('~', '∼'),
+  (line) => line.replace(/ (?=p\d@)/, '\n'),
+  (line) => `1. ${line}`,
+  (line) => line.replace(/-p\d/, '-p9'),
+];
+
+const edited = fc
+  .tuple(
+    fc.constantFrom(...FILES, await generated('-n 4 -f 2 --format json')),
+    fc.array(fc.tuple(fc.noBias(fc.nat()), fc.constantFrom(...EDITS)), { maxLength: 3 }),
+  )
+  .map(([text, edits]) => {
+    const lines = text.split(/(?<=\n)/);
+    for (const [at, edit] of edits) lines[at % lines.length] = edit(lines[at % lines.length]!);
+    return Buffer.from(lines.join(''));
+  });
+
+const anyDemands = fc.constantFrom<ChainDemands>(
+  {},
+  { claim: 'bound' },
+  { claim: 'similar' },
+  { witnesses: true },
+  { links: 40 },
+  { links: 149 },
+  { mostLinks: 100 },
+  { from: x('0000'), to: x('1111') },
+  { executions: [x('0000')] },
+);
+
+/** What the user gets to see, including the links that are shown side by side. */
+function report(judgement: ChainJudgement, demands: ChainDemands) {
+  if (judgement.kind === 'accepted') return judgement;
+  const links = judgement.faults.filter(
+    (it) => it.kind === 'rejected' && it.rejected.fault.code.startsWith('link.'),
+  );
+  return { ...judgement, faults: explainFaults(judgement, demands, 'all'), links };
+}
+
+async function inBlocks(input: Input, judge: ChainJudge, pool: CheckPool, blockSize: number) {
+  judge.finish((await judgeInBlocks(input, judge, pool, blockSize)) as ReadResult);
+  return judge.judgement(input.reading.first);
+}
+
+function* chunksOf(bytes: Buffer) {
+  for (let at = 0; at < bytes.length; at += 333) yield bytes.subarray(at, at + 333);
+}
+
+law(
+  [
+    fc.oneof({ weight: 4, arbitrary: edited }, damaged(edited)),
+    anyDemands,
+    fc.boolean(),
+    fc.noBias(fc.integer({ min: 40, max: 2500 })),
+  ],
+  { numRuns: draws(600) },
+)('a parallel check matches a sequential one', async (bytes, demands, all, blockSize) => {
+  const [one, other] = [await openInput(chunksOf(bytes)), await openInput(chunksOf(bytes))];
+  const split = await inBlocks(one, new ChainJudge({ demands, all }), localPool(), blockSize);
+  expect(report(split, demands)).toEqual(report(await judgeChain(other, demands, all), demands));
+  expect(one.reading.notes).toEqual(other.reading.notes);
+});
+
+test.each(FILES.map((text, i) => [i, text] as const))(
+  'the worker pool checks most of the links of sample file %i',
+  async (_, text) => {
+    const pool = localPool();
+    const input = await openInput(chunksOf(Buffer.from(text)));
+    const judgement = await inBlocks(input, new ChainJudge({}), pool, 2000);
+    const checked = (pool.results as { verdict?: { links: number } }[]).reduce(
+      (sum, it) => sum + (it?.verdict?.links ?? 0),
+      0,
+    );
+    expect(judgement.kind === 'accepted' && checked / judgement.verdict.links).toBeGreaterThan(0.7);
+  },
+);
+
+test('the main thread does not reread lines that the worker pool has accepted', async () => {
+  const pool = localPool();
+  const run = pool.run;
+  // Spoils a line in the middle of each block after the block was checked.
+  pool.run = async (task) => {
+    const result = await run(task);
+    if (task.kind === 'block' && task.bytes.length === 3000) task.bytes.fill(0x78, 1500, 1520);
+    return result;
+  };
+  const input = await openInput(chunksOf(Buffer.from(TEXT)));
+  expect((await inBlocks(input, new ChainJudge({}), pool, 3000)).kind).toBe('accepted');
+});
+
+test('reading stops soon after the first error, however long the input is', async () => {
+  let chunks = 0;
+  function* endless() {
+    yield Buffer.from('sameview/chain 1\nn=3 f=1 rounds=1\n000\n');
+    for (; ; chunks++) yield Buffer.from(`~p1 ${chunks === 5 ? '010' : '000'}\n`.repeat(100));
+  }
+  const judgement = await inBlocks(
+    await openInput(endless()),
+    new ChainJudge({}),
+    localPool(),
+    800,
+  );
+  expect(judgement).toMatchObject({ right: 500, faults: [{ at: { line: 504 } }] });
+  expect(chunks).toBeLessThan(20);
+});
