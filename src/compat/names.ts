@@ -100,7 +100,7 @@ export {
   /** @deprecated Moved to sameview/chain. */ effect,
   /** @deprecated Moved to sameview/chain. */ explainExecutionFault,
   /** @deprecated Moved to sameview/chain. */ explainModelFault,
-  /** @deprecated Moved to sameview/chain. */ explainStanding,
+  /** @deprecated Use explainComparison from sameview/chain. */ explainStanding,
   /** @deprecated Moved to sameview/chain. */ FAILURES,
   /** @deprecated Use FailedSoFar from sameview/chain. */ type FailedSoFar as Situation,
   /** @deprecated Moved to sameview/chain. */ type FailureModel,

@@ -2,7 +2,7 @@ import type { Picture } from '../draw/model/picture.js';
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
-import type { ChainDemands } from '../lower-bound/requirements/requirements.js';
+import type { ChainRequirements } from '../lower-bound/requirements/requirements.js';
 import type { Random } from '../random.js';
 import { DEFAULT_NAMES, type Names, processName } from '../text/names.js';
 import { type Wording, worded } from './prose.js';
@@ -49,7 +49,7 @@ interface ChainForm {
   readonly form: string;
   readonly solution: string;
   /** What `grade` requires of the submitted chain besides valid links, such as its endpoints. */
-  readonly demands: ChainDemands;
+  readonly requirements: ChainRequirements;
   /** True if each link is the student's own work, and so can earn a share of the points. */
   readonly isDivisible?: boolean;
   /** True if checking the unchanged form would answer the question, so no command is printed. */

@@ -26,7 +26,7 @@ const [SAMPLES, SAMPLE_LENGTH] = [200n, 50n];
 const PROGRESS_INTERVAL = 2000;
 
 /** Checks a chain with the kernel, either in full or in evenly spaced samples. */
-export function* checkChain(chain: Chain): Generator<CheckProgress> {
+export function* checkEveryLink(chain: Chain): Generator<CheckProgress> {
   const links = length(chain.derivation);
   if (links <= MAX_FULL_CHECK) return yield* checkSteps(chain.model, stepsFrom(chain), links);
   const state = { of: String(links), isWhole: false, isDone: false, fault: undefined };

@@ -1,5 +1,5 @@
 import { readableText } from '../input/bytes.js';
-import type { ChainDemands } from '../lower-bound/requirements/requirements.js';
+import type { ChainRequirements } from '../lower-bound/requirements/requirements.js';
 import { TextWriter } from '../lower-bound/write/text-writer.js';
 import { abbreviated } from '../text/count.js';
 import { embeddedChain, rejectionOf } from './embedded-chain.js';
@@ -7,7 +7,7 @@ import type { ChainSubject, PageSubject } from './subject/subject.js';
 
 /** What a command line says about how to read a chain. */
 export interface ChainOptions {
-  readonly demands?: ChainDemands;
+  readonly requirements?: ChainRequirements;
   readonly first?: number | undefined;
 }
 

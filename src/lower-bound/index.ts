@@ -104,7 +104,10 @@ export {
 } from './generate/short/short.js';
 export { notBuilt, STRATEGIES, type Strategy } from './generate/strategy.js';
 export { textbook } from './generate/textbook.js';
-export { explainStanding } from './link/explain-difference.js';
+export {
+  explainComparison,
+  /** @deprecated Now called explainComparison. */ explainComparison as explainStanding,
+} from './link/explain-difference.js';
 export { expand } from './proof/expand.js';
 export { readProof } from './proof/format/read.js';
 export type { ProofResult, ReadProof } from './proof/format/result.js';
@@ -113,7 +116,12 @@ export { writeProof, writeProofJson } from './proof/format/write.js';
 export { textbookProof } from './proof/textbook.js';
 export type { ChainSink, InvalidExecution, Leap, ReadResult } from './read/result.js';
 export { chainSchema } from './read/schema.js';
-export type { ChainDemands, DemandFault } from './requirements/requirements.js';
+export type {
+  ChainRequirements,
+  /** @deprecated Now called ChainRequirements. */ ChainRequirements as ChainDemands,
+  RequirementFault,
+  /** @deprecated Now called RequirementFault. */ RequirementFault as DemandFault,
+} from './requirements/requirements.js';
 export { subdivision } from './set-agreement/subdivision.js';
 export type { Deliveries } from './similarity-graph/deliveries.js';
 export type { ExecutionTree, Level } from './similarity-graph/execution-tree.js';

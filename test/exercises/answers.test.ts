@@ -29,7 +29,8 @@ function exerciseOf(name: ExerciseName, seed: number, chain = textbook(SMALL), s
   const sheet = worksheet(chain, seed, { names: [name], difficulty });
   const [exercise] = sheet.exercises;
   const [part] = sheetAssignment(sheet).parts;
-  if (exercise?.chain === undefined || part === undefined || !('demands' in part)) return undefined;
+  if (exercise?.chain === undefined || part === undefined || !('requirements' in part))
+    return undefined;
   const { model } = chain;
   return {
     model,
@@ -37,9 +38,9 @@ function exerciseOf(name: ExerciseName, seed: number, chain = textbook(SMALL), s
     form: exercise.chain.form,
     solution: exercise.chain.solution.split('\n').slice(3).filter(Boolean).map(executionIn),
     isRight: async (answer: string) =>
-      (await judgeChain([bytesOf(answer)], part.demands)).kind === 'accepted',
+      (await judgeChain([bytesOf(answer)], part.requirements)).kind === 'accepted',
     isRightChain: async (steps: readonly Execution[]) =>
-      (await judgeChain([bytesOf(fileOf(model, steps))], part.demands)).kind === 'accepted',
+      (await judgeChain([bytesOf(fileOf(model, steps))], part.requirements)).kind === 'accepted',
   };
 }
 

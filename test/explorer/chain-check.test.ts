@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { checkChain, checkSteps } from '../../src/explorer/chain-check.js';
+import { checkEveryLink, checkSteps } from '../../src/explorer/chain-check.js';
 import { stepsFrom } from '../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../src/lower-bound/generate/textbook.js';
 
 describe('the in-browser chain check', () => {
   test('checks every link of a short chain and reports its progress', () => {
-    const answers = [...checkChain(textbook({ n: 6, f: 3, rounds: 3 }))];
+    const answers = [...checkEveryLink(textbook({ n: 6, f: 3, rounds: 3 }))];
     const done = { of: '4506', isWhole: true, isDone: true, fault: undefined };
     expect(answers.at(-1)).toEqual({ checked: 4506, ...done });
     expect(answers.map(({ checked }) => checked)).toEqual([1999, 3999, 4506]);
   });
 
   test('spot-checks 10,000 links of a chain that is too long to check in full', () => {
-    const answers = [...checkChain(textbook({ n: 20, f: 18, rounds: 18 }))];
+    const answers = [...checkEveryLink(textbook({ n: 20, f: 18, rounds: 18 }))];
     const done = { isWhole: false, isDone: true, fault: undefined };
     expect(answers.at(-1)).toMatchObject({ checked: 10_000, ...done });
   });
@@ -34,7 +34,7 @@ describe('the in-browser chain check', () => {
       ...chain,
       start: { ...start, crashes: [{ process: 19, round: 9, reaches: [] }] },
     };
-    const answers = [...checkChain(lying)];
+    const answers = [...checkEveryLink(lying)];
     expect(answers.at(-1)).toMatchObject({ isDone: true, fault: expect.stringMatching(/^\d+$/) });
     expect(answers.filter(({ isDone }) => isDone)).toHaveLength(1);
   });

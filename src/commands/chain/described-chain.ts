@@ -78,7 +78,7 @@ async function expandSketch(
 ): Promise<Expanded> {
   input.reading.first = options.first ?? 0;
   const checked = await checkChain(input, {
-    demands: modelRequirements(options),
+    requirements: modelRequirements(options),
     gaps: 'decide',
     keep: keepAll,
     perform: (task, work) => perform(context, task, work),

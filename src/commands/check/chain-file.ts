@@ -37,10 +37,10 @@ import { saveResult } from './result-file.js';
 export const checkChainFile: CheckFile = async (source, options, context) => {
   const file = source.name;
   const { claim, shard, question, all } = options;
-  const { demands, ends } = requirementsFrom(options);
+  const { requirements, ends } = requirementsFrom(options);
   const pool = await poolForFile(context, source, options);
   const checked = await checkChain(source.input, {
-    demands: { ...demands, claim },
+    requirements: { ...requirements, claim },
     ends,
     processes: options.size,
     all,

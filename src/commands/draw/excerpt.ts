@@ -61,7 +61,7 @@ export async function fileExcerpt(
     input,
     { from, to, limit: MAX_EXECUTIONS },
     {
-      demands: modelRequirements({ ...options, values: options.valueCount }),
+      requirements: modelRequirements({ ...options, values: options.valueCount }),
       perform: (task, work) => perform(context, task, work),
     },
   );

@@ -33,7 +33,7 @@ export async function familyExcerpt(
 ): Promise<FileExcerpt> {
   assertApplicable(options, 'executions');
   const checked = await checkChain(input, {
-    demands: modelRequirements({ ...options, values: options.valueCount }),
+    requirements: modelRequirements({ ...options, values: options.valueCount }),
     gaps: 'decide',
     perform: (task, work) => perform(context, task, work),
   });

@@ -47,13 +47,19 @@ export function editorSource(
   if (text === undefined) return undefined;
   const { first } = options;
   const file = path === '-' ? `mine.${lemmas ? 'proof' : 'chain'}` : basename(path);
-  const demands = modelRequirements(options);
+  const requirements = modelRequirements(options);
   const words = [
     `check ${shellWord(file)}`,
-    demands.model && modelArguments(model),
+    requirements.model && modelArguments(model),
     first && !lemmas && `--first ${first}`,
   ];
   const line = words.filter(Boolean).join(' ');
   // A size in the options replaces the one in a proof, but only has to match the one in a chain.
-  return { file, text, line, first, demands: lemmas && demands.model ? { model } : demands };
+  return {
+    file,
+    text,
+    line,
+    first,
+    requirements: lemmas && requirements.model ? { model } : requirements,
+  };
 }

@@ -3,7 +3,10 @@ import type { FormatName } from '../../input/format.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import type { ChainDemands, ChainRequest } from '../../lower-bound/requirements/requirements.js';
+import type {
+  ChainRequest,
+  ChainRequirements,
+} from '../../lower-bound/requirements/requirements.js';
 import { parseTextbookName } from '../../model/notation/textbook-name.js';
 import { option, withTraits } from '../framework/option.js';
 import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';
@@ -60,7 +63,7 @@ export function withRequirements<
 /** Converts the options. @throws CommandError if `--from` or `--to` is invalid in the model */
 export function requirementsFrom(
   options: RequirementOptions & Partial<ModelOptions>,
-): Pick<ChainRequest, 'demands' | 'ends'> {
+): Pick<ChainRequest, 'requirements' | 'ends'> {
   const { first, requireWitnesses: witnesses, minLinks: links } = options;
   const { model, problem } = modelRequirements(options);
   // A name needs the size of the chain's own model, unless the options give one.
@@ -71,7 +74,7 @@ export function requirementsFrom(
     return parseEndpoint(text, `--${key}`, first, needsOwn ? own : model);
   };
   return {
-    demands: { model, problem, from: endpoint('from'), to: endpoint('to'), witnesses, links },
+    requirements: { model, problem, from: endpoint('from'), to: endpoint('to'), witnesses, links },
     ends: (own) => ({ from: endpoint('from', own), to: endpoint('to', own) }),
   };
 }
@@ -93,7 +96,9 @@ export function optionsForFile<O extends OrByzantine<Pick<ModelOptions, 'rounds'
 }
 
 /** The model and the problem with which a command reads a chain file, as `check` does. */
-export function modelRequirements(options: QuestionOptions & Partial<ModelOptions>): ChainDemands {
+export function modelRequirements(
+  options: QuestionOptions & Partial<ModelOptions>,
+): ChainRequirements {
   return { model: requiredModel(options), problem: requiredProblem(options) };
 }
 

@@ -144,8 +144,8 @@ export interface LineEnd {
 }
 
 export function lineEnd({ comparison, marks, wrong, tampering }: Board, p: number): LineEnd {
-  const { first, second, standings } = comparison;
-  const { faulty, witness } = standings[p]!;
+  const { first, second, comparisons } = comparison;
+  const { faulty, witness } = comparisons[p]!;
   if (second.pattern.isFaulty(p))
     return { sign: '', words: second.crashOf(p) ? 'crashed' : tampering ? 'Byzantine' : 'faulty' };
   if (wrong?.processes.includes(p)) return { sign: '', words: `must be ${wrong.demanded}` };

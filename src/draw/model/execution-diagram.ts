@@ -251,13 +251,13 @@ function notesOf({ model, viewport }: ExecutionDrawing): readonly string[] {
  */
 export function comparedRows(
   { rows, columns }: Diagram,
-  { standings, model }: Comparison,
+  { comparisons, model }: Comparison,
   until = model.rounds,
 ): readonly Row[] {
   return rows.map((it, row): Row => {
     // A named line represents several processes.
     if (it.name !== undefined) return it;
-    const { difference, faulty } = standings[it.process]!;
+    const { difference, faulty } = comparisons[it.process]!;
     const sign = faulty || until < model.rounds ? undefined : difference ? '≠' : '=';
     if (difference === undefined || difference.round > until) return { ...it, sign };
     const column = columnOf(difference.round, columns);

@@ -47,13 +47,13 @@ export function linkDiagrams(drawing: LinkDrawing): readonly [Diagram, Diagram] 
 
 /** A witness that decides early and then crashes is marked with the value v in both executions. */
 function earlyDecisionOf(
-  { model, first, second, standings }: Comparison,
+  { model, first, second, comparisons }: Comparison,
   viewer: number | undefined,
 ): LinkDrawing['decisions'] {
-  const standing = viewer === undefined ? undefined : standings[viewer];
-  const round = standing && earlyDecision(model, [first.execution, second.execution], standing);
+  const compared = viewer === undefined ? undefined : comparisons[viewer];
+  const round = compared && earlyDecision(model, [first.execution, second.execution], compared);
   if (round === undefined) return undefined;
-  const decided = standings.map(({ process }) =>
+  const decided = comparisons.map(({ process }) =>
     process === viewer ? { value: 'v', round } : null,
   );
   return { before: decided, after: decided };

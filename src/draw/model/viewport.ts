@@ -104,14 +104,14 @@ function* byInterest(
   from: number,
   to: number,
 ): Generator<number> {
-  const { processes, first, second, standings, witnesses } = comparison;
+  const { processes, first, second, comparisons, witnesses } = comparison;
   const changed = processes.filter((p) => isChanged(first, second, p));
   const round = firstDifference(comparison);
   yield* pinned;
   yield* changed.slice(0, 3);
   yield* changed.flatMap((p) => receiversOfChange(comparison, p, round)).slice(0, 3);
   yield* witnesses.slice(0, 1);
-  yield* standings
+  yield* comparisons
     .filter((it) => it.faulty === undefined && it.difference !== undefined)
     .slice(0, 3)
     .map((it) => it.process);

@@ -25,7 +25,7 @@ export interface SeatMatch {
 }
 
 /** A submission, with the students on the roster that its name and identifiers point to. */
-interface Claim extends RosterMatch<Student> {
+interface MatchedSubmission extends RosterMatch<Student> {
   readonly submission: Submission;
 }
 
@@ -39,7 +39,7 @@ export function assignSubmissions(
   { settled = new Map(), title }: { settled?: AuthorOverrides | undefined; title: string },
 ): readonly Seat[] {
   const { students } = roster;
-  const claims = claimsOf(submissions, roster, title).map((claim): Claim => {
+  const claims = claimsOf(submissions, roster, title).map((claim): MatchedSubmission => {
     if (!settled.has(claim.submission)) return claim;
     const student = settled.get(claim.submission);
     return {
@@ -100,7 +100,7 @@ function claimsOf(
   submissions: readonly Submission[],
   { students }: Roster,
   title = '',
-): readonly Claim[] {
+): readonly MatchedSubmission[] {
   const match = matcherOf(
     students,
     submissions.map((it) => it.student),
@@ -109,11 +109,11 @@ function claimsOf(
   return submissions.map((submission) => ({ submission, ...match(submission.student) }));
 }
 
-function isFromAuthorsFile({ clue }: Claim): boolean {
+function isFromAuthorsFile({ clue }: MatchedSubmission): boolean {
   return clue === 'authors file';
 }
 
-function candidatesOf({ candidates, similar }: Claim): readonly Student[] {
+function candidatesOf({ candidates, similar }: MatchedSubmission): readonly Student[] {
   return [...new Set([...candidates, ...similar])];
 }
 
@@ -121,7 +121,7 @@ function candidatesOf({ candidates, similar }: Claim): readonly Student[] {
  * Filters the submissions that were matched to one student. Two users of a platform are two people
  * even if they share a name, so in that case only matches by ID or by the authors file are kept.
  */
-function undisputed(claims: readonly Claim[]): readonly Claim[] {
+function undisputed(claims: readonly MatchedSubmission[]): readonly MatchedSubmission[] {
   const users = claims.flatMap(
     ({ submission: { student: it } }) =>
       it.participant ?? it.account ?? it.user ?? it.logins?.[0] ?? it.number ?? [],

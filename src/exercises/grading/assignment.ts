@@ -1,4 +1,4 @@
-import type { ChainDemands } from '../../lower-bound/requirements/requirements.js';
+import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
 import type { ProblemName } from '../../model/problem/question.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';
@@ -37,10 +37,10 @@ interface AnyPart {
 
 export interface ChainTask extends AnyPart {
   /** What the chain must satisfy besides having valid links, such as its model and endpoints. */
-  readonly demands: ChainDemands;
+  readonly requirements: ChainRequirements;
   /** Set if the assignment states no numbering, and its ends differ when counted from 1. */
-  readonly endsFromOne?: Pick<ChainDemands, 'from' | 'to'> | undefined;
-  /** True if the worksheet may be from edition 1, which did not require `demands.links`. */
+  readonly endsFromOne?: Pick<ChainRequirements, 'from' | 'to'> | undefined;
+  /** True if the worksheet may be from edition 1, which did not require `requirements.links`. */
   readonly mayLackMinimum?: boolean;
 }
 

@@ -126,7 +126,7 @@ function wasOnPaper(
   students: readonly StudentGrades[],
 ): boolean {
   const hasForm = (it: Grade) => it.tally?.unit === 'lines';
-  const isMixed = parts.some((it) => 'demands' in it) && parts.some((it) => 'questions' in it);
+  const isMixed = parts.some((it) => 'requirements' in it) && parts.some((it) => 'questions' in it);
   return mayBeOnPaper === true && isMixed && !students.some((it) => it.grades.some(hasForm));
 }
 

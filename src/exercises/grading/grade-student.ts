@@ -17,9 +17,9 @@ import { markAnswer } from './mark-answer.js';
 
 /*
  * Grades one student's written answers. A part is one exercise of the assignment, and is answered
- * with a chain (if it has `demands`) or with short answers (if it has `questions`). An attempt is a
- * file, or a section of one, that may answer a part. If it is unclear what the student meant, the
- * grade gets the status `open`, which means that the instructor must review it.
+ * with a chain (if it has `requirements`) or with short answers (if it has `questions`). An attempt
+ * is a file, or a section of one, that may answer a part. If it is unclear what the student meant,
+ * the grade gets the status `open`, which means that the instructor must review it.
  */
 
 /** What one student had to submit, and how to read it. */
@@ -121,7 +121,7 @@ async function matchToPart(
 ): Promise<Pick<Attempt, 'part' | 'mayBeFragment'>> {
   const scores = await Promise.all(
     parts.map(async (part) => {
-      if (!('demands' in part)) return 0;
+      if (!('requirements' in part)) return 0;
       const marking = await markAnswer(attempt, part, reading(), statedFirst);
       if (marking.status === 'right') return 3;
       if (hasFault(marking, 'claim.start', 'claim.model')) return 0;
@@ -251,7 +251,7 @@ async function markingOf(
   const missesDemand = marking.faults('few')[0]?.code.startsWith('claim.');
   if (marking.status !== 'wrong' || !missesDemand || marking.share) return marking;
   for (const other of task.parts) {
-    if (other === part || !('demands' in other)) continue;
+    if (other === part || !('requirements' in other)) continue;
     // Another numbering cannot make the answer right, so it is not tried.
     const assumed = task.reading();
     if ((await markAnswer(attempt, other, assumed, assumed.first)).status === 'right')

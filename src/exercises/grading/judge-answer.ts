@@ -2,7 +2,7 @@ import { openInput } from '../../input/input.js';
 import type { Reading } from '../../input/reading.js';
 import { checkChain } from '../../lower-bound/check/check-chain.js';
 import type { CheckedChain } from '../../lower-bound/check/checked-chain.js';
-import { type ChainDemands, claimOf } from '../../lower-bound/requirements/requirements.js';
+import { type ChainRequirements, claimOf } from '../../lower-bound/requirements/requirements.js';
 import { needsStandardValidity } from '../../report/chain/conclusion.js';
 
 interface JudgingOptions {
@@ -19,12 +19,13 @@ export type AnswerJudgement = JudgedAnswer | { readonly status: 'standard-validi
 /** Checks a student's chain under the part's problem. */
 export async function judgeAnswer(
   bytes: Uint8Array,
-  demands: ChainDemands,
+  requirements: ChainRequirements,
   { reading, all }: JudgingOptions,
 ): Promise<AnswerJudgement> {
-  const judged = await checkAnswer(bytes, reading, demands, all);
-  if (judged.status !== 'rejected' || demands.claim !== 'bound' || demands.problem) return judged;
-  const result = await checkAnswer(bytes, reading, { ...demands, claim: 'similar' }, false);
+  const judged = await checkAnswer(bytes, reading, requirements, all);
+  if (judged.status !== 'rejected' || requirements.claim !== 'bound' || requirements.problem)
+    return judged;
+  const result = await checkAnswer(bytes, reading, { ...requirements, claim: 'similar' }, false);
   return 'verdict' in result && needsStandardValidity(result.verdict)
     ? { status: 'standard-validity' }
     : judged;
@@ -37,14 +38,15 @@ export async function judgeAnswer(
  */
 export async function judgeReversedAnswer(
   bytes: Uint8Array,
-  demands: ChainDemands,
+  requirements: ChainRequirements,
   { reading, all }: JudgingOptions,
 ): Promise<AnswerJudgement | undefined> {
-  const judged = await checkAnswer(bytes, reading, { ...demands, claim: 'similar' }, all);
+  const judged = await checkAnswer(bytes, reading, { ...requirements, claim: 'similar' }, all);
   if (!('verdict' in judged)) return judged;
   const { model, start, end } = judged.verdict;
   if (claimOf(model, end, start) === 'bound') return judged;
-  return !demands.problem && needsStandardValidity({ ...judged.verdict, start: end, end: start })
+  return !requirements.problem &&
+    needsStandardValidity({ ...judged.verdict, start: end, end: start })
     ? { status: 'standard-validity' }
     : undefined;
 }
@@ -56,10 +58,10 @@ type JudgedAnswer = Exclude<CheckedChain, { readonly status: 'sketch' }>;
 async function checkAnswer(
   bytes: Uint8Array,
   reading: Reading,
-  demands: ChainDemands,
+  requirements: ChainRequirements,
   all: boolean,
 ): Promise<JudgedAnswer> {
-  const options = { demands, all, gaps: 'reject', problemFrom: 'demands' } as const;
+  const options = { requirements, all, gaps: 'reject', problemFrom: 'requirements' } as const;
   const checked = await checkChain(await openInput([bytes], reading), options);
   if (checked.status === 'sketch') throw new Error('a gap was not rejected');
   return checked;

@@ -42,7 +42,7 @@ function chainConventions(
   const isSettled = statedFirst === first;
   const others = isSettled ? [] : [doubted(part, other, chainDoubt(other))];
   if (first === 1 && part.endsFromOne) {
-    const task = { ...part, demands: { ...part.demands, ...part.endsFromOne } };
+    const task = { ...part, requirements: { ...part.requirements, ...part.endsFromOne } };
     for (const from of isSettled ? [first] : [first, other])
       others.push(doubted(task, from, ENDS_DOUBT));
   }
@@ -55,7 +55,7 @@ function markInEitherDirection(
   reading: Reading,
 ): Promise<Marking> {
   // Unless the model has a problem, a chain that runs backwards is rejected for its start.
-  const allowsAnyStart = task.demands.model?.problem !== undefined;
+  const allowsAnyStart = task.requirements.model?.problem !== undefined;
   const backwards = async (forwards: Marking): Promise<Marking | undefined> =>
     allowsAnyStart || forwards.status === 'open' || hasFault(forwards, 'claim.start')
       ? markReversedChain(attempt, task, reading)

@@ -14,7 +14,7 @@ import { explainFaults } from '../../lower-bound/faults/explain-fault.js';
 import type { ChainFault, FaultyChain } from '../../lower-bound/faults/faults.js';
 import { plainNotation } from '../../lower-bound/read/markup.js';
 import type { ChainSink } from '../../lower-bound/read/result.js';
-import type { ChainDemands } from '../../lower-bound/requirements/requirements.js';
+import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
 import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { briefExecution, formatExecution, parseExecution } from '../../model/notation/notation.js';
 import { hasSameMessages, isSame } from '../../model/notation/same-execution.js';
@@ -27,9 +27,9 @@ import { type Marking, simpleMarking } from './grade.js';
 import { type AnswerJudgement, judgeAnswer, judgeReversedAnswer } from './judge-answer.js';
 
 /**
- * Grades a chain with the checker. `demands` are the exercise's requirements, such as the model and
- * the endpoints. Unless parsing is strict, an unreadable chain gets the status `open`, which leaves
- * it for manual review.
+ * Grades a chain with the checker. `requirements` are the exercise's requirements, such as the
+ * model and the endpoints. Unless parsing is strict, an unreadable chain gets the status `open`,
+ * which leaves it for manual review.
  */
 export async function markChain(
   attempt: Attempt,
@@ -37,9 +37,9 @@ export async function markChain(
   reading: Reading,
 ): Promise<Marking> {
   const { bytes, text } = attempt;
-  const checked = await judgeAnswer(bytes, task.demands, { reading, all: wantsAll(attempt) });
+  const checked = await judgeAnswer(bytes, task.requirements, { reading, all: wantsAll(attempt) });
   return markJudged(checked, text, task, reading, async (model) =>
-    creditedLinks(await stepsIn(text, model, reading), model, task.demands),
+    creditedLinks(await stepsIn(text, model, reading), model, task.requirements),
   );
 }
 
@@ -53,10 +53,10 @@ export async function markReversedChain(
   reading: Reading,
 ): Promise<Marking | undefined> {
   const { bytes, text } = attempt;
-  const { demands, isPartial = false } = task;
-  if (demands.claim !== 'bound') return undefined;
+  const { requirements, isPartial = false } = task;
+  if (requirements.claim !== 'bound') return undefined;
   const all = isPartial && wantsAll(attempt);
-  const checked = await judgeReversedAnswer(bytes, demands, { reading, all });
+  const checked = await judgeReversedAnswer(bytes, requirements, { reading, all });
   if (checked === undefined) return undefined;
   let isEndKnown = true;
   const marking = await markJudged(checked, text, task, reading, async (model) => {
@@ -64,8 +64,8 @@ export async function markReversedChain(
     const end = steps.at(-1)?.execution;
     if (end === undefined || new PackedExecution(model).load(end)) isEndKnown = false;
     else if (forcedValue(model, end) !== 0) return undefined;
-    if (demands.to && !(end && isSame(end, demands.to, model.rounds))) return undefined;
-    return creditedLinks(reversed(steps), model, { ...demands, to: undefined });
+    if (requirements.to && !(end && isSame(end, requirements.to, model.rounds))) return undefined;
+    return creditedLinks(reversed(steps), model, { ...requirements, to: undefined });
   });
   // Without its last execution, the chain may be a proof or only the start of one.
   return marking.share && !isEndKnown ? { ...marking, status: 'open' } : marking;
@@ -109,14 +109,14 @@ async function markJudged(
 async function markFaulty(
   { faulty, statements }: RejectedChain,
   text: string,
-  { demands, isPartial, mayLackMinimum }: ChainTask,
+  { requirements, isPartial, mayLackMinimum }: ChainTask,
   reading: Reading,
   credit: Credit,
 ): Promise<Marking> {
   const { model, right, links } = faulty;
   const codes = faulty.faults.map(codeOf);
   if (mayLackMinimum && codes.every((it) => it === 'claim.links'))
-    return { ...tooShort(demands), tally: { unit: 'links', right, of: links } };
+    return { ...tooShort(requirements), tally: { unit: 'links', right, of: links } };
   // Counting valid links says little about how far statements get.
   const needsJudgement = isPartial && statements !== undefined && !statements.isOneChain;
   const isOpen = needsJudgement || (!reading.isStrict && isUnreadable(faulty, text));
@@ -126,7 +126,7 @@ async function markFaulty(
       : undefined;
   return {
     status: isOpen ? 'open' : 'wrong',
-    faults: (hints) => explainFaults(faulty, demands, hints),
+    faults: (hints) => explainFaults(faulty, requirements, hints),
     tally: { unit: 'links', right, of: links, ...earned },
     isIncomplete: codes.every((it) => INCOMPLETE.test(it)),
     share: earned && earned.right < earned.of ? earned.right / earned.of : 0,
@@ -155,7 +155,7 @@ function codeOf(it: ChainFault): string {
   return it.kind === 'rejected' ? it.rejected.fault.code : it.fault.code;
 }
 
-function tooShort({ links = 0 }: ChainDemands): Marking {
+function tooShort({ links = 0 }: ChainRequirements): Marking {
   const message =
     `the chain is valid, but has fewer than ${count(links, 'link')}; grade with --edition 2 if ` +
     'the worksheet asks for that length, or with --edition 1 if it does not';
@@ -221,10 +221,10 @@ function contentHash(text: string): string {
  * Counts the links that earn credit: valid links that reach a new execution between the required
  * endpoints. Returns undefined for a chain that solves a different task.
  */
-function creditedLinks(steps: readonly Step[], model: Model, demands: ChainDemands) {
-  const { executions, claim, links = 1, mostLinks = steps.length } = demands;
+function creditedLinks(steps: readonly Step[], model: Model, requirements: ChainRequirements) {
+  const { executions, claim, links = 1, mostLinks = steps.length } = requirements;
   const { to = claim === 'bound' ? { inputs: Array(model.n).fill(1), crashes: [] } : undefined } =
-    demands;
+    requirements;
   const hasExecution = (step: Step, wanted: Execution | undefined) =>
     step && wanted && isSame(step.execution, wanted, model.rounds);
   if (!executions && (steps.length > mostLinks + 1 || (to && !hasExecution(steps.at(-1), to))))
@@ -244,7 +244,7 @@ function creditedLinks(steps: readonly Step[], model: Model, demands: ChainDeman
     const validWitnesses = compared.kind === 'compared' ? compared.witnesses : [];
     return (
       isCreditable &&
-      validWitnesses.some((p) => p === (step.witness ?? (demands.witnesses ? -1 : p)))
+      validWitnesses.some((p) => p === (step.witness ?? (requirements.witnesses ? -1 : p)))
     );
   });
   return { right: right.length, of: Math.max(steps.length - 1, executions ? mostLinks : links) };

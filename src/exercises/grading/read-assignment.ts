@@ -9,7 +9,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { exampleFor, unexpected } from '../../lower-bound/read/syntax-hint.js';
-import type { ChainDemands } from '../../lower-bound/requirements/requirements.js';
+import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
 import {
   explainExecutionFault,
   explainModelFault,
@@ -130,8 +130,15 @@ function partOf(
     });
   const ends = parseEnds(data, model, first ?? 0, json, path);
   if ('kind' in ends) return ends;
-  const demands = { model, problem: statedProblem(question), claim, ...ends, witnesses, links };
-  const part = { name, points, isPartial: data.partial, demands };
+  const requirements = {
+    model,
+    problem: statedProblem(question),
+    claim,
+    ...ends,
+    witnesses,
+    links,
+  };
+  const part = { name, points, isPartial: data.partial, requirements };
   if (first !== undefined) return part;
   const endsFromOne = parseEnds(data, model, 1, json, path);
   return 'kind' in endsFromOne || JSON.stringify(endsFromOne) === JSON.stringify(ends)
@@ -145,7 +152,7 @@ function parseEnds(
   first: number,
   json: Located,
   path: Path,
-): Pick<ChainDemands, 'from' | 'to'> | Invalid {
+): Pick<ChainRequirements, 'from' | 'to'> | Invalid {
   const from = parseEndpoint(data.from, model, first, json.at([...path, 'from']));
   if (from && 'kind' in from) return from;
   const to = parseEndpoint(data.to, model, first, json.at([...path, 'to']));

@@ -21,7 +21,7 @@ function partsOf(sheet: Worksheet): readonly Part[] {
     };
     const codes = [0, 1].map((it) => formCode(given, it));
     return chain
-      ? { ...part, demands: chain.demands }
+      ? { ...part, requirements: chain.requirements }
       : { ...part, number: i + 1, codes, questions, texts };
   });
 }
@@ -32,14 +32,16 @@ function partsOf(sheet: Worksheet): readonly Part[] {
  */
 export function ofUnknownEdition(assignment: Assignment): Assignment {
   const parts = assignment.parts.map((it) =>
-    'demands' in it && it.demands.links !== undefined ? { ...it, mayLackMinimum: true } : it,
+    'requirements' in it && it.requirements.links !== undefined
+      ? { ...it, mayLackMinimum: true }
+      : it,
   );
   return { ...assignment, parts, variants: [parts], mayBeOnPaper: true };
 }
 
 /** The assignment without its short answers. */
 export function onlyChains(assignment: Assignment): Assignment {
-  const parts = assignment.parts.filter((it) => 'demands' in it);
+  const parts = assignment.parts.filter((it) => 'requirements' in it);
   const others = assignment.parts.filter((it) => 'questions' in it).map((it) => it.name);
   const warning =
     `Not graded: ${list(others)}. No answer forms were submitted, so short answers are ` +

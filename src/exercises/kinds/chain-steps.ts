@@ -5,7 +5,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { excerpt } from '../../lower-bound/chain/excerpt.js';
-import type { ChainDemands } from '../../lower-bound/requirements/requirements.js';
+import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
 import { formatExecution, formatNumbered } from '../../model/notation/notation.js';
 import { modelText } from '../../model/variant.js';
 import { shownSteps } from '../../report/pictures/chain-picture.js';
@@ -94,7 +94,7 @@ export function formWithEnds(source: ExerciseSource, steps: ExerciseSteps, blank
 }
 
 /** The requirements of every task: the same endpoints, and a witness for each link. */
-export function sameEnds(model: Model, steps: ExerciseSteps): ChainDemands {
+export function sameEnds(model: Model, steps: ExerciseSteps): ChainRequirements {
   return { model, from: steps[0]?.execution, to: steps.at(-1)?.execution, witnesses: true };
 }
 

@@ -33,7 +33,7 @@ export const fillInWitness: MakeExercise = (source) => {
       solution,
       isDivisible: true,
       // The submitted chain must consist of exactly these executions.
-      demands: {
+      requirements: {
         ...sameEnds(model, steps),
         executions: steps.map((it) => it.execution),
         mostLinks: links,

@@ -35,7 +35,7 @@ export const lastLinks: MakeExercise = (source) => {
       form: formWithEnds(source, steps, blanks.length),
       solution: chainFile(source, steps),
       isDivisible: true,
-      demands: { ...sameEnds(model, steps), links: minLinks },
+      requirements: { ...sameEnds(model, steps), links: minLinks },
     },
     answer: texts.example,
   };

@@ -38,7 +38,7 @@ export const missingExecution: MakeExercise = (source) => {
       form: formWithEnds(source, steps, 1),
       solution: chainFile(source, steps),
       isDivisible: true,
-      demands: { ...sameEnds(model, steps), mostLinks: 2 },
+      requirements: { ...sameEnds(model, steps), mostLinks: 2 },
     },
     answer: answer(typedExecution(source, middle!.execution)),
   };

@@ -40,7 +40,12 @@ export const nextExecution: MakeExercise = (source) => {
       form: `${chainFile(source, steps.slice(0, 1))}~p? ?\n`,
       solution,
       // The last execution need not equal `second`, but must have the same inputs and messages.
-      demands: { ...sameEnds(model, steps), to: undefined, lastMessages: second, mostLinks: 1 },
+      requirements: {
+        ...sameEnds(model, steps),
+        to: undefined,
+        lastMessages: second,
+        mostLinks: 1,
+      },
     },
   };
 };

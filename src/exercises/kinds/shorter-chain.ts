@@ -40,7 +40,7 @@ export const shorterChain: MakeExercise = (source) => {
         form: formWithEnds(source, found, 0),
         solution: chainFile(source, found),
         // Any valid chain between the same endpoints is accepted if it is this short.
-        demands: { ...sameEnds(model, found), mostLinks },
+        requirements: { ...sameEnds(model, found), mostLinks },
       },
       // Leave one line to write on for each execution of the solution.
       room: found.length,

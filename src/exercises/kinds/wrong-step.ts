@@ -49,7 +49,7 @@ export const wrongStep: MakeExercise = (source) => {
       form: chainFile(source, invalidSteps),
       solution: chainFile(source, renameSteps(validSteps)),
       // The repaired chain must keep its endpoints and, after edition 1, must not be shorter.
-      demands: { ...sameEnds(model, invalidSteps), links: minLinks },
+      requirements: { ...sameEnds(model, invalidSteps), links: minLinks },
       isSolvedByCheck: true,
     },
     // Leave three lines to write the explanation on.

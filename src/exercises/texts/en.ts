@@ -2,7 +2,7 @@ import type { LegendWords } from '../../draw/layout/legend.js';
 import type { Code } from '../../input/codes.js';
 import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Model } from '../../kernel/model/model.js';
-import { sideName, standingText } from '../../lower-bound/link/explain-difference.js';
+import { comparisonText, sideName } from '../../lower-bound/link/explain-difference.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { type Names, processName, valueName } from '../../text/names.js';
@@ -109,7 +109,7 @@ export const en = {
   undrawn: 'No diagram is given, so start by drawing one from the form below.',
   noWitness: (p: number, all: readonly ProcessComparison[], names: Names) =>
     all[p]!.faulty
-      ? `${processName(names, p)} ${standingText(all[p]!)}.`
+      ? `${processName(names, p)} ${comparisonText(all[p]!)}.`
       : `${differenceOf(p, all, names)}.`,
   witness: {
     title: 'Name the witnesses',

@@ -36,11 +36,15 @@ export function formatOf({ file, text }: ChainSource): 'chain' | 'proof' {
 /** `signal` stops a long check, whose result is then meaningless. */
 export async function checkSource(source: ChainSource, signal: AbortSignal): Promise<SourceStatus> {
   if (formatOf(source) === 'proof') {
-    const proof = await checkEditedProof(await inputOf(source), source.demands?.model, signal);
+    const proof = await checkEditedProof(await inputOf(source), source.requirements?.model, signal);
     if (proof.verdict === 'accepted') return validStatus(proof.result, source.first ?? 0);
     return { ...proof, tone: proof.verdict === 'not finished' ? 'open' : 'bad' };
   }
-  const options = { demands: source.demands, gaps: 'check', share: FILLED_SHARE } as const;
+  const options = {
+    requirements: source.requirements,
+    gaps: 'check',
+    share: FILLED_SHARE,
+  } as const;
   const checked = await checkChain(await inputOf(source), options);
   if (checked.status === 'undecided')
     return { verdict: 'not finished', tone: 'open', fault: checked.diagnostic };
@@ -64,11 +68,11 @@ export async function sourceSubject(
   source: ChainSource,
   signal: AbortSignal,
 ): Promise<SubjectResult> {
-  const { file, demands, first } = source;
+  const { file, requirements, first } = source;
   const input = await inputOf(source);
   if (formatOf(source) === 'chain')
-    return givenChainSubject(input, file, demands, { share: FILLED_SHARE });
-  const checked = await checkEditedProof(input, demands?.model, signal);
+    return givenChainSubject(input, file, requirements, { share: FILLED_SHARE });
+  const checked = await checkEditedProof(input, requirements?.model, signal);
   if (checked.verdict !== 'accepted') return refused(checked.fault);
   const tooLarge = tooLargeToExpand(checked.result.model);
   if (tooLarge) return refused(tooLarge);

@@ -36,14 +36,14 @@ export interface DraftStep extends Step {
 /** Undefined if the model is unknown. */
 export function readDraft(
   text: string,
-  { demands = {}, first = 0 }: ChainOptions,
+  { requirements = {}, first = 0 }: ChainOptions,
 ): Draft | undefined {
   const steps: DraftStep[] = [];
   let model: Model | undefined;
   let signAt: Position | undefined;
   let hasStatements = false;
   const sink: ChainSink = {
-    defaultProblem: demands.problem,
+    defaultProblem: requirements.problem,
     model(it) {
       model = it;
     },
@@ -62,7 +62,7 @@ export function readDraft(
     },
     continueAfterError: () => true,
   };
-  const grammar = new ChainGrammar(sink, suppliedModel({ demands }));
+  const grammar = new ChainGrammar(sink, suppliedModel({ requirements }));
   grammar.reading.first = first;
   const reader = new TextReader(grammar, undefined, grammar.reading);
   if (!reader.write(bytesOf(`${text}\n`))) reader.end();

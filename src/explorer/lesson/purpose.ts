@@ -7,12 +7,12 @@ import { positionText } from '../position.js';
  * link that it will notice, or it resumes sending afterwards. Undefined for other links.
  */
 export function purposeOf(link: ProofLevel, names: Names): string | undefined {
-  const { claim } = link;
-  if (!('to' in claim)) return undefined;
-  const eventOf = ({ claim: it, last }: ProofLevel): string | undefined => {
-    if (it.kind === 'input' && it.process === claim.process)
+  const { action } = link;
+  if (!('to' in action)) return undefined;
+  const eventOf = ({ action: it, last }: ProofLevel): string | undefined => {
+    if (it.kind === 'input' && it.process === action.process)
       return `gets input ${last.inputs[it.process]}`;
-    if (!('to' in it) || it.to !== claim.process || it.round >= claim.round) return undefined;
+    if (!('to' in it) || it.to !== action.process || it.round >= action.round) return undefined;
     return (
       `${it.kind === 'drop' ? 'misses' : 'regains'} ` +
       `${processName(names, it.process)}’s message`
@@ -22,12 +22,12 @@ export function purposeOf(link: ProofLevel, names: Names): string | undefined {
     const noticed = level.ownLinks.filter(eventOf);
     if (noticed.length === 0) continue;
     const goal =
-      claim.kind === 'drop'
+      action.kind === 'drop'
         ? noticed.find(({ to }) => to > link.to)
         : noticed.findLast(({ to }) => to < link.to);
     if (goal === undefined) return undefined;
-    const [p, where] = [processName(names, claim.process), `link ${positionText(goal.to)}`];
-    return claim.kind === 'drop'
+    const [p, where] = [processName(names, action.process), `link ${positionText(goal.to)}`];
+    return action.kind === 'drop'
       ? `${p} is being silenced to hide that it ${eventOf(goal)} in ${where}.`
       : `${p} can send again, because it was silenced only to hide ${where}.`;
   }

@@ -18,15 +18,15 @@ export function stillZero({ witnesses }: Comparison): string {
 }
 
 /** The process that notices a step first, and after which round. */
-export function firstToNotice({ standings }: Comparison) {
-  return standings
+export function firstToNotice({ comparisons }: Comparison) {
+  return comparisons
     .flatMap(({ process, difference }) => (difference ? [{ process, ...difference }] : []))
     .sort((a, b) => a.round - b.round)[0];
 }
 
 /** Who notices a step first, and whom it tells. */
 export function describeSpread(comparison: Comparison): string {
-  const { model, standings, witnesses, second } = comparison;
+  const { model, comparisons, witnesses, second } = comparison;
   const first = firstToNotice(comparison);
   if (first === undefined) return 'No process notices.';
   const { process, round, cause } = first;
@@ -36,7 +36,7 @@ export function describeSpread(comparison: Comparison): string {
         `round-${round} message`
       : `p${process} now has input ${second.execution.inputs[process]}`;
   if (round === model.rounds) return `${event}, too late to tell anyone.`;
-  const informed = standings
+  const informed = comparisons
     .filter(({ difference }) => difference?.cause.kind === 'told' && difference.round === round + 1)
     .map((it) => it.process);
   if (informed.length === 0) return `${event}, but cannot tell anyone.`;

@@ -14,7 +14,7 @@ import { explainFault } from '../../lower-bound/faults/explain-fault.js';
 import { explainLinkFault, isLinkFault } from '../../lower-bound/faults/explain-rejection.js';
 import { isUnparsed } from '../../lower-bound/faults/faults.js';
 import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
-import { type ChainDemands, claimOf } from '../../lower-bound/requirements/requirements.js';
+import { type ChainRequirements, claimOf } from '../../lower-bound/requirements/requirements.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
 import { sketchConclusion } from '../../report/chain/sketch.js';
@@ -28,19 +28,19 @@ const [MAX_KEPT, MAX_CHARACTERS] = [20_000, 6_000_000];
  * Builds the data that a page embeds (its subject) to show a user-written chain, which is checked
  * while it is read. A sketch is shown with its gaps filled. A rejected chain also gets a page if it
  * has an execution to show.
- * @param demands the model, which replaces the header, and the default problem
+ * @param requirements the model, which replaces the header, and the default problem
  * @param share the part of the usual limit on filled links that there is time for
  * @param firstProcess the number of the first process on the page; by default, as in the file
  */
 export async function givenChainSubject(
   chunks: Chunks,
   file: string,
-  demands: ChainDemands = {},
+  requirements: ChainRequirements = {},
   { share = 1, firstProcess }: { share?: number; firstProcess?: number | undefined } = {},
 ): Promise<SubjectResult> {
   const kept = new PageKeeper();
   const checked = await checkChain(chunks, {
-    demands,
+    requirements,
     problemFrom: 'text',
     gaps: 'check',
     share,
@@ -152,7 +152,7 @@ function filledSpans({ gaps }: ChainContents): NonNullable<GivenChain['filled']>
 function rejectedPart(checked: RejectedChain, kept: PageKeeper, file: string, first: number): Part {
   const [fault] = checked.faulty.faults;
   const model = checked.model!;
-  const diagnostic = explainFault(fault, model, checked.demands, 'all', first);
+  const diagnostic = explainFault(fault, model, checked.requirements, 'all', first);
   const { at, message } = diagnostic;
   const place = at === undefined ? file : `${file}:${at.line}:${at.column}`;
   const verdict = {

@@ -17,48 +17,48 @@ export function titleOf(level: ProofLevel, names: Names): string {
 
 /** What a part changes. The link in the middle of an induction step does not repeat its title. */
 export function actionOf(level: ProofLevel, names: Names): string {
-  const { claim, parent } = level;
-  const action = levelAction(level, names);
-  if (!('to' in claim) || !parent || levelAction(parent, names) !== action) return action;
-  if (!level.isLink || !levelPlan(parent, names)) return action;
-  const verb = claim.kind === 'drop' ? 'lose' : 'deliver';
-  return `${verb} it while ${processName(names, claim.to)} is silent`;
+  const { action, parent } = level;
+  const words = levelAction(level, names);
+  if (!('to' in action) || !parent || levelAction(parent, names) !== words) return words;
+  if (!level.isLink || !levelPlan(parent, names)) return words;
+  const verb = action.kind === 'drop' ? 'lose' : 'deliver';
+  return `${verb} it while ${processName(names, action.to)} is silent`;
 }
 
 /** The place of a ≈ in the textbook's induction. */
 export function claimName(level: ProofLevel, names: Names): string {
-  const { claim, chain } = level;
-  if (!levelPlan(level, names) || !('round' in claim)) return 'Claim';
-  if ('to' in claim) return `Induction step, by the lemma for k=${claim.round + 1}`;
-  const isBase = claim.round === chain.model.rounds;
-  return `Lemma for k=${claim.round}${isBase ? ' (base case)' : ''}`;
+  const { action, chain } = level;
+  if (!levelPlan(level, names) || !('round' in action)) return 'Claim';
+  if ('to' in action) return `Induction step, by the lemma for k=${action.round + 1}`;
+  const isBase = action.round === chain.model.rounds;
+  return `Lemma for k=${action.round}${isBase ? ' (base case)' : ''}`;
 }
 
 /** What a ≈ claims. */
 export function claimText(level: ProofLevel, names: Names): string {
-  const { claim } = level;
+  const { action } = level;
   const same = 'the decision stays the same';
-  if (!('process' in claim)) return 'Both executions have the same decision.';
-  const p = processName(names, claim.process);
-  if (claim.kind === 'input') return `If only ${p}’s input changes, ${same}.`;
-  if ('to' in claim) {
-    const fate = claim.kind === 'drop' ? 'is lost' : 'arrives again';
-    const message = `${p}’s round-${claim.round} message to ${processName(names, claim.to)}`;
+  if (!('process' in action)) return 'Both executions have the same decision.';
+  const p = processName(names, action.process);
+  if (action.kind === 'input') return `If only ${p}’s input changes, ${same}.`;
+  if ('to' in action) {
+    const fate = action.kind === 'drop' ? 'is lost' : 'arrives again';
+    const message = `${p}’s round-${action.round} message to ${processName(names, action.to)}`;
     return `If ${message} ${fate}, ${same}.`;
   }
-  return claim.kind === 'restore'
+  return action.kind === 'restore'
     ? `If ${p} does not crash after all, ${same}.`
-    : `If ${p} is silenced from round ${claim.round}, ${same}.`;
+    : `If ${p} is silenced from round ${action.round}, ${same}.`;
 }
 
 /** The textbook's lemma with a level's own processes filled in, if the level is an instance. */
 export function lemmaText(level: ProofLevel, names: Names): string | undefined {
-  const { claim, first, chain } = level;
+  const { action, first, chain } = level;
   const crashed = [...faultyIn(first)];
-  if (claim.kind !== 'silence' || !levelPlan(level, names)) return undefined;
+  if (action.kind !== 'silence' || !levelPlan(level, names)) return undefined;
   // The lemma needs a crash for each round, so it is false with more than f rounds.
-  if (crashed.length >= claim.round || chain.model.rounds > chain.model.f) return undefined;
-  const p = processName(names, claim.process);
+  if (crashed.length >= action.round || chain.model.rounds > chain.model.f) return undefined;
+  const p = processName(names, action.process);
   const who = crashed.length === 0 ? 'none' : processNames(crashed, names);
   return (
     `If fewer than k processes have crashed (here ${who}), another one (here ${p}) can crash ` +
@@ -77,7 +77,7 @@ export function proofText(
 }
 
 function obstacle(
-  { standings, witnesses }: Comparison,
+  { comparisons, witnesses }: Comparison,
   { informed, news }: LinkReason,
   names: Names,
 ): string {
@@ -85,7 +85,7 @@ function obstacle(
     return `One link would do here, with ${processName(names, witnesses[0]!)} as its witness.`;
   const noticing = informed
     .map((it) => it.process)
-    .filter((p) => !standings[p]!.faulty || news.some(({ from }) => from === p));
+    .filter((p) => !comparisons[p]!.faulty || news.some(({ from }) => from === p));
   return noticing.length === 0
     ? 'No process is correct in both and has the same view.'
     : `One link is not enough, because ${processNames(noticing, names)} would notice the change.`;

@@ -6,7 +6,7 @@ import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
 import { whyWitnessIn } from '../../lower-bound/link/deadline-witness.js';
-import { standingText } from '../../lower-bound/link/explain-difference.js';
+import { comparisonText } from '../../lower-bound/link/explain-difference.js';
 import { marksOf } from '../../lower-bound/link/link-marks.js';
 import { silenceAfter } from '../../lower-bound/link/link-reason.js';
 import { plural } from '../../text/count.js';
@@ -17,8 +17,9 @@ import { type Names, processName } from '../../text/names.js';
  * Diagrams and sentences that show how the difference between two executions spreads: which
  * processes can distinguish them after each round, and from whom they learn it.
  *
- * In a `Comparison`, `standings[p].difference` gives the first round after which p's views differ,
- * and the cause. The cause `told` means that p hears from a process whose views already differ.
+ * In a `Comparison`, `comparisons[p].difference` gives the first round after which p's views
+ * differ, and the cause. The cause `told` means that p hears from a process whose views already
+ * differ.
  */
 
 /** The maximum number of reasons given for one round. */
@@ -28,8 +29,8 @@ const MAX_REASONS = 3;
  * Whether a process can distinguish the executions at the end of a round (0 is the start). A
  * crashed process keeps its knowledge, but cannot spread it.
  */
-function isInformed({ standings }: Comparison, process: number, round: number): boolean {
-  const difference = standings[process]?.difference;
+function isInformed({ comparisons }: Comparison, process: number, round: number): boolean {
+  const difference = comparisons[process]?.difference;
   return difference !== undefined && difference.round <= round;
 }
 
@@ -62,13 +63,13 @@ export function spreadDiagram(comparison: Comparison, round: number, viewport: V
  * Describes which processes can distinguish the executions after a round, why, and which go silent.
  */
 export function spreadText(comparison: Comparison, round: number, names: Names): string {
-  const { processes, standings } = comparison;
+  const { processes, comparisons } = comparison;
   const informed = processes.filter((p) => isInformed(comparison, p, round));
   const when = round === 0 ? 'At the start' : `After round ${round}`;
   if (informed.length === 0) return `${when}, no process can distinguish the executions.`;
   const who =
     informed.length === processes.length ? 'every process' : processNames(informed, names);
-  const newlyInformed = informed.filter((p) => standings[p]?.difference?.round === round);
+  const newlyInformed = informed.filter((p) => comparisons[p]?.difference?.round === round);
   return [
     `${when}, ${who} can distinguish the executions.`,
     ...reasons(comparison, newlyInformed, names),
@@ -78,16 +79,16 @@ export function spreadText(comparison: Comparison, round: number, names: Names):
 
 /** Processes that learn of the difference from the same sender share one sentence. */
 function reasons(
-  { standings }: Comparison,
+  { comparisons }: Comparison,
   processes: readonly number[],
   names: Names,
 ): readonly string[] {
   const bySender = new Map<number, number[]>();
   const sentences: string[] = [];
   for (const process of processes) {
-    const standing = standings[process]!;
-    const cause = standing.difference?.cause;
-    const why = standingText({ ...standing, faulty: undefined }, names.first);
+    const compared = comparisons[process]!;
+    const cause = compared.difference?.cause;
+    const why = comparisonText({ ...compared, faulty: undefined }, names.first);
     if (cause?.kind !== 'told') sentences.push(`${processName(names, process)} ${why}.`);
     else bySender.set(cause.sender, [...(bySender.get(cause.sender) ?? []), process]);
   }
@@ -107,12 +108,12 @@ function silenceText(
   names: Names,
 ): readonly string[] {
   const silent = informed.filter((p) => {
-    const silence = silenceAfter(comparison.standings[p]!.difference!.round, p, comparison);
+    const silence = silenceAfter(comparison.comparisons[p]!.difference!.round, p, comparison);
     // It does not count as silence if no round or no receiver is left.
     return silence === 'crash' || silence === 'omission' || silence === 'lost';
   });
   if (silent.length === 0) return [];
-  const hasStoppedSpreading = comparison.standings.every(
+  const hasStoppedSpreading = comparison.comparisons.every(
     ({ difference }) => (difference?.round ?? 0) <= round,
   );
   const end =

@@ -1,8 +1,8 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { type Change, inverted } from './change.js';
-import { named, reversedClaim, type StepClaim } from './step-action.js';
-import { claiming, claimTitle } from './step-titles.js';
+import { named, reversedAction, type StepAction } from './step-action.js';
+import { actionTitle, titled } from './step-titles.js';
 
 export type { Change };
 
@@ -20,8 +20,8 @@ export interface Link {
    * What the title says, as a value.
    * @internal
    */
-  readonly claim?: StepClaim | undefined;
-  /** @deprecated The title in other names. sameview's own steps have a `claim` instead. */
+  readonly action?: StepAction | undefined;
+  /** @deprecated The title in other names. sameview's own steps have an `action` instead. */
   readonly wording?: ((names: Names) => string) | undefined;
 }
 
@@ -43,8 +43,8 @@ export interface Lemma {
    * What the title says, as a value.
    * @internal
    */
-  readonly claim?: StepClaim | undefined;
-  /** @deprecated The title in other names. sameview's own steps have a `claim` instead. */
+  readonly action?: StepAction | undefined;
+  /** @deprecated The title in other names. sameview's own steps have an `action` instead. */
   readonly wording?: ((names: Names) => string) | undefined;
   readonly length: bigint;
   readonly effect: readonly Change[];
@@ -86,10 +86,10 @@ export function totalLength(parts: readonly Derivation[]): bigint {
 }
 
 /** The lemma that consists of these parts, of which there must be at least one. */
-export function lemmaOf(claim: StepClaim, parts: readonly Derivation[]): Lemma {
+export function lemmaOf(action: StepAction, parts: readonly Derivation[]): Lemma {
   return {
     kind: 'lemma',
-    ...claiming(claim),
+    ...titled(action),
     length: totalLength(parts),
     effect: netChanges(parts.flatMap(effect)),
     parts: () => parts,
@@ -123,7 +123,7 @@ function reverseLink(forwards: Link): Link {
     witness: forwards.witness,
   };
   if (forwards.title === undefined) return link;
-  return { ...link, ...claiming(reversedClaim(stepClaimOf(forwards))) };
+  return { ...link, ...titled(reversedAction(stepActionOf(forwards))) };
 }
 
 /** Returns a derivation's net changes, in order. */
@@ -140,14 +140,14 @@ export function title(derivation: Derivation): string {
 /** Like `title`, in the reader's names. */
 export function titleIn(derivation: Derivation, names: Names): string {
   const own = derivation.kind !== 'reversal' && names === DEFAULT_NAMES && derivation.title;
-  return own || claimTitle(stepClaimOf(derivation), names);
+  return own || actionTitle(stepActionOf(derivation), names);
 }
 
-/** Without a claim, a derivation is known by its title, or else by its changes. */
-export function stepClaimOf(derivation: Derivation): StepClaim {
-  if (derivation.kind === 'reversal') return reversedClaim(stepClaimOf(derivation.of));
-  const { claim, title, wording } = derivation;
-  if (claim !== undefined) return claim;
+/** Without an action, a derivation is known by its title, or else by its changes. */
+export function stepActionOf(derivation: Derivation): StepAction {
+  if (derivation.kind === 'reversal') return reversedAction(stepActionOf(derivation.of));
+  const { action, title, wording } = derivation;
+  if (action !== undefined) return action;
   return title === undefined
     ? { kind: 'changes', changes: effect(derivation) }
     : named(wording ?? (() => title));

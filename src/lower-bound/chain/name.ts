@@ -1,7 +1,7 @@
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { type Chain, type HeadingOf, levelOf, type Place, type WalkLevel } from './chain.js';
-import { type Link, stepClaimOf, titleIn } from './derivation.js';
+import { type Link, stepActionOf, titleIn } from './derivation.js';
 import { type ChainHeading, fullName, heading } from './heading.js';
 
 /*
@@ -42,7 +42,7 @@ export const PATH_NAMES: ChainNaming = namedBy((path, link, names) => {
   if (endsFrom(path, 1)) return heading(`α^${i + 1}`);
   const phase = path[2];
   if (phase === undefined) {
-    const isSilent = stepClaimOf(path[1]!.parts.at(0)!).kind === 'silence';
+    const isSilent = stepActionOf(path[1]!.parts.at(0)!).kind === 'silence';
     return heading(isSilent ? `β_${path[0]!.parts.length - 1}^${i}` : titleIn(link, names));
   }
   const letter = phase.derivation.kind === 'lemma' ? 'α' : 'β';

@@ -4,8 +4,8 @@ import { type Change, inverted } from './change.js';
 type Group = readonly number[];
 
 /** What a link or lemma does between its two ends. `step-titles.ts` puts it into words. */
-export type StepClaim =
-  | TextbookClaim
+export type StepAction =
+  | TextbookAction
   | { readonly kind: 'changes'; readonly changes: readonly Change[] }
   | { readonly kind: 'propose'; readonly processes: Group; readonly value: number }
   // The senders' messages to the receivers are lost, or arrive again.
@@ -24,7 +24,7 @@ export type StepClaim =
  * `silence` and `restore` change all of a process's messages from a round on, while `drop` and
  * `resend` change one message.
  */
-export type TextbookClaim =
+export type TextbookAction =
   | (InRound<'silence' | 'restore'> & { readonly process: number })
   | (InRound<'drop' | 'resend'> & { readonly process: number; readonly to: number });
 
@@ -33,11 +33,11 @@ interface InRound<Kind> {
   readonly round: number;
 }
 
-export function named(name: (names: Names) => string): StepClaim {
+export function named(name: (names: Names) => string): StepAction {
   return { kind: 'named', name };
 }
 
-const PAIRS: readonly (readonly [StepClaim['kind'], StepClaim['kind']])[] = [
+const PAIRS: readonly (readonly [StepAction['kind'], StepAction['kind']])[] = [
   ['silence', 'restore'],
   ['drop', 'resend'],
   ['lose', 'regain'],
@@ -48,16 +48,16 @@ const PAIRS: readonly (readonly [StepClaim['kind'], StepClaim['kind']])[] = [
 ];
 const OPPOSITES = new Map([...PAIRS, ...PAIRS.map(([one, other]) => [other, one] as const)]);
 
-/** The claim of the same step, run backwards. */
-export function reversedClaim(claim: StepClaim): StepClaim {
-  switch (claim.kind) {
+/** The action of the same step, run backwards. */
+export function reversedAction(action: StepAction): StepAction {
+  switch (action.kind) {
     case 'changes':
-      return { ...claim, changes: inverted(claim.changes) };
+      return { ...action, changes: inverted(action.changes) };
     case 'propose':
-      return { ...claim, value: 1 - claim.value };
+      return { ...action, value: 1 - action.value };
     case 'crash':
-      return { ...claim, incoming: claim.outgoing, outgoing: claim.incoming };
+      return { ...action, incoming: action.outgoing, outgoing: action.incoming };
     default:
-      return { ...claim, kind: OPPOSITES.get(claim.kind) } as StepClaim;
+      return { ...action, kind: OPPOSITES.get(action.kind) } as StepAction;
   }
 }

@@ -4,65 +4,68 @@ import { lostBy } from '../../model/failures/omissions.js';
 import { plural } from '../../text/count.js';
 import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
 import type { Change } from './change.js';
-import type { StepClaim, TextbookClaim } from './step-action.js';
+import type { StepAction, TextbookAction } from './step-action.js';
 
-/** The fields of a link or lemma that makes a claim. */
-export function claiming(claim: StepClaim): { readonly title: string; readonly claim: StepClaim } {
-  return { title: claimTitle(claim, DEFAULT_NAMES), claim };
+/** The fields of a link or lemma that performs an action. */
+export function titled(action: StepAction): {
+  readonly title: string;
+  readonly action: StepAction;
+} {
+  return { title: actionTitle(action, DEFAULT_NAMES), action };
 }
 
-/** A claim in words, as outlines, levels and figures show it. */
-export function claimTitle(claim: StepClaim, names: Names): string {
-  switch (claim.kind) {
+/** An action in words, as outlines, levels and figures show it. */
+export function actionTitle(action: StepAction, names: Names): string {
+  switch (action.kind) {
     case 'silence':
     case 'restore':
     case 'drop':
     case 'resend': {
       const titles = titlesIn(names);
-      const key = keyOf(claim);
-      return titles.get(key) ?? titles.set(key, textbookTitle(claim, names));
+      const key = keyOf(action);
+      return titles.get(key) ?? titles.set(key, textbookTitle(action, names));
     }
     case 'changes':
-      return claim.changes.length === 1
-        ? changeTitle(claim.changes[0]!, names)
-        : claim.changes.map((it) => changeTitle(it, names)).join(', ');
+      return action.changes.length === 1
+        ? changeTitle(action.changes[0]!, names)
+        : action.changes.map((it) => changeTitle(it, names)).join(', ');
     case 'propose': {
-      const verb = plural(claim.processes.length, 'proposes', 'propose');
-      return `${groupName(claim.processes, names)} ${verb} ${valueName(names, claim.value)}`;
+      const verb = plural(action.processes.length, 'proposes', 'propose');
+      return `${groupName(action.processes, names)} ${verb} ${valueName(names, action.value)}`;
     }
     case 'lose':
     case 'regain': {
-      const verb = claim.kind === 'lose' ? 'lose' : 'restore';
-      return `${verb} ${messagesName(claim.senders, claim.receivers, claim.round, names)}`;
+      const verb = action.kind === 'lose' ? 'lose' : 'restore';
+      return `${verb} ${messagesName(action.senders, action.receivers, action.round, names)}`;
     }
     case 'mute':
     case 'unmute': {
-      const verb = claim.kind === 'mute' ? 'silence' : 'restore';
-      return `${verb} ${processName(names, claim.process)} in round ${claim.round}`;
+      const verb = action.kind === 'mute' ? 'silence' : 'restore';
+      return `${verb} ${processName(names, action.process)} in round ${action.round}`;
     }
     case 'crash':
-      return `${whoCrashes(claim.incoming, claim.outgoing, names)} in round ${claim.round}`;
+      return `${whoCrashes(action.incoming, action.outgoing, names)} in round ${action.round}`;
     case 'hide':
     case 'unhide': {
-      const cover = processName(names, claim.behind);
-      return `${claim.kind} ${processName(names, claim.process)} behind ${cover}`;
+      const cover = processName(names, action.behind);
+      return `${action.kind} ${processName(names, action.process)} behind ${cover}`;
     }
     case 'leave':
-      return `${processName(names, claim.process)} decides and crashes`;
+      return `${processName(names, action.process)} decides and crashes`;
     case 'stay':
-      return `${processName(names, claim.process)} decides and stays`;
+      return `${processName(names, action.process)} decides and stays`;
     case 'named':
-      return claim.name(names);
+      return action.name(names);
     case 'undo':
-      return `undo ${claim.name(names)}`;
+      return `undo ${action.name(names)}`;
   }
 }
 
-function textbookTitle(claim: TextbookClaim, names: Names): string {
-  const { process, round } = claim;
-  if (!('to' in claim)) return `${claim.kind} ${processName(names, process)} from round ${round}`;
-  const kind = claim.kind === 'drop' ? 'lose' : 'regain';
-  return claimTitle({ kind, senders: [process], receivers: [claim.to], round }, names);
+function textbookTitle(action: TextbookAction, names: Names): string {
+  const { process, round } = action;
+  if (!('to' in action)) return `${action.kind} ${processName(names, process)} from round ${round}`;
+  const kind = action.kind === 'drop' ? 'lose' : 'regain';
+  return actionTitle({ kind, senders: [process], receivers: [action.to], round }, names);
 }
 
 function whoCrashes(
@@ -93,11 +96,11 @@ function titlesIn(names: Names): TitleCache {
 /** Greater than any process or round number. */
 const RADIX = 1024;
 
-function keyOf(claim: TextbookClaim): number {
+function keyOf(action: TextbookAction): number {
   // No process sends a message to itself, so that key is free for all of its messages.
-  const receiver = 'to' in claim ? claim.to : claim.process;
-  const key = (claim.round * RADIX + claim.process) * RADIX + receiver;
-  return claim.kind === 'silence' || claim.kind === 'drop' ? key : -key;
+  const receiver = 'to' in action ? action.to : action.process;
+  const key = (action.round * RADIX + action.process) * RADIX + receiver;
+  return action.kind === 'silence' || action.kind === 'drop' ? key : -key;
 }
 
 /** `p0→p1,p2 in round 1` */
@@ -120,13 +123,13 @@ function changeTitle(change: Change, names: Names): string {
   if (change.kind === 'omissions') return omissionsTitle(change.from, change.to, names);
   const { process } = change;
   if (change.kind === 'input')
-    return claimTitle({ kind: 'propose', processes: [process], value: change.to }, names);
+    return actionTitle({ kind: 'propose', processes: [process], value: change.to }, names);
   const { receiver, from, to } = change;
   if (receiver !== undefined) {
     // A message is lost in the round of the new crash, and restored in that of the old one.
     const kind = removesMessages(from, to) ? 'drop' : 'resend';
     const { round } = kind === 'drop' ? to! : from!;
-    return claimTitle({ kind, process, to: receiver, round }, names);
+    return actionTitle({ kind, process, to: receiver, round }, names);
   }
   if (to === undefined) return `${processName(names, process)} is correct`;
   if (from?.round !== to.round)

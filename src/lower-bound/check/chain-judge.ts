@@ -11,11 +11,11 @@ import { LinkTest } from '../link/link-test.js';
 import type { ChainSink, InvalidExecution, Leap, ReadResult } from '../read/result.js';
 import type { WrittenStep } from '../read/written-step.js';
 import {
-  type ChainDemands,
   type ChainRequest,
+  type ChainRequirements,
   claimOf,
-  type DemandFault,
   modelMismatch,
+  type RequirementFault,
   settleQuestion,
 } from '../requirements/requirements.js';
 import type { ChainStep, StepKeeper } from './step-keeper.js';
@@ -43,9 +43,9 @@ export interface JudgeOptions extends ChainRequest {
 }
 
 /**
- * Passes the executions that a reader finds to the kernel's `Checker`, and checks the demands: the
- * caller's other requirements. The claim `bound` requires a proof of the lower bound, so validity
- * must force opposite decisions at the two ends.
+ * Passes the executions that a reader finds to the kernel's `Checker`, and checks the requirements:
+ * the caller's other requirements. The claim `bound` requires a proof of the lower bound, so
+ * validity must force opposite decisions at the two ends.
  *
  * The reader calls `model` once, and then `execution` for each execution. If that returns the path
  * of a faulty field, or if the text cannot be parsed, the reader calls `continueAfterError` with
@@ -53,7 +53,7 @@ export interface JudgeOptions extends ChainRequest {
  * `judgement` last. Only `checkChain` does all that, so use it instead of this class.
  */
 export class ChainJudge implements ChainSink {
-  demands: ChainDemands;
+  requirements: ChainRequirements;
   readonly gaps: Gap[] = [];
   keeper: StepKeeper | undefined;
   /** The names that the text can use. */
@@ -84,7 +84,7 @@ export class ChainJudge implements ChainSink {
   #pendingStep: ChainStep | undefined;
 
   constructor(readonly options: JudgeOptions) {
-    this.demands = options.demands ?? {};
+    this.requirements = options.requirements ?? {};
   }
 
   get ignoresNames(): boolean {
@@ -96,16 +96,16 @@ export class ChainJudge implements ChainSink {
   }
 
   get defaultProblem(): AgreementProblem | undefined {
-    return this.demands.problem ?? this.demands.model?.problem;
+    return this.requirements.problem ?? this.requirements.model?.problem;
   }
 
   model(stated: Model, at: (path: Path) => Position, isPartial = false): void {
-    const { model, demands } = settleQuestion(this.options, stated, isPartial);
-    this.demands = demands;
+    const { model, requirements } = settleQuestion(this.options, stated, isPartial);
+    this.requirements = requirements;
     this.keeper = this.options.keep?.(model, () => this.definitions!);
     this.definitions = new Definitions(model, 0);
-    this.#checker = new Checker(model, demands.claim);
-    const fault = modelMismatch(model, demands);
+    this.#checker = new Checker(model, requirements.claim);
+    const fault = modelMismatch(model, requirements);
     if (fault === undefined) return;
     this.#add({ kind: 'demand', at: at(fault.path), fault });
     this.#isOtherModel = true;
@@ -175,7 +175,7 @@ export class ChainJudge implements ChainSink {
     return { ...named, ...leap, from, to: this.#last!, index: this.#count - 1 };
   }
 
-  /** Checks the demands on the last step. `before` is the execution that it is linked to. */
+  /** Checks the requirements on the last step. `before` is the execution that it is linked to. */
   #accept(
     execution: Execution,
     witness: number | undefined,
@@ -186,7 +186,7 @@ export class ChainJudge implements ChainSink {
     const fault = this.#demandFault(execution, witness, index);
     if (fault) return this.#miss(fault);
     if (before) this.#validLinks++;
-    if (this.demands.links !== undefined && before && !this.#isSame(before, execution))
+    if (this.requirements.links !== undefined && before && !this.#isSame(before, execution))
       this.#distinctLinks++;
     return undefined;
   }
@@ -210,7 +210,7 @@ export class ChainJudge implements ChainSink {
     this.#pendingStep = undefined;
   }
 
-  #miss(fault: DemandFault): Path {
+  #miss(fault: RequirementFault): Path {
     this.#pendingFault = (at) => ({ kind: 'demand', at, fault });
     return fault.path;
   }
@@ -221,7 +221,7 @@ export class ChainJudge implements ChainSink {
     this.#gapEnd = to;
     if (this.options.assumesGaps) {
       this.gaps.push(gap);
-      if (this.demands.links !== undefined && !this.#isSame(from, to)) this.#distinctLinks++;
+      if (this.requirements.links !== undefined && !this.#isSame(from, to)) this.#distinctLinks++;
       const fault = this.#demandFault(to, undefined, index);
       return fault && fault.code !== 'claim.witness' ? this.#miss(fault) : undefined;
     }
@@ -250,11 +250,12 @@ export class ChainJudge implements ChainSink {
 
   /**
    * Continues the chain with links that another checker has accepted. Returns false, and does
-   * nothing, if they do not begin at the last execution or if a demand needs to see each of them.
+   * nothing, if they do not begin at the last execution or if a requirement needs to see each of
+   * them.
    */
   append({ start, end, links }: Accepted): boolean {
-    const { demands, checker } = this;
-    if (this.keeper || demands.executions || this.#distinctLinks < (demands.links ?? 0))
+    const { requirements, checker } = this;
+    if (this.keeper || requirements.executions || this.#distinctLinks < (requirements.links ?? 0))
       return false;
     if (checker.count === 0 || !this.#last || !this.#isSame(this.#last, start)) return false;
     this.#continueFrom(end);
@@ -273,7 +274,7 @@ export class ChainJudge implements ChainSink {
   }
 
   /** Records that no chain connects the ends of a gap. */
-  rejectGap({ at, index }: Gap, fault: DemandFault): void {
+  rejectGap({ at, index }: Gap, fault: RequirementFault): void {
     this.#faults.add({ kind: 'demand', at, fault }, index);
   }
 
@@ -321,7 +322,7 @@ export class ChainJudge implements ChainSink {
   #end(at: Position): void {
     if (this.isOver) return;
     const rejected = this.#endRejection();
-    const fault = this.#endDemandFault();
+    const fault = this.#endRequirementFault();
     if (rejected) this.#add({ kind: 'rejected', at, rejected });
     else if (fault) this.#add({ kind: 'demand', at, fault });
   }
@@ -339,7 +340,7 @@ export class ChainJudge implements ChainSink {
     if (start === undefined || verdict.kind === 'rejected') return verdict;
     // The checker knows only the tail, so recompute the claim from the real start.
     const [links, proven] = [this.#count - 1, claimOf(verdict.model, start, verdict.end)];
-    const { claim = proven } = this.demands;
+    const { claim = proven } = this.requirements;
     return claim === 'bound' && proven !== 'bound'
       ? wrongEnd(links, verdict.end)
       : { ...verdict, claim, links, start };
@@ -377,8 +378,8 @@ export class ChainJudge implements ChainSink {
     found: Execution,
     witness: number | undefined,
     index: number,
-  ): DemandFault | undefined {
-    const { from, witnesses, executions } = this.demands;
+  ): RequirementFault | undefined {
+    const { from, witnesses, executions } = this.requirements;
     if (index === 0)
       return from && !this.#isSame(found, from)
         ? { code: 'claim.start', path: [], wanted: from, found }
@@ -398,15 +399,15 @@ export class ChainJudge implements ChainSink {
       return verdict.kind === 'rejected' ? verdict : undefined;
     }
     const execution = this.#last;
-    if (this.demands.claim !== 'bound' || !execution) return undefined;
+    if (this.requirements.claim !== 'bound' || !execution) return undefined;
     const { model } = this.checker;
     const startValue = (this.#start && forcedValue(model, this.#start)) ?? 0;
     const forcesOpposite = forcedValue(model, execution) === 1 - startValue;
     return forcesOpposite ? undefined : wrongEnd(this.#count - 1, execution);
   }
 
-  #endDemandFault(): DemandFault | undefined {
-    const { to, lastMessages, links, mostLinks } = this.demands;
+  #endRequirementFault(): RequirementFault | undefined {
+    const { to, lastMessages, links, mostLinks } = this.requirements;
     const found = this.#last;
     if (to && found && !this.#isSame(found, to))
       return { code: 'claim.end', path: [], wanted: to, found };

@@ -55,10 +55,10 @@ export async function checkChain(
   if (outcome.kind !== 'faulty') judge.finish(outcome);
   const gaps =
     judge.gaps.length > 0 ? await decidedGaps(judge, await connector(), first, options) : [];
-  const { demands, definitions, keeper } = judge;
+  const { requirements, definitions, keeper } = judge;
   const contents = {
     first,
-    demands,
+    requirements,
     steps: keeper?.steps ?? [],
     gaps,
     definitions,
@@ -101,12 +101,12 @@ async function readInto(
   if (judge.isOver) return { outcome: { kind: 'stopped', at: parsed.end } };
   judge.definitions = parsed.definitions;
   const { feedStatements } = await import('../statements/statements-chain.js');
-  const { demands } = judge;
+  const { requirements } = judge;
   const request = {
     sink: judge,
     reading: input.reading,
     connector: await connector(),
-    demands,
+    requirements,
     all,
   };
   return run(options, 'checking statements', feedStatements(parsed, request));

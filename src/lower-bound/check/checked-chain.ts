@@ -5,7 +5,7 @@ import type { Definitions } from '../../model/notation/definitions.js';
 import type { DecidedGap, Sketch } from '../connect/fill-gaps.js';
 import { explainFaults, type Hints } from '../faults/explain-fault.js';
 import type { FaultyChain } from '../faults/faults.js';
-import type { ChainDemands } from '../requirements/requirements.js';
+import type { ChainRequirements } from '../requirements/requirements.js';
 import { breakOffText } from '../statements/chain-ends.js';
 import type { StatementsSummary } from '../statements/statements-chain.js';
 import type { ChainStep } from './step-keeper.js';
@@ -15,7 +15,7 @@ import type { ChainStep } from './step-keeper.js';
  * - `proof`: every link is written out and valid, and validity forces the ends apart.
  * - `unfinished`: the same, but the ends prove no bound.
  * - `sketch`: every step holds, but the author left out links.
- * - `rejected`: a step is false, a demand is not met, or the text cannot be read.
+ * - `rejected`: a step is false, a requirement is not met, or the text cannot be read.
  * - `undecided`: no step is known to be false, but a gap is beyond the limits, or the caller's
  *   keeper has left the rest of the text unread.
  */
@@ -26,7 +26,7 @@ export type ValidChain = AcceptedChain | SketchedChain;
 export interface ChainContents {
   /** The number of the first process in the text. */
   readonly first: number;
-  readonly demands: ChainDemands;
+  readonly requirements: ChainRequirements;
   /** The steps that the caller's keeper has kept. */
   readonly steps: readonly ChainStep[];
   readonly gaps: readonly DecidedGap[];
@@ -73,7 +73,7 @@ export async function diagnosticsOf(
   checked: RejectedChain,
   hints: Hints = 'all',
 ): Promise<readonly [Diagnostic, ...Diagnostic[]]> {
-  const [first, ...others] = explainFaults(checked.faulty, checked.demands, hints);
+  const [first, ...others] = explainFaults(checked.faulty, checked.requirements, hints);
   const isWrongEnd = first!.code === 'claim.end' && first!.hint === undefined;
   const hint = (await checked.holdsFromOne()) ? NUMBER_FROM_ONE : isWrongEnd && breakOffIn(checked);
   return [hint ? { ...first!, hint } : first!, ...others];

@@ -7,7 +7,7 @@ import { explainFault } from '../faults/explain-fault.js';
 import { lookAhead } from '../read/look-ahead.js';
 import { parseChain } from '../read/read.js';
 import type { ChainSink, ReadResult } from '../read/result.js';
-import type { ChainDemands } from '../requirements/requirements.js';
+import type { ChainRequirements } from '../requirements/requirements.js';
 import type { ChainJudgement } from './chain-judge.js';
 import { checkChain } from './check-chain.js';
 import type { CheckedChain } from './checked-chain.js';
@@ -30,7 +30,7 @@ export async function readChain(
   const { feedStatements } = await import('../statements/statements-chain.js');
   const { model, first } = parsed.definitions;
   const connector = new Connector(model);
-  const request = { sink, reading: input.reading, connector, demands: {}, all: false };
+  const request = { sink, reading: input.reading, connector, requirements: {}, all: false };
   const { outcome } = runToEnd(feedStatements(parsed, request));
   if (outcome.kind !== 'faulty') return outcome;
   return toInvalid(explainFault(outcome.faults[0], model, {}, 'all', first));
@@ -43,10 +43,10 @@ export async function readChain(
  */
 export async function judgeChain(
   chunks: TextSource,
-  demands: ChainDemands,
+  requirements: ChainRequirements,
   all = false,
 ): Promise<ChainJudgement> {
-  const checked = await checkChain(chunks, { demands, all, gaps: 'reject' });
+  const checked = await checkChain(chunks, { requirements, all, gaps: 'reject' });
   if (checked.status !== 'undecided') return judgementOf(checked) as ChainJudgement;
   // Statements that are too large to check prove nothing.
   const { model, diagnostic } = checked;
@@ -63,10 +63,10 @@ export type SketchJudgement =
 /** Like `judgeChain`, but fills each gap with links, which the kernel checks. */
 export async function judgeSketch(
   chunks: TextSource,
-  demands: ChainDemands,
+  requirements: ChainRequirements,
   all = false,
 ): Promise<SketchJudgement> {
-  return judgementOf(await checkChain(chunks, { demands, all, gaps: 'check' }));
+  return judgementOf(await checkChain(chunks, { requirements, all, gaps: 'check' }));
 }
 
 function judgementOf(checked: CheckedChain): SketchJudgement {

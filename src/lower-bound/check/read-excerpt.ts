@@ -37,7 +37,7 @@ export interface ExcerptRequest {
 export async function readExcerpt(
   source: TextSource,
   request: ExcerptRequest,
-  options: Pick<ChainCheckOptions, 'demands' | 'perform'> = {},
+  options: Pick<ChainCheckOptions, 'requirements' | 'perform'> = {},
 ): Promise<ReadExcerpt> {
   let keeper: ExcerptKeeper | undefined;
   const keep = (model: Model, definitions: () => Definitions): StepKeeper => {
@@ -46,11 +46,11 @@ export async function readExcerpt(
   };
   const reading = { ...options, problemFrom: 'text', gaps: 'decide', all: true, keep } as const;
   const checked = await checkChain(source, reading);
-  const { model, demands, first, steps, gaps } = checked;
+  const { model, requirements, first, steps, gaps } = checked;
   // Statements that give no chain have nothing to show.
   const isEmpty = checked.status === 'rejected' && !keeper?.count;
   const fault = isEmpty ? checked.faulty.faults[0] : keeper!.obstacle;
-  if (fault) return toInvalid(explainFault(fault, model, demands, 'all', first));
+  if (fault) return toInvalid(explainFault(fault, model, requirements, 'all', first));
   if (checked.status === 'undecided' && keeper!.count === 0) return toInvalid(checked.diagnostic);
   const unmet = keeper!.unmet;
   if (unmet) return unmet;

@@ -15,11 +15,11 @@ import {
   length,
   netChanges,
   reverse,
-  stepClaimOf,
+  stepActionOf,
   totalLength,
 } from '../chain/derivation.js';
-import { named, type StepClaim } from '../chain/step-action.js';
-import { claiming } from '../chain/step-titles.js';
+import { named, type StepAction } from '../chain/step-action.js';
+import { titled } from '../chain/step-titles.js';
 import { TextbookLemmas } from '../generate/crash-chain.js';
 import { onePerRound } from '../generate/one-per-round.js';
 import { criticalRound, normalForm, silent, upTo } from './critical-round.js';
@@ -54,7 +54,7 @@ interface Ends {
 
 /** Changes in one round, of which process `noticers[i]` notices the i-th. Inputs are round 0. */
 interface Sweep {
-  readonly claim: StepClaim;
+  readonly action: StepAction;
   readonly round: number;
   readonly noticers: readonly number[];
   /** The net effect of the changes from `from` up to, but excluding, `to`. */
@@ -111,7 +111,7 @@ export class CrashPaths {
       to: to.inputs[p]!,
     });
     return this.#shortest(differing, ends, (noticers) => ({
-      claim: named(() => 'change the inputs'),
+      action: named(() => 'change the inputs'),
       round: 0,
       noticers,
       changes: (i, j) => noticers.slice(i, j).map(flip),
@@ -179,7 +179,7 @@ export class CrashPaths {
       return reachesAll ? this.#hiding(process, round + 1)[0] : { process, round, reaches };
     };
     return this.#shortest(differing, ends, (noticers) => ({
-      claim: { kind: 'changes', changes: [crashChange(process, from, to)] },
+      action: { kind: 'changes', changes: [crashChange(process, from, to)] },
       round,
       noticers,
       changes: (i, j) => {
@@ -227,7 +227,7 @@ export class CrashPaths {
     const links = (i: number): bigint => (i === 0 || i === last ? length(at(i)) : middle);
     return {
       kind: 'lemma',
-      ...claiming(sweep.claim),
+      ...titled(sweep.action),
       length: length(opening) + BigInt(last - 1) * middle + length(closing),
       effect: netChanges([...effect(opening), ...sweep.changes(1, last), ...effect(closing)]),
       parts: () => ({ length: last + 1, at, links }),
@@ -244,7 +244,7 @@ export class CrashPaths {
       link,
       ...this.#replace({ ...ends, before: hiding }),
     ];
-    return parts.length === 1 ? link : lemmaOf(stepClaimOf(link), parts);
+    return parts.length === 1 ? link : lemmaOf(stepActionOf(link), parts);
   }
 
   /** The crash that silences p from `round` on. None is needed after the last round. */

@@ -4,7 +4,11 @@ import type { Model } from '../../kernel/model/model.js';
 import type { Explanation } from '../../model/notation/explain-execution.js';
 import { briefExecution } from '../../model/notation/notation.js';
 import { grouped } from '../../text/count.js';
-import { type ChainDemands, explainDemand, NO_GAPS } from '../requirements/requirements.js';
+import {
+  type ChainRequirements,
+  explainRequirement,
+  NO_GAPS,
+} from '../requirements/requirements.js';
 import {
   explainNamedRejection,
   explainRejection,
@@ -21,11 +25,11 @@ export type Hints = 'all' | 'few';
 /** Turns every fault of a chain into a diagnostic, numbering processes as its text does. */
 export function explainFaults(
   { faults, model, first = 0 }: FaultyChain,
-  demands: ChainDemands,
+  requirements: ChainRequirements,
   hints: Hints,
 ): readonly Diagnostic[] {
   return faults.map((fault) => {
-    const it = explainFault(fault, model, demands, hints, first);
+    const it = explainFault(fault, model, requirements, hints, first);
     const isOneTooHigh =
       first === 0 && !it.at?.pointer && model && unknownProcess(fault) === model.n;
     if (!isOneTooHigh) return it;
@@ -41,11 +45,11 @@ export function explainFaults(
 export function explainFault(
   fault: ChainFault,
   model: Model | undefined,
-  demands: ChainDemands,
+  requirements: ChainRequirements,
   hints: Hints,
   first = 0,
 ): Diagnostic {
-  const diagnostic = explainInstance(fault, model, demands, hints, first);
+  const diagnostic = explainInstance(fault, model, requirements, hints, first);
   if (fault.instances === undefined) return diagnostic;
   const message = `${diagnostic.message} (${grouped(fault.instances)} instances of this line fail)`;
   return { ...diagnostic, message };
@@ -54,7 +58,7 @@ export function explainFault(
 function explainInstance(
   fault: ChainFault,
   model: Model | undefined,
-  demands: ChainDemands,
+  requirements: ChainRequirements,
   hints: Hints,
   first: number,
 ): Diagnostic {
@@ -63,7 +67,7 @@ function explainInstance(
     return namingInstance({
       code: fault.fault.code,
       at: fault.at,
-      ...explainDemand(fault.fault, demands, first),
+      ...explainRequirement(fault.fault, requirements, first),
     });
   if (model === undefined) throw new Error('a chain was rejected without a model');
   const { at, rejected } = fault;

@@ -8,7 +8,7 @@ import { whyForced, whyNotForced } from '../../model/problem/describe.js';
 import { range } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { hasMoreWitnesses, whyNoWitness } from '../link/deadline-witness.js';
-import { describePropagation, sideName, standingText } from '../link/explain-difference.js';
+import { comparisonText, describePropagation, sideName } from '../link/explain-difference.js';
 
 /*
  * A link fault's `standings` compare each process across the two executions: where it is `faulty`,
@@ -113,10 +113,11 @@ export function explainLinkFault(
   // With a deadline or uniform agreement, a witness may decide before it fails or its views differ,
   // so the usual explanations do not apply.
   if (executions && 'standings' in fault && hasMoreWitnesses(model)) {
-    const { standings } = fault;
-    const shown = 'witness' in fault ? [standings[fault.witness]!] : standings.slice(0, MAX_SHOWN);
+    const comparisons = fault.standings;
+    const shown =
+      'witness' in fault ? [comparisons[fault.witness]!] : comparisons.slice(0, MAX_SHOWN);
     const message = shown.map((it) => whyNoWitness(model, executions, it, first)).join('; ');
-    return { message, hint: witnessHint(standings, first) ?? NO_WITNESS };
+    return { message, hint: witnessHint(comparisons, first) ?? NO_WITNESS };
   }
   if (fault.code === 'link.no-witness') {
     const hint = silenceHint(fault.standings, model, first) ?? SMALLER_LINKS;
@@ -145,11 +146,12 @@ export function explainLinkFault(
       };
     }
     case 'link.view-differs': {
-      const { standings } = fault;
-      const story = describePropagation(fault.witness, standings, first, executions);
+      const comparisons = fault.standings;
+      const story = describePropagation(fault.witness, comparisons, first, executions);
       return {
         message: `${linkHeadline(fault, first)}: ${story}`,
-        hint: silenceHint(standings, model, first) ?? witnessHint(standings, first) ?? NO_WITNESS,
+        hint:
+          silenceHint(comparisons, model, first) ?? witnessHint(comparisons, first) ?? NO_WITNESS,
       };
     }
   }
@@ -175,15 +177,15 @@ const NO_WITNESS = `no process is a witness; ${SMALLER_LINKS}`;
  * may crash.
  */
 function silenceHint(
-  standings: readonly ProcessComparison[],
+  comparisons: readonly ProcessComparison[],
   model: Model,
   first: number,
 ): string | undefined {
-  const [informer, another] = standings.filter(
+  const [informer, another] = comparisons.filter(
     (it) => it.difference && it.difference.cause.kind !== 'told',
   );
   if (another || informer?.difference?.cause.kind !== 'only') return undefined;
-  const correct = standings.filter((it) => it !== informer && it.faulty === undefined);
+  const correct = comparisons.filter((it) => it !== informer && it.faulty === undefined);
   const mayCrash = (model.failures ?? 'crash') === 'crash' && model.n - correct.length <= model.f;
   if (!mayCrash || correct.length === 0 || correct.some((it) => it.witness)) return undefined;
   const [name, { round }] = [`p${informer.process + first}`, informer.difference];
@@ -194,12 +196,12 @@ function silenceHint(
 }
 
 /** Suggests a witness that would work. Returns undefined if there is none. */
-function witnessHint(standings: readonly ProcessComparison[], first: number): string | undefined {
-  const witnesses = standings.filter((it) => it.witness).map((it) => `p${it.process + first}`);
+function witnessHint(comparisons: readonly ProcessComparison[], first: number): string | undefined {
+  const witnesses = comparisons.filter((it) => it.witness).map((it) => `p${it.process + first}`);
   if (witnesses.length === 0) return undefined;
   const advice = `use ${list(witnesses.slice(0, MAX_SHOWN), 'or')} as the witness`;
-  const changed = standings.find((it) => it.difference?.cause.kind === 'input');
-  const hasOnlyOrdinaryWitnesses = standings.every(
+  const changed = comparisons.find((it) => it.difference?.cause.kind === 'input');
+  const hasOnlyOrdinaryWitnesses = comparisons.every(
     (it) => !it.witness || !(it.faulty ?? it.difference),
   );
   return changed && hasOnlyOrdinaryWitnesses && witnesses.length === 1
@@ -208,10 +210,10 @@ function witnessHint(standings: readonly ProcessComparison[], first: number): st
 }
 
 /** Why each process is not a witness. */
-function reasons(standings: readonly ProcessComparison[], first: number): string {
-  const shown = standings
+function reasons(comparisons: readonly ProcessComparison[], first: number): string {
+  const shown = comparisons
     .slice(0, MAX_SHOWN)
-    .map((standing) => `p${standing.process + first} ${standingText(standing, first)}`);
-  const more = standings.length - MAX_SHOWN;
+    .map((compared) => `p${compared.process + first} ${comparisonText(compared, first)}`);
+  const more = comparisons.length - MAX_SHOWN;
   return [...shown, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
 }

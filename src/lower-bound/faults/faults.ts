@@ -2,7 +2,7 @@ import type { Diagnostic, Position } from '../../input/diagnostic.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { InvalidExecution } from '../read/result.js';
-import type { DemandFault } from '../requirements/requirements.js';
+import type { RequirementFault } from '../requirements/requirements.js';
 
 /** An error in a chain: the kernel rejects it, it misses a requirement, or it cannot be parsed. */
 export type ChainFault = (
@@ -17,7 +17,7 @@ export type ChainFault = (
       /** Whether the link is part of a statement, and so has no number in a chain. */
       readonly isStatement?: true;
     }
-  | { readonly kind: 'demand'; readonly at: Position; readonly fault: DemandFault }
+  | { readonly kind: 'demand'; readonly at: Position; readonly fault: RequirementFault }
   | {
       readonly kind: 'unreadable';
       readonly diagnostic: Diagnostic;

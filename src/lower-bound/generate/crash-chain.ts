@@ -13,8 +13,8 @@ import {
   reverse,
 } from '../chain/derivation.js';
 import { type ChainNaming, PATH_NAMES, textbookNames } from '../chain/name.js';
-import { named, type StepClaim } from '../chain/step-action.js';
-import { claimTitle } from '../chain/step-titles.js';
+import { named, type StepAction } from '../chain/step-action.js';
+import { actionTitle } from '../chain/step-titles.js';
 
 /**
  * The textbook chain from α^0 to α^n under crashes, for 0 ≤ rounds ≤ min(f, n−2). For each process
@@ -94,11 +94,11 @@ export class TextbookLemmas {
    * (sending nothing) from that round on.
    */
   silence(p: number, round: number, alive: readonly number[]): Lemma {
-    const claim: StepClaim = { kind: 'silence', process: p, round };
+    const action: StepAction = { kind: 'silence', process: p, round };
     return {
       kind: 'lemma',
-      title: claimTitle(claim, DEFAULT_NAMES),
-      claim,
+      title: actionTitle(action, DEFAULT_NAMES),
+      action,
       length: this.silenceLength(round, alive.length),
       effect: [crashChange(p, undefined, { process: p, round, reaches: [] })],
       until: (i) => this.#silenceUntil(p, round, alive, i),
@@ -137,11 +137,11 @@ export class TextbookLemmas {
     const { p, round, others, left } = removal;
     const q = others[left - 1]!;
     const link = linkOf(removal, this.rounds);
-    const claim: StepClaim = { kind: 'drop', process: p, to: q, round };
+    const action: StepAction = { kind: 'drop', process: p, to: q, round };
     return {
       kind: 'lemma',
-      title: claimTitle(claim, DEFAULT_NAMES),
-      claim,
+      title: actionTitle(action, DEFAULT_NAMES),
+      action,
       length: this.unnoticedLength(round + 1, others.length),
       effect: link.changes,
       parts: () => this.unnoticed(link, q, round + 1, others),

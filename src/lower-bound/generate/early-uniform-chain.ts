@@ -3,7 +3,7 @@ import type { Chain } from '../chain/chain.js';
 import { crashChange, type Lemma, type Link, type Parts, reverse } from '../chain/derivation.js';
 import { PATH_NAMES } from '../chain/name.js';
 import { named } from '../chain/step-action.js';
-import { claiming } from '../chain/step-titles.js';
+import { titled } from '../chain/step-titles.js';
 import { chainOfTurns, TextbookLemmas } from './crash-chain.js';
 
 /**
@@ -17,7 +17,7 @@ export function earlyUniformChain(model: Model, e: number): Chain {
   const title = `α^0 to α^n: uniform agreement needs e+2 rounds (e=${e})`;
   return {
     ...chain,
-    derivation: { ...(chain.derivation as Lemma), ...claiming(named(() => title)) },
+    derivation: { ...(chain.derivation as Lemma), ...titled(named(() => title)) },
   };
 }
 
@@ -48,12 +48,12 @@ function hide(p: number, q: number, round: number): Lemma {
     crashChange(p, undefined, { process: p, round, reaches: [q] }),
     crashChange(q, undefined, { process: q, round: round + 1, reaches: [] }),
   ];
-  const title = claiming({ kind: 'hide', process: p, behind: q });
+  const title = titled({ kind: 'hide', process: p, behind: q });
   const link: Link = {
     kind: 'link',
     changes,
     witness: q,
-    ...claiming({ kind: 'leave', process: q }),
+    ...titled({ kind: 'leave', process: q }),
   };
   return { kind: 'lemma', ...title, length: 1n, effect: changes, parts: () => [link] };
 }

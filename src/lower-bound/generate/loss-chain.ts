@@ -4,8 +4,8 @@ import { DEFAULT_NAMES } from '../../text/names.js';
 import type { Chain } from '../chain/chain.js';
 import { type Change, type Derivation, type Lemma, reverse } from '../chain/derivation.js';
 import { CHANGE_NAMES } from '../chain/name.js';
-import type { StepClaim } from '../chain/step-action.js';
-import { claiming, claimTitle } from '../chain/step-titles.js';
+import type { StepAction } from '../chain/step-action.js';
+import { actionTitle, titled } from '../chain/step-titles.js';
 import { chainOfTurns } from './crash-chain.js';
 
 /**
@@ -23,7 +23,7 @@ export function lossChain(model: Model): Chain {
  * and `to`, with none in later rounds. They differ either in one lost message or by `flip`.
  */
 interface Secret {
-  readonly claim: StepClaim;
+  readonly action: StepAction;
   readonly process: number;
   readonly round: number;
   readonly from: readonly Omission[];
@@ -50,8 +50,8 @@ class Recursion {
   /** From α^i to α^(i+1): before the first round only p_i knows its input. */
   turn(i: number): Lemma {
     const flip: Change = { kind: 'input', process: i, from: 0, to: 1 };
-    const claim: StepClaim = { kind: 'changes', changes: [flip] };
-    const whole = this.#join({ claim, process: i, round: 0, from: [], to: [], flip });
+    const action: StepAction = { kind: 'changes', changes: [flip] };
+    const whole = this.#join({ action, process: i, round: 0, from: [], to: [], flip });
     const parts = whole.kind === 'lemma' ? whole.parts : () => [whole];
     const ends = `α^${i} to α^${i + 1}`;
     return { kind: 'lemma', title: ends, length: this.#links[0]!, effect: [flip], parts };
@@ -62,13 +62,13 @@ class Recursion {
    * any other process is a witness.
    */
   #join(secret: Secret): Derivation {
-    const { claim, process, round, from, to, flip } = secret;
-    const title = claimTitle(claim, DEFAULT_NAMES);
+    const { action, process, round, from, to, flip } = secret;
+    const title = actionTitle(action, DEFAULT_NAMES);
     const effect: readonly Change[] = [flip ?? { kind: 'omissions', from, to }];
     if (round === this.rounds)
-      return { kind: 'link', changes: effect, witness: process === 0 ? 1 : 0, title, claim };
+      return { kind: 'link', changes: effect, witness: process === 0 ? 1 : 0, title, action };
     const parts = () => this.#keep(secret);
-    return { kind: 'lemma', title, claim, length: this.#links[round]!, effect, parts };
+    return { kind: 'lemma', title, action, length: this.#links[round]!, effect, parts };
   }
 
   /** A secret survives another round if all of its process's messages in that round are lost. */
@@ -97,12 +97,12 @@ class Recursion {
     ];
     const at = (i: number): Derivation => {
       const q = peers.at(-1 - i)!;
-      const claim: StepClaim = { kind: 'drop', process: p, to: q, round };
-      return this.#join({ claim, process: q, round, from: after(i), to: after(i + 1) });
+      const action: StepAction = { kind: 'drop', process: p, to: q, round };
+      return this.#join({ action, process: q, round, from: after(i), to: after(i + 1) });
     };
     return {
       kind: 'lemma',
-      ...claiming({ kind: 'mute', process: p, round }),
+      ...titled({ kind: 'mute', process: p, round }),
       length: BigInt(peers.length) * this.#links[round]!,
       effect: until(peers.length),
       until,

@@ -4,7 +4,7 @@ import { allPropose } from '../../model/failures/omissions.js';
 import type { Chain } from '../chain/chain.js';
 import { type Change, type Lemma, type Link, reverse } from '../chain/derivation.js';
 import { LEMMA_NAMES } from '../chain/name.js';
-import { claiming } from '../chain/step-titles.js';
+import { titled } from '../chain/step-titles.js';
 
 /**
  * The chain of 4r+2 links that rules out uniform agreement in r rounds with general omissions and
@@ -35,7 +35,7 @@ export function twoHalvesChain(model: Model): Chain {
     kind: 'link',
     changes: change(omissions(i), omissions(i + 1)),
     witness: halves[i % 2]![0]!,
-    ...claiming({
+    ...titled({
       kind: 'lose',
       senders: halves[i % 2]!,
       receivers: halves[(i + 1) % 2]!,
@@ -58,7 +58,7 @@ export function twoHalvesChain(model: Model): Chain {
       ...change(omissions(last, half), omissions(last, 1 - half)),
     ],
     witness: halves[1 - half]![0]!,
-    ...claiming({ kind: 'propose', processes: halves[half]!, value: 1 }),
+    ...titled({ kind: 'propose', processes: halves[half]!, value: 1 }),
   });
 
   const flips = [flip(1), flip(0)];

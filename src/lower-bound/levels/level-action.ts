@@ -1,20 +1,20 @@
 import type { Crash, Execution, Model } from '../../kernel/index.js';
 import { changesBetween } from '../chain/changes-between.js';
-import type { StepClaim, TextbookClaim } from '../chain/step-action.js';
+import type { StepAction, TextbookAction } from '../chain/step-action.js';
 import { wasSent } from '../link/comparison.js';
 
 /** What a part of a chain changes between its two ends, in the textbook's terms. */
-export type LevelClaim =
+export type LevelAction =
   | { readonly kind: 'inputs' | 'other' }
   | { readonly kind: 'input'; readonly process: number }
-  | TextbookClaim;
+  | TextbookAction;
 
-export function isTextbookClaim(claim: StepClaim): claim is TextbookClaim {
-  return ['silence', 'restore', 'drop', 'resend'].includes(claim.kind);
+export function isTextbookAction(action: StepAction): action is TextbookAction {
+  return ['silence', 'restore', 'drop', 'resend'].includes(action.kind);
 }
 
-/** Finds the claim of a part that does not state one in these terms, such as a part of a file. */
-export function claimBetween(model: Model, first: Execution, last: Execution): LevelClaim {
+/** Finds the action of a part that does not state one in these terms, such as a part of a file. */
+export function actionBetween(model: Model, first: Execution, last: Execution): LevelAction {
   const changes = changesBetween(first, last);
   const [change, other] = changes;
   if (other !== undefined)
@@ -26,18 +26,18 @@ export function claimBetween(model: Model, first: Execution, last: Execution): L
   const only = from && to ? undefined : (from ?? to);
   if (only?.reaches.length === 0)
     return { kind: to ? 'silence' : 'restore', process, round: only.round };
-  const [message, second] = messageClaims(model, first, process, from, to);
+  const [message, second] = messageActions(model, first, process, from, to);
   return message && !second ? message : { kind: 'other' };
 }
 
-/** One claim for each message to a running process that only one of two crashes lets through. */
-function* messageClaims(
+/** One action for each message to a running process that only one of two crashes lets through. */
+function* messageActions(
   { n, rounds }: Model,
   { crashes }: Execution,
   process: number,
   before: Crash | undefined,
   after: Crash | undefined,
-): Generator<LevelClaim> {
+): Generator<LevelAction> {
   const ends = [before, after].map((it) => it?.round ?? rounds);
   for (let round = Math.min(...ends); round <= Math.max(...ends); round++)
     for (let to = 0; to < n; to++) {

@@ -5,9 +5,9 @@ import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { count, plural } from '../../text/count.js';
 import { type Names, processName, valueName } from '../../text/names.js';
 import { titleIn } from '../chain/derivation.js';
-import { claimTitle } from '../chain/step-titles.js';
+import { actionTitle } from '../chain/step-titles.js';
 import type { ProofLevel } from './level.js';
-import type { LevelClaim } from './level-action.js';
+import type { LevelAction } from './level-action.js';
 
 /*
  * What figures, the lesson and the explorer say about a level. Each sentence is derived from the
@@ -25,19 +25,19 @@ export function levelTitle(level: ProofLevel, names: Names): string {
 
 /** What a level changes, such as `silence p1 from round 2`. */
 export function levelAction(level: ProofLevel, names: Names): string {
-  const { claim } = level;
+  const { action } = level;
   const own = titleIn(level.derivation, names);
-  switch (claim.kind) {
+  switch (action.kind) {
     case 'inputs':
       return 'change the inputs';
     case 'input':
-      return `change ${processName(names, claim.process)}’s input`;
+      return `change ${processName(names, action.process)}’s input`;
     case 'silence':
     case 'restore':
-      return (!level.isLink && own) || claimTitle(claim, names);
+      return (!level.isLink && own) || actionTitle(action, names);
     case 'drop':
     case 'resend':
-      return claimTitle(claim, names);
+      return actionTitle(action, names);
     case 'other':
       return own || (level.isLink ? 'change nothing' : `links ${level.from + 1n} to ${level.to}`);
   }
@@ -45,11 +45,11 @@ export function levelAction(level: ProofLevel, names: Names): string {
 
 /** How a ≈ is proved from its parts. Undefined if it does not follow the textbook. */
 export function levelPlan(level: ProofLevel, names: Names): string | undefined {
-  const { claim } = level;
+  const { action } = level;
   if (!followsTextbook(level)) return undefined;
-  if (!('process' in claim)) return 'Change the inputs one at a time.';
-  const p = processName(names, claim.process);
-  switch (claim.kind) {
+  if (!('process' in action)) return 'Change the inputs one at a time.';
+  const p = processName(names, action.process);
+  switch (action.kind) {
     case 'input':
       return (
         `${p} would tell everyone its new input in round 1. So silence ${p} with a crash, ` +
@@ -57,12 +57,12 @@ export function levelPlan(level: ProofLevel, names: Names): string | undefined {
       );
     case 'silence':
     case 'restore':
-      return silencePlan(claim, level.chain.model, p);
+      return silencePlan(action, level.chain.model, p);
     case 'drop':
     case 'resend': {
-      const q = processName(names, claim.to);
+      const q = processName(names, action.to);
       return (
-        `${q} would tell the others in round ${claim.round + 1}. So silence ${q} with one more ` +
+        `${q} would tell the others in round ${action.round + 1}. So silence ${q} with one more ` +
         `crash, change the message, and restore ${q}, which frees that crash for the next message.`
       );
     }
@@ -70,7 +70,7 @@ export function levelPlan(level: ProofLevel, names: Names): string | undefined {
 }
 
 function silencePlan(
-  { kind, round }: Extract<LevelClaim, { kind: 'silence' | 'restore' }>,
+  { kind, round }: Extract<LevelAction, { kind: 'silence' | 'restore' }>,
   { rounds }: Model,
   p: string,
 ): string {
@@ -86,15 +86,15 @@ function silencePlan(
         'by one, which only moves that crash earlier.';
 }
 
-/** Whether a ≈ has the parts that the textbook gives to its claim. */
+/** Whether a ≈ has the parts that the textbook gives to its action. */
 function followsTextbook(level: ProofLevel): boolean {
-  const { claim, size, chain } = level;
+  const { action, size, chain } = level;
   if (level.isLink || size > chain.model.n + 1) return false;
-  const parts = Array.from({ length: size }, (_, i) => level.part(i).claim);
-  if (!('process' in claim))
-    return claim.kind === 'inputs' && parts.every((it) => it.kind === 'input');
+  const parts = Array.from({ length: size }, (_, i) => level.part(i).action);
+  if (!('process' in action))
+    return action.kind === 'inputs' && parts.every((it) => it.kind === 'input');
   const is = (
-    part: LevelClaim | undefined,
+    part: LevelAction | undefined,
     kind: string,
     process: number,
     round: number,
@@ -104,9 +104,9 @@ function followsTextbook(level: ProofLevel): boolean {
     size === 3 &&
     is(parts[0], 'silence', process, round) &&
     is(parts[2], 'restore', process, round);
-  if (claim.kind === 'input') return hides(claim.process, 1);
-  if ('to' in claim) return hides(claim.to, claim.round + 1);
-  const { kind, process, round } = claim;
+  if (action.kind === 'input') return hides(action.process, 1);
+  if ('to' in action) return hides(action.to, action.round + 1);
+  const { kind, process, round } = action;
   const isLast = round === chain.model.rounds;
   return (
     (!isLast || level.links === BigInt(size)) &&
@@ -121,8 +121,8 @@ function followsTextbook(level: ProofLevel): boolean {
 /** Why the proof stops at f rounds, if the path to this link takes one crash for each round. */
 export function crashPerRound(link: ProofLevel, names: Names): string | undefined {
   const { f, rounds } = link.chain.model;
-  const silencings = link.path.flatMap(({ claim, spent }) =>
-    spent.length === 1 && 'round' in claim && !('to' in claim) ? [claim] : [],
+  const silencings = link.path.flatMap(({ action, spent }) =>
+    spent.length === 1 && 'round' in action && !('to' in action) ? [action] : [],
   );
   const isOnePerRound = silencings.every(({ round }, i) => round === i + 1);
   if (rounds === 0 || silencings.length !== rounds || !isOnePerRound) return undefined;

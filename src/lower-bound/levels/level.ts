@@ -14,9 +14,9 @@ import {
   linksOf,
   type Parts,
   partsOf,
-  stepClaimOf,
+  stepActionOf,
 } from '../chain/derivation.js';
-import { claimBetween, isTextbookClaim, type LevelClaim } from './level-action.js';
+import { actionBetween, isTextbookAction, type LevelAction } from './level-action.js';
 
 /**
  * One level of a proof that is read from the top down: the whole chain, a ≈ within it, or a single
@@ -49,9 +49,9 @@ export class ProofLevel {
   }
 
   readonly #end = once(() => changed(this.#start, effect(this.derivation)));
-  readonly #claim = once(() => {
-    const own = stepClaimOf(this.derivation);
-    return isTextbookClaim(own) ? own : claimBetween(this.chain.model, this.#start, this.#end());
+  readonly #action = once(() => {
+    const own = stepActionOf(this.derivation);
+    return isTextbookAction(own) ? own : actionBetween(this.chain.model, this.#start, this.#end());
   });
   readonly #division = once(() => divide(this.derivation, this.from));
 
@@ -69,8 +69,8 @@ export class ProofLevel {
     return own ?? (isFailureFree(execution) ? textbookNameOf(execution) : undefined);
   }
 
-  get claim(): LevelClaim {
-    return this.#claim();
+  get action(): LevelAction {
+    return this.#action();
   }
 
   /** The number of the last execution, and so of the last link. */
@@ -127,7 +127,7 @@ export class ProofLevel {
   get deeper(): ProofLevel {
     const { parts, starts } = this.#division();
     const gaps = [...starts.keys()].filter((i) => linksOf(parts, i) > 1n);
-    const { kind } = this.claim;
+    const { kind } = this.action;
     // The first parts are untypical. Validity alone decides much of the first turn. Silencing needs
     // no new crash for the later rounds, and its crash only reaches its round with the first drop.
     const untypical = kind === 'silence' ? 2 : kind === 'inputs' ? 1 : 0;
@@ -160,7 +160,7 @@ interface Division {
   readonly starts: readonly bigint[];
 }
 
-/** A lemma with only one part would repeat its claim, so it shows the parts of that part. */
+/** A lemma with only one part would repeat its action, so it shows the parts of that part. */
 function divide(derivation: Derivation, from: bigint): Division {
   const parts = partsOf(derivation);
   if (parts.length === 1) return divide(parts.at(0)!, from);

@@ -25,7 +25,7 @@ export interface Comparison {
   readonly first: ComparedExecution;
   readonly second: ComparedExecution;
   /** For each process, where it is faulty, where its views differ, and whether it is a witness. */
-  readonly standings: readonly ProcessComparison[];
+  readonly comparisons: readonly ProcessComparison[];
   readonly witnesses: readonly number[];
   /** Whether the views of a process differ at the end of a round; round 0 is the beginning. */
   readonly viewsDiffer: (process: number, round: number) => boolean;
@@ -46,7 +46,7 @@ export function compare(model: Model, first: Execution, second: Execution): Comp
     processes: first.inputs.map((_, process) => process),
     first: a,
     second: b,
-    standings: result.standings,
+    comparisons: result.standings,
     witnesses: result.witnesses,
     viewsDiffer: (process, round) => differing[round]?.[process] === 1,
   };

@@ -50,17 +50,17 @@ export function earlyDecision(
 export function whyWitness(
   model: Model,
   pair: Pair,
-  standing: ProcessComparison,
+  compared: ProcessComparison,
   names: Names,
 ): string | undefined {
-  if (earlyDecision(model, pair, standing) === undefined) return undefined;
-  const { round, here, there, other } = deadlineOf(model, pair, standing.process)!;
-  const name = processName(names, standing.process);
+  if (earlyDecision(model, pair, compared) === undefined) return undefined;
+  const { round, here, there, other } = deadlineOf(model, pair, compared.process)!;
+  const name = processName(names, compared.process);
   const decides =
     `${name} must decide by round ${round} in ${here}. It has the same view in ${there} until ` +
     'then, so it decides the same value.';
-  if (standing.faulty === undefined) return decides;
-  const crash = crashRound(other, standing.process);
+  if (compared.faulty === undefined) return decides;
+  const crash = crashRound(other, compared.process);
   const fails = Number.isFinite(crash) ? `crashes in round ${crash}` : 'is faulty';
   return `${decides} It ${fails} there, but uniform agreement still binds the others.`;
 }
@@ -88,10 +88,10 @@ export function whyNoWitness(
 
 /** Like `whyWitness`, for a comparison of two executions. */
 export function whyWitnessIn(
-  { model, first, second, standings }: Comparison,
+  { model, first, second, comparisons }: Comparison,
   witness: number | undefined,
   names: Names,
 ): string | undefined {
-  const standing = witness === undefined ? undefined : standings[witness];
-  return standing && whyWitness(model, [first.execution, second.execution], standing, names);
+  const compared = witness === undefined ? undefined : comparisons[witness];
+  return compared && whyWitness(model, [first.execution, second.execution], compared, names);
 }

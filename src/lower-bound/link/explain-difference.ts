@@ -8,7 +8,7 @@ import { omittedBy } from '../../model/failures/omissions.js';
 import { plural } from '../../text/count.js';
 
 /*
- * Puts the kernel's comparison of two executions into words. `standings` has an entry for each
+ * Puts the kernel's comparison of two executions into words. `comparisons` has an entry for each
  * process, which says where it is faulty, and when and why its two views first differ.
  */
 
@@ -20,12 +20,12 @@ const MAX_STEPS = 4;
  * the name of the process, and traces the difference back to the event that caused it.
  * @param first the number to print for the first process
  */
-export function explainStanding(
+export function explainComparison(
   process: number,
-  standings: readonly ProcessComparison[],
+  comparisons: readonly ProcessComparison[],
   first = 0,
 ): string {
-  const steps = traceBack(process, standings).map(
+  const steps = traceBack(process, comparisons).map(
     ({ process: p, difference }) =>
       (p === process ? '' : `p${p + first} `) + differenceText(difference, first),
   );
@@ -40,11 +40,11 @@ export function explainStanding(
  */
 export function describePropagation(
   process: number,
-  standings: readonly ProcessComparison[],
+  comparisons: readonly ProcessComparison[],
   first: number,
   executions?: readonly [Execution, Execution],
 ): string {
-  const steps = traceBack(process, standings).map(({ process: p, difference }) => {
+  const steps = traceBack(process, comparisons).map(({ process: p, difference }) => {
     const name = `p${p + first}`;
     if (difference?.cause.kind === 'told')
       return `${name} ${receives(difference.cause.sender + first, difference.round)}`;
@@ -62,16 +62,16 @@ export function describePropagation(
 /** The process, then each sender that passed the difference on, back to the first to notice it. */
 function traceBack(
   process: number,
-  standings: readonly ProcessComparison[],
+  comparisons: readonly ProcessComparison[],
 ): readonly Pick<ProcessComparison, 'process' | 'difference'>[] {
-  const difference = standings[process]?.difference;
+  const difference = comparisons[process]?.difference;
   const earlier =
-    difference?.cause.kind === 'told' ? traceBack(difference.cause.sender, standings) : [];
+    difference?.cause.kind === 'told' ? traceBack(difference.cause.sender, comparisons) : [];
   return [{ process, difference }, ...earlier];
 }
 
 /** Whether and why a process is a witness of a link, as a phrase that follows its name. */
-export function standingText({ faulty, difference }: ProcessComparison, first = 0): string {
+export function comparisonText({ faulty, difference }: ProcessComparison, first = 0): string {
   return faulty ? `is faulty in ${sideName(faulty)}` : differenceText(difference, first);
 }
 

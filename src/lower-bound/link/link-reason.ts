@@ -71,11 +71,11 @@ export interface LinkReason {
 }
 
 export function linkReason(comparison: Comparison): LinkReason {
-  const news = comparison.standings.flatMap((it) => relayTo(it, comparison));
+  const news = comparison.comparisons.flatMap((it) => relayTo(it, comparison));
   const indirect = new Set(news.map(({ to }) => to));
   return {
     changes: comparison.processes.flatMap((p) => changesOf(p, comparison)),
-    informed: comparison.standings.flatMap(({ process, difference }) => {
+    informed: comparison.comparisons.flatMap(({ process, difference }) => {
       if (difference === undefined || indirect.has(process)) return [];
       const since = difference.round;
       return [{ process, since, silence: silenceAfter(since, process, comparison) }];
@@ -161,11 +161,11 @@ function isReceived({ pattern }: ComparedExecution, { from, to, round }: Message
  */
 function relayTo(
   { process, difference }: ProcessComparison,
-  { standings, first, second }: Comparison,
+  { comparisons, first, second }: Comparison,
 ): readonly MessageSlot[] {
   if (difference === undefined) return [];
   const { round } = difference;
-  const informer = standings.find((it) => {
+  const informer = comparisons.find((it) => {
     const message = { from: it.process, to: process, round };
     const hasNews = it.difference !== undefined && it.difference.round < round;
     return hasNews && isReceived(first, message) && isReceived(second, message);

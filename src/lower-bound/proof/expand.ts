@@ -13,11 +13,11 @@ import {
   type Lemma,
   type Parts,
   reverse,
-  stepClaimOf,
+  stepActionOf,
 } from '../chain/derivation.js';
 import { PROOF_NAMES } from '../chain/name.js';
-import { named, type StepClaim } from '../chain/step-action.js';
-import { claiming } from '../chain/step-titles.js';
+import { named, type StepAction } from '../chain/step-action.js';
+import { titled } from '../chain/step-titles.js';
 import {
   type AppliedLemma,
   Body,
@@ -71,12 +71,12 @@ class Expansion {
   }
 
   /** A named sequence of steps. `from` lists the failures before them. */
-  #sequence(claim: StepClaim, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
+  #sequence(action: StepAction, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
     const until = (i: number) => changesOf(from, steps.slice(0, i));
     const parts = this.#partsOf(steps);
     return {
       kind: 'lemma',
-      ...claiming(claim),
+      ...titled(action),
       length: linksOf(steps),
       get effect() {
         return until(steps.length);
@@ -106,8 +106,8 @@ class Expansion {
     const inside = steps();
     if (inside.length === 1) return this.#derivation(inside[0]!.action);
     const link = inside.map(({ action }) => action).find((action) => action.kind === 'link')?.link;
-    const claim = link ? stepClaimOf(link) : named((names) => processName(names, process));
-    return this.#sequence(claim, from, inside);
+    const action = link ? stepActionOf(link) : named((names) => processName(names, process));
+    return this.#sequence(action, from, inside);
   }
 
   #lemma(applied: AppliedLemma): Lemma {
@@ -121,7 +121,7 @@ class Expansion {
     const steps = once(() => this.#stepsOf(applied));
     return {
       kind: 'lemma',
-      ...claiming(named((names) => `${subject(names).join(' ')} from round ${round}`)),
+      ...titled(named((names) => `${subject(names).join(' ')} from round ${round}`)),
       length: this.#lengthOf(applied),
       effect: crashesBetween(from, crashesOf(lemma!.to, applied, this.#model)),
       until: (i) => changesOf(from, steps().slice(0, i)),

@@ -19,7 +19,7 @@ import type { SuppliedModel } from '../read/result.js';
  * Requirements on a chain besides valid links. Without them, a chain with any model and any ends is
  * accepted for whatever it proves.
  */
-export interface ChainDemands {
+export interface ChainRequirements {
   readonly claim?: Claim | undefined;
   /**
    * The given fields must match. The others default to crashes, 2 values and textbook consensus. A
@@ -46,7 +46,7 @@ export interface ChainDemands {
 }
 
 /** A requirement that a chain misses, even though its links may be valid. */
-export type DemandFault = {
+export type RequirementFault = {
   readonly path: Path;
   /** Replaces the usual words for its code. */
   readonly explanation?: Explanation;
@@ -87,60 +87,67 @@ export function provesBoundUnder(
 
 /** What a caller asks of a chain, including requirements that depend on the chain's model. */
 export interface ChainRequest {
-  readonly demands?: ChainDemands | undefined;
+  readonly requirements?: ChainRequirements | undefined;
   /** The number of processes, whichever one the text states. */
   readonly processes?: number | undefined;
   /**
-   * What happens if the text states another problem than the demands. By default, that is a fault.
-   * Without a required model, `text` uses the text's problem. `demands` always uses theirs.
+   * What happens if the text states another problem than the requirements. By default, that is a
+   * fault. Without a required model, `text` uses the text's problem. `requirements` always uses
+   * theirs.
    */
-  readonly problemFrom?: 'text' | 'demands' | undefined;
+  readonly problemFrom?: 'text' | 'requirements' | undefined;
   /** The required ends, for a caller that has only their names. */
-  readonly ends?: ((model: Model) => Pick<ChainDemands, 'from' | 'to'>) | undefined;
+  readonly ends?: ((model: Model) => Pick<ChainRequirements, 'from' | 'to'>) | undefined;
 }
 
 /** What the question supplies if a chain's model line lacks it. */
-export function suppliedModel({ demands = {}, processes }: ChainRequest): SuppliedModel {
-  const { problem: stated, ...size } = demands.model ?? {};
-  const problem = chainProblem(stated ?? demands.problem);
+export function suppliedModel({ requirements = {}, processes }: ChainRequest): SuppliedModel {
+  const { problem: stated, ...size } = requirements.model ?? {};
+  const problem = chainProblem(stated ?? requirements.problem);
   const override = processes !== undefined && { n: processes, overridesN: true };
   return { ...size, ...(problem && { problem }), ...override };
 }
 
 /**
- * The model in which a chain is checked and the demands on it, once its own model is known.
+ * The model in which a chain is checked and the requirements on it, once its own model is known.
  * @param isPartial whether the question has supplied n or f
  */
 export function settleQuestion(
-  { demands = {}, problemFrom, ends }: ChainRequest,
+  { requirements = {}, problemFrom, ends }: ChainRequest,
   stated: Model,
   isPartial: boolean,
-): { readonly model: Model; readonly demands: ChainDemands } {
+): { readonly model: Model; readonly requirements: ChainRequirements } {
   const { problem: _, ...size } = stated;
-  const imposed = { ...size, ...(demands.model?.problem && { problem: demands.model.problem }) };
+  const imposed = {
+    ...size,
+    ...(requirements.model?.problem && { problem: requirements.model.problem }),
+  };
   // A model that the problem does not fit is not the required model, and is rejected as such.
-  const model = problemFrom !== 'demands' ? stated : modelFault(imposed) ? size : imposed;
+  const model = problemFrom !== 'requirements' ? stated : modelFault(imposed) ? size : imposed;
   // An n that only completes the model line asks nothing of the line's other fields.
-  const asksOnlyN = isPartial && Object.keys(demands.model ?? {}).join() === 'n';
+  const asksOnlyN = isPartial && Object.keys(requirements.model ?? {}).join() === 'n';
   return {
     model,
-    demands: {
-      ...demands,
-      ...(asksOnlyN && { model: { ...stated, ...demands.model } }),
-      ...(problemFrom === 'text' && !demands.model && { problem: undefined }),
+    requirements: {
+      ...requirements,
+      ...(asksOnlyN && { model: { ...stated, ...requirements.model } }),
+      ...(problemFrom === 'text' && !requirements.model && { problem: undefined }),
       ...ends?.(model),
     },
   };
 }
 
 /** Finds the first field in which the model differs from the required one. */
-export function modelMismatch(found: Model, demands: ChainDemands): DemandFault | undefined {
-  const [own, asked] = [withDefaults(found), withDefaults(requiredOf(found, demands))];
+export function modelMismatch(
+  found: Model,
+  requirements: ChainRequirements,
+): RequirementFault | undefined {
+  const [own, asked] = [withDefaults(found), withDefaults(requiredOf(found, requirements))];
   const key = KEYS.find((it) => asked[it] !== undefined && asked[it] !== own[it]);
   return key && { code: 'claim.model', path: [key], key, found };
 }
 
-function requiredOf(found: Model, { model = found, problem }: ChainDemands): Partial<Model> {
+function requiredOf(found: Model, { model = found, problem }: ChainRequirements): Partial<Model> {
   return { ...model, ...(problem && { problem }) };
 }
 
@@ -153,14 +160,19 @@ const KEYS = ['n', 'f', 'rounds', 'failures', 'values', 'problem'] as const;
 
 export const NO_GAPS = 'gaps are not allowed here, so write out every link of this step';
 
-export function explainDemand(fault: DemandFault, demands: ChainDemands, first = 0): Explanation {
+export function explainRequirement(
+  fault: RequirementFault,
+  requirements: ChainRequirements,
+  first = 0,
+): Explanation {
   if (fault.explanation) return fault.explanation;
   switch (fault.code) {
     case 'claim.model': {
       const { key } = fault;
-      const [found, wanted] = [normalizeModel(fault.found), requiredOf(fault.found, demands)].map(
-        (it) => (key === 'problem' ? '' : `${key}=`) + withDefaults(it)[key],
-      );
+      const [found, wanted] = [
+        normalizeModel(fault.found),
+        requiredOf(fault.found, requirements),
+      ].map((it) => (key === 'problem' ? '' : `${key}=`) + withDefaults(it)[key]);
       return { message: `this chain is for ${found}, but ${wanted} is required` };
     }
     case 'claim.start':
@@ -177,7 +189,7 @@ export function explainDemand(fault: DemandFault, demands: ChainDemands, first =
         hint: `after the ~, name a process with the same view in both, as in "~p${first + 1}"`,
       };
     case 'claim.links':
-      return { message: linksText(fault.found, demands) };
+      return { message: linksText(fault.found, requirements) };
     case 'claim.gap':
       return { message: 'this ellipsis leaves out links', hint: NO_GAPS };
     case 'chain.not-connected':
@@ -198,7 +210,7 @@ function executionText(
     : `${name} is ${briefExecution(found, first)}, not ${briefExecution(wanted, first)}`;
 }
 
-function linksText(found: number, { links = 0, mostLinks = 0 }: ChainDemands): string {
+function linksText(found: number, { links = 0, mostLinks = 0 }: ChainRequirements): string {
   return found < links
     ? `the chain has ${count(found, 'link')} between different executions, ` +
         `but at least ${links} ${plural(links, 'is', 'are')} required`

@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution } from '../../model/notation/notation.js';
 import { textbookExecution } from '../../model/notation/textbook-name.js';
-import type { ChainDemands } from '../requirements/requirements.js';
+import type { ChainRequirements } from '../requirements/requirements.js';
 import type { StatedGraph } from './stated-graph.js';
 
 /** The nodes at which a file's chain may start, and those at which it may end. */
@@ -16,7 +16,7 @@ export type EndNodes = readonly [starts: readonly number[], ends: readonly numbe
 export function endsToTry(
   graph: StatedGraph,
   model: Model,
-  { from, to, claim }: ChainDemands,
+  { from, to, claim }: ChainRequirements,
   last: readonly [Execution, Execution],
 ): readonly EndNodes[] {
   const nodeOf = (execution: Execution): readonly number[] =>

@@ -11,7 +11,7 @@ import { type ChainFault, FaultList, type FaultyChain } from '../faults/faults.j
 import type { ChainSink, ReadResult } from '../read/result.js';
 import { placeOf, type StatementText } from '../read/statement-reader.js';
 import { StepFeeder } from '../read/step-feeder.js';
-import type { ChainDemands } from '../requirements/requirements.js';
+import type { ChainRequirements } from '../requirements/requirements.js';
 import { breakOff, breakOffText, endsToTry, milestone } from './chain-ends.js';
 import { feedPath } from './feed-path.js';
 import {
@@ -37,7 +37,7 @@ export interface StatementsRequest {
   readonly reading: Reading;
   /** The model in which links are checked, which is the connector's. */
   readonly connector: Connector;
-  readonly demands: ChainDemands;
+  readonly requirements: ChainRequirements;
   /** Whether to look for all false statements, and not only the first. */
   readonly all: boolean;
 }
@@ -134,7 +134,7 @@ function* feedPathAmong(
 }> {
   const tooLarge = sizeFault(found, definitions);
   if (tooLarge) return { outcome: tooLarge };
-  const { connector, reading, all, sink, demands } = request;
+  const { connector, reading, all, sink, requirements } = request;
   const { model } = connector;
   const faults = new FaultList();
   const stated = new StatedLinks(model, faults, all);
@@ -164,7 +164,7 @@ function* feedPathAmong(
   const path = yield* pathAmong(graph, claims, [endOf(0), endOf(-1)], request);
   if (path === undefined) {
     const at = placeOf(statement.terms.at(-1)!);
-    const fault = unreachedEnd(model, demands, breaksOff(), definitions.first);
+    const fault = unreachedEnd(model, requirements, breaksOff(), definitions.first);
     faults.add({ kind: 'demand', at, fault }, 0);
     return { outcome: faulty(), breaksOff };
   }
@@ -181,11 +181,11 @@ function* pathAmong(
   graph: StatedGraph,
   claims: DecidedClaims,
   last: readonly [Execution, Execution],
-  { connector, demands }: StatementsRequest,
+  { connector, requirements }: StatementsRequest,
 ): Work<StatedPath | undefined> {
   const { components } = claims;
   const [starts, ends] =
-    endsToTry(graph, connector.model, demands, last).find(([from, to]) => {
+    endsToTry(graph, connector.model, requirements, last).find(([from, to]) => {
       const reached = new Set(from.map((it) => components.find(it)));
       return to.some((it) => reached.has(components.find(it)));
     }) ?? [];
@@ -214,7 +214,7 @@ const OPPOSITE_ENDS = ' between executions with different forced decisions';
 
 function unreachedEnd(
   model: Model,
-  { from, to }: ChainDemands,
+  { from, to }: ChainRequirements,
   breaksOff: number | undefined,
   first: number,
 ): Extract<ChainFault, { readonly kind: 'demand' }>['fault'] {

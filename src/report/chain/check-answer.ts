@@ -230,9 +230,9 @@ function brokenLink(
   }
   switch (fault.code) {
     case 'link.view-differs': {
-      const { witness, standings } = fault;
-      const story = describePropagation(witness, standings, first, pair);
-      const views = viewsOf(standings[witness]!, model, pair, names, style, first);
+      const { witness, standings: comparisons } = fault;
+      const story = describePropagation(witness, comparisons, first, pair);
+      const views = viewsOf(comparisons[witness]!, model, pair, names, style, first);
       return { headline: linkHeadline(fault, first), details: `  ${story}.\n\n${views}` };
     }
     case 'link.no-witness':

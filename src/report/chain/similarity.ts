@@ -9,7 +9,7 @@ import {
   whyNoWitness,
   whyWitness,
 } from '../../lower-bound/link/deadline-witness.js';
-import { explainStanding, faultyText } from '../../lower-bound/link/explain-difference.js';
+import { explainComparison, faultyText } from '../../lower-bound/link/explain-difference.js';
 import { briefExecution } from '../../model/notation/notation.js';
 import { problemSentence } from '../../model/problem/describe.js';
 import { describeModel } from '../../model/variant.js';
@@ -20,8 +20,8 @@ import { sameDecisionText } from './conclusion.js';
 
 /*
  * Two executions are similar if they have a witness: normally a process that is correct and has the
- * same view in both. `standings` hold that comparison for each process. `first` is the number that
- * is shown for the first process, 0 or 1.
+ * same view in both. `comparisons` hold that comparison for each process. `first` is the number
+ * that is shown for the first process, 0 or 1.
  */
 
 /** Whether two executions of a model are similar, and what follows for algorithms. */
@@ -49,18 +49,18 @@ export function connectionText(model: Model, reason: Separation | undefined, fir
 
 function similarityLines(
   model: Model,
-  { witnesses, standings }: Extract<Similarity, { kind: 'compared' }>,
+  { witnesses, standings: comparisons }: Extract<Similarity, { kind: 'compared' }>,
   first: number,
   pair: readonly [Execution, Execution] | undefined,
 ): readonly string[] {
   const [witness] = witnesses;
-  if (pair && hasMoreWitnesses(model) && standings.every((it) => it.faulty ?? it.difference)) {
-    if (witness !== undefined) return [whyWitness(model, pair, standings[witness]!, { first })!];
-    const reasons = standings.map((it) => `${whyNoWitness(model, pair, it, first)}.`);
+  if (pair && hasMoreWitnesses(model) && comparisons.every((it) => it.faulty ?? it.difference)) {
+    if (witness !== undefined) return [whyWitness(model, pair, comparisons[witness]!, { first })!];
+    const reasons = comparisons.map((it) => `${whyNoWitness(model, pair, it, first)}.`);
     return ['no process is a witness', ...reasons];
   }
   if (witness === undefined) return ['no process is correct and has the same view in both'];
-  const unaware = standings.filter((it) => !(it.faulty ?? it.difference));
+  const unaware = comparisons.filter((it) => !(it.faulty ?? it.difference));
   const names = list(unaware.map(({ process }) => `p${process + first}`));
   return [`${names} cannot distinguish the executions`, `${sameDecisionText(model)} in both.`];
 }
@@ -72,15 +72,17 @@ function similarityLines(
 export function renderComparisons(
   one: Execution,
   other: Execution,
-  standings: readonly ProcessComparison[],
+  comparisons: readonly ProcessComparison[],
   style: Style,
   first = 0,
   names: readonly string[] = [one, other].map((it) => briefExecution(it, first)),
 ): string {
-  const rows = standings.map((it) => [
+  const rows = comparisons.map((it) => [
     `p${it.process + first}`,
     witnessCell(it),
-    it.faulty ? faultyText(it.process, one, other) : explainStanding(it.process, standings, first),
+    it.faulty
+      ? faultyText(it.process, one, other)
+      : explainComparison(it.process, comparisons, first),
   ]);
   const heading = `  first   ${names[0]}\n  second  ${names[1]}`;
   return `${heading}\n\n${columns(rows, style)}`;

@@ -211,7 +211,7 @@ function withEarlyDecisions(step: DrawnStep, excerpt: Excerpt, i: number, value 
   for (const at of [i, i + 1].filter((it) => it > 0 && it < steps.length)) {
     const pair = [steps[at - 1]!.execution, steps[at]!.execution] as const;
     const { witness } = linkTo(excerpt, at).relation;
-    const witnessComparison = compare(model, ...pair).standings[witness ?? -1];
+    const witnessComparison = compare(model, ...pair).comparisons[witness ?? -1];
     const round = witnessComparison && earlyDecision(model, pair, witnessComparison);
     if (round !== undefined)
       decisionRounds.set(witness!, Math.min(round, decisionRounds.get(witness!) ?? round));

@@ -162,7 +162,7 @@ function cellsOf(
     const parts = first ? last!.index - first.index + 1 : 0;
     // Marks would cover the whole diagram if more than one message changed.
     const isSmall =
-      parts === 1 && (first!.isLink || first!.claim.kind === 'input' || 'to' in first!.claim);
+      parts === 1 && (first!.isLink || first!.action.kind === 'input' || 'to' in first!.action);
     const marks = isSmall && options.marks;
     const cell = stripCell(step, steps[i - 1], steps[i + 1], { ...options, marks });
     const drawn = messages ? cell.diagram : withMessagesThatMatter(cell.diagram, senders);

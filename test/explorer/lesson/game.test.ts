@@ -88,10 +88,10 @@ function expectTrueOf(pair: BoardPair, words: string): void {
 /** The left board is the previous execution, and only witnesses have equal views. */
 function expectViewsOf({ before, after, between }: BoardPair): void {
   if ('links' in between || after.marks === 'zero') return;
-  const { first, standings } = after.comparison;
+  const { first, comparisons } = after.comparison;
   expect(before.comparison.second.execution).toEqual(first.execution);
   const equal = between.rows.map((it) => it.before && String(it.before) === String(it.after));
-  expect(equal.map(Boolean)).toEqual(standings.map(({ witness }) => witness));
+  expect(equal.map(Boolean)).toEqual(comparisons.map(({ witness }) => witness));
 }
 
 function played(puzzle: Puzzle, actions: string): PuzzleState {

@@ -8,10 +8,10 @@ import {
   type Link,
   length,
   reverse,
-  stepClaimOf,
+  stepActionOf,
   title,
 } from '../../../src/lower-bound/chain/derivation.js';
-import { reversedClaim, type StepClaim } from '../../../src/lower-bound/chain/step-action.js';
+import { reversedAction, type StepAction } from '../../../src/lower-bound/chain/step-action.js';
 import { earlyUniformChain } from '../../../src/lower-bound/generate/early-uniform-chain.js';
 import {
   notBuilt,
@@ -42,13 +42,13 @@ const generated = STRATEGY_NAMES.flatMap((strategy) =>
 ).filter(({ strategy, model }) => notBuilt(strategy, model) === undefined);
 
 test.each(tried(generated))(
-  'every claim is true in the $strategy chain for $model',
+  'every action is true in the $strategy chain for $model',
   ({ strategy, model }) => {
     expect(falseClaims(STRATEGIES[strategy](model))).toEqual([]);
   },
 );
 
-test('every claim is true in the chains for uniform agreement', () => {
+test('every action is true in the chains for uniform agreement', () => {
   const model = { n: 4, f: 3, rounds: 3 };
   expect(falseClaims(earlyUniformChain(model, 1))).toEqual([]);
   expect(falseClaims(twoHalvesChain({ ...model, failures: 'general-omission' }))).toEqual([]);
@@ -76,16 +76,16 @@ test('a step with only a title is undone, whatever its words are', () => {
   expect(steps.map(title)).toEqual(['undo hide it', 'undo lose hope', 'lose hope']);
 });
 
-/** The parts whose claim, or its reverse, does not hold of the executions at their ends. */
+/** The parts whose action, or its reverse, does not hold of the executions at their ends. */
 function falseClaims(chain: Chain): readonly string[] {
   const executions = [...stepsFrom(chain)].map((it) => it.execution);
   const found: string[] = [];
   const visit = (part: Derivation, from: number): number => {
     const to = from + Number(length(part));
-    const claim = stepClaimOf(part);
+    const action = stepActionOf(part);
     const isTrue =
-      holds(claim, executions[from]!, executions[to]!, chain.model.rounds) &&
-      holds(reversedClaim(claim), executions[to]!, executions[from]!, chain.model.rounds);
+      holds(action, executions[from]!, executions[to]!, chain.model.rounds) &&
+      holds(reversedAction(action), executions[to]!, executions[from]!, chain.model.rounds);
     if (!isTrue) found.push(`${from} to ${to}: ${title(part)}`);
     children(part).reduce((at, child) => visit(child, at), from);
     return to;
@@ -94,7 +94,7 @@ function falseClaims(chain: Chain): readonly string[] {
   return found;
 }
 
-function holds(claim: StepClaim, before: Execution, after: Execution, rounds: number): boolean {
+function holds(action: StepAction, before: Execution, after: Execution, rounds: number): boolean {
   const crashOf = ({ crashes }: Execution, p: number) => crashes.find((it) => it.process === p);
   const arrives = (execution: Execution, p: number, q: number, round: number): boolean =>
     wasSent(crashOf(execution, p), q, round) &&
@@ -111,7 +111,7 @@ function holds(claim: StepClaim, before: Execution, after: Execution, rounds: nu
     return anyArrives(before) && !anyArrives(after);
   };
   const all = [...before.inputs.keys()];
-  switch (claim.kind) {
+  switch (action.kind) {
     case 'changes': {
       // With one crash per round, a chain may write the same deliveries with other crashes.
       const facts = (it: Execution): string =>
@@ -121,34 +121,34 @@ function holds(claim: StepClaim, before: Execution, after: Execution, rounds: nu
             all.map((p) => all.map((q) => p === q || arrives(it, p, q, k + 1))),
           ),
         ]);
-      return facts(claim.changes.reduce(withChange, before)) === facts(after);
+      return facts(action.changes.reduce(withChange, before)) === facts(after);
     }
     case 'propose':
-      return claim.processes.every(
-        (p) => before.inputs[p] !== claim.value && after.inputs[p] === claim.value,
+      return action.processes.every(
+        (p) => before.inputs[p] !== action.value && after.inputs[p] === action.value,
       );
     case 'silence':
-      return loses([claim.process], all, claim.round) && loses([claim.process], all, rounds);
+      return loses([action.process], all, action.round) && loses([action.process], all, rounds);
     case 'mute':
-      return loses([claim.process], all, claim.round);
+      return loses([action.process], all, action.round);
     case 'drop':
-      return loses([claim.process], [claim.to], claim.round);
+      return loses([action.process], [action.to], action.round);
     case 'lose':
-      return loses(claim.senders, claim.receivers, claim.round);
+      return loses(action.senders, action.receivers, action.round);
     case 'crash': {
       const onlyIn = (one: Execution, other: Execution) => (p: number) =>
-        crashOf(one, p)?.round === claim.round && crashOf(other, p)?.round !== claim.round;
+        crashOf(one, p)?.round === action.round && crashOf(other, p)?.round !== action.round;
       return (
-        claim.incoming.every(onlyIn(after, before)) && claim.outgoing.every(onlyIn(before, after))
+        action.incoming.every(onlyIn(after, before)) && action.outgoing.every(onlyIn(before, after))
       );
     }
     case 'hide':
-      return String(crashOf(after, claim.process)?.reaches) === String(claim.behind);
+      return String(crashOf(after, action.process)?.reaches) === String(action.behind);
     case 'leave':
-      return !crashOf(before, claim.process) && crashOf(after, claim.process) !== undefined;
+      return !crashOf(before, action.process) && crashOf(after, action.process) !== undefined;
     case 'named':
       return true;
     default:
-      return holds(reversedClaim(claim), after, before, rounds);
+      return holds(reversedAction(action), after, before, rounds);
   }
 }

@@ -94,7 +94,11 @@ const aChain = fc
   .map(([start, steps]) => [start, ...steps]);
 
 async function firstError(text: string) {
-  const checked = await checkChain(text, { demands: { model: MODEL }, gaps: 'decide', all: true });
+  const checked = await checkChain(text, {
+    requirements: { model: MODEL },
+    gaps: 'decide',
+    all: true,
+  });
   const all = checked.status === 'rejected' ? await diagnosticsOf(checked) : [];
   return all.find((it) => it.code === 'format.syntax');
 }

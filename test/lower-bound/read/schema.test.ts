@@ -33,7 +33,7 @@ test('the JSON schema and the chain reader agree on which documents have an inva
   }
 });
 
-/** What a schema says besides its demands, by the path to it. */
+/** What a schema says besides its constraints, by the path to it. */
 function wordsIn(schema: object, path = 'a chain'): readonly (readonly [string, string])[] {
   return Object.entries(schema).flatMap(([key, part]) => {
     if (typeof part === 'object') return wordsIn(part, `${path}, ${key}`);

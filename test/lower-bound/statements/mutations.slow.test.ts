@@ -123,7 +123,7 @@ describe.each(PROOFS)('a proof with $title', (proof) => {
   const { n, f, rounds, first, failures, runs } = proof;
   const header = `n=${n} f=${f} rounds=${rounds} failures=${failures} first=${first}`;
   const statusOf = async (lines: readonly string[]) =>
-    (await checkChain([header, ...lines].join('\n'), { demands: {}, gaps: 'decide' })).status;
+    (await checkChain([header, ...lines].join('\n'), { requirements: {}, gaps: 'decide' })).status;
 
   test('is finished', async () => {
     expect(isFinishedProof(proof, proof.lines)).toBe(true);

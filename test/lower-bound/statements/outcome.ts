@@ -10,7 +10,11 @@ export async function outcomeOf(
   text: string,
   options: Partial<ChainCheckOptions> = {},
 ): Promise<string> {
-  const checked = await checkChain(withModel(text), { demands: {}, gaps: 'check', ...options });
+  const checked = await checkChain(withModel(text), {
+    requirements: {},
+    gaps: 'check',
+    ...options,
+  });
   switch (checked.status) {
     case 'rejected': {
       const diagnostics = await diagnosticsOf(checked);
@@ -33,7 +37,10 @@ export async function outcomeOf(
 
 /** The number of instances of each statement, or the outcome if the file is rejected. */
 export async function instancesIn(text: string): Promise<readonly number[] | string> {
-  const { status, statements } = await checkChain(withModel(text), { demands: {}, gaps: 'decide' });
+  const { status, statements } = await checkChain(withModel(text), {
+    requirements: {},
+    gaps: 'decide',
+  });
   return status === 'rejected' || !statements
     ? outcomeOf(text)
     : statements.counts.map((it) => it.instances);

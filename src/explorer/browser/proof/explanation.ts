@@ -77,7 +77,7 @@ function conclusionOf(link: ShownLink): Child {
   const { before, after, comparison, witness, decisions, names } = link;
   if (witness === undefined || comparison.witnesses.length === 0)
     return faultText(endText(comparison, names));
-  const why = comparison.standings[witness]?.faulty
+  const why = comparison.comparisons[witness]?.faulty
     ? 'is faulty'
     : 'can distinguish the executions';
   if (!comparison.witnesses.includes(witness))

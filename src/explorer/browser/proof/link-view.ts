@@ -169,9 +169,9 @@ export class LinkView implements Panel {
     const messages = this.#allMessages.checked ? 'all' : defaults;
     set(this.#messages, 'hidden', defaults === 'all');
     const viewer = process ?? witness;
-    const { isLink, claim } = this.#link.level;
+    const { isLink, action } = this.#link.level;
     // Marks would cover the whole diagram if many things changed.
-    const marked = isLink || 'process' in claim ? reason : undefined;
+    const marked = isLink || 'process' in action ? reason : undefined;
     const diagrams = linkDiagrams({
       comparison,
       reason: marked,

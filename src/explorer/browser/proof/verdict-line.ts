@@ -1,6 +1,6 @@
 import { abbreviated } from '../../../text/count.js';
 import type { CheckProgress } from '../../chain-check.js';
-import { checkChain } from '../../chain-check.js';
+import { checkEveryLink } from '../../chain-check.js';
 import { UNFINISHED } from '../../editing/status.js';
 import { chainOf, rejectionOf } from '../../embedded-chain.js';
 import type { ChainSubject, GivenChain, VerdictWords } from '../../subject/subject.js';
@@ -97,6 +97,6 @@ function startCheck(chain: ChainSubject, onProgress: (progress: CheckProgress) =
 /** Runs in the worker: checks the chain that it is sent. */
 export function serve(): void {
   self.onmessage = ({ data }: MessageEvent<ChainSubject>) => {
-    for (const progress of checkChain(chainOf(data))) self.postMessage(progress);
+    for (const progress of checkEveryLink(chainOf(data))) self.postMessage(progress);
   };
 }

@@ -44,8 +44,8 @@ export class ViewPanel implements Panel {
   }
 
   /** If the process first learns of the difference from a message, expands that message. */
-  #unfoldReason({ standings }: Comparison, process: number): void {
-    const difference = standings[process]?.difference;
+  #unfoldReason({ comparisons }: Comparison, process: number): void {
+    const difference = comparisons[process]?.difference;
     if (difference?.cause.kind === 'told')
       this.#expandedPaths.add(`${process}/${difference.round}:${difference.cause.sender}`);
   }
@@ -53,7 +53,7 @@ export class ViewPanel implements Panel {
   #render(): void {
     if (this.#shown === undefined) return;
     const { comparison, process } = this.#shown;
-    const round = comparison.standings[process]?.difference?.round;
+    const round = comparison.comparisons[process]?.difference?.round;
     const tag = h('span', { class: round === undefined ? 'tag same' : 'tag differs' });
     tag.textContent = verdictText(round);
     fill(

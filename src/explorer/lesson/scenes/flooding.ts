@@ -63,7 +63,7 @@ function board({ run, comparison }: PuzzleState): Board {
 /** A process learns of the 0 if it can distinguish the execution from the all-1 execution. */
 function draw(run: Execution, model: Model): Board {
   const comparison = compare(model, { ...run, inputs: run.inputs.with(0, 1) }, run);
-  const decisions = comparison.standings.map(({ difference }) => (difference ? '0' : '1'));
+  const decisions = comparison.comparisons.map(({ difference }) => (difference ? '0' : '1'));
   return { comparison, marks: 'zero', decisions };
 }
 

@@ -1,15 +1,15 @@
 import { LazyList } from '../../../collections/lazy.js';
-import type { StepClaim } from '../../chain/step-action.js';
+import type { StepAction } from '../../chain/step-action.js';
 import { type Processes, type SilencedSet, union, without } from './silenced-set.js';
 import type { Split } from './split.js';
 import { crashesOfRound, noCrashes, type RoundCrashes, type TurnCrashes } from './turn-crashes.js';
 
-const PLACEHOLDER: StepClaim = { kind: 'changes', changes: [] };
+const PLACEHOLDER: StepAction = { kind: 'changes', changes: [] };
 
 /** A turn and its act, which either changes the previous round's crashes or flips inputs. */
 export interface PlannedAct {
   readonly turn: SilencedSet;
-  readonly claim: StepClaim;
+  readonly action: StepAction;
   readonly before: () => RoundCrashes;
   readonly after: () => RoundCrashes;
 }
@@ -18,7 +18,7 @@ export interface PlannedAct {
 export interface DraftedAct {
   readonly silent: Processes;
   readonly turn?: SilencedSet;
-  readonly claim: StepClaim;
+  readonly action: StepAction;
   readonly after: () => RoundCrashes;
 }
 
@@ -41,10 +41,10 @@ export class ActPlanner {
     const silentIn = (i: number): Processes =>
       i < 0 || i === drafts.length ? [] : drafts.at(i).silent;
     return new LazyList(drafts.length, (i) => {
-      const { silent, claim, after, turn } = drafts.at(i);
+      const { silent, action, after, turn } = drafts.at(i);
       return {
         turn: turn ?? { silent, before: silentIn(i - 1), after: silentIn(i + 1) },
-        claim,
+        action,
         before: i === 0 ? noCrashes : drafts.at(i - 1).after,
         after,
       };
@@ -81,13 +81,13 @@ export class ActPlanner {
   loss(k: number, turn: SilencedSet, silentEarlier: Processes, i: number): DraftedAct {
     if (i === this.split.groups(k) - 1) {
       const nested = this.crashes.nestedTurn(k, turn);
-      return { silent: nested.silent, turn: nested, claim: PLACEHOLDER, after: noCrashes };
+      return { silent: nested.silent, turn: nested, action: PLACEHOLDER, after: noCrashes };
     }
     const group = this.crashes.groupOrder(k, turn).lose(i);
     const senders = without(turn.silent, turn.before);
     return {
       silent: union(turn.silent, group),
-      claim: { kind: 'lose', senders, receivers: group, round: k },
+      action: { kind: 'lose', senders, receivers: group, round: k },
       after: () => this.crashes.lost(k, turn, silentEarlier, i + 1),
     };
   }
@@ -100,7 +100,7 @@ export class ActPlanner {
     const after = () => this.crashes.regained(k, turn, silentEarlier, i + 1);
     if (i > 0) return this.#regainOf(k, turn, i, after);
     const nested = this.crashes.nestedTurn(k, turn);
-    return { silent: nested.silent, turn: nested, claim: PLACEHOLDER, after };
+    return { silent: nested.silent, turn: nested, action: PLACEHOLDER, after };
   }
 
   lastRegain(k: number, turn: SilencedSet, after: () => RoundCrashes): DraftedAct {
@@ -110,8 +110,8 @@ export class ActPlanner {
   #regainOf(k: number, turn: SilencedSet, i: number, after: () => RoundCrashes): DraftedAct {
     const group = this.crashes.groupOrder(k, turn).regain(i);
     const senders = without(turn.silent, turn.after);
-    const claim: StepClaim = { kind: 'regain', senders, receivers: group, round: k };
-    return { silent: union(turn.silent, group), claim, after };
+    const action: StepAction = { kind: 'regain', senders, receivers: group, round: k };
+    return { silent: union(turn.silent, group), action, after };
   }
 
   /**
@@ -130,7 +130,7 @@ export class ActPlanner {
     ];
     const first = this.loss(k, next, silentEarlier, 0);
     if (this.split.canSwap(k, incoming.length))
-      return [{ ...first, claim: { kind: 'crash', incoming, outgoing, round: k } }];
+      return [{ ...first, action: { kind: 'crash', incoming, outgoing, round: k } }];
     const staying = without(turn.silent, outgoing);
     return [
       this.lastRegain(k, turn, () => crashesOfRound(k, staying, silentEarlier, staying, [])),

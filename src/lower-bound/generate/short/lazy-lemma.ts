@@ -3,8 +3,8 @@ import type { Crash } from '../../../kernel/model/execution.js';
 import { DEFAULT_NAMES } from '../../../text/names.js';
 import { crashesBetween } from '../../chain/changes-between.js';
 import type { Change, Lemma, Link, Parts } from '../../chain/derivation.js';
-import type { StepClaim } from '../../chain/step-action.js';
-import { claimTitle } from '../../chain/step-titles.js';
+import type { StepAction } from '../../chain/step-action.js';
+import { actionTitle } from '../../chain/step-titles.js';
 import { type Processes, without } from './silenced-set.js';
 
 /* Links and lemmas whose changes are only computed when a walk along the chain reaches them. */
@@ -17,7 +17,7 @@ export interface CrashesAndInputs {
 
 /** A link that is computed lazily. */
 export function link(
-  claim: StepClaim | undefined,
+  action: StepAction | undefined,
   changes: () => readonly Change[],
   witness: () => number,
 ): Link {
@@ -30,14 +30,14 @@ export function link(
     get witness() {
       return witness();
     },
-    title: claim && claimTitle(claim, DEFAULT_NAMES),
-    claim,
+    title: action && actionTitle(action, DEFAULT_NAMES),
+    action,
   };
 }
 
 /** A lemma whose state before part i is `stateAt(i)`. `stateAt(count)` is its final state. */
 export function lemma(
-  claim: StepClaim,
+  action: StepAction,
   length: bigint,
   parts: () => Parts,
   stateAt: (i: number) => CrashesAndInputs,
@@ -53,8 +53,8 @@ export function lemma(
   const totalEffect = once(() => until(count));
   return {
     kind: 'lemma',
-    title: claimTitle(claim, DEFAULT_NAMES),
-    claim,
+    title: actionTitle(action, DEFAULT_NAMES),
+    action,
     length,
     get effect() {
       return totalEffect();

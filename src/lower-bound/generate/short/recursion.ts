@@ -2,7 +2,7 @@ import { LazyList, once } from '../../../collections/lazy.js';
 import type { Crash } from '../../../kernel/model/execution.js';
 import { crashesBetween } from '../../chain/changes-between.js';
 import { type Derivation, inSequence, type Lemma, type Parts } from '../../chain/derivation.js';
-import { named, type StepClaim } from '../../chain/step-action.js';
+import { named, type StepAction } from '../../chain/step-action.js';
 import { ActPlanner, type DraftedAct, type PlannedAct } from './acts.js';
 import { type CrashesAndInputs, flips, lemma, link, withoutFlips } from './lazy-lemma.js';
 import { type Processes, type SilencedSet, silencedSets, without } from './silenced-set.js';
@@ -72,12 +72,12 @@ export class Recursion {
   }
 
   #flip(turn: SilencedSet, flipping: Processes): Derivation {
-    const claim: StepClaim = { kind: 'propose', processes: flipping, value: 1 };
+    const action: StepAction = { kind: 'propose', processes: flipping, value: 1 };
     const isFirstOrLast =
       this.split.rounds === 1 && (turn.before.length === 0 || turn.after.length === 0);
     return this.#act(
       1,
-      { turn, claim, before: noCrashes, after: noCrashes },
+      { turn, action, before: noCrashes, after: noCrashes },
       flipping,
       isFirstOrLast,
     );
@@ -88,10 +88,10 @@ export class Recursion {
    * group j, and part 2j+1 is the act in which that group loses its messages.
    */
   #enter(k: number, turn: SilencedSet): Derivation {
-    const claim: StepClaim = { kind: 'crash', incoming: turn.silent, outgoing: [], round: k };
+    const action: StepAction = { kind: 'crash', incoming: turn.silent, outgoing: [], round: k };
     if (k === this.split.rounds)
       return link(
-        claim,
+        action,
         () => crashesBetween([], this.#crashes.crashesFrom(k, turn, [], 'before')),
         () => this.#crashes.receiver(turn, 'before'),
       );
@@ -108,7 +108,7 @@ export class Recursion {
       return inSequence(start, this.#between(k + 1, acts));
     };
     const stateAt = (i: number) => (i === 0 ? withoutFlips([]) : this.#stateAmong(k, acts, i - 2));
-    return lemma(claim, this.split.entry(k), parts, stateAt, 2 * groups - 1);
+    return lemma(action, this.split.entry(k), parts, stateAt, 2 * groups - 1);
   }
 
   /**
@@ -116,10 +116,10 @@ export class Recursion {
    * group j regains its messages, and part 2j leads away from that group's turn.
    */
   #leave(k: number, turn: SilencedSet): Derivation {
-    const claim: StepClaim = { kind: 'crash', incoming: [], outgoing: turn.silent, round: k };
+    const action: StepAction = { kind: 'crash', incoming: [], outgoing: turn.silent, round: k };
     if (k === this.split.rounds)
       return link(
-        claim,
+        action,
         () => crashesBetween(this.#crashes.crashesFrom(k, turn, [], 'after'), []),
         () => this.#crashes.receiver(turn, 'after'),
       );
@@ -138,7 +138,7 @@ export class Recursion {
     };
     const count = 2 * groups - 1;
     const stateAt = (i: number) => (i === count ? withoutFlips([]) : this.#stateAmong(k, acts, i));
-    return lemma(claim, this.split.entry(k), parts, stateAt, count);
+    return lemma(action, this.split.entry(k), parts, stateAt, count);
   }
 
   /**
@@ -149,8 +149,8 @@ export class Recursion {
       without(next.silent, turn.silent),
       without(turn.silent, next.silent),
     ];
-    const claim: StepClaim = { kind: 'crash', incoming, outgoing, round: k };
-    if (k === this.split.rounds) return this.#nextLastRoundTurn(claim, turn, next, silentEarlier);
+    const action: StepAction = { kind: 'crash', incoming, outgoing, round: k };
+    if (k === this.split.rounds) return this.#nextLastRoundTurn(action, turn, next, silentEarlier);
     const acts = once(() =>
       this.#planner.completed(this.#planner.drafts(k, turn, next, silentEarlier)),
     );
@@ -158,7 +158,7 @@ export class Recursion {
     const stateAt = (i: number) => this.#stateAmong(k, acts(), i);
     // `#between` makes 2a−3 parts from a acts, and a is 2·groups, or one less with a swap.
     const count = 4 * this.split.groups(k) - (this.split.canSwap(k, incoming.length) ? 5 : 3);
-    return lemma(claim, this.split.step(k, incoming.length), parts, stateAt, count);
+    return lemma(action, this.split.step(k, incoming.length), parts, stateAt, count);
   }
 
   /**
@@ -166,7 +166,7 @@ export class Recursion {
    * Otherwise it takes two, and no process crashes in that round in the execution between them.
    */
   #nextLastRoundTurn(
-    claim: StepClaim,
+    action: StepAction,
     turn: SilencedSet,
     next: SilencedSet,
     silentEarlier: Processes,
@@ -182,7 +182,7 @@ export class Recursion {
     ];
     if (one === other)
       return link(
-        claim,
+        action,
         () => crashesBetween(start(), end()),
         () => one,
       );
@@ -198,7 +198,7 @@ export class Recursion {
         () => other,
       ),
     ];
-    return lemma(claim, 2n, parts, (i) => withoutFlips([start, () => [], end][i]!()), 2);
+    return lemma(action, 2n, parts, (i) => withoutFlips([start, () => [], end][i]!()), 2);
   }
 
   /**
@@ -249,7 +249,7 @@ export class Recursion {
     const bystander = () => receivers().neither;
     if (!this.split.isTight || isFirstOrLast)
       return link(
-        act.claim,
+        act.action,
         () => changes(end()),
         () => bystander()!,
       );
@@ -257,7 +257,7 @@ export class Recursion {
       end().map((crash) => (crash.round === this.split.rounds ? { ...crash, reaches: [] } : crash));
     const parts = () => [
       link(
-        act.claim,
+        act.action,
         () => changes(unheard()),
         () => bystander() ?? receivers().after,
       ),
@@ -271,7 +271,7 @@ export class Recursion {
       crashes: [start, unheard, end][i]!(),
       flipped: i === 0 ? [] : flipping,
     });
-    return lemma(act.claim, 2n, parts, stateAt, 2);
+    return lemma(act.action, 2n, parts, stateAt, 2);
   }
 }
 

@@ -12,9 +12,9 @@ const SITE_HEADER = 38;
 function levelsOf(n: number, f: number) {
   const found = new Map<string, string>();
   const visit = (level: ProofLevel) => {
-    const { path, claim, isLink, size } = level;
+    const { path, action, isLink, size } = level;
     const indices = path.slice(1).map((it) => it.index);
-    found.set(`${path.length} ${claim.kind} ${isLink}`, `#level=${indices.join('.')}`);
+    found.set(`${path.length} ${action.kind} ${isLink}`, `#level=${indices.join('.')}`);
     for (let i = 0; i < size; i++) visit(level.part(i));
   };
   visit(new ProofLevel(textbook({ n, f, rounds: f })));

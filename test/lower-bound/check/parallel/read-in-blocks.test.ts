@@ -7,7 +7,7 @@ import { judgeInBlocks } from '../../../../src/lower-bound/check/parallel/read-i
 import type { CheckPool } from '../../../../src/lower-bound/check/parallel/task.js';
 import { explainFaults } from '../../../../src/lower-bound/faults/explain-fault.js';
 import type { ReadResult } from '../../../../src/lower-bound/read/result.js';
-import type { ChainDemands } from '../../../../src/lower-bound/requirements/requirements.js';
+import type { ChainRequirements } from '../../../../src/lower-bound/requirements/requirements.js';
 import { sameview } from '../../../cli/sameview.js';
 import { draws, law } from '../../../law.js';
 import { x } from '../../../notation.js';
@@ -27,7 +27,7 @@ const FILES = [
   await generated('-n 4 -f 2 --format ndjson'),
 ];
 
-/** Edits that keep the syntax, so that it takes the kernel or a demand to notice them. */
+/** Edits that keep the syntax, so that it takes the kernel or a requirement to notice them. */
 const EDITS: readonly ((line: string) => string)[] = [
   () => '',
   (line) => line + line,
@@ -52,7 +52,7 @@ const edited = fc
     return Buffer.from(lines.join(''));
   });
 
-const anyDemands = fc.constantFrom<ChainDemands>(
+const anyRequirements = fc.constantFrom<ChainRequirements>(
   {},
   { claim: 'bound' },
   { claim: 'similar' },
@@ -65,12 +65,12 @@ const anyDemands = fc.constantFrom<ChainDemands>(
 );
 
 /** What the user gets to see, including the links that are shown side by side. */
-function report(judgement: ChainJudgement, demands: ChainDemands) {
+function report(judgement: ChainJudgement, requirements: ChainRequirements) {
   if (judgement.kind === 'accepted') return judgement;
   const links = judgement.faults.filter(
     (it) => it.kind === 'rejected' && it.rejected.fault.code.startsWith('link.'),
   );
-  return { ...judgement, faults: explainFaults(judgement, demands, 'all'), links };
+  return { ...judgement, faults: explainFaults(judgement, requirements, 'all'), links };
 }
 
 async function inBlocks(input: Input, judge: ChainJudge, pool: CheckPool, blockSize: number) {
@@ -85,15 +85,17 @@ function* chunksOf(bytes: Buffer) {
 law(
   [
     fc.oneof({ weight: 4, arbitrary: edited }, damaged(edited)),
-    anyDemands,
+    anyRequirements,
     fc.boolean(),
     fc.noBias(fc.integer({ min: 40, max: 2500 })),
   ],
   { numRuns: draws(600) },
-)('a parallel check matches a sequential one', async (bytes, demands, all, blockSize) => {
+)('a parallel check matches a sequential one', async (bytes, requirements, all, blockSize) => {
   const [one, other] = [await openInput(chunksOf(bytes)), await openInput(chunksOf(bytes))];
-  const split = await inBlocks(one, new ChainJudge({ demands, all }), localPool(), blockSize);
-  expect(report(split, demands)).toEqual(report(await judgeChain(other, demands, all), demands));
+  const split = await inBlocks(one, new ChainJudge({ requirements, all }), localPool(), blockSize);
+  expect(report(split, requirements)).toEqual(
+    report(await judgeChain(other, requirements, all), requirements),
+  );
   expect(one.reading.notes).toEqual(other.reading.notes);
 });
 
