@@ -27,9 +27,8 @@ test('a module imports only from lower layers', () => {
 
 test('inside lower-bound, every folder has a layer, and imports only from lower ones', () => {
   const folders = (
-    'link chain chain/format chain/check chain/generators chain/shard chain/parallel ' +
-    'similarity-graph connect sketch statements chain-file levels proof ' +
-    'byzantine set-agreement index.ts'
+    'link chain read write requirements faults generate similarity-graph connect statements ' +
+    'check levels proof byzantine set-agreement index.ts'
   ).split(' ');
   const levelOf = (file: string) =>
     folders.findLastIndex((it) => `${file}/`.startsWith(`lower-bound/${it}/`));

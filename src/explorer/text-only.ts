@@ -1,9 +1,10 @@
 import { type Invalid, invalid } from '../input/diagnostic.js';
 import type { ChainReader } from '../lower-bound/read/chain-reader.js';
-import type { ChainSink } from '../lower-bound/read/result.js';
 
 /** A stub that replaces the much larger JSON chain reader in the editor script. */
-class NoJson implements ChainReader {
+class NoJson implements ChainReader<never> {
+  readonly consumer = undefined;
+
   readonly limit = Number.POSITIVE_INFINITY;
 
   readonly linkSyntax = undefined;
@@ -19,7 +20,7 @@ class NoJson implements ChainReader {
   }
 }
 
-export const JsonReader: new (sink: ChainSink) => ChainReader = NoJson;
+export const JsonReader: new () => ChainReader<never> = NoJson;
 
 /** Replaces the JSON proof reader. */
 export function readJson(): Invalid {

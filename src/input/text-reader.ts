@@ -54,19 +54,21 @@ export interface TextGrammar<Result> {
   /** Receives the text of a comment-only line. */
   readonly comment?: (text: string) => void;
   /** Parses common lines faster than `line`, with the same result. */
-  readonly fastPath?: FastPath;
+  readonly fastPath?: FastPath<Result> | undefined;
   /** Finishes reading. `end` is the position after the last non-blank character. */
   end(end: Position): Result | Invalid;
 }
 
 /** Reads lines straight from bytes, without making strings. */
-export interface FastPath {
+export interface FastPath<Result> {
   /** Called for each chunk, because a chunk may reuse the previous chunk's memory. */
   forget(): void;
   /** Returns the end of the line at `start`, or −1 if the fast path cannot handle the line. */
   scan(bytes: Uint8Array, start: number): number;
-  /** Takes the line that was just scanned. Returns false if the grammar needs it as text, too. */
-  take(bytes: Uint8Array, end: number, line: number): boolean;
+  /** Whether the line that was just scanned can be taken as it is, and is not needed as text. */
+  canTake(line: number): boolean;
+  /** Takes the line that was just scanned. Returning a result stops the reading. */
+  take(bytes: Uint8Array, end: number, line: number): Result | undefined;
   /** True if a line that begins with this byte never continues the line above it. */
   beginsLine(byte: number | undefined): boolean;
 }
@@ -150,7 +152,8 @@ export class TextReader<Result> implements Reader<Result> {
     const isNotContinued = this.reading.isStrict || fastPath?.beginsLine(bytes[end + 1]);
     if (isScanned && isNotContinued) {
       const result = this.#held && this.flush();
-      if (result || fastPath?.take(bytes, end, line)) return result;
+      if (result) return result;
+      if (fastPath?.canTake(line)) return fastPath.take(bytes, end, line);
     }
     const result = this.#takeAsText(bytes.subarray(start, end), line);
     return result ?? (isNotContinued ? this.flush() : undefined);

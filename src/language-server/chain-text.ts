@@ -3,14 +3,16 @@ import { openInput } from '../input/input.js';
 import { typedSpan } from '../input/lines.js';
 import { type Similarity, similarity } from '../kernel/chain/similarity.js';
 import type { Execution } from '../kernel/model/execution.js';
-import type { Path } from '../kernel/model/model.js';
 import { checkChain } from '../lower-bound/check/check-chain.js';
 import type { CheckedChain } from '../lower-bound/check/checked-chain.js';
+import { LabelReader } from '../lower-bound/read/labels.js';
 import { lookAhead } from '../lower-bound/read/look-ahead.js';
-import { parseChain } from '../lower-bound/read/read.js';
-import type { ChainSink, Leap } from '../lower-bound/read/result.js';
-import type { WrittenStep } from '../lower-bound/read/written-step.js';
-import { feedExample } from '../lower-bound/statements/instances.js';
+import { readSteps } from '../lower-bound/read/read.js';
+import type { ReadStep, StepConsumer, Unreadable, WrittenGap } from '../lower-bound/read/step.js';
+import { StepBuilder } from '../lower-bound/read/step-builder.js';
+import type { StepText } from '../lower-bound/read/step-text.js';
+import { exampleAt, stepsOf } from '../lower-bound/statements/instances.js';
+import { readStatements } from '../lower-bound/statements/read-statements.js';
 import { executionFault } from '../model/failures/execution-fault.js';
 import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
 
@@ -27,8 +29,8 @@ export function checkText(text: string, signal: AbortSignal): Promise<CheckedCha
 
 /** A valid execution in a text, and the one before it. */
 export interface StepInText {
-  readonly written: WrittenStep;
-  readonly leap?: Leap | undefined;
+  readonly written: StepText;
+  readonly gap?: WrittenGap | undefined;
   readonly before: Execution | undefined;
   readonly nameBefore: string | undefined;
 }
@@ -53,69 +55,52 @@ export async function stepsAround(
   line: number,
   signal: AbortSignal,
 ): Promise<LineSteps> {
-  const sink = new LineSteps(line + 1);
-  const { input, hasStatements } = await lookAhead(
-    await openInput(timeSlicedChunks(text, signal)),
-    {},
-  );
-  const parsed = await parseChain(input, sink, {}, hasStatements);
-  if (parsed.kind === 'statements')
-    await runTimeSliced(feedExample(parsed, line + 1, sink), signal);
-  return sink;
+  const found = new LineSteps(line + 1);
+  const source = await openInput(timeSlicedChunks(text, signal));
+  const { input, hasStatements } = await lookAhead(source, {});
+  if (!hasStatements) {
+    // The fast scanner reads the lines further above, so even a long chain takes little time.
+    const textFrom = found.line - MAX_LINES_ABOVE;
+    await readSteps(input, { supplied: {}, start: () => found, textFrom });
+    return found;
+  }
+  const { header, text: statements } = await readStatements(input, {});
+  if (statements.kind === 'invalid') return found;
+  const example = await runTimeSliced(exampleAt(statements, found.line), signal);
+  const builder = new StepBuilder(header.definitions, input.reading, new LabelReader(found));
+  for (const step of example ? stepsOf(example, builder) : []) if (!found.take(step)) break;
+  return found;
 }
 
-/** The fast path reads the lines above, so even a long chain takes little time. */
-class LineSteps implements ChainSink {
-  readonly ignoresNames = true;
+class LineSteps implements StepConsumer {
+  readonly labels = 'none';
   readonly onLine: StepInText[] = [];
-  above: WrittenStep | undefined;
-  #last: Pick<StepInText, 'before' | 'nameBefore'> = { before: undefined, nameBefore: undefined };
-  #announced: WrittenStep | undefined;
-  #isPast = false;
+  above: StepText | undefined;
+  #before: Execution | undefined;
+  #textBefore: StepText | undefined;
 
   /** @param line counted from 1 */
   constructor(readonly line: number) {}
 
-  model(): void {}
-
-  needsText(line: number): boolean {
-    return line >= this.line - MAX_LINES_ABOVE;
+  take(step: ReadStep | Unreadable): boolean {
+    if (step.kind === 'invalid') {
+      this.#before = undefined;
+      this.#textBefore = undefined;
+      return step.diagnostic.at!.line <= this.line;
+    }
+    const { text, gap } = step;
+    if (text && step.locate([]).line > this.line) return false;
+    if (text && !executionFault(text.definitions.model, text.execution)) this.#add(text, gap);
+    if (step.sign !== '=') this.#before = step.execution;
+    this.#textBefore = text;
+    return true;
   }
 
-  execution(
-    execution: Execution,
-    _witness: number | undefined,
-    _name?: string,
-    leap?: Leap,
-  ): Path | undefined {
-    const written = this.#announced;
-    this.#announced = undefined;
-    if (written) this.#add(written, leap);
-    this.#last = { before: execution, nameBefore: written?.name };
-    return this.#isPast ? [] : undefined;
-  }
-
-  announce(written: WrittenStep): void {
-    this.#announced = written;
-  }
-
-  respell(written: WrittenStep): void {
-    this.#add(written, undefined);
-    this.#last = { ...this.#last, nameBefore: written.name };
-  }
-
-  continueAfterError({ line }: { readonly line: number }): boolean {
-    this.#last = { before: undefined, nameBefore: undefined };
-    return !this.#isPast && line <= this.line;
-  }
-
-  #add(written: WrittenStep, leap: Leap | undefined): void {
-    const from = (leap?.at ?? written.locate([])).line;
-    const to = written.at(written.term.textAt + written.term.text.length - 1).line;
-    this.#isPast ||= from > this.line;
-    if (this.#isPast || executionFault(written.definitions.model, written.execution)) return;
-    if (to < this.line) this.above = written;
-    else this.onLine.push({ written, leap, ...this.#last });
+  #add(written: StepText, gap: WrittenGap | undefined): void {
+    const end = written.at(written.term.textAt + written.term.text.length - 1);
+    const nameBefore = this.#textBefore?.name;
+    if (end.line < this.line) this.above = written;
+    else this.onLine.push({ written, gap, before: this.#before, nameBefore });
   }
 }
 
@@ -123,7 +108,7 @@ class LineSteps implements ChainSink {
 const MAX_LINES_ABOVE = 50;
 
 /** The range of the characters from `start` up to `end` of a step's parsed line. */
-export function typedRange({ term }: WrittenStep, start: number, end: number): Range {
+export function typedRange({ term }: StepText, start: number, end: number): Range {
   const [first, last] = [typedSpan(term.line, start), typedSpan(term.line, end - 1)];
   return {
     start: { line: first.line - 1, character: first.from },
@@ -132,7 +117,7 @@ export function typedRange({ term }: WrittenStep, start: number, end: number): R
 }
 
 /** The sign of a step with its witness, unless the step is no link. */
-export function witnessRange(written: WrittenStep): Range | undefined {
+export function witnessRange(written: StepText): Range | undefined {
   const { sign, signAt, signEnd } = written.term;
   return sign === '~' || sign === '≈' ? typedRange(written, signAt, signEnd) : undefined;
 }

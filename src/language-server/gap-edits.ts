@@ -63,7 +63,7 @@ async function inPlace(
   signal: AbortSignal,
 ): Promise<TextEdit> {
   const { onLine } = await stepsAround(document.getText(), end.line - 1, signal);
-  const { written } = onLine.find(({ leap }) => leap?.end.column === end.column)!;
+  const { written } = onLine.find(({ gap }) => gap?.end.column === end.column)!;
   const { sign, signAt, signEnd } = written.term;
   const range = {
     start: { line: at.line - 1, character: at.column - 1 },

@@ -5,7 +5,7 @@ import { variablesText } from '../input/diagnostic.js';
 import type { Path } from '../kernel/model/model.js';
 import { describeByzantine } from '../lower-bound/byzantine/explain.js';
 import { checkWindows } from '../lower-bound/byzantine/format.js';
-import type { WrittenStep } from '../lower-bound/read/written-step.js';
+import type { StepText } from '../lower-bound/read/step-text.js';
 import { briefExecution } from '../model/notation/notation.js';
 import { knownInputs, processView, renderProcessView } from '../report/chain/process-view.js';
 import { renderComparisons, similarityText } from '../report/chain/similarity.js';
@@ -75,7 +75,7 @@ function linkText(document: TextDocument, step: StepInText): string | undefined 
 }
 
 /** Returns the process whose input or failure is at this column. */
-function processAt(written: WrittenStep, column: number): number | undefined {
+function processAt(written: StepText, column: number): number | undefined {
   const { inputs, crashes, omissions = [] } = written.execution;
   const startOf = (...path: Path): number => written.locate(path).column - 1;
   const input = column - startOf('inputs');

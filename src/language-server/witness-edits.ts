@@ -8,7 +8,7 @@ import {
   type TextEdit,
 } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import type { WrittenStep } from '../lower-bound/read/written-step.js';
+import type { StepText } from '../lower-bound/read/step-text.js';
 import { faultyIn } from '../model/failures/omissions.js';
 import { lineOf, linkOf, stepAt, stepsAround, typedRange } from './chain-text.js';
 
@@ -57,7 +57,7 @@ function witnessBeingTyped(
   return { start: { line, character: start }, end: { line, character: end } };
 }
 
-function correctIn({ execution }: WrittenStep): readonly number[] {
+function correctIn({ execution }: StepText): readonly number[] {
   const faulty = faultyIn(execution);
   return [...execution.inputs.keys()].filter((process) => !faulty.has(process));
 }
@@ -75,7 +75,7 @@ export async function quickFixLink(
   signal: AbortSignal,
 ): Promise<readonly CodeAction[]> {
   const step = await stepAt(document.getText(), start, signal);
-  if (step === undefined || step.leap?.isEllipsis) return [];
+  if (step === undefined || step.gap?.isEllipsis) return [];
   const { written } = step;
   const { sign, witness } = written.term;
   if ((sign !== '~' && sign !== '≈') || written.variables || /\D/.test(witness?.text ?? ''))
@@ -91,7 +91,7 @@ export async function quickFixLink(
 }
 
 /** Names a witness, in the notation that the step's sign has. */
-function witnessEdit(document: TextDocument, written: WrittenStep, process: number): TextEdit {
+function witnessEdit(document: TextDocument, written: StepText, process: number): TextEdit {
   const { signAt, signEnd, textAt, witness } = written.term;
   if (witness === undefined) {
     const sign = typedRange(written, signAt, signEnd);

@@ -64,8 +64,14 @@ export {
   reverse,
   title,
 } from './chain/derivation.js';
-export type { ChainJudgement, Gap } from './check/chain-judge.js';
-export { judgeChain, judgeSketch, readChain, type SketchJudgement } from './check/library.js';
+export type { ChainSink } from './check/chain-sink.js';
+export {
+  type ChainJudgement,
+  judgeChain,
+  judgeSketch,
+  readChain,
+  type SketchJudgement,
+} from './check/library.js';
 export { formatResult } from './check/shard/format-result.js';
 export type { FiledShard } from './check/shard/inconsistent-shard.js';
 export {
@@ -92,7 +98,7 @@ export { type Shard, type Stretch, stretchOf } from './check/shard/shard.js';
 export { StretchCheck } from './check/shard/stretch-check.js';
 export { type Connection, Connector } from './connect/connector.js';
 export type { Separation } from './connect/critical-round.js';
-export type { FilledGap, Sketch } from './connect/fill-gaps.js';
+export type { FilledGap, Gap, Sketch } from './connect/fill-gaps.js';
 export { explainFault, explainFaults, type Hints } from './faults/explain-fault.js';
 export { explainRejection } from './faults/explain-rejection.js';
 export type { ChainFault, FaultyChain } from './faults/faults.js';
@@ -114,8 +120,13 @@ export type { ProofResult, ReadProof } from './proof/format/result.js';
 export { proofSchema } from './proof/format/schema.js';
 export { writeProof, writeProofJson } from './proof/format/write.js';
 export { textbookProof } from './proof/textbook.js';
-export type { ChainSink, InvalidExecution, Leap, ReadResult } from './read/result.js';
 export { chainSchema } from './read/schema.js';
+export type {
+  InvalidExecution,
+  ReadResult,
+  WrittenGap,
+  /** @deprecated Now called WrittenGap. */ WrittenGap as Leap,
+} from './read/step.js';
 export type {
   ChainRequirements,
   /** @deprecated Now called ChainRequirements. */ ChainRequirements as ChainDemands,

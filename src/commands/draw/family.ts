@@ -57,8 +57,9 @@ function membersOf(text: string, definitions: Definitions): readonly Member[] {
   const { model, first, assignments } = definitions;
   const members: Member[] = [];
   try {
-    for (const values of assignments.of({ ...pattern, conditions: [], patterns: [pattern] })) {
-      if (values === undefined) continue;
+    for (const found of assignments.of({ ...pattern, conditions: [], patterns: [pattern] })) {
+      if (found === undefined) continue;
+      const { values } = found;
       const name = formatPattern(pattern, { ...modelValues(model), ...values });
       const execution = executionOf(pattern, values, definitions);
       const fault = execution && executionFault(model, execution);

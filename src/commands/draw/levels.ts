@@ -1,7 +1,7 @@
 import type { ProofLevels } from '../../draw/levels/proof-levels.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { children } from '../../lower-bound/chain/derivation.js';
-import type { ChainStep } from '../../lower-bound/check/step-keeper.js';
+import type { KeptStep } from '../../lower-bound/check/kept-steps.js';
 import { groupSteps } from '../../lower-bound/levels/group-steps.js';
 import { ProofLevel } from '../../lower-bound/levels/level.js';
 import { formatExecution } from '../../model/notation/notation.js';
@@ -93,7 +93,7 @@ export async function drawFileLevels(
 }
 
 /** The first label that the author gave to each execution, by the execution's notation. */
-function ownLabelsOf(steps: readonly ChainStep[]): ReadonlyMap<string, string> {
+function ownLabelsOf(steps: readonly KeptStep[]): ReadonlyMap<string, string> {
   const labelled = steps.filter(({ label }) => label?.trim() && !isGeneratedComment(label));
   return new Map(labelled.reverse().map((it) => [formatExecution(it.execution), it.label!.trim()]));
 }

@@ -8,12 +8,12 @@ import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import type { ChainSink } from '../../lower-bound/check/chain-sink.js';
 import type { RejectedChain } from '../../lower-bound/check/checked-chain.js';
 import { readChain } from '../../lower-bound/check/library.js';
 import { explainFaults } from '../../lower-bound/faults/explain-fault.js';
 import type { ChainFault, FaultyChain } from '../../lower-bound/faults/faults.js';
 import { plainNotation } from '../../lower-bound/read/markup.js';
-import type { ChainSink } from '../../lower-bound/read/result.js';
 import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
 import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { briefExecution, formatExecution, parseExecution } from '../../model/notation/notation.js';
@@ -193,8 +193,8 @@ async function stepsIn(text: string, model: Model, reading: Reading): Promise<re
   const sink: ChainSink = {
     model: () => undefined,
     // No process is the witness of an ellipsis.
-    execution: (execution, witness, _, leap) =>
-      void steps.push({ execution, witness: leap?.isEllipsis ? -1 : witness }),
+    execution: (execution, witness, _, gap) =>
+      void steps.push({ execution, witness: gap?.isEllipsis ? -1 : witness }),
     continueAfterError: () => steps.push(undefined) > 0,
   };
   await readChain(await openInput([bytesOf(text.replace(/p\?/gi, '  '))], reading), sink, model);

@@ -2,13 +2,13 @@ import type { Handle } from '../../draw/board/board.js';
 import { slotOf } from '../../draw/board/board.js';
 import { bytesOf } from '../../input/bytes.js';
 import type { Position } from '../../input/diagnostic.js';
-import { TextReader } from '../../input/text-reader.js';
+import { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Step } from '../../lower-bound/chain/chain.js';
-import type { ChainSink } from '../../lower-bound/read/result.js';
-import { ChainGrammar } from '../../lower-bound/read/text.js';
+import { textReader } from '../../lower-bound/read/read.js';
+import type { ChainHeader, StepConsumer } from '../../lower-bound/read/step.js';
 import { suppliedModel } from '../../lower-bound/requirements/requirements.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../model/failures/omissions.js';
@@ -39,34 +39,25 @@ export function readDraft(
   { requirements = {}, first = 0 }: ChainOptions,
 ): Draft | undefined {
   const steps: DraftStep[] = [];
-  let model: Model | undefined;
-  let signAt: Position | undefined;
   let hasStatements = false;
-  const sink: ChainSink = {
-    defaultProblem: requirements.problem,
-    model(it) {
-      model = it;
+  const start = ({ model }: ChainHeader): StepConsumer & { readonly model: Model } => ({
+    model,
+    labels: 'none',
+    take(step) {
+      if (step.kind === 'invalid') hasStatements ||= step.isStatement === true;
+      else if (step.sign !== '=' && !new PackedExecution(model).load(step.execution)) {
+        const { execution, witness, gap } = step;
+        const at = gap?.isEllipsis ? gap.end : step.locate([]);
+        steps.push({ execution, witness, at, isGap: gap !== undefined });
+      }
+      return true;
     },
-    needsText: () => true,
-    announce(written) {
-      signAt = written.locate([]);
-    },
-    execution(execution, witness, _name, leap) {
-      if (new PackedExecution(model!).load(execution)) return undefined;
-      const at = leap?.isEllipsis ? leap.end : signAt!;
-      steps.push({ execution, witness, at, isGap: leap !== undefined });
-      return undefined;
-    },
-    foundStatement() {
-      hasStatements = true;
-    },
-    continueAfterError: () => true,
-  };
-  const grammar = new ChainGrammar(sink, suppliedModel({ requirements }));
-  grammar.reading.first = first;
-  const reader = new TextReader(grammar, undefined, grammar.reading);
+  });
+  const reading = new Reading(false, first);
+  const reader = textReader(reading, { supplied: suppliedModel({ requirements }), start });
   if (!reader.write(bytesOf(`${text}\n`))) reader.end();
-  return model && { model, first: grammar.reading.first, steps, hasStatements };
+  const model = reader.consumer?.model;
+  return model && { model, first: reading.first, steps, hasStatements };
 }
 
 /** The execution after a tap, or the reason why the model does not allow it. */

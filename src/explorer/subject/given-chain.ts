@@ -9,7 +9,7 @@ import {
   diagnosticsOf,
   type RejectedChain,
 } from '../../lower-bound/check/checked-chain.js';
-import type { ChainStep, StepKeeper } from '../../lower-bound/check/step-keeper.js';
+import type { KeptStep, StepKeeper } from '../../lower-bound/check/kept-steps.js';
 import { explainFault } from '../../lower-bound/faults/explain-fault.js';
 import { explainLinkFault, isLinkFault } from '../../lower-bound/faults/explain-rejection.js';
 import { isUnparsed } from '../../lower-bound/faults/faults.js';
@@ -74,15 +74,15 @@ export async function givenChainSubject(
 
 /** Keeps the first and the last `MAX_KEPT` executions. */
 class PageKeeper implements StepKeeper {
-  readonly steps: ChainStep[] = [];
+  readonly steps: KeptStep[] = [];
   /** The number of valid executions read, including one reached by an invalid link. */
   count = 0;
   /** Whether there is anything to show besides a first execution that is wrong. */
   hasLinkOrGoodStart = false;
-  readonly #ring: ChainStep[] = [];
+  readonly #ring: KeptStep[] = [];
   #sinceGap = 0;
 
-  add(step: ChainStep): boolean {
+  add(step: KeptStep): boolean {
     if (this.count < MAX_KEPT) this.steps.push(step);
     this.#ring[this.count++ % MAX_KEPT] = step;
     this.#sinceGap = step.isAfterGap ? 1 : this.#sinceGap + 1;

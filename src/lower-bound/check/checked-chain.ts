@@ -8,7 +8,7 @@ import type { FaultyChain } from '../faults/faults.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
 import { breakOffText } from '../statements/chain-ends.js';
 import type { StatementsSummary } from '../statements/statements-chain.js';
-import type { ChainStep } from './step-keeper.js';
+import type { KeptStep } from './kept-steps.js';
 
 /**
  * A chain file and everything that is known about it.
@@ -28,7 +28,7 @@ export interface ChainContents {
   readonly first: number;
   readonly requirements: ChainRequirements;
   /** The steps that the caller's keeper has kept. */
-  readonly steps: readonly ChainStep[];
+  readonly steps: readonly KeptStep[];
   readonly gaps: readonly DecidedGap[];
   /** Undefined only if the model is. */
   readonly definitions: Definitions | undefined;

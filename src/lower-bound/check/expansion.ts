@@ -8,14 +8,14 @@ import { changesBetween, linkTo } from '../chain/changes-between.js';
 import { type Derivation, type Lemma, length } from '../chain/derivation.js';
 import { EXECUTION_NAMES, endsFrom } from '../chain/name.js';
 import type { ValidChain } from './checked-chain.js';
-import type { ChainStep, StepKeeper } from './step-keeper.js';
+import type { KeptStep, StepKeeper } from './kept-steps.js';
 
 /** The maximum number of executions that a file may spell out. They take about a gigabyte. */
 export const MAX_WRITTEN = 4_000_000;
 
 /** Keeps every step of a chain, and throws `LimitReached` after `MAX_WRITTEN` of them. */
 export function keepAll(): StepKeeper {
-  const steps: ChainStep[] = [];
+  const steps: KeptStep[] = [];
   return {
     steps,
     add(step) {

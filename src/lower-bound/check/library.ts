@@ -1,14 +1,16 @@
 import { type Diagnostic, toInvalid } from '../../input/diagnostic.js';
 import { openInput, type TextSource } from '../../input/input.js';
+import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import { runToEnd } from '../../work.js';
 import type { Sketch } from '../connect/fill-gaps.js';
 import { explainFault } from '../faults/explain-fault.js';
+import { type FaultyChain, faultyChain } from '../faults/faults.js';
 import { lookAhead } from '../read/look-ahead.js';
-import { parseChain } from '../read/read.js';
-import type { ChainSink, ReadResult } from '../read/result.js';
+import { readSteps } from '../read/read.js';
+import type { ChainHeader, ReadResult } from '../read/step.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
-import type { ChainJudgement } from './chain-judge.js';
+import { type ChainSink, SinkAdapter } from './chain-sink.js';
 import { checkChain } from './check-chain.js';
 import type { CheckedChain } from './checked-chain.js';
 
@@ -23,18 +25,32 @@ export async function readChain(
   sink: ChainSink,
   known?: Model,
 ): Promise<ReadResult> {
-  const { input, hasStatements } = await lookAhead(await openInput(chunks), known ?? {});
-  const parsed = await parseChain(input, sink, known, hasStatements);
-  if (parsed.kind !== 'statements') return parsed;
+  const supplied = { ...known, defaultProblem: sink.defaultProblem };
+  const { input, hasStatements } = await lookAhead(await openInput(chunks), supplied);
+  const start = (header: ChainHeader): SinkAdapter => new SinkAdapter(sink, header);
+  if (!hasStatements) {
+    const { consumer, end } = await readSteps(input, { supplied, start });
+    return consumer?.finish(end) ?? end;
+  }
+  const { readStatements } = await import('../statements/read-statements.js');
+  const { header, text } = await readStatements(input, supplied);
+  const consumer = start(header);
+  if (text.kind === 'invalid') return text;
   const { Connector } = await import('../connect/connector.js');
-  const { feedStatements } = await import('../statements/statements-chain.js');
-  const { model, first } = parsed.definitions;
+  const { passStatements } = await import('../statements/statements-chain.js');
+  const { model, first } = header.definitions;
   const connector = new Connector(model);
-  const request = { sink, reading: input.reading, connector, requirements: {}, all: false };
-  const { outcome } = runToEnd(feedStatements(parsed, request));
-  if (outcome.kind !== 'faulty') return outcome;
-  return toInvalid(explainFault(outcome.faults[0], model, {}, 'all', first));
+  const request = { consumer, reading: input.reading, connector, requirements: {}, all: false };
+  const { end } = runToEnd(passStatements(text, request));
+  if (!('faults' in end)) return consumer.finish(end);
+  const [fault] = faultyChain(end, model, first, false).faults;
+  return toInvalid(explainFault(fault, model, {}, 'all', first));
 }
+
+/** The result of checking a chain. */
+export type ChainJudgement =
+  | { readonly kind: 'accepted'; readonly verdict: Accepted; readonly first?: number }
+  | FaultyChain;
 
 /**
  * Checks a chain while reading it. The kernel checks the links, and this function checks the other

@@ -1,4 +1,3 @@
-import { once } from '../../collections/lazy.js';
 import { type Invalid, namingInstance, toInvalid } from '../../input/diagnostic.js';
 import type { TextSource } from '../../input/input.js';
 import { forcedValue } from '../../kernel/chain/problem.js';
@@ -9,11 +8,12 @@ import type { Excerpt, NumberedStep } from '../chain/excerpt.js';
 import type { ForcedDecision } from '../chain/forced-decision.js';
 import { explainFault } from '../faults/explain-fault.js';
 import type { ChainFault } from '../faults/faults.js';
-import { FIRST_STEPS } from '../read/step-feeder.js';
-import { type ChainCheckOptions, checkChain } from './check-chain.js';
+import { FIRST_STEPS } from '../read/step-builder.js';
+import { checkChain } from './check-chain.js';
 import type { CheckedChain } from './checked-chain.js';
+import type { KeptStep, StepKeeper } from './kept-steps.js';
+import type { ChainCheckOptions } from './options.js';
 import { type ChainPlace, isAt } from './places.js';
-import type { ChainStep, StepKeeper } from './step-keeper.js';
 
 /**
  * Executions `from` to `to` of a chain file, or up to the end without `to`. `too-long` means that
@@ -40,7 +40,7 @@ export async function readExcerpt(
   options: Pick<ChainCheckOptions, 'requirements' | 'perform'> = {},
 ): Promise<ReadExcerpt> {
   let keeper: ExcerptKeeper | undefined;
-  const keep = (model: Model, definitions: () => Definitions): StepKeeper => {
+  const keep = (model: Model, definitions: Definitions): StepKeeper => {
     keeper = new ExcerptKeeper(model, request, definitions);
     return keeper;
   };
@@ -76,7 +76,7 @@ export async function readExcerpt(
 
 /** Keeps the requested executions, and then reads on for a while to learn the chain's status. */
 class ExcerptKeeper implements StepKeeper {
-  readonly steps: ChainStep[] = [];
+  readonly steps: KeptStep[] = [];
   count = 0;
   isComplete = false;
   /** Whether the last execution to keep has come up before the first. */
@@ -86,17 +86,17 @@ class ExcerptKeeper implements StepKeeper {
   /** The first execution with a forced decision after the last invalid link, and after each gap. */
   #anchors: { readonly index: number; readonly value: Value }[] = [];
   #needsAnchor = true;
-  readonly #isFirst: () => ReturnType<typeof isAt>;
-  readonly #isLast: () => ReturnType<typeof isAt> | undefined;
+  readonly #isFirst: ReturnType<typeof isAt>;
+  readonly #isLast: ReturnType<typeof isAt> | undefined;
 
   constructor(
     readonly model: Model,
     readonly request: ExcerptRequest,
-    definitions: () => Definitions,
+    definitions: Definitions,
   ) {
     const { from, to } = request;
-    this.#isFirst = once(() => isAt(from, definitions()));
-    this.#isLast = once(() => (to === undefined ? undefined : isAt(to, definitions())));
+    this.#isFirst = isAt(from, definitions);
+    this.#isLast = to === undefined ? undefined : isAt(to, definitions);
   }
 
   get needsOutline(): boolean {
@@ -104,13 +104,13 @@ class ExcerptKeeper implements StepKeeper {
     return typeof from === 'bigint' ? this.count + 1 >= from : this.steps.length > 0;
   }
 
-  add(step: ChainStep): boolean {
+  add(step: KeptStep): boolean {
     const { steps } = this;
     this.count++;
     if (this.isComplete) return step.index < steps.at(-1)!.index + FIRST_STEPS;
     if (steps.length === 0) this.#track(step);
-    if (steps.length > 0 || this.#isFirst()(step)) steps.push(step);
-    if (this.#isLast()?.(step)) {
+    if (steps.length > 0 || this.#isFirst(step)) steps.push(step);
+    if (this.#isLast?.(step)) {
       this.isComplete = steps.length > 0;
       this.hasPassedEnd = steps.length === 0;
     }
@@ -135,7 +135,7 @@ class ExcerptKeeper implements StepKeeper {
     return { kind: 'beyond-end', last: BigInt(this.count - 1), missing: lacksStart ? from : to };
   }
 
-  #track({ index, execution, isLinked, isAfterGap }: ChainStep): void {
+  #track({ index, execution, isLinked, isAfterGap }: KeptStep): void {
     if (!isLinked) this.#anchors = [];
     this.#needsAnchor ||= !isLinked || isAfterGap;
     const value = this.#needsAnchor ? forcedValue(this.model, execution) : undefined;

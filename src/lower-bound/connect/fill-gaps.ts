@@ -7,16 +7,24 @@ import { abbreviated, grouped } from '../../text/count.js';
 import { scaleProgress, type Work } from '../../work.js';
 import { type Chain, Walk } from '../chain/chain.js';
 import { length } from '../chain/derivation.js';
-import type { Gap } from '../check/chain-judge.js';
+import type { WrittenGap } from '../read/step.js';
 import type { Connection, Connector } from './connector.js';
 import { explainNoChain, type NoChain } from './explain.js';
 
 /*
- * A sketch is a chain with gaps. It is checked in three passes: `ChainJudge` checks the author's
+ * A sketch is a chain with gaps. It is checked in three passes: `StepCheck` checks the author's
  * links and lists the gaps, `decideGaps` finds out whether a chain fills each gap, and
  * `checkFilled` passes those chains to the kernel. The first two are quick, so a false step never
  * waits for a long gap.
  */
+
+/** A step of a sketch whose links are left out. */
+export interface Gap extends WrittenGap {
+  readonly from: Execution;
+  readonly to: Execution;
+  /** The index of `to` among the author's executions. */
+  readonly index: number;
+}
 
 export interface DecidedGap extends Gap {
   readonly connection: Connection;

@@ -1,7 +1,7 @@
 import { type Diagnostic, namingInstance } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import { explainExecution } from '../../model/notation/explain-execution.js';
-import type { InvalidExecution } from '../read/result.js';
+import type { InvalidExecution } from '../read/step.js';
 
 /**
  * Returns a chain reader's diagnostic with processes numbered from `first`. Only a diagnostic with

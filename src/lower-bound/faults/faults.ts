@@ -1,7 +1,7 @@
 import type { Diagnostic, Position } from '../../input/diagnostic.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { InvalidExecution } from '../read/result.js';
+import type { InvalidExecution, Unreadable } from '../read/step.js';
 import type { RequirementFault } from '../requirements/requirements.js';
 
 /** An error in a chain: the kernel rejects it, it misses a requirement, or it cannot be parsed. */
@@ -49,6 +49,28 @@ export interface FaultyChain {
  */
 export function isUnparsed({ faults: [fault] }: FaultyChain): boolean {
   return fault.kind === 'unreadable' && !fault.diagnostic.code.startsWith('execution.');
+}
+
+export function unreadableFault({ diagnostic, cause }: Unreadable): ChainFault {
+  return { kind: 'unreadable', diagnostic, ...(cause && { cause }) };
+}
+
+/** The faults found so far, the number of links read, and the number of valid ones. */
+export interface FaultTally {
+  readonly faults: FaultList;
+  readonly links: number;
+  readonly right: number;
+}
+
+/** The result for a chain with at least one fault. Unless `all` is set, it has only the first. */
+export function faultyChain(
+  { faults, links, right }: FaultTally,
+  model: Model | undefined,
+  first: number,
+  all: boolean,
+): FaultyChain {
+  const numbering = first === 0 ? {} : { first };
+  return { kind: 'faulty', model, ...faults.faults(all), links, right, ...numbering };
 }
 
 export function positionOf(fault: ChainFault): Position | undefined {

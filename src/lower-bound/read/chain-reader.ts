@@ -1,17 +1,15 @@
 import type { Reader } from '../../input/reader.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { ReadResult } from './result.js';
-import type { StatementText } from './statement-reader.js';
+import type { ReadResult } from './step.js';
 
-/** The steps of a plain chain have gone to the sink, but statements have yet to. */
-export type ParsedChain = ReadResult | StatementText;
-
-/** A reader that can skip lines which were checked elsewhere. */
-export interface ChainReader extends Reader<ParsedChain> {
-  /** Defined once the header is read, if each remaining line can be read on its own. */
+/** Reads a plain chain in one format, and can skip lines that were checked elsewhere. */
+export interface ChainReader<Consumer> extends Reader<ReadResult> {
+  /** Defined once the header is read. */
+  readonly consumer: Consumer | undefined;
+  /** Defined after the first execution, if each remaining line can be read on its own. */
   readonly linkSyntax: LinkSyntax | undefined;
   /** Reads the last line now, instead of waiting to see whether the next line continues it. */
-  flush?(): ParsedChain | undefined;
+  flush?(): ReadResult | undefined;
   /** Counts whole lines, and the links in them, that are not passed to `write`. */
   skip(lines: number, links: number): void;
 }

@@ -15,12 +15,14 @@ import { validator } from '../../input/validate.js';
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import { withFailures } from '../../model/failures/omissions.js';
+import { Definitions } from '../../model/notation/definitions.js';
 import { modelDiagnostic } from '../../model/notation/explain-execution.js';
 import type { ChainReader, LinkSyntax } from './chain-reader.js';
 import { closed, DocumentSplitter, type HeaderText, type Unclosed } from './document-splitter.js';
 import { ExecutionScanner } from './json-scanner.js';
-import { type ChainSink, continuesAfterError, modelForSink, type ReadResult } from './result.js';
+import { type SuppliedModel, withDefaultProblem } from './model-line.js';
 import { executionSchema, headerSchemas } from './schema.js';
+import { type ChainHeader, pass, type ReadResult, type StepConsumer } from './step.js';
 
 const headerValidators = headerSchemas.map((schema) => formatValidator('chain', schema));
 const executionFault = validator(executionSchema, 'run "sameview schema chain" to see the schema');
@@ -51,21 +53,25 @@ interface ExecutionData {
  * `#close`, and `#rest` if more bytes follow. From then on, `#lines` splits the input. Either way,
  * executions reach `#execution`, which tries the fast `#scanner` before a JSON parser.
  */
-export class JsonReader implements ChainReader {
+export class JsonReader<Consumer extends StepConsumer> implements ChainReader<Consumer> {
   readonly limit = Number.POSITIVE_INFINITY;
+  consumer: Consumer | undefined;
   readonly #document: DocumentSplitter;
   readonly #scanner = new ExecutionScanner();
   #lines: LineSplitter<ReadResult> | undefined;
   #model: Model | undefined;
   #isDocument = false;
   #objectEnd: Position = { line: 1, column: 1 };
-  /** The index of the current execution. After a fault, it advances only if reading continues. */
+  /** The index of the current execution. */
   #count = 0;
   #lastExecutionAt: Position | undefined;
   #pending: { readonly bytes: Uint8Array; readonly at: Position }[] = [];
   #pendingSize = 0;
 
-  constructor(readonly sink: ChainSink) {
+  constructor(
+    readonly start: (header: ChainHeader) => Consumer,
+    readonly supplied: SuppliedModel,
+  ) {
     this.#document = new DocumentSplitter({
       begin: (header) => this.#begin(header),
       element: (bytes, at) => this.#element(bytes, at),
@@ -150,11 +156,13 @@ export class JsonReader implements ChainReader {
   }
 
   #setModel(header: Located): ReadResult | undefined {
-    const model = modelForSink((header.value as { model: Model }).model, this.sink);
+    const model = withDefaultProblem((header.value as { model: Model }).model, this.supplied);
     const fault = modelDiagnostic(model, (key) => header.at(['model', key]));
     if (fault) return toInvalid(fault);
     this.#model = model;
-    this.sink.model(model, (path) => header.at(['model', ...path]));
+    const at = (path: Path): Position => header.at(['model', ...path]);
+    const definitions = new Definitions(model, 0);
+    this.consumer = this.start({ model, definitions, at, isPartial: false });
     return undefined;
   }
 
@@ -228,12 +236,11 @@ export class JsonReader implements ChainReader {
     at: Position,
     isScanned = false,
   ): ReadResult | undefined {
-    if (this.sink.needsNames || (!isScanned && !this.#scan(bytes, start, end)))
+    if (this.consumer!.labels === 'outline' || (!isScanned && !this.#scan(bytes, start, end)))
       return this.#parseExecution(bytes.subarray(start, end), at);
-    const path = this.#emit(this.#scanner.execution, this.#scanner.witness, at);
-    return path === undefined
-      ? undefined
-      : this.#stopAt(this.#locate(bytes.subarray(start, end), at), path, at);
+    const { execution, witness } = this.#scanner;
+    const located = (): Located | Invalid => this.#locate(bytes.subarray(start, end), at);
+    return this.#pass(execution, witness, undefined, at, located);
   }
 
   #scan(bytes: Uint8Array, start: number, end: number): boolean {
@@ -245,47 +252,54 @@ export class JsonReader implements ChainReader {
   /** Parses an execution that the scanner cannot read. Positions are computed only on an error. */
   #parseExecution(bytes: Uint8Array, at: Position): ReadResult | undefined {
     const value = parseQuickly(bytes, MAX_PARSED);
-    if (value !== undefined && !executionFault({ kind: 'value', value, at: () => at })) {
-      const path = this.#emitData(value as ExecutionData, at);
-      return path === undefined ? undefined : this.#stopAt(this.#locate(bytes, at), path, at);
-    }
+    if (value !== undefined && !executionFault({ kind: 'value', value, at: () => at }))
+      return this.#passData(value as ExecutionData, at, () => this.#locate(bytes, at));
     const parsed = this.#locate(bytes, at);
     if (parsed.kind === 'invalid') return parsed;
     const fault = executionFault(parsed);
     if (fault) return toInvalid(fault);
-    const path = this.#emitData(parsed.value as ExecutionData, parsed.at([]));
-    return path === undefined ? undefined : this.#stopAt(parsed, path, at);
+    return this.#passData(parsed.value as ExecutionData, parsed.at([]), () => parsed);
   }
 
-  /** Stops at the path that the sink returned, unless the sink wants to continue after errors. */
-  #stopAt(located: Located | Invalid, path: Path, start: Position): ReadResult | undefined {
-    const at = located.kind === 'value' ? located.at(path) : start;
-    if (!continuesAfterError(this.sink, at, undefined)) return { kind: 'stopped', at };
-    this.#count++;
-    return undefined;
-  }
-
-  #emitData(
+  #passData(
     { inputs, crashes = [], omissions = [], witness, name }: ExecutionData,
     at: Position,
-  ): Path | undefined {
+    located: () => Located | Invalid,
+  ): ReadResult | undefined {
     const execution = withFailures(Array.from(inputs, inputOf), crashes, omissions);
-    return this.#emit(execution, witness, at, name);
+    return this.#pass(execution, witness, name, at, located);
   }
 
-  /**
-   * Passes an execution to the sink. Returns the path of the invalid part if the sink rejects it.
-   */
-  #emit(
+  /** @param located parses the execution again, with the positions of its parts */
+  #pass(
     execution: Execution,
     witness: number | undefined,
+    label: string | undefined,
     at: Position,
-    name?: string,
-  ): Path | undefined {
+    located: () => Located | Invalid,
+  ): ReadResult | undefined {
+    const locate = (path: Path): Position => {
+      const parsed = located();
+      return parsed.kind === 'value' ? parsed.at(path) : at;
+    };
+    const sign = this.#count === 0 ? undefined : '~';
+    const stop = pass(
+      {
+        kind: 'step',
+        execution,
+        witness,
+        sign,
+        gap: undefined,
+        label,
+        at,
+        text: undefined,
+        locate,
+      },
+      this.consumer!,
+    );
     this.#lastExecutionAt = at;
-    const path = this.sink.execution(execution, witness, name);
-    if (path === undefined) this.#count++;
-    return path;
+    this.#count++;
+    return stop;
   }
 
   /** Parses an execution's text and records the positions of its parts. */

@@ -1,11 +1,10 @@
 import { GrowingBuffer } from '../../input/bytes.js';
 import { Input } from '../../input/input.js';
 import { Reading } from '../../input/reading.js';
-import { TextReader } from '../../input/text-reader.js';
-import type { Path } from '../../kernel/model/model.js';
-import type { ChainSink, SuppliedModel } from './result.js';
-import { FIRST_STEPS } from './step-feeder.js';
-import { ChainGrammar } from './text.js';
+import type { SuppliedModel } from './model-line.js';
+import { textReader } from './read.js';
+import type { ReadStep, StepConsumer, Unreadable } from './step.js';
+import { FIRST_STEPS } from './step-builder.js';
 
 /** How far to look ahead at most, because all of that is held in memory. */
 const MAX_BYTES = 4 << 20;
@@ -29,7 +28,7 @@ export async function lookAhead(given: Input, supplied: SuppliedModel): Promise<
   if (isJson || fault) return { input: given, hasStatements: false, whole: undefined };
   const preview = new Preview();
   const own = new Reading(reading.isStrict, reading.first);
-  const reader = new TextReader(new ChainGrammar(preview, supplied, own), undefined, own);
+  const reader = textReader(own, { supplied, start: () => preview });
   const seen = new GrowingBuffer();
   let chunk: Uint8Array | undefined = head;
   let isParsed = false;
@@ -45,23 +44,15 @@ export async function lookAhead(given: Input, supplied: SuppliedModel): Promise<
   return { input, hasStatements: preview.hasStatements, whole: chunk ? undefined : seen.bytes };
 }
 
-class Preview implements ChainSink {
-  readonly ignoresNames = true;
+class Preview implements StepConsumer {
+  readonly labels = 'none';
   hasStatements = false;
   #steps = 0;
   #errors = 0;
 
-  model(): void {}
-
-  execution(): Path | undefined {
-    return ++this.#steps < FIRST_STEPS ? undefined : [];
-  }
-
-  foundStatement(): void {
-    this.hasStatements = true;
-  }
-
-  continueAfterError(): boolean {
-    return !this.hasStatements && this.#steps < FIRST_STEPS && ++this.#errors <= MAX_ERRORS;
+  take(step: ReadStep | Unreadable): boolean {
+    if (step.kind === 'step') return step.sign === '=' || ++this.#steps < FIRST_STEPS;
+    this.hasStatements = step.isStatement === true;
+    return !this.hasStatements && ++this.#errors <= MAX_ERRORS;
   }
 }

@@ -1,10 +1,28 @@
 import type { ModelGrammar, ModelLine } from '../../input/header.js';
-import { type Failures, type Model, modelFault } from '../../kernel/model/model.js';
-import type { Validity } from '../../model/problem/problem.js';
+import {
+  type AgreementProblem,
+  type Failures,
+  type Model,
+  modelFault,
+} from '../../kernel/model/model.js';
+import { chainProblem, type Validity } from '../../model/problem/problem.js';
 import { questionOf, statedProblem } from '../../model/problem/question.js';
-import type { SuppliedModel } from './result.js';
 
 /* The model line of a chain, such as `n=3 f=1 rounds=1`. */
+
+/** What the caller knows about a chain's model. It supplies whatever the text lacks. */
+export interface SuppliedModel extends Partial<Model> {
+  /** Whether `n` replaces the one in the text. */
+  readonly overridesN?: boolean | undefined;
+  /** The problem of a chain whose model states none. */
+  readonly defaultProblem?: AgreementProblem | undefined;
+}
+
+export function withDefaultProblem(stated: Model, { defaultProblem }: SuppliedModel): Model {
+  const { problem: own, ...model } = stated;
+  const problem = chainProblem(own ?? defaultProblem);
+  return { ...model, ...(problem && { problem }) };
+}
 
 const SIZE_KEYS = ['n', 'f'] as const;
 const PROBLEM_KEYS = ['validity', 'uniform', 'deadline'];
@@ -25,7 +43,8 @@ export function modelGrammar(version: number, supplied: SuppliedModel): ModelGra
 }
 
 /** The supplied model, if it is valid and can replace the whole model line. */
-export function completeModel({ overridesN: _, ...model }: SuppliedModel): Model | undefined {
+export function completeModel(supplied: SuppliedModel): Model | undefined {
+  const { overridesN: _, defaultProblem: __, ...model } = supplied;
   const isComplete = [model.n, model.f, model.rounds].every((it) => it !== undefined);
   return isComplete && !modelFault(model as Model) ? (model as Model) : undefined;
 }

@@ -8,7 +8,7 @@ import { type NotationFault, parseExecution } from '../../model/notation/notatio
 import { PatternFault, parsePattern } from '../../model/notation/parse-pattern.js';
 import { ELLIPSIS } from '../../model/notation/signs.js';
 import { quote } from '../../text/json.js';
-import type { Unreadable } from './result.js';
+import type { Unreadable } from './step.js';
 import { exampleFor, notALink, unexpected, unexpectedInPattern } from './syntax-hint.js';
 import { type LineTerm, type ParsedTerm, termsOf } from './terms.js';
 

@@ -13,7 +13,8 @@ import { problemFields } from '../../model/problem/describe.js';
 import { chainProblem } from '../../model/problem/problem.js';
 import { normalizeModel } from '../../model/variant.js';
 import { count, plural } from '../../text/count.js';
-import type { SuppliedModel } from '../read/result.js';
+import type { SuppliedModel } from '../read/model-line.js';
+import type { ChainHeader } from '../read/step.js';
 
 /**
  * Requirements on a chain besides valid links. Without them, a chain with any model and any ends is
@@ -105,17 +106,14 @@ export function suppliedModel({ requirements = {}, processes }: ChainRequest): S
   const { problem: stated, ...size } = requirements.model ?? {};
   const problem = chainProblem(stated ?? requirements.problem);
   const override = processes !== undefined && { n: processes, overridesN: true };
-  return { ...size, ...(problem && { problem }), ...override };
+  const defaultProblem = requirements.problem ?? stated;
+  return { ...size, ...(problem && { problem }), ...override, defaultProblem };
 }
 
-/**
- * The model in which a chain is checked and the requirements on it, once its own model is known.
- * @param isPartial whether the question has supplied n or f
- */
+/** The model in which a chain is checked and the requirements on it, given its own model. */
 export function settleQuestion(
   { requirements = {}, problemFrom, ends }: ChainRequest,
-  stated: Model,
-  isPartial: boolean,
+  { model: stated, isPartial }: ChainHeader,
 ): { readonly model: Model; readonly requirements: ChainRequirements } {
   const { problem: _, ...size } = stated;
   const imposed = {

@@ -17,9 +17,8 @@ import {
   parseExecution,
 } from '../../model/notation/notation.js';
 import { modelOfLine } from '../read/model-line.js';
-import type { ReadResult } from '../read/result.js';
+import type { ReadResult } from '../read/step.js';
 import { unexpected } from '../read/syntax-hint.js';
-import { readNormalized } from '../read/text.js';
 import { explainSetAgreementModelFault, explainSimplicesFault } from './explain.js';
 import { setAgreementModelText } from './provable.js';
 
@@ -90,7 +89,11 @@ class SimplicesGrammar implements TextGrammar<ReadResult> {
   }
 
   line(line: TextLine, normalize: Normalizer): ReadResult | undefined {
-    return readNormalized(line, normalize, (it) => this.#read(it));
+    const result = this.#read(line);
+    // A line that fails to parse never reaches the sink, so it is safe to retry.
+    const isSyntaxError = result?.kind === 'invalid' && result.diagnostic.code === 'format.syntax';
+    const plain = isSyntaxError ? normalize(line) : undefined;
+    return plain ? this.#read(plain) : result;
   }
 
   #read({ text, indent, number: line }: TextLine): ReadResult | undefined {

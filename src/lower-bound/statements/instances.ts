@@ -1,25 +1,21 @@
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { typedPosition } from '../../input/lines.js';
-import { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Constraints } from '../../model/notation/assignments.js';
+import type { VariableAssignment } from '../../model/notation/assignments.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
 import { type IndexValues, modelValues } from '../../model/notation/index-expression.js';
 import { executionOf, instantiate } from '../../model/notation/instantiate.js';
-import { isSame } from '../../model/notation/same-execution.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached, type Work } from '../../work.js';
-import type { ChainSink } from '../read/result.js';
+import type { ReadStep, Unreadable } from '../read/step.js';
+import type { StepBuilder } from '../read/step-builder.js';
 import {
   type ChainStatement,
-  patternOf,
   placeOf,
   type StatementText,
   tooManyAssignments,
-} from '../read/statement-reader.js';
-import { StepFeeder } from '../read/step-feeder.js';
-import type { ParsedTerm } from '../read/terms.js';
+} from './read-statements.js';
 
 /** The maximum number of executions in all instances. They take about half a gigabyte. */
 const MAX_EXECUTIONS = 1_000_000;
@@ -27,46 +23,115 @@ const MAX_EXECUTIONS = 1_000_000;
 /** An execution with more inputs and receivers than this counts as several. */
 const USUAL_SIZE = 40;
 
-/** A statement and the values of its variables. One without variables has undefined for them. */
-export interface StatementInstances {
+/** A statement with values for its variables. */
+export interface StatementInstance {
   readonly statement: ChainStatement;
-  readonly instances: readonly (IndexValues | undefined)[];
+  /** Undefined if the statement has no variables. */
+  readonly variables: IndexValues | undefined;
+  /** The execution of each term that has one, unless there was no room for them. */
+  readonly executions: readonly (Execution | undefined)[];
 }
 
-/** Finds the instances of all statements, without building any execution. */
+export interface FileInstances {
+  /** The instances of each statement that is no definition. */
+  readonly byStatement: readonly (readonly StatementInstance[])[];
+  /** Set if the executions do not all fit in memory, so that they can only be streamed. */
+  readonly tooLarge: Invalid | undefined;
+}
+
+/** Finds the instances of all statements, and builds their executions. */
 export function* instancesOf({
   statements,
   definitions,
-}: StatementText): Work<readonly StatementInstances[] | Invalid> {
-  const all: StatementInstances[] = [];
-  let room = MAX_EXECUTIONS / 2;
+}: StatementText): Work<FileInstances | Invalid> {
+  const byStatement: (readonly StatementInstance[])[] = [];
+  const room: Room = { instances: MAX_EXECUTIONS / 2, executions: MAX_EXECUTIONS };
+  let tooLarge: Invalid | undefined;
   for (const statement of statements.filter((it) => !it.isDefinition)) {
-    const instances = yield* instancesUpTo(room, statement, definitions);
+    const instances = yield* instancesWithin(room, statement, definitions);
     if ('kind' in instances) return instances;
     if (instances.length === 0) return noInstance(statement, definitions);
-    room -= instances.length;
-    all.push({ statement, instances });
+    if (room.executions < 0) tooLarge ??= tooManyExecutions(statement);
+    byStatement.push(instances);
   }
-  return all;
+  return { byStatement, tooLarge };
 }
 
-function* instancesUpTo(
-  limit: number,
+/** What is left of the limits. */
+interface Room {
+  instances: number;
+  executions: number;
+}
+
+function* instancesWithin(
+  room: Room,
   statement: ChainStatement,
   definitions: Definitions,
-): Work<StatementInstances['instances'] | Invalid> {
-  const hasVariables = statement.variables.length > 0;
-  const instances: IndexValues[] = [];
+): Work<readonly StatementInstance[] | Invalid> {
+  const instances: StatementInstance[] = [];
   try {
-    for (const values of assignmentsOf(statement, definitions)) {
-      if (values === undefined) yield 0;
-      else if (instances.push(values) > limit) return tooManyExecutions(statement);
+    for (const found of assignmentsOf(statement, definitions)) {
+      if (found === undefined || room.instances % PAUSE_INTERVAL === 0) yield 0;
+      if (found === undefined) continue;
+      if (--room.instances < 0) return tooManyExecutions(statement);
+      const executions = room.executions < 0 ? [] : build(statement, found, definitions, room);
+      instances.push({ statement, variables: variablesIn(statement, found), executions });
     }
   } catch (error) {
     if (error instanceof LimitReached) return tooManyAssignments(placeOf(statement.terms[0]!));
     throw error;
   }
-  return hasVariables ? instances : instances.map(() => undefined);
+  return instances;
+}
+
+/** The number of instances between two pauses. */
+export const PAUSE_INTERVAL = 64;
+
+/** Builds the executions of an instance for as long as there is room for them. */
+function build(
+  { patterns }: ChainStatement,
+  { values, instanceOf }: VariableAssignment,
+  definitions: Definitions,
+  room: Room,
+): StatementInstance['executions'] {
+  return patterns.map((pattern) => {
+    const instance =
+      pattern &&
+      (instanceOf(pattern) ??
+        instantiate(pattern, { ...modelValues(definitions.model), ...values }, definitions));
+    if (instance?.kind !== 'existing') return undefined;
+    room.executions -= Math.max(1, instance.size / USUAL_SIZE);
+    const built = room.executions < 0 ? undefined : instance.build();
+    return built && 'inputs' in built ? built : undefined;
+  });
+}
+
+function variablesIn(
+  { variables }: ChainStatement,
+  found: VariableAssignment,
+): IndexValues | undefined {
+  return variables.length > 0 ? found.values : undefined;
+}
+
+/** The steps of an instance. The builder explains why a term has no execution. */
+export function* stepsOf(
+  { statement, variables, executions }: StatementInstance,
+  builder: StepBuilder,
+): Generator<ReadStep | Unreadable> {
+  for (const [i, term] of statement.terms.entries()) {
+    const step = builder.build(term, variables, executions[i]);
+    if (step) yield step;
+  }
+}
+
+/** The execution of an instance's term, if it has one. A negative index counts from the end. */
+export function executionAt(
+  { statement, variables, executions }: StatementInstance,
+  index: number,
+  definitions: Definitions,
+): Execution | undefined {
+  const pattern = statement.patterns.at(index);
+  return executions.at(index) ?? (pattern && executionOf(pattern, variables, definitions));
 }
 
 /**
@@ -74,39 +139,34 @@ function* instancesUpTo(
  * variable, the author has asked for each assignment, and reading it will report the error.
  */
 function assignmentsOf(
-  { terms, variables, conditions }: ChainStatement,
+  { patterns, variables, conditions }: ChainStatement,
   { assignments }: Definitions,
-): Generator<IndexValues | undefined> {
+): Generator<VariableAssignment | undefined> {
   const isBounded = variables.every((variable) =>
     (['lower', 'upper'] as const).every((side) =>
       conditions.some((it) => it[side].includes(variable)),
     ),
   );
-  const patterns = isBounded ? [] : terms.flatMap((it) => patternOf(it) ?? []);
-  return assignments.of({ variables, conditions, patterns } satisfies Constraints);
+  const existing = isBounded ? [] : patterns.flatMap((it) => it ?? []);
+  return assignments.of({ variables, conditions, patterns: existing });
 }
 
-/** Passes a sink the first instance of the statement or definition that reaches to a line. */
-export function* feedExample(
+/** The first instance of the statement or definition that reaches to a line. */
+export function* exampleAt(
   { statements, definitions }: StatementText,
   line: number,
-  sink: ChainSink,
-): Work<void> {
+): Work<StatementInstance | undefined> {
   const statement = statements.findLast(({ terms }) => terms[0]!.line.number <= line);
-  if (statement === undefined) return;
-  const feeder = new StepFeeder(sink, definitions, new Reading(false, definitions.first));
+  if (statement === undefined) return undefined;
   try {
-    for (const values of assignmentsOf(statement, definitions)) {
-      if (values === undefined) yield 0;
-      else
-        return void feeder.feed(
-          statement.terms,
-          statement.variables.length > 0 ? values : undefined,
-        );
+    for (const found of assignmentsOf(statement, definitions)) {
+      if (found) return { statement, variables: variablesIn(statement, found), executions: [] };
+      yield 0;
     }
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;
   }
+  return undefined;
 }
 
 function noInstance({ terms, variables }: ChainStatement, definitions: Definitions): Invalid {
@@ -124,64 +184,6 @@ function noInstance({ terms, variables }: ChainStatement, definitions: Definitio
       : `for all values of ${variables.join(', ')}, one of its executions is outside the model`;
   const at = pattern!.variables.length === 0 ? typedPosition(term.line, instance.at) : undefined;
   return invalid('format.syntax', at ?? placeOf(terms[0]!), message, hint);
-}
-
-/** Whether each instance starts at the execution at which the one before it ends. */
-export function continueOneAnother(
-  all: readonly StatementInstances[],
-  definitions: Definitions,
-): boolean {
-  let last: Execution | undefined;
-  let isFirst = true;
-  for (const { statement, instances } of all)
-    for (const variables of instances) {
-      const start = executionIn(statement.terms[0]!, variables, definitions);
-      if (!isFirst && !(last && start && isSame(last, start, definitions.model.rounds)))
-        return false;
-      last = executionIn(statement.terms.at(-1)!, variables, definitions);
-      isFirst = false;
-    }
-  return true;
-}
-
-/** The execution of a term in an instance, if it has one. */
-export function executionIn(
-  term: ParsedTerm,
-  variables: IndexValues | undefined,
-  definitions: Definitions,
-): Execution | undefined {
-  const pattern = patternOf(term);
-  return pattern && executionOf(pattern, variables, definitions);
-}
-
-/** The number of executions in an instance, in which a large one counts as several. */
-function sizeOf(
-  { terms }: ChainStatement,
-  variables: IndexValues | undefined,
-  definitions: Definitions,
-): number {
-  const values = Object.assign(modelValues(definitions.model), variables);
-  let size = 0;
-  for (const term of terms) {
-    const pattern = patternOf(term);
-    const instance = pattern && instantiate(pattern, values, definitions);
-    if (instance?.kind === 'existing') size += Math.max(1, instance.size / USUAL_SIZE);
-  }
-  return size;
-}
-
-/** The error for instances that would not all fit in memory. */
-export function sizeFault(
-  all: readonly StatementInstances[],
-  definitions: Definitions,
-): Invalid | undefined {
-  let room = MAX_EXECUTIONS;
-  for (const { statement, instances } of all)
-    for (const variables of instances) {
-      room -= sizeOf(statement, variables, definitions);
-      if (room < 0) return tooManyExecutions(statement);
-    }
-  return undefined;
 }
 
 function tooManyExecutions({ terms }: ChainStatement): Invalid {

@@ -1,17 +1,18 @@
+import { BoundedCache } from '../../collections/bounded-cache.js';
 import { MinHeap } from '../../collections/min-heap.js';
 import { UnionFind } from '../../collections/union-find.js';
-import type { Execution } from '../../kernel/model/execution.js';
+import type { Crash, Execution } from '../../kernel/model/execution.js';
 import { compareOmissions } from '../../model/notation/notation.js';
 import { canonical } from '../../model/notation/same-execution.js';
-import type { Leap } from '../read/result.js';
-import type { WrittenStep } from '../read/written-step.js';
+import type { WrittenGap } from '../read/step.js';
+import type { StepText } from '../read/step-text.js';
 
 /** Two nodes of the graph, and the text that joins them. */
 export interface StatedStep {
   readonly from: number;
   readonly to: number;
-  readonly source: WrittenStep;
-  readonly target: WrittenStep;
+  readonly source: StepText;
+  readonly target: StepText;
 }
 
 /**
@@ -25,44 +26,42 @@ export interface StatedEdge extends StatedStep {
   readonly kind: EdgeKind;
   readonly witness?: number | undefined;
   /** For a gap: its sign, and the number of links that fill it. */
-  readonly leap?: Leap;
+  readonly gap?: WrittenGap;
   readonly length?: bigint;
 }
 
-/** A path is its first node, and edges that each lead from `from` to `to`. */
+/** A path is its first execution, and edges that each lead from `from` to `to`. */
 export interface StatedPath {
-  readonly start: number;
+  readonly start: StepText;
   readonly edges: readonly StatedEdge[];
 }
 
 /** The executions of a file's statements, and the undirected edges between them. */
 export class StatedGraph {
   /** The text in which each execution first occurs. */
-  readonly nodes: WrittenStep[] = [];
+  readonly nodes: StepText[] = [];
   readonly #ids = new Map<string, number>();
-  readonly #edges: StatedEdge[][] = [];
+  readonly #edges: StatedEdge[] = [];
 
   /** Returns the node of a valid execution. */
-  add(written: WrittenStep): number {
-    const key = keyOf(written.execution);
+  add(text: StepText): number {
+    const key = keyOf(text.execution);
     const known = this.#ids.get(key);
     if (known !== undefined) return known;
     this.#ids.set(key, this.nodes.length);
-    this.#edges.push([]);
-    return this.nodes.push(written) - 1;
+    return this.nodes.push(text) - 1;
   }
 
   join(edge: StatedEdge): void {
-    if (edge.from === edge.to) return;
-    this.#edges[edge.from]!.push(edge);
-    this.#edges[edge.to]!.push(edge);
+    if (edge.from !== edge.to) this.#edges.push(edge);
   }
 
   /** Joins the spellings of each execution. Call this once, after the last `add`. */
   joinSpellings(rounds: number): void {
     for (const [from, source] of this.nodes.entries()) {
       const { execution } = source;
-      if (execution.crashes.every((it) => it.reaches.length < execution.inputs.length - 1))
+      const others = execution.inputs.length - 1;
+      if (execution.crashes.every((it) => it.reaches.length < others || it.round === rounds))
         continue;
       const key = keyOf(canonical(execution, rounds));
       const to = this.#ids.get(key) ?? from;
@@ -79,7 +78,7 @@ export class StatedGraph {
   /** The nodes that the edges so far connect. */
   components(): UnionFind {
     const components = new UnionFind(this.nodes.length);
-    for (const edges of this.#edges) for (const { from, to } of edges) components.union(from, to);
+    for (const { from, to } of this.#edges) components.union(from, to);
     return components;
   }
 
@@ -90,6 +89,8 @@ export class StatedGraph {
     worst: EdgeKind,
   ): StatedPath | undefined {
     const allowed = new Set(EDGE_KINDS.slice(0, EDGE_KINDS.indexOf(worst) + 1));
+    const edges = this.#edges.filter((it) => allowed.has(it.kind));
+    const edgesAt = adjacency(edges, this.nodes.length);
     const isEnd = new Set(ends);
     const queue = new MinHeap<Visit>(
       (a, b) => a.links < b.links || (a.links === b.links && a.order < b.order),
@@ -101,10 +102,10 @@ export class StatedGraph {
       const { node, links } = visit;
       if (visited[node]) continue;
       visited[node] = 1;
-      if (isEnd.has(node)) return pathTo(visit);
-      for (const edge of this.#edges[node]!) {
+      if (isEnd.has(node)) return pathTo(visit, this.nodes);
+      for (const edge of edgesAt(node)) {
         const next = edge.from === node ? edge.to : edge.from;
-        if (visited[next] || !allowed.has(edge.kind)) continue;
+        if (visited[next]) continue;
         queue.push({
           node: next,
           links: links + lengthOf(edge),
@@ -116,6 +117,24 @@ export class StatedGraph {
     }
     return undefined;
   }
+}
+
+/** The edges at each node, in their order. Linked lists take far less memory than many arrays. */
+function adjacency(edges: readonly StatedEdge[], nodes: number): (node: number) => StatedEdge[] {
+  // The two ends of edge i have the numbers 2i and 2i+1.
+  const firstEnd = new Int32Array(nodes).fill(-1);
+  const nextEnd = new Int32Array(2 * edges.length);
+  for (let end = nextEnd.length - 1; end >= 0; end--) {
+    const { from, to } = edges[end >> 1]!;
+    const node = end % 2 === 0 ? from : to;
+    nextEnd[end] = firstEnd[node]!;
+    firstEnd[node] = end;
+  }
+  return (node) => {
+    const found = [];
+    for (let end = firstEnd[node]!; end >= 0; end = nextEnd[end]!) found.push(edges[end >> 1]!);
+    return found;
+  };
 }
 
 /** Among equally long paths, the one that was found first wins. */
@@ -131,12 +150,12 @@ function lengthOf({ kind, length = 1n }: StatedEdge): bigint {
   return kind === 'equal' || kind === 'respelled' ? 0n : length;
 }
 
-function pathTo(end: Visit): StatedPath {
+function pathTo(end: Visit, nodes: readonly StepText[]): StatedPath {
   const edges: StatedEdge[] = [];
   let visit = end;
   for (; visit.previous; visit = visit.previous)
     edges.push(visit.edge!.to === visit.node ? visit.edge! : reversed(visit.edge!));
-  return { start: visit.node, edges: edges.reverse() };
+  return { start: edges.at(-1)?.source ?? nodes[visit.node]!, edges: edges.reverse() };
 }
 
 function reversed({ from, to, source, target, ...edge }: StatedEdge): StatedEdge {
@@ -145,28 +164,26 @@ function reversed({ from, to, source, target, ...edge }: StatedEdge): StatedEdge
 
 /** Tells executions apart like `formatExecution`, but is several times as fast. */
 function keyOf({ inputs, crashes, omissions = [] }: Execution): string {
-  const head = [crashes.length, ...inputs];
-  for (const { process, round, reaches } of inOrder(crashes, (a, b) => a.process - b.process))
-    head.push(process, round, reaches.length, ...inOrder(reaches, ascending));
-  let key = textOf(head);
+  let key = String.fromCharCode(crashes.length, ...inputs);
+  for (const crash of inOrder(crashes, (a, b) => a.process - b.process)) {
+    const { process, round, reaches } = crash;
+    key += CRASH_KEYS.get(crash) ?? CRASH_KEYS.set(crash, textOf(process, round, reaches));
+  }
   for (const { process, round, kind, peers } of inOrder(omissions, compareOmissions))
-    key += kind[0] + textOf([process, round, peers.length, ...inOrder(peers, ascending)]);
+    key += kind[0] + textOf(process, round, peers);
   return key;
 }
 
-const ascending = (p: number, q: number): number => p - q;
+/** Many instances share each crash. */
+const CRASH_KEYS = new BoundedCache<Crash, string>();
+
+function textOf(process: number, round: number, peers: readonly number[]): string {
+  return String.fromCharCode(process, round, peers.length, ...inOrder(peers, (p, q) => p - q));
+}
 
 /** Most lists are sorted already. */
 function inOrder<T>(items: readonly T[], compare: (a: T, b: T) => number): readonly T[] {
   for (let i = 1; i < items.length; i++)
     if (compare(items[i - 1]!, items[i]!) > 0) return items.toSorted(compare);
   return items;
-}
-
-/** The number of arguments that one call can safely take. */
-const MAX_ARGUMENTS = 10_000;
-
-function textOf(codes: readonly number[]): string {
-  if (codes.length <= MAX_ARGUMENTS) return String.fromCharCode(...codes);
-  return textOf(codes.slice(0, MAX_ARGUMENTS)) + textOf(codes.slice(MAX_ARGUMENTS));
 }

@@ -1,82 +1,102 @@
-import type { Diagnostic, Position } from '../../input/diagnostic.js';
 import { Checker } from '../../kernel/chain/checker.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Model, Path } from '../../kernel/model/model.js';
-import type { ChainFault, FaultList } from '../faults/faults.js';
+import type { Model } from '../../kernel/model/model.js';
+import { type ChainFault, FaultList, type FaultTally, unreadableFault } from '../faults/faults.js';
 import { LinkTest } from '../link/link-test.js';
-import type { ChainSink, InvalidExecution, Leap } from '../read/result.js';
+import type { ReadStep, Unreadable, WrittenGap } from '../read/step.js';
+import type { StepText } from '../read/step-text.js';
 import type { ParsedTerm } from '../read/terms.js';
-import type { WrittenStep } from '../read/written-step.js';
 import { StatedGraph, type StatedStep } from './stated-graph.js';
 
 /** A ≈ or an ellipsis in one instance. */
-export interface StatedClaim extends StatedStep {
-  readonly leap: Leap;
+export interface StatedGap extends StatedStep {
+  readonly gap: WrittenGap;
   /** The number of steps before it in all instances. */
   readonly index: number;
 }
 
 interface PlacedNode {
-  readonly written: WrittenStep;
+  readonly text: StepText;
   readonly node: number;
 }
 
-/**
- * Receives the instances of statements one after another, checks each ~, and builds
- * the graph of the stated links. Call `restart` before each instance, and `finish` last.
- */
-export class StatedLinks implements ChainSink {
-  readonly ignoresNames = true;
+/** Checks each ~ in the instances of statements, and builds the graph of the stated links. */
+export class StatedLinks implements FaultTally {
   readonly graph = new StatedGraph();
+  readonly faults = new FaultList();
   /** The number of instances of ~, and of those that are valid. */
   links = 0;
-  validLinks = 0;
+  right = 0;
   #steps = 0;
   readonly #test: LinkTest;
-  #announced: WrittenStep | undefined;
-  #last: PlacedNode | undefined;
-  #pendingFault: ((at: Position) => ChainFault) | undefined;
   /** The instances of each ≈ or ellipsis, and whether every one of them is a single link. */
-  readonly #claims = new Map<ParsedTerm, { instances: StatedClaim[]; areLinks: boolean }>();
+  readonly #gaps = new Map<ParsedTerm, { instances: StatedGap[]; areLinks: boolean }>();
 
+  /** @param all whether to go on after a fault */
   constructor(
-    readonly checked: Model,
-    readonly faults: FaultList,
+    readonly model: Model,
     readonly all: boolean,
   ) {
-    this.#test = new LinkTest(checked);
+    this.#test = new LinkTest(model);
   }
 
-  model(): void {}
-
-  restart(): void {
-    this.#last = undefined;
+  /** Takes the steps of one instance. Returns whether checking goes on. */
+  add(steps: Iterable<ReadStep | Unreadable>): boolean {
+    let last: PlacedNode | undefined;
+    for (const step of steps) {
+      if (step.kind === 'invalid') {
+        this.faults.add(unreadableFault(step), this.#steps);
+        last = undefined;
+      } else if (step.sign === '=') last &&= this.#equate(last, step.text!);
+      else last = this.#link(last, step);
+      if (!this.all && !this.faults.isEmpty) return false;
+    }
+    return true;
   }
 
-  announce(written: WrittenStep): void {
-    this.#announced = written;
+  /**
+   * Returns the gaps, once all instances have been added. A ≈ counts as a link only if all its
+   * instances are, because `α_j^i ≈ α_k^i` would otherwise leave it to sameview to find the proof.
+   */
+  finish(): readonly StatedGap[] {
+    const gaps = [...this.#gaps.values()];
+    for (const { instances } of gaps.filter((it) => it.areLinks))
+      for (const { gap: _, ...step } of instances) this.graph.join({ ...step, kind: 'link' });
+    this.graph.joinSpellings(this.model.rounds);
+    return gaps.flatMap((it) => (it.areLinks ? [] : it.instances));
   }
 
-  execution(
-    execution: Execution,
-    witness: number | undefined,
-    _name?: string,
-    leap?: Leap,
-  ): Path | undefined {
-    const written = this.#announced!;
-    const before = this.#last;
+  #equate({ node: from, text: source }: PlacedNode, target: StepText): PlacedNode {
+    const to = this.graph.add(target);
+    this.graph.join({ kind: 'equal', from, to, source, target });
+    return { text: target, node: to };
+  }
+
+  /** Returns the step's node, unless its execution is invalid. */
+  #link(before: PlacedNode | undefined, step: ReadStep): PlacedNode | undefined {
+    const { witness, gap } = step;
+    const target = step.text!;
     const index = this.#steps++;
     // A link that follows an invalid execution cannot be checked.
     const named = before || index === 0 ? witness : undefined;
-    const found = this.#check(before?.written.execution, execution, named, leap !== undefined);
+    const found = this.#check(before?.text.execution, step.execution, named, gap !== undefined);
     const rejected = typeof found === 'object' ? found : undefined;
     const isValid = !rejected?.fault.code.startsWith('execution.');
-    this.#last = isValid ? { written, node: this.graph.add(written) } : undefined;
-    if (before && !leap) this.links++;
-    if (rejected && !(leap && isValid)) return this.#reject(rejected, before?.written, written);
-    if (before) this.#join(before, witness, leap, found === true);
-    return undefined;
+    const placed = isValid ? { text: target, node: this.graph.add(target) } : undefined;
+    if (before && !gap) this.links++;
+    if (rejected && !(gap && isValid))
+      this.faults.add(rejection(before?.text, step, rejected), this.#steps);
+    else if (before) {
+      const { node: from, text: source } = before;
+      const to = placed!.node;
+      if (gap) this.#addGap({ from, to, source, target, gap, index }, found === true);
+      else {
+        this.right++;
+        this.graph.join({ kind: 'link', from, to, source, target, witness });
+      }
+    }
+    return placed;
   }
 
   /** Whether a step is a link. Unless it need not be one, the kernel says why it is not. */
@@ -84,82 +104,28 @@ export class StatedLinks implements ChainSink {
     before: Execution | undefined,
     execution: Execution,
     witness: number | undefined,
-    isLeap: boolean,
+    mayBeGap: boolean,
   ): boolean | Rejected {
     const isLink = before
       ? this.#test.isLink(before, execution, witness)
       : (witness === undefined && this.#test.isValid(execution)) || undefined;
-    if (isLink || (isLeap && isLink === false)) return isLink;
-    const checker = new Checker(this.checked);
+    if (isLink || (mayBeGap && isLink === false)) return isLink;
+    const checker = new Checker(this.model);
     if (before) checker.push(before);
     return checker.push(execution, witness) ?? true;
   }
 
-  #join(
-    before: PlacedNode,
-    witness: number | undefined,
-    leap: Leap | undefined,
-    isLink: boolean,
-  ): void {
-    const { node: from, written: source } = before;
-    const { node: to, written: target } = this.#last!;
-    if (leap) {
-      const claim = { from, to, source, target, leap, index: this.#steps - 1 };
-      this.#claim(claim, isLink && !leap.isEllipsis);
-    } else {
-      this.validLinks++;
-      this.graph.join({ kind: 'link', from, to, source, target, witness });
-    }
+  #addGap(stated: StatedGap, isLink: boolean): void {
+    const { term } = stated.target;
+    const gaps = this.#gaps.get(term) ?? { instances: [], areLinks: true };
+    gaps.instances.push(stated);
+    gaps.areLinks &&= isLink && !stated.gap.isEllipsis;
+    this.#gaps.set(term, gaps);
   }
+}
 
-  respell(written: WrittenStep): void {
-    const before = this.#last;
-    if (before === undefined) return;
-    const node = this.graph.add(written);
-    this.#last = { written, node };
-    this.graph.join({
-      kind: 'equal',
-      from: before.node,
-      to: node,
-      source: before.written,
-      target: written,
-    });
-  }
-
-  continueAfterError(
-    at: Position,
-    diagnostic: Diagnostic | undefined,
-    cause?: InvalidExecution,
-  ): boolean {
-    if (diagnostic) this.restart();
-    const unreadable =
-      diagnostic && ({ kind: 'unreadable', diagnostic, ...(cause && { cause }) } as const);
-    this.faults.add(unreadable ?? this.#pendingFault!(at), this.#steps);
-    return this.all;
-  }
-
-  /**
-   * Returns the claims that are not links. A ≈ counts as a link only if all its instances are,
-   * because `α_j^i ≈ α_k^i` would otherwise leave it to sameview to pick out the proof.
-   */
-  finish(): readonly StatedClaim[] {
-    const claims = [...this.#claims.values()];
-    for (const { instances } of claims.filter((it) => it.areLinks))
-      for (const { leap: _, ...step } of instances) this.graph.join({ ...step, kind: 'link' });
-    return claims.flatMap((it) => (it.areLinks ? [] : it.instances));
-  }
-
-  #claim(claim: StatedClaim, isLink: boolean): void {
-    const { term } = claim.target;
-    const claims = this.#claims.get(term) ?? { instances: [], areLinks: true };
-    claims.instances.push(claim);
-    claims.areLinks &&= isLink;
-    this.#claims.set(term, claims);
-  }
-
-  #reject(rejected: Rejected, before: WrittenStep | undefined, written: WrittenStep): Path {
-    const names = [before?.name, written.name] as const;
-    this.#pendingFault = (at) => ({ kind: 'rejected', at, rejected, names, isStatement: true });
-    return rejected.fault.path;
-  }
+function rejection(before: StepText | undefined, step: ReadStep, rejected: Rejected): ChainFault {
+  const at = step.locate(rejected.fault.path);
+  const names = [before?.name, step.text!.name] as const;
+  return { kind: 'rejected', at, rejected, names, isStatement: true };
 }

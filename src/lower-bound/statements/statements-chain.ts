@@ -1,39 +1,46 @@
 import { once } from '../../collections/lazy.js';
-import type { Invalid } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
+import { isSame } from '../../model/notation/same-execution.js';
 import type { Work } from '../../work.js';
 import type { Connector } from '../connect/connector.js';
-import { type ChainFault, FaultList, type FaultyChain } from '../faults/faults.js';
-import type { ChainSink, ReadResult } from '../read/result.js';
-import { placeOf, type StatementText } from '../read/statement-reader.js';
-import { StepFeeder } from '../read/step-feeder.js';
-import type { ChainRequirements } from '../requirements/requirements.js';
-import { breakOff, breakOffText, endsToTry, milestone } from './chain-ends.js';
-import { feedPath } from './feed-path.js';
+import type { FaultTally } from '../faults/faults.js';
+import { LabelReader } from '../read/labels.js';
 import {
-  continueOneAnother,
-  executionIn,
+  pass,
+  type ReadResult,
+  type ReadStep,
+  type StepConsumer,
+  type Unreadable,
+} from '../read/step.js';
+import { StepBuilder } from '../read/step-builder.js';
+import type { ChainRequirements, RequirementFault } from '../requirements/requirements.js';
+import { breakOff, breakOffText, endsToTry, milestone } from './chain-ends.js';
+import {
+  executionAt,
   instancesOf,
-  type StatementInstances,
-  sizeFault,
+  PAUSE_INTERVAL,
+  type StatementInstance,
+  stepsOf,
 } from './instances.js';
-import { addGaps, type DecidedClaims, decideClaims } from './stated-gaps.js';
+import { pathSteps } from './path-steps.js';
+import { placeOf, type StatementText } from './read-statements.js';
+import { addGaps, type DecidedStatedGaps, decideStatedGaps } from './stated-gaps.js';
 import type { StatedGraph, StatedPath } from './stated-graph.js';
 import { StatedLinks } from './stated-links.js';
 
 /*
  * Turns definitions and statements into a plain chain (docs/reference/statements.md). If their
  * instances continue one another, they are that chain. Otherwise the stated links form a graph, and
- * the chain is a path in it. Either way it goes to a sink, and so through the kernel, like any
- * other. Nothing here is trusted for an accepted verdict.
+ * the chain is a path in it. Either way its steps go to a consumer, and so through the kernel, like
+ * any other. Nothing here is trusted for an accepted verdict.
  */
 
 export interface StatementsRequest {
-  readonly sink: ChainSink;
+  readonly consumer: StepConsumer;
   readonly reading: Reading;
   /** The model in which links are checked, which is the connector's. */
   readonly connector: Connector;
@@ -53,36 +60,38 @@ export interface StatementsSummary {
   readonly breaksOff: () => number | undefined;
 }
 
-/** How feeding the chain to the sink ended, or why the statements give no chain. */
+/** How passing the chain to the consumer ended, or why the statements give no chain. */
 export interface StatementsResult {
-  readonly outcome: ReadResult | FaultyChain;
+  readonly end: ReadResult | FaultTally;
   readonly summary: StatementsSummary;
 }
 
-export function* feedStatements(
+export function* passStatements(
   text: StatementText,
   request: StatementsRequest,
 ): Work<StatementsResult> {
   const { definitions } = text;
   const found = yield* instancesOf(text);
-  if ('kind' in found) return { outcome: found, summary: NO_SUMMARY };
-  const counts = found.map(({ statement, instances }) => ({
-    line: placeOf(statement.terms[0]!).line,
-    instances: instances.length,
+  if ('kind' in found) return { end: found, summary: NO_SUMMARY };
+  const { byStatement, tooLarge } = found;
+  const instances = byStatement.flat();
+  const counts = byStatement.map((own) => ({
+    line: placeOf(own[0]!.statement.terms[0]!).line,
+    instances: own.length,
   }));
-  if (!continueOneAnother(found, definitions)) {
-    const { outcome, breaksOff = NO_SUMMARY.breaksOff } = yield* feedPathAmong(
-      found,
-      text,
-      request,
-    );
-    return { outcome, summary: { counts, isOneChain: false, isPath: true, breaksOff } };
+  if (continueOneAnother(instances, definitions)) {
+    const total = instances.reduce((sum, it) => sum + it.statement.terms.length, 0);
+    const end = yield* passAll(stepsInOrder(instances, text, request), total, request.consumer);
+    const isOneChain = byStatement.length === 1 && definitions.size === 0;
+    const breaksOff = once(() => breakOffInOrder(instances, definitions));
+    return { end, summary: { counts, isOneChain, isPath: false, breaksOff } };
   }
-  const feeder = new StepFeeder(request.sink, definitions, request.reading);
-  const outcome = (yield* feedInstances(found, feeder)) ?? feeder.end(text.end);
-  const isOneChain = found.length === 1 && definitions.size === 0;
-  const breaksOff = once(() => breakOffInOrder(found, definitions));
-  return { outcome, summary: { counts, isOneChain, isPath: false, breaksOff } };
+  const summary = { ...NO_SUMMARY, counts, isPath: true };
+  if (tooLarge) return { end: tooLarge, summary };
+  const stated = yield* checkInstances(instances, definitions, request);
+  if (!request.all && !stated.faults.isEmpty) return { end: stated, summary };
+  const { end, ...rest } = yield* passPath(stated, byStatement.at(-1)![0]!, definitions, request);
+  return { end, summary: { ...summary, ...rest } };
 }
 
 const NO_SUMMARY: StatementsSummary = {
@@ -92,98 +101,107 @@ const NO_SUMMARY: StatementsSummary = {
   breaksOff: () => undefined,
 };
 
-/** @param restart called before each instance, if it does not continue the previous one */
-function* feedInstances(
-  all: readonly StatementInstances[],
-  feeder: StepFeeder,
-  restart?: () => void,
-): Work<ReadResult | undefined> {
-  for (const [i, { statement, instances }] of all.entries())
-    for (const [k, variables] of instances.entries()) {
-      restart?.();
-      const stop = feeder.feed(statement.terms, variables);
-      if (stop) return stop;
-      if (k % 64 === 0 || statement.terms.length > 8) yield (i + k / instances.length) / all.length;
-    }
-  return undefined;
+/** Whether each instance starts at the execution at which the one before it ends. */
+function continueOneAnother(
+  instances: readonly StatementInstance[],
+  definitions: Definitions,
+): boolean {
+  return instances.every((instance, i) => {
+    if (i === 0) return true;
+    const last = executionAt(instances[i - 1]!, -1, definitions);
+    const start = executionAt(instance, 0, definitions);
+    return last && start && isSame(last, start, definitions.model.rounds);
+  });
+}
+
+function* stepsInOrder(
+  instances: readonly StatementInstance[],
+  { definitions, end }: StatementText,
+  { reading, consumer }: StatementsRequest,
+): Generator<ReadStep | Unreadable, ReadResult> {
+  const builder = new StepBuilder(definitions, reading, new LabelReader(consumer));
+  for (const instance of instances) yield* stepsOf(instance, builder);
+  return builder.end(end);
+}
+
+/** @param total about how many steps there are */
+function* passAll(
+  steps: Generator<ReadStep | Unreadable, ReadResult>,
+  total: number,
+  consumer: StepConsumer,
+): Work<ReadResult> {
+  for (let count = 0; ; count++) {
+    const next = steps.next();
+    const end = next.done ? next.value : pass(next.value, consumer);
+    if (end) return end;
+    if (count % PAUSE_INTERVAL === 0) yield count / total;
+  }
 }
 
 function breakOffInOrder(
-  all: readonly StatementInstances[],
+  instances: readonly StatementInstance[],
   definitions: Definitions,
 ): number | undefined {
   const { model } = definitions;
   const reached = new Set<string>();
-  for (const { statement, instances } of all)
-    for (const variables of instances)
-      for (const term of statement.terms) {
-        const execution = executionIn(term, variables, definitions);
-        if (execution?.crashes.length === 0) reached.add(formatExecution(execution));
-      }
+  for (const instance of instances)
+    for (const i of instance.statement.terms.keys()) {
+      const execution = executionAt(instance, i, definitions);
+      if (execution?.crashes.length === 0) reached.add(formatExecution(execution));
+    }
   const has = (execution: Execution): boolean => reached.has(formatExecution(execution));
   return breakOff(model, (it) => has(it) && has(milestone(model, 0)));
 }
 
-function* feedPathAmong(
-  found: readonly StatementInstances[],
-  { definitions }: StatementText,
-  request: StatementsRequest,
-): Work<{
-  readonly outcome: ReadResult | FaultyChain | Invalid;
-  breaksOff?: () => number | undefined;
-}> {
-  const tooLarge = sizeFault(found, definitions);
-  if (tooLarge) return { outcome: tooLarge };
-  const { connector, reading, all, sink, requirements } = request;
-  const { model } = connector;
-  const faults = new FaultList();
-  const stated = new StatedLinks(model, faults, all);
-  const faulty = (): FaultyChain => ({
-    kind: 'faulty',
-    model,
-    ...faults.faults(all),
-    links: stated.links,
-    right: stated.validLinks,
-    ...(definitions.first !== 0 && { first: definitions.first }),
-  });
-  const feeder = new StepFeeder(stated, definitions, reading);
-  const stop = yield* feedInstances(found, feeder, () => {
-    feeder.restart();
-    stated.restart();
-  });
-  if (stop) return { outcome: faulty() };
-  const { graph } = stated;
-  const pending = stated.finish();
-  graph.joinSpellings(model.rounds);
-  const claims = yield* decideClaims(pending, graph, { connector, faults, all });
-  if (!faults.isEmpty) return { outcome: faulty() };
-  const breaksOff = once(() => breakOffAmong(graph, claims, model));
-  const { statement, instances } = found.at(-1)!;
-  const endOf = (at: number): Execution =>
-    executionIn(statement.terms.at(at)!, instances[0], definitions)!;
-  const path = yield* pathAmong(graph, claims, [endOf(0), endOf(-1)], request);
-  if (path === undefined) {
-    const at = placeOf(statement.terms.at(-1)!);
-    const fault = unreachedEnd(model, requirements, breaksOff(), definitions.first);
-    faults.add({ kind: 'demand', at, fault }, 0);
-    return { outcome: faulty(), breaksOff };
+/** Checks each instance as a chain of its own. */
+function* checkInstances(
+  instances: readonly StatementInstance[],
+  definitions: Definitions,
+  { connector, reading, all }: StatementsRequest,
+): Work<StatedLinks> {
+  const stated = new StatedLinks(connector.model, all);
+  const labels = new LabelReader({ labels: 'none' });
+  for (const [i, instance] of instances.entries()) {
+    if (!stated.add(stepsOf(instance, new StepBuilder(definitions, reading, labels)))) break;
+    if (i % PAUSE_INTERVAL === 0 || instance.statement.terms.length > 8) yield i / instances.length;
   }
-  const unused = claims.undecided.find(
-    (it) => !path.edges.some(({ leap }) => leap?.at === it.leap.at),
-  );
+  return stated;
+}
+
+/** @param last the first instance of the last statement */
+function* passPath(
+  stated: StatedLinks,
+  last: StatementInstance,
+  definitions: Definitions,
+  request: StatementsRequest,
+): Work<Pick<StatementsResult, 'end'> & Partial<StatementsSummary>> {
+  const { connector, reading, all, consumer, requirements } = request;
+  const { graph, faults, model } = stated;
+  const gaps = yield* decideStatedGaps(stated.finish(), graph, { connector, faults, all });
+  if (!faults.isEmpty) return { end: stated };
+  const breaksOff = once(() => breakOffAmong(graph, gaps, model));
+  const ends = [executionAt(last, 0, definitions)!, executionAt(last, -1, definitions)!] as const;
+  const path = yield* pathAmong(graph, gaps, ends, request);
+  if (path === undefined) {
+    const fault = unreachedEnd(model, requirements, breaksOff(), definitions.first);
+    faults.add({ kind: 'demand', at: placeOf(last.statement.terms.at(-1)!), fault }, 0);
+    return { end: stated, breaksOff };
+  }
+  const unused = gaps.undecided.find((it) => !path.edges.some(({ gap }) => gap?.at === it.gap.at));
   if (unused)
-    reading.note(unused.leap.at, 'this ≈ cannot be decided, but the chain does not need it');
-  return { outcome: yield* feedPath(path, graph, sink), breaksOff };
+    reading.note(unused.gap.at, 'this ≈ cannot be decided, but the chain does not need it');
+  const steps = pathSteps(path, consumer.labels !== 'none');
+  return { end: yield* passAll(steps, path.edges.length + 1, consumer), breaksOff };
 }
 
 /** The path with the fewest links between the best ends, without a gap if that is possible. */
 function* pathAmong(
   graph: StatedGraph,
-  claims: DecidedClaims,
+  gaps: DecidedStatedGaps,
   last: readonly [Execution, Execution],
   { connector, requirements }: StatementsRequest,
 ): Work<StatedPath | undefined> {
-  const { components } = claims;
+  const { components } = gaps;
   const [starts, ends] =
     endsToTry(graph, connector.model, requirements, last).find(([from, to]) => {
       const reached = new Set(from.map((it) => components.find(it)));
@@ -193,13 +211,13 @@ function* pathAmong(
   const stated =
     graph.shortestPath(starts, ends, 'link') ?? graph.shortestPath(starts, ends, 'respelled');
   if (stated) return stated;
-  yield* addGaps(claims, graph, connector);
+  yield* addGaps(gaps, graph, connector);
   return graph.shortestPath(starts, ends, 'gap') ?? graph.shortestPath(starts, ends, 'undecided');
 }
 
 function breakOffAmong(
   graph: StatedGraph,
-  { components }: DecidedClaims,
+  { components }: DecidedStatedGaps,
   model: Model,
 ): number | undefined {
   const componentOf = (execution: Execution): number | undefined => {
@@ -217,7 +235,7 @@ function unreachedEnd(
   { from, to }: ChainRequirements,
   breaksOff: number | undefined,
   first: number,
-): Extract<ChainFault, { readonly kind: 'demand' }>['fault'] {
+): RequirementFault {
   const [start, end] = [from, to].map((it) => it && briefExecution(it, first));
   const ends = [start && ` from ${start}`, end && ` to ${end}`].filter(Boolean).join('');
   const message =

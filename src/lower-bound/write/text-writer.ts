@@ -4,8 +4,8 @@ import { OMISSION_SIGNS } from '../../model/failures/omissions.js';
 import { compareOmissions, formatCrash, formatOmission } from '../../model/notation/notation.js';
 import { modelText } from '../../model/variant.js';
 import { type ChainHeading, heading } from '../chain/heading.js';
+import { OUTLINE_INDENT } from '../read/labels.js';
 import { literal } from '../read/literals.js';
-import { OUTLINE_INDENT } from '../read/outline.js';
 import { versionOf } from '../read/schema.js';
 import { ByteWriter, type Written } from './byte-writer.js';
 

@@ -1,8 +1,23 @@
+import { BoundedCache } from '../../collections/bounded-cache.js';
 import { LimitReached } from '../../work.js';
 import type { ClauseCondition } from './clause.js';
-import { type IndexValues, modelValues } from './index-expression.js';
-import { instantiate, type MissingInstance, type PatternContext } from './instantiate.js';
-import type { ExecutionPattern } from './pattern.js';
+import {
+  type IndexSum,
+  type IndexValues,
+  keyOf,
+  modelValues,
+  variablesOf,
+} from './index-expression.js';
+import {
+  type ExistingInstance,
+  type FailureInstance,
+  failureOf,
+  type MissingInstance,
+  type PatternContext,
+  startOf,
+  withFailure,
+} from './instantiate.js';
+import { type ExecutionPattern, indicesByPart } from './pattern.js';
 
 /** The maximum number of assignments of variables in all definitions and statements of a file. */
 export const MAX_ASSIGNMENTS = 10_000_000;
@@ -13,6 +28,29 @@ export interface Constraints {
   readonly conditions: readonly ClauseCondition[];
   /** Each must stand for an execution. */
   readonly patterns: readonly ExecutionPattern[];
+}
+
+/** Values of variables, and what each pattern of the constraints stands for with them. */
+export interface VariableAssignment {
+  readonly values: IndexValues;
+  /** Valid until the next assignment is requested. */
+  readonly instanceOf: (pattern: ExecutionPattern) => ExistingInstance | undefined;
+}
+
+/** A pattern up to one of its parts, and what that stands for with the current values. */
+interface Prefix {
+  readonly pattern: ExecutionPattern;
+  /** Undefined for the start of the pattern. */
+  readonly failure: ((values: IndexValues) => FailureInstance | MissingInstance) | undefined;
+  readonly shorter: Prefix | undefined;
+  readonly variables: readonly string[];
+  instance?: ExistingInstance;
+}
+
+/** The constraints that can be tried once another variable has its value. */
+interface Level {
+  readonly conditions: readonly ClauseCondition[];
+  readonly prefixes: readonly Prefix[];
 }
 
 /** The number of attempts between two pauses. */
@@ -36,7 +74,7 @@ export class Assignments {
    * yields undefined every few milliseconds.
    * @throws LimitReached at once if there are too many to try
    */
-  *of({ variables, conditions, patterns }: Constraints): Generator<IndexValues | undefined> {
+  *of({ variables, conditions, patterns }: Constraints): Generator<VariableAssignment | undefined> {
     const { model } = this.context;
     const values: Record<string, number> = { ...modelValues(model) };
     const all = Array.from({ length: Math.max(model.n, model.rounds) + 2 }, (_, value) => value);
@@ -48,13 +86,16 @@ export class Assignments {
     if (this.#assignments > MAX_ASSIGNMENTS) throw new LimitReached();
     const isDueAt = (depth: number) => (it: { readonly variables: readonly string[] }) =>
       Math.max(-1, ...it.variables.map((variable) => variables.indexOf(variable))) === depth;
+    const prefixes = patterns.flatMap((it) => prefixesOf(it, this.context));
     const levels = [-1, ...variables.keys()].map((depth) => ({
       conditions: conditions.filter(isDueAt(depth)),
-      patterns: patterns.filter(isDueAt(depth)),
+      prefixes: prefixes.filter(isDueAt(depth)),
     }));
+    const whole = new Map(prefixes.map((it) => [it.pattern, it]));
+    const instanceOf: VariableAssignment['instanceOf'] = (pattern) => whole.get(pattern)?.instance;
     this.missing = undefined;
     if (!this.#satisfies(levels[0]!, values)) return;
-    if (variables.length === 0) return yield {};
+    if (variables.length === 0) return yield { values: {}, instanceOf };
     // The position of each variable's value in its range, up to the one that changes next.
     const positions = [-1];
     for (let pause = this.#attempts + PAUSE_INTERVAL; positions.length > 0; ) {
@@ -68,7 +109,7 @@ export class Assignments {
       }
       if (value === undefined || !this.#satisfies(levels[depth + 1]!, values)) continue;
       if (depth + 1 < variables.length) positions.push(-1);
-      else yield picked(values, variables);
+      else yield { values: picked(values, variables), instanceOf };
     }
   }
 
@@ -77,22 +118,47 @@ export class Assignments {
     this.#attempts += attempts;
   }
 
-  #satisfies(
-    { conditions, patterns }: Omit<Constraints, 'variables'>,
-    values: IndexValues,
-  ): boolean {
+  #satisfies({ conditions, prefixes }: Level, values: IndexValues): boolean {
     // A statement of many steps takes longer for each assignment.
-    this.#attempts += 1 + patterns.length;
+    this.#attempts += 1 + prefixes.length;
     if (this.#attempts > 4 * MAX_ASSIGNMENTS) throw new LimitReached();
     for (const condition of conditions) if (!condition.holds(values)) return false;
-    for (const pattern of patterns) {
-      const instance = instantiate(pattern, values, this.context);
-      if (instance.kind === 'existing') continue;
-      this.missing ??= { pattern, instance };
-      return false;
+    for (const prefix of prefixes) {
+      const { pattern, failure, shorter } = prefix;
+      const instance = failure
+        ? withFailure(shorter!.instance!, failure(values))
+        : startOf(pattern, values, this.context);
+      if (instance.kind === 'missing') {
+        this.missing ??= { pattern, instance };
+        return false;
+      }
+      prefix.instance = instance;
     }
     return true;
   }
+}
+
+function prefixesOf(pattern: ExecutionPattern, context: PatternContext): readonly Prefix[] {
+  let shorter: Prefix | undefined;
+  return indicesByPart(pattern).map((indices, i) => {
+    const variables = variablesOf([...(shorter ? [shorter] : []), ...indices]);
+    const template = pattern.failures[i - 1];
+    const failure = template && remembered(indices, (it) => failureOf(template, it, context));
+    shorter = { pattern, failure, shorter, variables };
+    return shorter;
+  });
+}
+
+/** Many assignments give a failure the same indices, and then share it. */
+function remembered<T>(
+  indices: readonly IndexSum[],
+  compute: (values: IndexValues) => T,
+): (values: IndexValues) => T {
+  const known = new BoundedCache<number | string, T>();
+  return (values) => {
+    const key = keyOf(indices.map((it) => it.valueIn(values)));
+    return known.get(key) ?? known.set(key, compute(values));
+  };
 }
 
 function picked(values: IndexValues, variables: readonly string[]): IndexValues {

@@ -2,7 +2,13 @@ import { once } from '../../collections/lazy.js';
 import type { Model } from '../../kernel/model/model.js';
 import { Assignments } from './assignments.js';
 import type { ClauseCondition } from './clause.js';
-import { type IndexSum, type IndexValues, modelValues, variablesOf } from './index-expression.js';
+import {
+  type IndexSum,
+  type IndexValues,
+  keyOf,
+  modelValues,
+  variablesOf,
+} from './index-expression.js';
 import {
   type ExistingInstance,
   instantiate,
@@ -102,7 +108,7 @@ export class Definitions implements PatternContext {
     const isUsable = body.start.kind !== 'name' || this.has(body.start);
     const constraints = { variables, conditions, patterns: isUsable ? patterns : [] };
     for (const own of this.assignments.of(constraints)) {
-      const indices = own && valuesOf(name, { ...modelValues(this.model), ...own });
+      const indices = own && valuesOf(name, { ...modelValues(this.model), ...own.values });
       const earlier = indices && family.find((it) => this.#memberOf(it, indices));
       if (earlier) return earlier;
     }
@@ -176,14 +182,6 @@ function valuesOf({ lower, upper }: NamePattern, values: IndexValues): readonly 
   for (const index of lower) indices.push(index.valueIn(values));
   for (const index of upper) indices.push(index.valueIn(values));
   return indices;
-}
-
-/** A number is much faster to look up than a string, and nearly all indices fit into one. */
-function keyOf(indices: readonly number[]): number | string {
-  let key = 0;
-  for (const index of indices)
-    key = index >= -1 && index < 1023 ? 1024 * key + index + 1 : Number.NaN;
-  return Number.isSafeInteger(key) ? key : indices.join();
 }
 
 const FAMILIES = new WeakMap<NamePattern, string>();

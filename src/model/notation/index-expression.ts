@@ -61,3 +61,11 @@ export function modelValues(model: {
   const { n, f = Number.NaN, rounds: r = Number.NaN } = model;
   return { n, f, r };
 }
+
+/** A key for the values of some indices. Nearly all fit into a number, which is fast to look up. */
+export function keyOf(indices: readonly number[]): number | string {
+  let key = 0;
+  for (const index of indices)
+    key = index >= -1 && index < 1023 ? 1024 * key + index + 1 : Number.NaN;
+  return Number.isSafeInteger(key) ? key : indices.join();
+}

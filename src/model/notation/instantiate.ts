@@ -1,3 +1,4 @@
+import { once } from '../../collections/lazy.js';
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { OMISSION_KINDS, OMISSION_SIGNS, withFailures } from '../failures/omissions.js';
@@ -44,7 +45,7 @@ export function instantiate(
   let instance = startOf(pattern, values, context);
   for (const failure of pattern.failures) {
     if (instance.kind === 'missing') break;
-    instance = withFailure(instance, failure, values, context);
+    instance = withFailure(instance, failureOf(failure, values, context));
   }
   return instance;
 }
@@ -60,7 +61,7 @@ export function executionOf(
   return built && 'inputs' in built ? built : undefined;
 }
 
-function startOf(
+export function startOf(
   { start, at }: ExecutionPattern,
   values: IndexValues,
   context: PatternContext,
@@ -89,12 +90,38 @@ function startOf(
 
 type Interval = readonly [from: number, to: number];
 
-function withFailure(
+/** What the failure in a pattern stands for with some values of its variables. */
+export interface FailureInstance extends Pick<ExistingInstance, 'size'> {
+  readonly kind: 'failure';
+  /** The process that crashes, and its index in the pattern. */
+  readonly crashed: { readonly process: number; readonly index: IndexSum } | undefined;
+  readonly addTo: (execution: Execution) => Execution;
+}
+
+export function withFailure(
   before: ExistingInstance,
+  failure: FailureInstance | MissingInstance,
+): PatternInstance {
+  if (failure.kind === 'missing') return failure;
+  const { process, index } = failure.crashed ?? {};
+  if (process !== undefined && before.crashed.includes(process))
+    return missing(index!, { code: 'execution.crashed-twice', path: [], process });
+  return {
+    kind: 'existing',
+    crashed: process === undefined ? before.crashed : [...before.crashed, process],
+    size: before.size + failure.size,
+    build() {
+      const execution = before.build();
+      return 'code' in execution ? execution : failure.addTo(execution);
+    },
+  };
+}
+
+export function failureOf(
   failure: FailureTemplate,
   values: IndexValues,
   { model, first }: PatternContext,
-): PatternInstance {
+): FailureInstance | MissingInstance {
   const { n } = model;
   const process = failure.process.valueIn(values) - first;
   if (process < 0 || process >= n) return missing(failure.process, noProcess(process));
@@ -115,21 +142,17 @@ function withFailure(
     listed.push(interval);
   }
   const isCrash = failure.sign === '@';
-  if (isCrash && before.crashed.includes(process))
-    return missing(failure.process, { code: 'execution.crashed-twice', path: [], process });
+  // A crash stores the processes that it reaches, and an omission those that it misses.
+  const peers = once(() => peersOf(process, n, listed, (failure.listSign !== '-') === isCrash));
+  const crash = once(() => ({ process, round: rounds[0], reaches: peers() }));
   return {
-    kind: 'existing',
-    crashed: isCrash ? [...before.crashed, process] : before.crashed,
-    size: before.size + n * (rounds[1] - rounds[0] + 1),
-    build() {
-      const execution = before.build();
-      if ('code' in execution) return execution;
-      // A crash stores the processes that it reaches, and an omission those that it misses.
-      const peers = peersOf(process, n, listed, (failure.listSign !== '-') === isCrash);
-      return isCrash
-        ? withCrash(execution, { process, round: rounds[0], reaches: peers })
-        : withOmissions(execution, failure.sign, rounds, { process, peers });
-    },
+    kind: 'failure',
+    crashed: isCrash ? { process, index: failure.process } : undefined,
+    size: n * (rounds[1] - rounds[0] + 1),
+    addTo: (execution) =>
+      isCrash
+        ? withCrash(execution, crash())
+        : withOmissions(execution, failure.sign, rounds, { process, peers: peers() }),
   };
 }
 
@@ -171,7 +194,7 @@ function peersOf(
 }
 
 function withCrash({ inputs, crashes, omissions = [] }: Execution, crash: Crash): Execution {
-  return withFailures(inputs, [...crashes, crash], omissions);
+  return withFailures(inputs, crashes.toSpliced(crashes.length, 0, crash), omissions);
 }
 
 /** Adds to the messages that the process already loses in these rounds. */

@@ -2,7 +2,13 @@ import { EditedText } from '../../input/edited-text.js';
 import { FAILURE_SIGN } from '../failures/omissions.js';
 import { INDEX, INDEX_TERM, IndexSum, variablesOf } from './index-expression.js';
 import { NAME_LETTER, plainLetter, withPlainScripts } from './letters.js';
-import type { ExecutionPattern, FailureTemplate, IndexRange, NamePattern } from './pattern.js';
+import {
+  type ExecutionPattern,
+  type FailureTemplate,
+  type IndexRange,
+  indicesByPart,
+  type NamePattern,
+} from './pattern.js';
 import { ELLIPSIS } from './signs.js';
 import { parseTextbookName } from './textbook-name.js';
 
@@ -46,13 +52,7 @@ function patternOf(
   failures: readonly FailureTemplate[],
   at: number,
 ): ExecutionPattern {
-  const ranges = failures.flatMap((it) => [{ from: it.process }, it.rounds, ...it.listed]);
-  const indices = [
-    ...(start.kind === 'name' ? [...start.lower, ...start.upper] : []),
-    ...(start.kind === 'inputs' ? start.runs.flatMap((it) => it.length ?? []) : []),
-    ...ranges.flatMap(({ from, to }: IndexRange) => (to ? [from, to] : from)),
-  ];
-  return { start, failures, variables: variablesOf(indices), at };
+  return { start, failures, variables: variablesOf(indicesByPart({ start, failures }).flat()), at };
 }
 
 const sticky = (source: string): RegExp => new RegExp(source, 'uy');

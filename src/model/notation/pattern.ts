@@ -51,6 +51,19 @@ export interface FailureTemplate {
   readonly listed: readonly IndexRange[];
 }
 
+/** The indices in each part of a pattern: in its start, and in each failure. */
+export function indicesByPart({
+  start,
+  failures,
+}: Pick<ExecutionPattern, 'start' | 'failures'>): readonly (readonly IndexSum[])[] {
+  const ends = ({ from, to }: IndexRange): readonly IndexSum[] => (to ? [from, to] : [from]);
+  const runs = start.kind === 'inputs' ? start.runs.flatMap((it) => it.length ?? []) : [];
+  return [
+    start.kind === 'name' ? [...start.lower, ...start.upper] : runs,
+    ...failures.map((it) => [it.process, ...ends(it.rounds), ...it.listed.flatMap(ends)]),
+  ];
+}
+
 /** Writes a pattern with the indices that its author wrote, or else with their values. */
 export function formatPattern({ start, failures }: ExecutionPattern, values?: IndexValues): string {
   const text = (index: IndexSum): string => (values ? String(index.valueIn(values)) : index.text);

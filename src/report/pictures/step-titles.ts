@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
-import type { ChainStep } from '../../lower-bound/check/step-keeper.js';
+import type { KeptStep } from '../../lower-bound/check/kept-steps.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { type LinkChange, linkReason } from '../../lower-bound/link/link-reason.js';
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
@@ -61,7 +61,7 @@ export function numberedTitle(
 }
 
 /** The labels that an author gave and that fit above a diagram, by their executions' notation. */
-export function ownNamesOf(steps: readonly ChainStep[]): Readonly<Record<string, string>> {
+export function ownNamesOf(steps: readonly KeptStep[]): Readonly<Record<string, string>> {
   const names: Record<string, string> = {};
   for (const { execution, label } of steps) {
     const name = label?.trim() ?? '';

@@ -73,13 +73,13 @@ test('the input source may reuse its buffer once the next chunk is requested', a
 
 test('the JSON reader reads the new contents when a buffer is reused', () => {
   const [steps, buffer] = [[] as unknown[], Buffer.alloc(88)];
-  const reader = new JsonReader({
-    model: () => undefined,
-    execution: ({ crashes }) => {
-      steps.push(crashes);
-      return undefined;
-    },
-  });
+  const reader = new JsonReader(
+    () => ({
+      labels: 'none',
+      take: (step) => step.kind === 'step' && steps.push(step.execution.crashes) > 0,
+    }),
+    {},
+  );
   reader.write(
     Buffer.from('{"format":"sameview/chain","version":1,"model":{"n":3,"f":1,"rounds":2}}\n'),
   );

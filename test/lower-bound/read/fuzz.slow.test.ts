@@ -4,12 +4,12 @@ import fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { CODES } from '../../../src/input/codes.js';
 import { modelFault } from '../../../src/kernel/model/model.js';
-import type { ReadResult } from '../../../src/lower-bound/read/result.js';
 import {
   chainSchema,
   executionSchema,
   headerSchema,
 } from '../../../src/lower-bound/read/schema.js';
+import type { ReadResult } from '../../../src/lower-bound/read/step.js';
 import { randomWalks, smallModel } from '../../arbitraries.js';
 import { draws, law } from '../../law.js';
 import {

@@ -1,10 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { openInput } from '../../../src/input/input.js';
-import { read } from '../../../src/input/reader.js';
-import { TextReader } from '../../../src/input/text-reader.js';
-import type { ChainSink } from '../../../src/lower-bound/read/result.js';
-import { ChainGrammar } from '../../../src/lower-bound/read/text.js';
+import { type ChainSink, SinkAdapter } from '../../../src/lower-bound/check/chain-sink.js';
+import { readSteps } from '../../../src/lower-bound/read/read.js';
 import { TextScanner } from '../../../src/lower-bound/read/text-scanner.js';
 import { anyVariant, randomWalks } from '../../arbitraries.js';
 import { sameview } from '../../cli/sameview.js';
@@ -57,9 +55,12 @@ async function told(bytes: Buffer, size: number, stop: number, kind: object, isF
     ...kind,
   };
   const input = await openInput(lent(bytes, size));
-  const grammar = new ChainGrammar(sink, undefined, input.reading);
-  if (!isFast) Object.assign(grammar, { fastPath: undefined });
-  const result = await read(input, () => new TextReader(grammar, undefined, input.reading));
+  const { consumer, end } = await readSteps(input, {
+    supplied: {},
+    start: (header) => new SinkAdapter(sink, header),
+    ...(!isFast && { textFrom: 1 }),
+  });
+  const result = consumer?.finish(end) ?? end;
   return { all, result, notes: input.reading.notes };
 }
 

@@ -1,5 +1,6 @@
-import { type ChainCheckOptions, checkChain } from '../../../src/lower-bound/check/check-chain.js';
+import { checkChain } from '../../../src/lower-bound/check/check-chain.js';
 import { diagnosticsOf } from '../../../src/lower-bound/check/checked-chain.js';
+import type { ChainCheckOptions } from '../../../src/lower-bound/check/options.js';
 import { briefExecution } from '../../../src/model/notation/notation.js';
 
 /**

@@ -1,8 +1,8 @@
 import type { Input } from '../../../input/input.js';
-import type { ChainReader, LinkSyntax, ParsedChain } from '../../read/chain-reader.js';
-import { chainReader, parseChain } from '../../read/read.js';
-import { suppliedModel } from '../../requirements/requirements.js';
-import type { ChainJudge } from '../chain-judge.js';
+import type { ChainReader, LinkSyntax } from '../../read/chain-reader.js';
+import { chainReader, readSteps, type StepsRead, type StepsRequest } from '../../read/read.js';
+import type { ReadResult } from '../../read/step.js';
+import type { StepCheck } from '../step-check.js';
 import type { CheckedBlock } from './check-block.js';
 import type { CheckPool } from './task.js';
 
@@ -10,27 +10,28 @@ import type { CheckPool } from './task.js';
 const BLOCKS_PER_THREAD = 4;
 
 /**
- * Like `parseChain`, with the same result, but the pool checks blocks of the input ahead of the
+ * Like `readSteps`, with the same result, but the pool checks blocks of the input ahead of the
  * reader. The reader skips only lines whose links the kernel has accepted. It reads everything else
  * itself, in order: the links between blocks, unusual lines, and any block with an error.
  */
-export async function judgeInBlocks(
+export async function readInBlocks(
   input: Input,
-  judge: ChainJudge,
+  request: StepsRequest<StepCheck>,
   pool: CheckPool,
   blockSize = 1 << 19,
-): Promise<ParsedChain> {
-  if (input.fault) return parseChain(input, judge);
-  const reader = await chainReader(input, judge, suppliedModel(judge.options));
+): Promise<StepsRead<StepCheck>> {
+  if (input.fault) return readSteps(input, request);
+  const reader = await chainReader(input, request);
   let blocks: BlockReader | undefined;
-  let result: ParsedChain | undefined;
+  let result: ReadResult | undefined;
   for await (const chunk of input) {
     const syntax = reader.linkSyntax;
-    if (syntax) blocks ??= new BlockReader(reader, judge, pool, syntax, blockSize);
+    if (syntax) blocks ??= new BlockReader(reader, pool, syntax, blockSize);
     result = blocks ? await blocks.write(chunk) : reader.write(chunk);
     if (result) break;
   }
-  return result ?? (await blocks?.flush()) ?? reader.end();
+  const end = result ?? (await blocks?.flush()) ?? reader.end();
+  return { consumer: reader.consumer, end };
 }
 
 interface Block {
@@ -45,8 +46,7 @@ class BlockReader {
   #length = 0;
 
   constructor(
-    readonly reader: ChainReader,
-    readonly judge: ChainJudge,
+    readonly reader: ChainReader<StepCheck>,
     readonly pool: CheckPool,
     readonly syntax: LinkSyntax,
     readonly blockSize: number,
@@ -54,7 +54,7 @@ class BlockReader {
     this.#bytes = this.#allocate();
   }
 
-  async write(chunk: Uint8Array): Promise<ParsedChain | undefined> {
+  async write(chunk: Uint8Array): Promise<ReadResult | undefined> {
     for (let start = 0; start < chunk.length; ) {
       const piece = chunk.subarray(start, start + this.blockSize - this.#length);
       this.#bytes.set(piece, this.#length);
@@ -72,7 +72,7 @@ class BlockReader {
   }
 
   /** Reads all remaining blocks. */
-  async flush(): Promise<ParsedChain | undefined> {
+  async flush(): Promise<ReadResult | undefined> {
     this.#submit();
     for (const { bytes, checked } of this.#queue) {
       const result = this.#read(bytes, await checked);
@@ -87,19 +87,19 @@ class BlockReader {
 
   #submit(): void {
     const bytes = this.#bytes.subarray(0, this.#length);
-    const { syntax, judge } = this;
-    const needsWitnesses = judge.requirements.witnesses === true;
+    const { syntax, reader } = this;
+    const needsWitnesses = reader.consumer!.parts.requirements.required.witnesses === true;
     const checked = this.pool.run({ kind: 'block', bytes, syntax, needsWitnesses });
     this.#queue.push({ bytes, checked });
     this.#length = 0;
   }
 
-  #read(bytes: Uint8Array, checked: CheckedBlock | undefined): ParsedChain | undefined {
+  #read(bytes: Uint8Array, checked: CheckedBlock | undefined): ReadResult | undefined {
     if (checked === undefined) return this.reader.write(bytes);
     const { from, to, lines, verdict } = checked;
     const result = this.reader.write(bytes.subarray(0, from)) ?? this.reader.flush?.();
     if (result) return result;
-    if (!this.judge.append(verdict)) return this.reader.write(bytes.subarray(from));
+    if (!this.reader.consumer!.append(verdict)) return this.reader.write(bytes.subarray(from));
     this.reader.skip(lines, verdict.links);
     return this.reader.write(bytes.subarray(to));
   }

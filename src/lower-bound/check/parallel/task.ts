@@ -9,7 +9,7 @@ import { type BlockTask, type CheckedBlock, checkBlock } from './check-block.js'
 
 /*
  * The links of a chain are independent, so several threads can check one chain. Each task runs the
- * kernel on consecutive links: a block of a file (`judge-in-blocks.ts`) or a stretch of a generated
+ * kernel on consecutive links: a block of a file (`read-in-blocks.ts`) or a stretch of a generated
  * chain (`split-stretch-check.ts`). The calling thread joins the results in order.
  */
 

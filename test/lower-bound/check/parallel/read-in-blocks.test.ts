@@ -1,13 +1,22 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { Invalid } from '../../../../src/input/diagnostic.js';
 import { type Input, openInput } from '../../../../src/input/input.js';
-import { ChainJudge, type ChainJudgement } from '../../../../src/lower-bound/check/chain-judge.js';
-import { judgeChain } from '../../../../src/lower-bound/check/library.js';
-import { judgeInBlocks } from '../../../../src/lower-bound/check/parallel/read-in-blocks.js';
+import { invalidHeader } from '../../../../src/lower-bound/check/check-steps.js';
+import { GapList } from '../../../../src/lower-bound/check/gaps.js';
+import { type ChainJudgement, judgeChain } from '../../../../src/lower-bound/check/library.js';
+import { LinkCheck } from '../../../../src/lower-bound/check/links.js';
+import { readInBlocks } from '../../../../src/lower-bound/check/parallel/read-in-blocks.js';
 import type { CheckPool } from '../../../../src/lower-bound/check/parallel/task.js';
+import { StepCheck } from '../../../../src/lower-bound/check/step-check.js';
 import { explainFaults } from '../../../../src/lower-bound/faults/explain-fault.js';
-import type { ReadResult } from '../../../../src/lower-bound/read/result.js';
-import type { ChainRequirements } from '../../../../src/lower-bound/requirements/requirements.js';
+import { faultyChain } from '../../../../src/lower-bound/faults/faults.js';
+import type { ChainHeader } from '../../../../src/lower-bound/read/step.js';
+import { RequirementCheck } from '../../../../src/lower-bound/requirements/requirement-check.js';
+import {
+  type ChainRequirements,
+  settleQuestion,
+} from '../../../../src/lower-bound/requirements/requirements.js';
 import { sameview } from '../../../cli/sameview.js';
 import { draws, law } from '../../../law.js';
 import { x } from '../../../notation.js';
@@ -73,9 +82,25 @@ function report(judgement: ChainJudgement, requirements: ChainRequirements) {
   return { ...judgement, faults: explainFaults(judgement, requirements, 'all'), links };
 }
 
-async function inBlocks(input: Input, judge: ChainJudge, pool: CheckPool, blockSize: number) {
-  judge.finish((await judgeInBlocks(input, judge, pool, blockSize)) as ReadResult);
-  return judge.judgement(input.reading.first);
+async function inBlocks(
+  input: Input,
+  options: { requirements?: ChainRequirements; all?: boolean },
+  pool: CheckPool,
+  blockSize: number,
+): Promise<ChainJudgement> {
+  const { all = false } = options;
+  const start = (header: ChainHeader) => {
+    const { model, requirements } = settleQuestion(options, header);
+    const links = new LinkCheck(model, requirements.claim);
+    const parts = { links, gaps: new GapList(model, false), kept: undefined };
+    const required = new RequirementCheck(model, requirements);
+    return new StepCheck(header, { ...parts, requirements: required }, all);
+  };
+  const { consumer, end } = await readInBlocks(input, { supplied: {}, start }, pool, blockSize);
+  const { first } = input.reading;
+  const found = consumer ? consumer.finish(end) : invalidHeader(end as Invalid);
+  if (!found.faults.isEmpty) return faultyChain(found, consumer?.parts.links.model, first, all);
+  return { kind: 'accepted', verdict: found.verdict!, ...(first !== 0 && { first }) };
 }
 
 function* chunksOf(bytes: Buffer) {
@@ -92,7 +117,7 @@ law(
   { numRuns: draws(600) },
 )('a parallel check matches a sequential one', async (bytes, requirements, all, blockSize) => {
   const [one, other] = [await openInput(chunksOf(bytes)), await openInput(chunksOf(bytes))];
-  const split = await inBlocks(one, new ChainJudge({ requirements, all }), localPool(), blockSize);
+  const split = await inBlocks(one, { requirements, all }, localPool(), blockSize);
   expect(report(split, requirements)).toEqual(
     report(await judgeChain(other, requirements, all), requirements),
   );
@@ -104,7 +129,7 @@ test.each(FILES.map((text, i) => [i, text] as const))(
   async (_, text) => {
     const pool = localPool();
     const input = await openInput(chunksOf(Buffer.from(text)));
-    const judgement = await inBlocks(input, new ChainJudge({}), pool, 2000);
+    const judgement = await inBlocks(input, {}, pool, 2000);
     const checked = (pool.results as { verdict?: { links: number } }[]).reduce(
       (sum, it) => sum + (it?.verdict?.links ?? 0),
       0,
@@ -123,7 +148,7 @@ test('the main thread does not reread lines that the worker pool has accepted', 
     return result;
   };
   const input = await openInput(chunksOf(Buffer.from(TEXT)));
-  expect((await inBlocks(input, new ChainJudge({}), pool, 3000)).kind).toBe('accepted');
+  expect((await inBlocks(input, {}, pool, 3000)).kind).toBe('accepted');
 });
 
 test('reading stops soon after the first error, however long the input is', async () => {
@@ -132,12 +157,7 @@ test('reading stops soon after the first error, however long the input is', asyn
     yield Buffer.from('sameview/chain 1\nn=3 f=1 rounds=1\n000\n');
     for (; ; chunks++) yield Buffer.from(`~p1 ${chunks === 5 ? '010' : '000'}\n`.repeat(100));
   }
-  const judgement = await inBlocks(
-    await openInput(endless()),
-    new ChainJudge({}),
-    localPool(),
-    800,
-  );
+  const judgement = await inBlocks(await openInput(endless()), {}, localPool(), 800);
   expect(judgement).toMatchObject({ right: 500, faults: [{ at: { line: 504 } }] });
   expect(chunks).toBeLessThan(20);
 });

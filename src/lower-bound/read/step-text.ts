@@ -12,7 +12,7 @@ import type { ParsedTerm } from './terms.js';
 const SPELLINGS = new WeakMap<object, string>();
 
 /** An execution of a chain, together with the text that it was read from. */
-export class WrittenStep {
+export class StepText {
   /** @param variables the values of the variables, if the text has any */
   constructor(
     readonly term: ParsedTerm,
@@ -52,17 +52,27 @@ export class WrittenStep {
     return name === undefined || name === notation ? notation : `${name} (${notation})`;
   }
 
-  /** The position of the witness, of the whole step for an empty path, or of a part of it. */
+  /** The position of the witness, of the sign for an empty path, or of a part of the execution. */
   locate(path: Path): Position {
-    const { value, signAt, textAt } = this.term;
-    if (path.length === 0 || path[0] === 'witness') return this.at(signAt + path.length);
-    return this.at(value.kind === 'parsed' ? value.columnOf(path) - 1 : textAt);
+    return locateIn(this.term, path, this.variables);
   }
 
   /** The position of an offset in the step's line. */
   at(offset: number): Position {
     return positionIn(this.term, offset, this.variables);
   }
+}
+
+/** See `StepText.locate`. */
+export function locateIn(
+  term: ParsedTerm,
+  path: Path,
+  variables: IndexValues | undefined,
+): Position {
+  const { value, signAt, textAt } = term;
+  if (path.length === 0 || path[0] === 'witness')
+    return positionIn(term, signAt + path.length, variables);
+  return positionIn(term, value.kind === 'parsed' ? value.columnOf(path) - 1 : textAt, variables);
 }
 
 /** The position of an offset in a term's line, in one instance of its variables. */

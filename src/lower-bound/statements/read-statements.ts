@@ -1,5 +1,8 @@
 import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
+import type { Input } from '../../input/input.js';
 import { typedPosition } from '../../input/lines.js';
+import { read } from '../../input/reader.js';
+import { TextReader } from '../../input/text-reader.js';
 import { MAX_ASSIGNMENTS } from '../../model/notation/assignments.js';
 import type { ClauseCondition } from '../../model/notation/clause.js';
 import { type Definition, type Definitions, indicesOf } from '../../model/notation/definitions.js';
@@ -14,9 +17,12 @@ import {
 import { isSame } from '../../model/notation/same-execution.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
-import { looseEllipsis } from './step-feeder.js';
-import { undefinedName } from './syntax-hint.js';
-import type { ParsedTerm } from './terms.js';
+import type { SuppliedModel } from '../read/model-line.js';
+import type { ChainHeader, Unreadable } from '../read/step.js';
+import { looseEllipsis } from '../read/step-builder.js';
+import { undefinedName } from '../read/syntax-hint.js';
+import type { ParsedTerm } from '../read/terms.js';
+import { type ChainBody, ChainGrammar } from '../read/text.js';
 
 /** The maximum number of steps in a file with statements. They are all kept in memory. */
 const MAX_STATEMENT_STEPS = 10_000;
@@ -27,6 +33,8 @@ const MAX_DEPTH = 500;
 /** One chain of ~, ≈ and =, which stands for each assignment of its variables. */
 export interface ChainStatement {
   readonly terms: readonly ParsedTerm[];
+  /** The execution of each term. An ellipsis has none. */
+  readonly patterns: readonly (ExecutionPattern | undefined)[];
   /** In the order in which they first occur. */
   readonly variables: readonly string[];
   readonly conditions: readonly ClauseCondition[];
@@ -43,8 +51,22 @@ export interface StatementText {
   readonly end: Position;
 }
 
+/** Reads a text in which `lookAhead` has found statements, and therefore a valid header. */
+export async function readStatements(
+  input: Input,
+  supplied: SuppliedModel,
+): Promise<{ readonly header: ChainHeader; readonly text: StatementText | Unreadable }> {
+  const { reading } = input;
+  const start = (header: ChainHeader): StatementReader => new StatementReader(header);
+  const grammar = new ChainGrammar<StatementText, StatementReader>(supplied, reading, start);
+  const text = await read(input, () => new TextReader(grammar, undefined, reading));
+  return { header: grammar.body!.header, text };
+}
+
 /** Groups the lines of a text into statements, and records its definitions. */
-export class StatementReader {
+class StatementReader implements ChainBody<StatementText> {
+  readonly mayStandAlone = true;
+  readonly definitions: Definitions;
   /** The number of steps so far. */
   count = 0;
   readonly #statements: ChainStatement[] = [];
@@ -54,10 +76,13 @@ export class StatementReader {
   /** For each letter, the length of the longest sequence of definitions that leads to it. */
   readonly #depths = new Map<string, number>();
 
-  constructor(readonly definitions: Definitions) {}
+  constructor(readonly header: ChainHeader) {
+    this.definitions = header.definitions;
+  }
 
-  /** Takes the terms of one line. */
-  add(line: Iterable<ParsedTerm>): Invalid | undefined {
+  add(line: Iterable<ParsedTerm> | Unreadable): Invalid | undefined {
+    // Statements cannot be checked without one of their lines.
+    if ('kind' in line) return line;
     const terms: ParsedTerm[] = [];
     for (const term of line) {
       if (++this.count > MAX_STATEMENT_STEPS) return tooManySteps(placeOf(term));
@@ -129,7 +154,13 @@ export class StatementReader {
       if (fault) return fault;
     }
     const isDefinition = terms.length === 2 && this.definitions.size > before;
-    this.#statements.push({ terms, variables, conditions, isDefinition });
+    this.#statements.push({
+      terms,
+      patterns: terms.map(patternOf),
+      variables,
+      conditions,
+      isDefinition,
+    });
     return undefined;
   }
 
@@ -193,7 +224,7 @@ export class StatementReader {
 }
 
 /** The execution of a term as a pattern. An ellipsis and a clause have none. */
-export function patternOf({ value, text, textAt }: ParsedTerm): ExecutionPattern | undefined {
+function patternOf({ value, text, textAt }: ParsedTerm): ExecutionPattern | undefined {
   if (value.kind === 'pattern') return value.pattern;
   if (value.kind !== 'parsed') return undefined;
   const start = {

@@ -1,0 +1,72 @@
+import type { Invalid } from '../../input/diagnostic.js';
+import type { Connector } from '../connect/connector.js';
+import { FaultList, unreadableFault } from '../faults/faults.js';
+import type { ChainPreview } from '../read/look-ahead.js';
+import { readSteps } from '../read/read.js';
+import type { ChainHeader } from '../read/step.js';
+import { suppliedModel } from '../requirements/requirements.js';
+import type { StatementsSummary } from '../statements/statements-chain.js';
+import { type ChainCheckOptions, run } from './options.js';
+import type { StepCheck, StepFindings } from './step-check.js';
+
+/** A chain whose steps have been checked, but whose gaps have not. */
+export interface ReadChain extends StepFindings {
+  /** Undefined if the error is in or before the model line. */
+  readonly check: StepCheck | undefined;
+  /** The number of the first process in the text. */
+  readonly first: number;
+  readonly statements?: StatementsSummary;
+  /** The one that has decided the statements' gaps, and remembers its results. */
+  readonly connector?: Connector;
+}
+
+/**
+ * Checks the steps of a text, as they are written or as its statements give them. The code for
+ * statements and for threads is loaded on demand, so that it does not slow down every start.
+ */
+export async function checkSteps(
+  preview: ChainPreview,
+  options: ChainCheckOptions,
+  start: (header: ChainHeader) => StepCheck,
+): Promise<ReadChain> {
+  if (preview.hasStatements) return checkStatedSteps(preview, options, start);
+  const { input } = preview;
+  const request = { supplied: suppliedModel(options), start };
+  const { consumer: check, end } = options.pool
+    ? await (await import('./parallel/read-in-blocks.js')).readInBlocks(
+        input,
+        request,
+        options.pool,
+      )
+    : await readSteps(input, request);
+  const checked = check ? check.finish(end) : invalidHeader(end as Invalid);
+  return { ...checked, check, first: input.reading.first };
+}
+
+export function invalidHeader(error: Invalid): StepFindings {
+  const faults = new FaultList();
+  faults.add(unreadableFault(error), 0);
+  return { faults, links: 0, right: 0 };
+}
+
+async function checkStatedSteps(
+  { input }: ChainPreview,
+  options: ChainCheckOptions,
+  start: (header: ChainHeader) => StepCheck,
+): Promise<ReadChain> {
+  const { readStatements } = await import('../statements/read-statements.js');
+  const { header, text } = await readStatements(input, suppliedModel(options));
+  const check = start(header);
+  const { reading } = input;
+  const known = { check, first: reading.first };
+  if (text.kind === 'invalid') return { ...known, ...check.finish(text) };
+  if (check.isOver) return { ...known, ...check.finish({ kind: 'stopped', at: text.end }) };
+  const { Connector } = await import('../connect/connector.js');
+  const { passStatements } = await import('../statements/statements-chain.js');
+  const { model, required: requirements } = check.parts.requirements;
+  const connector = new Connector(model);
+  const request = { consumer: check, reading, connector, requirements, all: check.all };
+  const { end, summary } = await run(options, 'checking statements', passStatements(text, request));
+  const checked = 'faults' in end ? end : check.finish(end);
+  return { ...known, ...checked, statements: summary, connector };
+}

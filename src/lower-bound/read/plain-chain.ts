@@ -1,0 +1,136 @@
+import type { Position } from '../../input/diagnostic.js';
+import { decode } from '../../input/encoding.js';
+import { LINE_FEED, textLine } from '../../input/lines.js';
+import type { Reading } from '../../input/reading.js';
+import type { FastPath } from '../../input/text-reader.js';
+import type { Path } from '../../kernel/model/model.js';
+import type { Definitions } from '../../model/notation/definitions.js';
+import type { LinkSyntax } from './chain-reader.js';
+import { LabelReader } from './labels.js';
+import { parseLine } from './parse-line.js';
+import { pass, type ReadResult, type StepConsumer, type Unreadable } from './step.js';
+import { StepBuilder } from './step-builder.js';
+import { locateIn } from './step-text.js';
+import type { ParsedTerm } from './terms.js';
+import type { ChainBody } from './text.js';
+import { TextScanner } from './text-scanner.js';
+
+const HASH = 0x23;
+const TILDE = 0x7e;
+
+/** Passes the steps of a text without statements to a consumer, line by line. */
+export class PlainChain<Consumer extends StepConsumer>
+  implements ChainBody<ReadResult>, FastPath<ReadResult>
+{
+  /** Lines in plain notation bypass the parser. */
+  readonly fastPath = this;
+  readonly #labels: LabelReader;
+  readonly #builder: StepBuilder;
+  /** Created at the first execution, because it reads only links. */
+  #scanner: TextScanner | undefined;
+  /** The line that was scanned last, which is in `bytes` only until the next chunk arrives. */
+  readonly #scanned: { bytes?: Uint8Array; end: number; line: number } = { end: 0, line: 0 };
+
+  constructor(
+    readonly consumer: Consumer,
+    readonly definitions: Definitions,
+    reading: Reading,
+    readonly textFrom = Number.POSITIVE_INFINITY,
+  ) {
+    this.#labels = new LabelReader(consumer);
+    this.#builder = new StepBuilder(definitions, reading, this.#labels);
+  }
+
+  get count(): number {
+    return this.#builder.count;
+  }
+
+  get mayStandAlone(): boolean {
+    return this.#builder.isInEllipsis;
+  }
+
+  add(line: Iterable<ParsedTerm> | Unreadable): ReadResult | undefined {
+    if ('kind' in line) return pass(this.#builder.unreadable(line), this.consumer);
+    for (const term of line) {
+      this.#scanner ??= new TextScanner(this.definitions.model.n, this.definitions.first);
+      const step = this.#builder.build(term);
+      const stop = step && pass(step, this.consumer);
+      if (stop) return stop;
+    }
+    return undefined;
+  }
+
+  comment(text: string): void {
+    this.#labels.read(text);
+  }
+
+  end(end: Position): ReadResult {
+    return this.#builder.end(end);
+  }
+
+  get linkSyntax(): LinkSyntax | undefined {
+    const { model, first } = this.definitions;
+    return this.#scanner && { model, isJson: false, first };
+  }
+
+  /** Counts links that were checked elsewhere, and will not be read here. */
+  skip(links: number): void {
+    this.#builder.count += links;
+  }
+
+  forget(): void {
+    this.#scanner?.forget();
+  }
+
+  scan(bytes: Uint8Array, start: number): number {
+    return this.#scanner?.scan(bytes, start) ?? -1;
+  }
+
+  beginsLine(byte: number | undefined): boolean {
+    return byte === TILDE || byte === HASH || byte === LINE_FEED;
+  }
+
+  canTake(line: number): boolean {
+    return line < this.textFrom && !this.#builder.isInEllipsis;
+  }
+
+  take(bytes: Uint8Array, end: number, line: number): ReadResult | undefined {
+    const { execution, witness, column, comment } = this.#scanner!;
+    const hasLabel = comment >= 0 && this.consumer.labels !== 'none';
+    const label = hasLabel ? this.#labels.read(textIn(bytes, comment + 1, end)) : undefined;
+    if (execution === undefined) return undefined;
+    this.#scanned.bytes = bytes;
+    this.#scanned.end = end;
+    this.#scanned.line = line;
+    const step = this.#builder.append({
+      kind: 'step',
+      execution,
+      witness,
+      sign: '~',
+      gap: undefined,
+      label,
+      at: { line, column },
+      text: undefined,
+      locate: this.#locateScanned,
+    });
+    return pass(step, this.consumer);
+  }
+
+  /** Only errors need columns, so they are found by parsing the line after all. */
+  readonly #locateScanned = (path: Path): Position => {
+    const { bytes, end, line } = this.#scanned;
+    const { comment } = this.#scanner!;
+    const start = bytes!.lastIndexOf(LINE_FEED, end - 1) + 1;
+    const text = textIn(bytes!, start, comment < 0 ? end : comment)!;
+    const { model, first } = this.definitions;
+    const context = { model, first, count: this.count, mayStandAlone: false };
+    const [term] = parseLine(textLine(text, line)!, context) as Iterable<ParsedTerm>;
+    return locateIn(term!, path, undefined);
+  };
+}
+
+/** Returns undefined if the bytes are not UTF-8 text. */
+function textIn(bytes: Uint8Array, start: number, end: number): string | undefined {
+  const decoded = decode(bytes.subarray(start, end), { line: 1, column: 1 });
+  return decoded.kind === 'text' ? decoded.text : undefined;
+}

@@ -1,0 +1,227 @@
+import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
+import type { Reading } from '../../input/reading.js';
+import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import type { Definitions } from '../../model/notation/definitions.js';
+import { type Explanation, explainExecution } from '../../model/notation/explain-execution.js';
+import { type IndexValues, modelValues } from '../../model/notation/index-expression.js';
+import { instantiate } from '../../model/notation/instantiate.js';
+import { briefExecution, FROM_ONE } from '../../model/notation/notation.js';
+import type { ExecutionPattern } from '../../model/notation/pattern.js';
+import { isSame } from '../../model/notation/same-execution.js';
+import { grouped } from '../../text/count.js';
+import type { LabelReader } from './labels.js';
+import {
+  type ReadResult,
+  type ReadStep,
+  stepTo,
+  type Unreadable,
+  type WrittenGap,
+} from './step.js';
+import { positionIn, StepText } from './step-text.js';
+import type { ParsedTerm } from './terms.js';
+
+/** A text has statements if a definition or a variable occurs within this many steps. */
+export const FIRST_STEPS = 10_000;
+
+/**
+ * Turns the terms of one chain into steps. It resolves names, verifies each `=`, and joins an
+ * ellipsis with the execution after it.
+ */
+export class StepBuilder {
+  /** The number of executions so far, including invalid ones. */
+  count = 0;
+  /** The last execution, unless it was unreadable, with the text of its latest spelling. */
+  #last: Pick<ReadStep, 'execution' | 'text'> | undefined;
+  #lastAt: Position | undefined;
+  /** Where an ellipsis starts that still lacks its next execution. */
+  #ellipsisAt: Position | undefined;
+
+  constructor(
+    readonly definitions: Definitions,
+    readonly reading: Reading,
+    readonly labels: LabelReader,
+  ) {}
+
+  get isInEllipsis(): boolean {
+    return this.#ellipsisAt !== undefined;
+  }
+
+  /**
+   * The next step. An ellipsis gives none, and neither does an `=` after unreadable text.
+   * @param variables the values of the variables, if the term is part of a statement with any
+   * @param built the term's execution, if the caller has it already
+   */
+  build(
+    term: ParsedTerm,
+    variables?: IndexValues,
+    built?: Execution,
+  ): ReadStep | Unreadable | undefined {
+    const step = this.#stepOf(term, variables, built);
+    return step && (step.kind === 'step' ? this.append(step) : this.unreadable(step));
+  }
+
+  /** Makes a step the last one. */
+  append(step: ReadStep): ReadStep {
+    const isNew = step.sign !== '=';
+    if (isNew) this.count++;
+    this.#last = isNew ? step : { execution: this.#last!.execution, text: step.text };
+    this.#lastAt = step.at;
+    this.#ellipsisAt = undefined;
+    return step;
+  }
+
+  /** Unreadable text counts as one execution. */
+  unreadable(error: Unreadable): Unreadable {
+    this.count++;
+    this.#last = undefined;
+    this.#ellipsisAt = undefined;
+    return error;
+  }
+
+  /** How the reading ends after the last term. `end` is the position of the end of the text. */
+  end(end: Position): ReadResult {
+    if (this.#ellipsisAt) return looseEllipsis(this.#ellipsisAt);
+    return { kind: 'complete', at: this.#lastAt ?? end };
+  }
+
+  #stepOf(
+    term: ParsedTerm,
+    variables: IndexValues | undefined,
+    built: Execution | undefined,
+  ): ReadStep | Unreadable | undefined {
+    const { sign, value } = term;
+    if (value.kind === 'clause' || !(variables || this.#hasMeaning(term))) return misplaced(term);
+    if (value.kind === 'ellipsis') return this.#ellipsis(term, variables);
+    const execution =
+      built ??
+      (value.kind === 'parsed' ? value.execution : this.#execution(value.pattern, term, variables));
+    if ('kind' in execution) return execution;
+    const text = new StepText(term, execution, this.definitions, variables);
+    const isEquation = sign === '=' || sign === ':=';
+    if (this.#ellipsisAt) return isEquation ? looseEllipsis(this.#ellipsisAt) : this.#link(text);
+    const isRepeated = isEquation || (sign === undefined && this.#last !== undefined);
+    return isRepeated ? this.#equation(text) : this.#link(text);
+  }
+
+  /** Whether a term's names and variables are known. In a statement, they always are. */
+  #hasMeaning({ sign, witness, value }: ParsedTerm): boolean {
+    const { start, variables = [] } = value.kind === 'pattern' ? value.pattern : {};
+    if (start?.kind === 'name' && !this.definitions.has(start)) return false;
+    const isDefined = sign !== ':=' || this.definitions.size > 0;
+    return isDefined && variables.length === 0 && !witness?.variables.length;
+  }
+
+  #execution(
+    pattern: ExecutionPattern,
+    term: ParsedTerm,
+    variables: IndexValues | undefined,
+  ): Execution | Unreadable {
+    const instance = instantiate(pattern, this.#valuesWith(variables), this.definitions);
+    if (instance.kind === 'missing')
+      return this.#error(positionIn(term, instance.at, variables), instance.why());
+    const built = instance.build();
+    return 'code' in built ? this.#error(positionIn(term, pattern.at, variables), built) : built;
+  }
+
+  #valuesWith(variables: IndexValues | undefined): IndexValues {
+    return Object.assign(modelValues(this.definitions.model), variables);
+  }
+
+  #ellipsis(term: ParsedTerm, variables: IndexValues | undefined): Invalid | undefined {
+    const at = positionIn(term, term.signAt, variables);
+    if (this.count === 0 || term.sign === '=') return looseEllipsis(at);
+    this.#ellipsisAt ??= at;
+    return this.#ignoreWitness(term, variables);
+  }
+
+  /** No witness can be checked next to an ellipsis, because one of its executions is missing. */
+  #ignoreWitness(term: ParsedTerm, variables: IndexValues | undefined): undefined {
+    if (term.witness === undefined) return;
+    const at = positionIn(term, term.signAt + 1, variables);
+    this.reading.note(at, 'ignored the witness next to an ellipsis');
+  }
+
+  #link(text: StepText): ReadStep | Unreadable {
+    const { term, variables } = text;
+    const witness = this.#ellipsisAt ? this.#ignoreWitness(term, variables) : this.#witness(text);
+    if (typeof witness === 'object') return witness;
+    const sign = this.#ellipsisAt ? '…' : (term.sign as '~' | '≈' | undefined);
+    const isGap = sign === '…' || (sign === '≈' && witness === undefined);
+    const gap = isGap ? this.#gapTo(text) : undefined;
+    return stepTo(text, { sign, witness, gap, label: this.labels.labelOf(text) });
+  }
+
+  #witness(text: StepText): number | Unreadable | undefined {
+    const { term, variables } = text;
+    if (term.witness === undefined) return undefined;
+    const { first } = this.definitions;
+    const witness = term.witness.valueIn(this.#valuesWith(variables)) - first;
+    const isZero = witness === -1 && first === 1 && !variables;
+    return isZero
+      ? invalid('format.syntax', text.locate(['witness']), `expected ${FROM_ONE}`)
+      : witness;
+  }
+
+  #gapTo(text: StepText): WrittenGap | undefined {
+    const last = this.#last;
+    if (last === undefined) return undefined;
+    return {
+      isEllipsis: this.isInEllipsis,
+      at: this.#ellipsisAt ?? text.locate([]),
+      end: text.at(text.term.textAt),
+      ends: [last.text?.spelling ?? this.#notation(last.execution), text.spelling],
+    };
+  }
+
+  #equation(text: StepText): ReadStep | Unreadable | undefined {
+    const last = this.#last;
+    if (last === undefined) return undefined;
+    const { model } = this.definitions;
+    const fault = new PackedExecution(model).load(text.execution);
+    if (fault) return this.#error(text.locate(fault.path), fault, this.count - 1);
+    if (isSame(last.execution, text.execution, model.rounds))
+      return stepTo(text, { sign: '=', label: this.labels.labelOf(text) });
+    const described = (execution: Execution, source: StepText | undefined): string => {
+      const notation = this.#notation(execution);
+      const name = (text.variables ? source?.name : source?.spelling) ?? notation;
+      return name === notation ? name : `${name} (${notation})`;
+    };
+    const { sign } = text.term;
+    return invalid(
+      sign ? 'execution.not-equal' : 'format.syntax',
+      text.locate([]),
+      `${described(last.execution, last.text)} and ${described(text.execution, text)} ` +
+        'are different executions',
+      sign
+        ? 'write ~ for a link, or ≈ for a chain of links'
+        : 'start the line with ~ or ≈, or with the execution that the previous line ends with',
+    );
+  }
+
+  #notation(execution: Execution): string {
+    return briefExecution(execution, this.definitions.first);
+  }
+
+  #error(at: Position, reason: ExecutionFault | Explanation, index = this.count): Unreadable {
+    if (!('code' in reason)) return invalid('format.syntax', at, reason.message, reason.hint);
+    const { message, hint } = explainExecution(index, reason, this.definitions.model);
+    return { ...invalid(reason.code, at, message, hint), cause: { index, fault: reason } };
+  }
+}
+
+/** The error for what belongs in a file with statements. */
+function misplaced(term: ParsedTerm): Unreadable {
+  const error = invalid(
+    'format.syntax',
+    positionIn(term, term.textAt, undefined),
+    'a plain chain cannot have definitions or variables',
+    `put one of them within the first ${grouped(FIRST_STEPS)} steps, or write this step out`,
+  );
+  return { ...error, isStatement: true };
+}
+
+export function looseEllipsis(at: Position): Invalid {
+  const message = 'an ellipsis needs a link to an execution on each side';
+  return invalid('format.syntax', at, message, 'write it as in "A ~ … ~ B", or delete it');
+}
