@@ -75,6 +75,17 @@ describe('inside refute', () => {
   });
 });
 
+test('whatever a person types goes to one parser of executions', () => {
+  const calling = (name: string) =>
+    [...sources].flatMap(([file, { text }]) => (text.includes(` ${name}(`) ? file : [])).sort();
+  const notation = (...files: string[]) => files.map((it) => `model/notation/${it}.ts`);
+  expect(calling('parsePattern')).toEqual(notation('parse-pattern', 'parse'));
+  expect(calling('parseTextbookName')).toEqual(notation('parse-pattern', 'textbook-name'));
+  // These read the plain notation that sameview writes itself.
+  const own = ['explorer/embedded-chain.ts', 'lower-bound/check/shard/read.ts'];
+  expect(calling('parseExecution')).toEqual([...own, ...notation('notation', 'parse')]);
+});
+
 test('src/commands does not import Node’s file, stream or process modules', () => {
   const isOutside = /^node:(fs|child_process|tty|process|stream)/;
   const own = imports.filter(({ file }) => moduleOf(file) === 'commands');

@@ -3,9 +3,8 @@ import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { inNames } from '../lower-bound/chain/name.js';
-import { isExecution as isExecutionText } from '../lower-bound/read/syntax-hint.js';
+import { parseLeniently } from '../lower-bound/read/execution.js';
 import { withPlainCharacters } from '../model/notation/forgery-notation.js';
-import { parseTextbookName, textbookNameOf } from '../model/notation/textbook-name.js';
 import type { Facts } from '../report/answer.js';
 import { placeOf, statusNote } from '../report/chain/status.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
@@ -32,7 +31,13 @@ import { exactNumber } from '../text/json.js';
 import { problemChain } from './chain/problem-chain.js';
 import { animationOf, assertAnimatable, assertShort, drawAnimation } from './draw/animation.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
-import { blankIndicesIn, looksLikeName, namedExcerpt, rangeIn } from './draw/named.js';
+import {
+  areExecutions,
+  blankIndicesIn,
+  looksLikeName,
+  namedExcerpt,
+  rangeIn,
+} from './draw/named.js';
 import {
   type DrawOptions,
   drawnNames,
@@ -62,7 +67,6 @@ import {
   roundsOption,
   valuesOption,
 } from './options/model.js';
-import { expandExecutionNames, namedExecution } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { parseBigInt } from './options/number.js';
 import { highlightedProcess, withExecutionStyle, withPicture } from './options/picture.js';
@@ -206,11 +210,10 @@ type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimat
  */
 async function draw(
   context: Context,
-  typed: readonly string[],
+  what: readonly string[],
   { failures, ...others }: OrByzantine<DrawOptions> | GivenOptions,
 ): Promise<Drawn> {
-  const what = typed.some(isExecution) ? withNamesExpanded(typed, { ...others, failures }) : typed;
-  if (isExecution(what[0] ?? '')) {
+  if (await areExecutions(context, what)) {
     // A `*` outside a comment marks a forged message, which makes Byzantine failures the default.
     const isForged = what.some((text) => /^[^#]*\*/.test(withPlainCharacters(text)));
     if (failures !== 'lying' && (failures !== undefined || !isForged))
@@ -243,20 +246,6 @@ async function draw(
       'pass an execution such as "0000 p0@1-p3", a chain file, or -n and -f',
     );
   return drawGenerated(context, what, { ...options, processes });
-}
-
-/**
- * Replaces each name by its execution, and keeps the name as a comment, which becomes the title.
- */
-function withNamesExpanded(
-  typed: readonly string[],
-  options: Parameters<typeof expandExecutionNames>[1],
-): readonly string[] {
-  return expandExecutionNames(typed, options).map((text, i) => {
-    const name = parseTextbookName(typed[i]!);
-    const execution = name && namedExecution(name, { n: text.search(/\D|$/) });
-    return execution ? `${text} # ${textbookNameOf(execution)}` : text;
-  });
 }
 
 /** Draws the proof that Byzantine agreement needs n > 3f (see `byzantine.ts`). */
@@ -294,7 +283,7 @@ async function drawGenerated(
   if (options.levels) return (await import('./draw/levels.js')).drawLevels(chain, options);
   const names = drawnNames(model, options);
   const last = length(chain.derivation);
-  const [from, to] = selection ? rangeIn(chain, selection) : [0n, last];
+  const [from, to] = selection ? rangeIn(chain, selection, options.first) : [0n, last];
   if (options.animate) assertShort(to - from);
   if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS)
     return {
@@ -318,7 +307,7 @@ async function drawFile(
 ): Promise<Drawn> {
   if (given.processes === undefined && looksLikeName(path) && !(await exists(context.files, path)))
     throw usageError(`${visible(path)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
-  if (!others.every((it) => isExecutionText(it.replaceAll('$', ''))))
+  if (!others.every((it) => parseLeniently(it, { model: {} }).syntax.kind !== 'invalid'))
     throw usageError(
       'cannot draw several files',
       'pass one file, perhaps followed by names that it defines, such as "A_{2,j}"',
@@ -350,11 +339,6 @@ async function drawFile(
   const isEvident = status === 'rejected' && !options.blank && brokenLink(excerpt) !== undefined;
   const note = isEvident ? '' : statusNote(status, placeOf(checked));
   return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note };
-}
-
-/** A file whose name looks like an execution can be drawn as ./0110. */
-function isExecution(text: string): boolean {
-  return /^\d+(\s|$)/.test(text);
 }
 
 /**

@@ -2,7 +2,6 @@ import { replayIsolated } from '../isolation/isolate.js';
 import { isExternal } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import type { Execution } from '../kernel/model/execution.js';
-import { isByzantine } from '../model/failures/adversary.js';
 import { diagnose } from '../refute/algorithm/diagnose.js';
 import type { Replayed, ReplaySetting } from '../refute/replay.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
@@ -39,7 +38,7 @@ import {
   withLimits,
   withProblem,
 } from './options/algorithm.js';
-import { parseArgument } from './options/execution.js';
+import { parseArguments } from './options/execution.js';
 import {
   type AlgorithmModelOptions,
   algorithmFailuresOption,
@@ -47,7 +46,6 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
-import { expandExecutionNames } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { numberBetween } from './options/number.js';
 import { withOptionalPicture } from './options/picture.js';
@@ -216,7 +214,7 @@ async function replay(
 ): Promise<Replayed> {
   const { coin, trials, inspectPort = 9229 } = options;
   const coins = { trials, seed: options.seed ?? randomSeed() };
-  const { execution, errorAt, locate } = await readExecution(context, text, options);
+  const { execution, errorAt, locate } = await executionArgument(context, text, options);
   const setting = {
     execution,
     ...settingFrom(options),
@@ -263,15 +261,10 @@ function detailsOf(
   };
 }
 
-async function readExecution(context: Context, argument: string, options: RunOptions) {
+async function executionArgument(context: Context, argument: string, options: RunOptions) {
   const [text, source] =
     argument === '-'
       ? [await readAsOneLine(context, argument), STDIN]
       : [argument, 'the execution'];
-  return parseArgument(
-    expandExecutionNames([text], options)[0]!,
-    source,
-    options.first,
-    isByzantine(options),
-  );
+  return parseArguments([text], [source], options)[0]!;
 }

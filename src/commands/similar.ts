@@ -14,10 +14,9 @@ import { CommandError } from './framework/command-error.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { reportFields } from './framework/result.js';
-import { executionArgument, parseArgument } from './options/execution.js';
+import { type ExecutionArgument, modelFor, parseArguments } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
-import { expandExecutionNames } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { jsonOption } from './options/output.js';
 import { type QuestionOptions, withQuestion, withRequiredProblem } from './options/problem.js';
@@ -52,11 +51,7 @@ export const declare: Declare = (command, _, toAction) => {
     .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
-    .action(
-      toAction(RESULT, (first, second, options) =>
-        similar(expandExecutionNames([first, second], options), options),
-      ),
-    );
+    .action(toAction(RESULT, (first, second, options) => similar([first, second], options)));
 };
 
 /** Longer executions are abbreviated instead of being quoted as typed. */
@@ -66,25 +61,22 @@ interface SimilarOptions extends ExecutionModelOptions, QuestionOptions {
   readonly first?: number | undefined;
 }
 
-function similar([one = '', other = '']: readonly string[], given: SimilarOptions): Answer {
-  const [firstSource, source] = ['the first execution', 'the second execution'];
-  const executions = [
-    parseArgument(one, firstSource, given.first).execution,
-    parseArgument(other, source, given.first).execution,
-  ];
-  const options = { ...given, ...inferredModel(executions, given) };
-  const { execution: first, model: plain } = executionArgument(one, firstSource, options);
-  const model = withRequiredProblem(plain, options);
-  const {
-    execution: second,
-    model: { n },
-  } = executionArgument(other, source, options);
-  if (n !== model.n) throw sizeMismatchError(model.n, n, source);
+const SOURCES = ['the first execution', 'the second execution'] as const;
+
+function similar(texts: readonly string[], given: SimilarOptions): Answer {
+  const read = parseArguments(texts, SOURCES, { ...given, rounds: given.rounds ?? given.faulty });
+  const [one, other] = read as [ExecutionArgument, ExecutionArgument];
+  const first = one.execution;
+  const second = other.execution;
+  const options = { ...given, ...inferredModel([first, second], given) };
+  const model = withRequiredProblem(modelFor(one, options), options);
+  const { n } = modelFor(other, options);
+  if (n !== model.n) throw sizeMismatchError(model.n, n, SOURCES[1]);
   const result = similarity(model, first, second);
   if (result.kind === 'invalid') throw new Error(`an execution was accepted: ${result.fault.code}`);
   const { witnesses, standings: processes } = result;
-  const typed =
-    one.length + other.length <= MAX_QUOTED_LENGTH ? [one, other].map(visible) : undefined;
+  const notations = read.map((it) => it.notation);
+  const typed = notations.join('').length <= MAX_QUOTED_LENGTH ? notations.map(visible) : undefined;
   const problem = statedProblem(given.question);
   const asked = { ...model, ...(problem && { problem }) };
   const isSimilar = witnesses.length > 0;

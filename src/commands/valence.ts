@@ -30,7 +30,7 @@ import {
   withLanguages,
   withLimits,
 } from './options/algorithm.js';
-import { parseArgument } from './options/execution.js';
+import { parseArguments } from './options/execution.js';
 import { figureNames } from './options/figure-names.js';
 import {
   type AlgorithmModelOptions,
@@ -40,7 +40,6 @@ import {
   roundsOption,
   valuesOption,
 } from './options/model.js';
-import { expandExecutionNames } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { parseWholeNumber } from './options/number.js';
 import { withPicture } from './options/picture.js';
@@ -147,9 +146,7 @@ async function valencesOf(
       'valence does not support Byzantine failures',
       'use --failures send-omission, or "sameview refute" to test the algorithm',
     );
-  const [notation] = text === undefined ? [] : expandExecutionNames([text], options);
-  const given =
-    notation === undefined ? undefined : parseArgument(notation, 'the execution', options.first);
+  const [given] = parseArguments(text === undefined ? [] : [text], ['the execution'], options);
   const execution = given?.execution;
   const n = options.processes ?? execution?.inputs.length;
   if (n === undefined)

@@ -16,10 +16,9 @@ import { type HelpExample, withExamples } from './framework/examples.js';
 import { option } from './framework/option.js';
 import { perform } from './framework/perform.js';
 import { reportFields } from './framework/result.js';
-import { executionArgument, parseArgument } from './options/execution.js';
+import { modelFor, parseArguments } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
-import { expandExecutionNames } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { processNumber } from './options/number.js';
 import { jsonOption } from './options/output.js';
@@ -51,9 +50,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(jsonOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(reportFields('model', 'processes'), (text, options) =>
-        view(context, expandExecutionNames([text], options)[0]!, options),
-      ),
+      toAction(reportFields('model', 'processes'), (text, options) => view(context, text, options)),
     );
 };
 
@@ -65,9 +62,10 @@ interface ViewOptions extends ExecutionModelOptions {
 async function view(context: Context, text: string, options: ViewOptions): Promise<Answer> {
   const { first = 0, process: named } = options;
   const process = named === undefined ? undefined : named - first;
-  const source = 'the execution';
-  const size = inferredModel([parseArgument(text, source, first).execution], options);
-  const { execution, model } = executionArgument(text, source, { ...size, first });
+  const { rounds = options.faulty } = options;
+  const argument = parseArguments([text], ['the execution'], { ...options, rounds })[0]!;
+  const { execution } = argument;
+  const model = modelFor(argument, inferredModel([execution], options));
   if (process !== undefined && (process < 0 || process >= model.n))
     throw usageError(`--process ${named}: ${range('process', first, first + model.n - 1)}`);
   const processes = process === undefined ? [...execution.inputs.keys()] : [process];

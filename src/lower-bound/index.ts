@@ -10,6 +10,28 @@
  * @module sameview/chain
  */
 
+/*
+ * To see how a file gets its verdict, read `check/check-chain.ts`, and then these beside it:
+ *
+ *   step-check.ts  takes one step at a time to links.ts, gaps.ts and the requirements
+ *   status.ts      decides the gaps, and says whether the file is a proof, a sketch or rejected
+ *
+ * Each folder imports only from those below it:
+ *
+ *   set-agreement/, byzantine/, proof/  the other kinds of proof, each with its own format
+ *   levels/            a chain as a recursion, for figures and the explorer
+ *   check/             the way from a text to its verdict, with threads and shards
+ *   statements/        turns definitions and statements into steps: instances, a graph and a path
+ *   connect/           decides ≈, and finds the chains that fill gaps
+ *   similarity-graph/  searches all executions of a model
+ *   generate/          the constructions of chains
+ *   faults/            what can be wrong with a chain, and its wording
+ *   requirements/      what a user may require besides valid links
+ *   write/             text, JSON and Coq
+ *   read/              turns text and JSON into steps
+ *   chain/, link/      what a chain and a link are: `Chain`, `Derivation`, changes and names
+ */
+
 export type { Rows } from '../collections/rows.js';
 export type { Diagnostic, Invalid, Position } from '../input/diagnostic.js';
 export type { Chunks, TextSource } from '../input/input.js';

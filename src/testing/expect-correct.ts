@@ -7,13 +7,11 @@ import { readReference } from '../isolation/load/reference.js';
 import { performInThisThread } from '../isolation/node/in-this-thread.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { modelFault } from '../kernel/model/model.js';
+import { readExecution } from '../lower-bound/read/execution.js';
 import { FORGES, isByzantine } from '../model/failures/adversary.js';
 import { explainExecutionFault } from '../model/notation/explain-execution.js';
-import {
-  formatExecution,
-  parseByzantineExecution,
-  parseExecution,
-} from '../model/notation/notation.js';
+import { FORGERY_SIGN } from '../model/notation/forgery-notation.js';
+import { formatExecution, parseByzantineExecution } from '../model/notation/notation.js';
 import type { AlgorithmCheck } from '../refute/algorithm/algorithm.js';
 import { type Algorithm, type AnyAlgorithm, shapeFault } from '../refute/algorithm/algorithm.js';
 import { type RunSetting, settingOf } from '../refute/algorithm/setting.js';
@@ -165,9 +163,11 @@ function jobOf({
 
 function executionOf(given: string | Execution, setting: Setting): Execution {
   const { n } = setting;
-  const [parse, example] = isByzantine(setting)
-    ? [parseByzantineExecution, '0111 p0*1:p1=0']
-    : [parseExecution, '0111 p0@1:p1'];
+  const example = isByzantine(setting) ? '0111 p0*1:p1=0' : '0111 p0@1:p1';
+  const parse = (text: string) =>
+    isByzantine(setting) && text.includes(FORGERY_SIGN)
+      ? parseByzantineExecution(text)
+      : readExecution(text, { model: setting });
   const read = typeof given === 'string' ? parse(given) : { execution: given };
   if ('execution' in read && read.execution.inputs.length === n) return read.execution;
   throw new RangeError(`execution must have n=${n} inputs and use notation such as "${example}"`);

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import { namedExecution } from '../../src/commands/options/named-execution.js';
+import { parseArgument } from '../../src/commands/options/execution.js';
 import { Walk } from '../../src/lower-bound/chain/chain.js';
 import { findMilestone } from '../../src/lower-bound/chain/find-milestone.js';
 import { crashChain } from '../../src/lower-bound/generate/crash-chain.js';
-import { parseTextbookName } from '../../src/model/notation/textbook-name.js';
 import { sameview } from '../cli/sameview.js';
 
 test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).slice(2))(
@@ -14,7 +13,7 @@ test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).sli
     let named = 0;
     do {
       if (!/^α\^\d$|_/.test(walk.name!)) continue;
-      const execution = namedExecution(parseTextbookName(walk.name)!, model);
+      const { execution } = parseArgument(walk.name, 'the name', model);
       expect(new Walk(chain, findMilestone(chain, execution)).current.execution).toEqual(
         walk.current.execution,
       );

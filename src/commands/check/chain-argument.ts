@@ -1,8 +1,8 @@
 import { bytesOf } from '../../input/bytes.js';
 import { openInput } from '../../input/input.js';
 import { plainNotation } from '../../lower-bound/read/markup.js';
-import { isExecution } from '../../lower-bound/read/syntax-hint.js';
 import { termsOf } from '../../lower-bound/read/terms.js';
+import { isExecution } from '../../model/notation/parse.js';
 import { shellWord } from '../../text/shell.js';
 import type { Context } from '../framework/context.js';
 import { exists } from '../framework/files.js';

@@ -9,10 +9,11 @@ import { visible } from '../../text/escape.js';
 import { usageError } from '../framework/command-error.js';
 import { assertChainDrawable } from '../framework/drawable.js';
 import { assertApplicable } from '../framework/option-rules.js';
-import { parseArgument } from '../options/execution.js';
+import { parseArguments } from '../options/execution.js';
 import { inferredModel } from '../options/inferred-model.js';
 import { algorithmModelOf } from '../options/model.js';
 import { highlightedProcess } from '../options/picture.js';
+import { sourcesOf } from './excerpt.js';
 import type { DrawOptions } from './options.js';
 import { drawnNames } from './options.js';
 
@@ -28,10 +29,7 @@ export function byzantinePicture(
   if (texts.length > 2)
     throw usageError(`cannot draw ${texts.length} Byzantine executions`, 'pass at most two');
   if (options.ends) throw usageError('--ends requires a chain');
-  const read = texts.map((text, i) => {
-    const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
-    return parseArgument(text, source, options.first, true);
-  });
+  const read = parseArguments(texts, sourcesOf(texts), { ...options, failures: 'byzantine' });
   const executions = read.map(({ execution }) => execution);
   const { faulty, rounds } = options;
   // The number of rounds does not follow from f, so it is inferred even if f is given.

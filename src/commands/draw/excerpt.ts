@@ -1,5 +1,5 @@
 import { textLine } from '../../input/lines.js';
-import type { Failures } from '../../kernel/model/model.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../lower-bound/chain/excerpt.js';
@@ -7,17 +7,18 @@ import type { CheckedChain } from '../../lower-bound/check/checked-chain.js';
 import type { ChainPlace } from '../../lower-bound/check/places.js';
 import { type ExcerptRequest, readExcerpt } from '../../lower-bound/check/read-excerpt.js';
 import { failureFields } from '../../model/failures/adversary.js';
-import { FAILURES, failuresOf } from '../../model/failures/failure-kinds.js';
-import { FAILURE_SIGN, OMISSION_KINDS, OMISSION_SIGNS } from '../../model/failures/omissions.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { formatNamed } from '../../model/notation/notation.js';
-import { normalizeLine } from '../../text/lookalike.js';
+import { textbookNameIn } from '../../model/notation/parse.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
 import type { InputFile } from '../framework/input.js';
 import { assertApplicable } from '../framework/option-rules.js';
 import { perform } from '../framework/perform.js';
-import { executionArgument } from '../options/execution.js';
+import { modelFor, parseArguments } from '../options/execution.js';
+import { inferredModel } from '../options/inferred-model.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
 import { assertSameProblem, withRequiredProblem } from '../options/problem.js';
 import { modelRequirements } from '../options/requirements.js';
@@ -101,69 +102,47 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
   const parsed = lines.map((line) => textLine(line, 1));
   const texts = parsed.map((it) => it?.text ?? '');
   assertApplicable(options, 'executions');
+  const { rounds = options.faulty } = options;
+  const read = parseArguments(texts, sourcesOf(texts), { ...options, rounds });
   const size = smallestModel(
-    texts.map((text) => normalizeLine(text, () => undefined)),
+    read.map((it) => it.execution),
     options,
   );
-  const read = texts.map((text, i) => {
-    const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
-    return { text, ...executionArgument(text, source, { ...size, first: options.first }) };
-  });
-  const model = withRequiredProblem(read[0]!.model, options);
+  const models = read.map((it) => modelFor(it, size));
+  const model = withRequiredProblem(models[0]!, options);
   assertChainDrawable(model, read.length);
-  if (read.some((it) => it.model.n !== model.n))
+  if (models.some((it) => it.n !== model.n))
     throw usageError('the executions have different numbers of processes');
   const names = drawnNames(model, options);
   const isAsTyped = !options.first && !names.first;
-  const notations = read.map((it) => (isAsTyped ? it.text : formatNamed(it.execution, names)));
+  const notations = read.map((it) => (isAsTyped ? it.notation : formatNamed(it.execution, names)));
   // Notation titles all executions or none, and has no place for the names of processes.
   const showsNotation =
     !names.processes && notations.every((it) => it.length <= MAX_NOTATION_LENGTH);
   const steps = read.map(({ execution }, i): NumberedStep => {
-    const comment = parsed[i]?.comment?.trim();
+    const own = textbookNameIn(texts[i]!) && textbookNameOf(execution);
+    const comment = parsed[i]?.comment?.trim() || own;
     const name = comment || (showsNotation ? notations[i] : undefined);
     return { index: BigInt(i), execution, witness: undefined, name, isNotation: !comment };
   });
   return { model, steps };
 }
 
-/** Matches the start of a failure, such as `p0@1`, and captures its process and its round. */
-const FAILURE = new RegExp(`p(\\d{1,4})${FAILURE_SIGN}(\\d{1,4})`, 'g');
+/** What diagnostics call the executions on the command line. */
+export function sourcesOf(texts: readonly string[]): readonly string[] {
+  return texts.map((_, i) => (texts.length === 1 ? 'the execution' : `execution ${i + 1}`));
+}
 
 /**
  * Fills in missing options with the smallest model that contains the executions. But if f counts
  * lost messages, it allows losing all of them, since diagrams do not show f.
  */
 function smallestModel(
-  texts: readonly string[],
-  { faulty, rounds, valueCount, failures = weakestFailures(texts) }: GivenOptions,
+  executions: readonly Execution[],
+  { faulty, rounds = faulty, valueCount: values, failures }: GivenOptions,
 ): Omit<AlgorithmModelOptions, 'processes'> {
-  const failureMatches = texts.map((text) => [...text.matchAll(FAILURE)]);
-  const faultyCounts = failureMatches.map((matches) => new Set(matches.map((it) => it[1])).size);
-  const failureRounds = failureMatches.flat().map((it) => Number(it[2]));
-  const n = Math.min(...texts.map((text) => /\d+/.exec(text)?.[0].length ?? 1));
-  const f = failuresOf(failureFields(failures)).blamesProcesses
-    ? Math.max(...faultyCounts)
-    : n * (n - 1);
-  return {
-    faulty: faulty ?? f,
-    rounds: rounds ?? faulty ?? Math.max(1, ...failureRounds),
-    failures,
-    values: valueCount ?? Math.max(2, ...texts.map(valuesIn)),
-  };
-}
-
-/** The weakest failure type that allows the message losses in all of these executions. */
-function weakestFailures(texts: readonly string[]): Failures {
-  const omitted = OMISSION_KINDS.filter((kind) =>
-    texts.some((text) => text.includes(OMISSION_SIGNS[kind])),
-  );
-  const isEnough = (failures: Failures): boolean =>
-    omitted.every((kind) => failuresOf({ failures }).omits.includes(kind));
-  return omitted.length === 0 ? 'crash' : (FAILURES.find(isEnough) ?? FAILURES.at(-1)!);
-}
-
-/** The number of values that a model needs for these inputs. */
-function valuesIn(text: string): number {
-  return 1 + Math.max(...Array.from(/^\d*/.exec(text)?.[0] ?? '', Number));
+  const smallest = inferredModel(executions, { rounds, values, failures });
+  const n = Math.min(...executions.map((it) => it.inputs.length));
+  const { blamesProcesses } = failuresOf(failureFields(smallest.failures!));
+  return { ...smallest, faulty: faulty ?? (blamesProcesses ? smallest.faulty : n * (n - 1)) };
 }

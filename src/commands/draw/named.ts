@@ -1,33 +1,56 @@
+import { Reading } from '../../input/reading.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { findMilestone } from '../../lower-bound/chain/find-milestone.js';
 import { type ChainPlace, isAt } from '../../lower-bound/check/places.js';
+import { parseLeniently, readExecution, resolvePattern } from '../../lower-bound/read/execution.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
-import { Definitions } from '../../model/notation/definitions.js';
+import { Definitions, indicesOf } from '../../model/notation/definitions.js';
 import {
-  familyMembers,
-  formatTextbookName,
-  parseTextbookName,
-  textbookNameOf,
-} from '../../model/notation/textbook-name.js';
+  type IndexValues,
+  modelValues,
+  variablesOf,
+} from '../../model/notation/index-expression.js';
+import { textbookNameIn } from '../../model/notation/parse.js';
+import { type ExecutionPattern, formatName, formatPattern } from '../../model/notation/pattern.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
+import type { Context } from '../framework/context.js';
 import { assertChainDrawable } from '../framework/drawable.js';
+import { exists } from '../framework/files.js';
 import { assertApplicable } from '../framework/option-rules.js';
+import { noExecutionError } from '../options/execution.js';
 import { itemsOf } from '../options/list.js';
-import { namedExecution } from '../options/named-execution.js';
 import { parsePlace, type Selection, type SelectionOptions } from './options.js';
 
 /* Finds the executions that the arguments and options of `draw` give by name. */
 
 /** Whether an argument is meant as a name or a family of names, even if it is not a valid one. */
 export function looksLikeName(text: string): boolean {
-  return (
-    parseTextbookName(text) !== undefined || /^\$?\\?(?:[αβ]|alpha|beta)[_^ⱼ][^./]*$/.test(text)
-  );
+  return textbookNameIn(text) !== undefined || /^\$?\\?(?:[αβ]|alpha|beta)[_^ⱼ][^./]*$/.test(text);
+}
+
+/** Whether the arguments are executions, at least one of which is more than a name. */
+export async function areExecutions(context: Context, texts: readonly string[]): Promise<boolean> {
+  const [first = ''] = texts;
+  if (!texts.some(isWrittenOut) || !(isWrittenOut(first) || looksLikeName(first))) return false;
+  // A file whose name is plain notation can be drawn as ./0110.
+  return PLAIN_START.test(first) || !(await exists(context.files, first));
+}
+
+const PLAIN_START = /^\d+(\s|$)/;
+
+/** A mistake after the inputs or after a name is reported as such, and not as a missing file. */
+function isWrittenOut(text: string): boolean {
+  if (PLAIN_START.test(text) || /^\$?\d+\^/.test(text)) return true;
+  const { syntax } = parseLeniently(text, { model: {} });
+  if (syntax.kind === 'invalid') return looksLikeName(text) && /\sp/.test(text);
+  if (syntax.kind === 'parsed') return true;
+  return syntax.pattern.start.kind === 'inputs' || syntax.pattern.failures.length > 0;
 }
 
 /**
@@ -39,34 +62,53 @@ export function namedExcerpt(
   texts: readonly string[],
   options: SelectionOptions,
 ): Excerpt {
-  const names = texts.flatMap((text) => {
-    const name = parseTextbookName(text);
-    if (name) return familyMembers(name, model.n);
-    throw usageError(
-      `${quote(text)} is not the name of an execution`,
-      'give i as a number, as in alpha_2^1, or alpha_j^1 for every j',
-    );
-  });
+  const members = texts.flatMap((text) => familyMembers(text, model.n));
   assertApplicable(options, 'executions');
-  assertChainDrawable(model, names.length);
-  const steps = names.map((name, i): NumberedStep => {
-    const execution = namedExecution(name, model);
-    if (executionFault(model, execution))
-      throw usageError(`${formatTextbookName(name)} has too many failures for f=${model.f}`);
+  assertChainDrawable(model, members.length);
+  const steps = members.map(({ pattern, variables }, i): NumberedStep => {
+    const found = resolvePattern(pattern, model, 0, variables);
+    if (found.kind === 'no-execution') throw usageError(found.message, found.hint);
+    if (found.kind === 'fault' || executionFault(model, found.execution)) {
+      const name = formatPattern(pattern, { ...modelValues(model), ...variables });
+      throw usageError(`${name} has too many failures for f=${model.f}`);
+    }
+    const { execution } = found;
     return { index: BigInt(i), execution, witness: undefined, name: textbookNameOf(execution) };
   });
   return { model, steps };
 }
 
+/** The members of a family such as α_j^1, in the order of the chain. Other names stand alone. */
+function familyMembers(
+  text: string,
+  n: number,
+): readonly { readonly pattern: ExecutionPattern; readonly variables: IndexValues }[] {
+  const start = textbookNameIn(text);
+  if (start === undefined)
+    throw usageError(
+      `${quote(text)} is not the name of an execution`,
+      'give i as a number, as in alpha_2^1, or alpha_j^1 for every j',
+    );
+  const pattern = { start, failures: [], variables: variablesOf(indicesOf(start)), at: 0 };
+  if (start.lower[0]?.text !== 'j') return [{ pattern, variables: {} }];
+  const members = Array.from({ length: n }, (_, j) => ({ pattern, variables: { j } }));
+  return start.letter === 'α' ? members : members.reverse();
+}
+
 /** The first and last index of a selection in a generated chain. */
-export function rangeIn(chain: Chain, selection: Selection): readonly [bigint, bigint] {
+export function rangeIn(chain: Chain, selection: Selection, first = 0): readonly [bigint, bigint] {
   const indexOf = (place: ChainPlace): bigint => {
     if (typeof place === 'bigint') return place;
-    const name = parseTextbookName(place);
-    const index = name && findMilestone(chain, namedExecution(name, chain.model));
+    const read = readExecution(place, { model: chain.model, reading: new Reading(false, first) });
+    if (read.kind === 'no-execution') throw noExecutionError(read, place);
+    const isUnnamed = read.kind === 'execution' && textbookNameOf(read.execution) === undefined;
+    const index =
+      read.kind === 'invalid' || isUnnamed ? undefined : findMilestone(chain, read.execution);
     if (index !== undefined) return index;
     throw usageError(
-      `this chain has no execution ${placeName(place)}`,
+      isUnnamed
+        ? `${placeName(place)} has no textbook name, so it cannot be found in a generated chain`
+        : `this chain has no execution ${placeName(place)}`,
       `use an index from 0 to ${length(chain.derivation)}`,
     );
   };
@@ -110,6 +152,6 @@ function positionIn({ model, steps, definitions }: Excerpt, place: ChainPlace): 
 }
 
 export function placeName(place: ChainPlace): string {
-  const name = parseTextbookName(String(place));
-  return name ? formatTextbookName(name) : visible(String(place));
+  const name = textbookNameIn(String(place));
+  return name ? formatName(name) : visible(String(place));
 }

@@ -72,10 +72,12 @@ function parseStrip(text: string): Selection {
   return { arrangement: 'strip', from, to };
 }
 
-/** An index, or a name or label. Anything else that starts like a number is a mistyped index. */
+/**
+ * An index, an execution or a label. Anything else that starts like a number is a mistyped index.
+ */
 export function parsePlace(text: string): ChainPlace | undefined {
   if (/^\d{1,1000}$/.test(text)) return BigInt(text);
-  return /^\s*[^\s\d.+-]/.test(text) ? text : undefined;
+  return /^\s*[^\s\d.+-]/.test(text) || /^\s*\d+(?:\^|[²-⁹]|\s+p)/i.test(text) ? text : undefined;
 }
 
 /** A diagram numbers processes as its input does, and names values as its problem does. */

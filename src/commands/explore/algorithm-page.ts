@@ -9,7 +9,6 @@ import type { Model } from '../../kernel/model/model.js';
 import { isByzantine, isCleanCrash } from '../../model/failures/adversary.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import { formatExecution } from '../../model/notation/notation.js';
-import { parseTextbookName } from '../../model/notation/textbook-name.js';
 import type { Refuted } from '../../refute/plan/refutation.js';
 import type { Method } from '../../refute/plan/request.js';
 import { ordinaryExecution } from '../../refute/stages/overview.js';
@@ -20,7 +19,6 @@ import type { Context } from '../framework/context.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 import { parseArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
-import { expandExecutionNames } from '../options/named-execution.js';
 import type { SubjectOptions } from './options.js';
 import { pageCode } from './page-code.js';
 import { record } from './recording.js';
@@ -188,15 +186,7 @@ function hasChain(options: SettingOptions): boolean {
 }
 
 function executionIn(model: Model, text: string, first = 0): Execution {
-  const notation = parseTextbookName(text)
-    ? expandExecutionNames([text], { processes: model.n, failures: model.failures, first })[0]!
-    : text;
-  const { execution, errorAt } = parseArgument(
-    notation,
-    'the execution',
-    first,
-    isByzantine(model),
-  );
+  const { execution, errorAt } = parseArgument(text, 'the execution', model, first);
   const fault = executionFault(model, execution);
   if (fault) throw errorAt(fault, model);
   return execution;

@@ -1,135 +1,177 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
+import { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
-import { unexpected } from '../../lower-bound/read/syntax-hint.js';
+import {
+  type KnownModel,
+  type NoExecution,
+  readExecution,
+  type TypedExecution,
+} from '../../lower-bound/read/execution.js';
+import { isByzantine } from '../../model/failures/adversary.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import type { AlgorithmExecutionFault } from '../../model/failures/failure-kind.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
 import { FORGERY_SIGN, withPlainCharacters } from '../../model/notation/forgery-notation.js';
-import {
-  type Notation,
-  type NotationFault,
-  parseByzantineExecution,
-  parseExecution,
-} from '../../model/notation/notation.js';
+import { formatNumbered, parseByzantineExecution } from '../../model/notation/notation.js';
+import { count } from '../../text/count.js';
+import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
-import { normalizeLine } from '../../text/lookalike.js';
-import { CommandError } from '../framework/command-error.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import { type AlgorithmModelOptions, algorithmModelOf } from './model.js';
 
-/**
- * An execution given as an argument. `errorAt` builds an error that points at the part of the
- * argument that is invalid in a model.
- */
+/** An execution given as an argument. It has not been checked against a model. */
 export interface ExecutionArgument {
   readonly execution: Execution;
+  /** The argument itself if it is plain notation, or else its execution written out. */
+  readonly notation: string;
+  /** Builds an error that points at the part of the argument that is invalid in a model. */
   readonly errorAt: (fault: AlgorithmExecutionFault, model: Model | undefined) => CommandError;
   /** Builds an error that points at the item at `path`. */
   readonly locate: (diagnostic: Diagnostic, path: Path) => CommandError;
 }
 
-/** Parses an argument without checking it against a model. Diagnostics call it `source`. */
+/** The options that say how to read a command's executions. */
+interface ArgumentOptions extends Pick<KnownModel, 'rounds' | 'failures'> {
+  readonly processes?: number | undefined;
+  readonly faulty?: number | undefined;
+  readonly first?: number | undefined;
+}
+
+/**
+ * Reads a command's executions. The number of processes comes from `-n`, or else from an execution
+ * that has its inputs written out.
+ * @param sources what diagnostics call the executions
+ * @throws CommandError if a text stands for no execution, or if one contradicts `-n`
+ */
+export function parseArguments(
+  texts: readonly string[],
+  sources: readonly string[],
+  { processes, faulty: f, rounds, failures, first = 0 }: ArgumentOptions,
+): readonly ExecutionArgument[] {
+  const model = { n: processes, f, rounds, failures };
+  const alone = texts.map((text) => readArgument(text, model, first));
+  const sizes = alone.map((it) => (it.kind === 'execution' ? it.execution.inputs.length : 0));
+  const other = sizes.findIndex((size) => size > 0 && size !== (processes ?? size));
+  if (other >= 0) {
+    const message = `-n is ${processes}, but the execution has ${count(sizes[other]!, 'input')}`;
+    const hint = 'remove -n, because the execution has one input digit per process';
+    const at = { line: 1, column: 1 };
+    const diagnostic = diagnosticOf('execution.inputs-length', at, message, hint);
+    throw new CommandError(diagnostic, 'the execution', texts[other]);
+  }
+  const n = processes ?? sizes.find((size) => size > 0);
+  return alone.map((read, i) => {
+    const sized =
+      read.kind === 'no-execution' ? readArgument(texts[i]!, { ...model, n }, first) : read;
+    return toArgument(sized, texts[i]!, sources[i]!, first);
+  });
+}
+
+/** Reads one execution, in as much of a model as is known. @throws CommandError */
 export function parseArgument(
   text: string,
   source: string,
+  model: KnownModel,
   first = 0,
-  isByzantine = false,
 ): ExecutionArgument {
-  const notation = (isByzantine ? parseForgeriesLeniently : parseLeniently)(text, first);
-  const errorAt = (
-    column: number,
-    fault: AlgorithmExecutionFault,
-    model: Partial<Model> | undefined,
-  ) =>
-    new CommandError(
-      {
-        code: fault.code,
-        at: { line: 1, column },
-        ...explainExecutionFault(fault, model, first),
-        ...valuesHint(fault, notation),
-      },
-      source,
-      text,
-    );
-  if (notation.kind === 'parsed') {
-    const { execution, columnOf } = notation;
-    return {
-      execution,
-      errorAt: (fault, model) => errorAt(columnOf(fault.path), fault, model),
-      locate: (diagnostic, path) =>
-        new CommandError({ ...diagnostic, at: { line: 1, column: columnOf(path) } }, source, text),
-    };
-  }
-  const { fault } = notation;
-  const n = text.search(/\D|$/);
-  if (fault.kind === 'execution') throw errorAt(fault.column, fault.fault, { n });
-  throw new CommandError(syntaxError(fault, text, isByzantine), source, text);
+  return toArgument(readArgument(text, model, first), text, source, first);
 }
 
-function valuesHint({ code }: AlgorithmExecutionFault, notation: Notation): { hint?: string } {
-  return code === 'execution.input-value' && notation.kind === 'parsed'
-    ? { hint: `to allow these inputs, use --values ${Math.max(...notation.execution.inputs) + 1}` }
+type ReadArgument = ReturnType<typeof readExecution>;
+
+function readArgument(text: string, model: KnownModel, first: number): ReadArgument {
+  const read = readExecution(text, { model, reading: new Reading(false, first) });
+  const isForged = /\s[pP]\d+\*/.test(withPlainCharacters(text));
+  if (isByzantine(model as Model))
+    return isForged || (read.kind === 'invalid' && /^\W*\d+(?:\s|$)/.test(text))
+      ? readForgeries(text, first)
+      : read;
+  const at = read.kind === 'invalid' ? read.diagnostic.at : undefined;
+  if (!at || !isForged || !withPlainCharacters(text.slice(at.column - 1)).startsWith(FORGERY_SIGN))
+    return read;
+  const message = '"*" marks a Byzantine process, but this model has no Byzantine failures';
+  const hint = 'use "sameview run" or "sameview draw" with --failures byzantine';
+  return { kind: 'invalid', diagnostic: diagnosticOf('format.syntax', at, message, hint) };
+}
+
+/** The text is first read as it is, because a forged message may contain any character. */
+function readForgeries(text: string, first: number): ReadArgument {
+  const parse = (it: string): ReturnType<typeof parseByzantineExecution> =>
+    parseByzantineExecution(it.trim(), it.length - it.trimStart().length, first);
+  const typed = parse(text);
+  const unquoted = text.replace(/^\s*["'`‘“„](.*)["'`’”“]\s*$/s, ' $1');
+  const read = typed.kind === 'parsed' ? typed : parse(withPlainCharacters(unquoted));
+  if (read.kind === 'parsed') return { ...read, kind: 'execution', notation: text };
+  const { fault } = read;
+  const at = { line: 1, column: fault.column };
+  if (fault.kind === 'execution') {
+    const explanation = explainExecutionFault(fault.fault, { n: text.search(/\D|$/) }, first);
+    return { kind: 'invalid', diagnostic: { code: fault.fault.code, at, ...explanation } };
+  }
+  // The usual corrections would remove the brackets and quotes of a message.
+  const rest = text.slice(at.column - 1);
+  const found = rest.trim() === '' ? 'the end of the line' : quote(rest);
+  const message = `expected ${fault.expected}, found ${found}`;
+  return {
+    kind: 'invalid',
+    diagnostic: diagnosticOf('format.syntax', at, message, BYZANTINE_HINT),
+  };
+}
+
+const BYZANTINE_HINT = 'write the messages as in "0000 p1*1:p2=0,p3=nothing p1*2=[0,1]"';
+
+function toArgument(
+  read: ReadArgument,
+  text: string,
+  source: string,
+  first: number,
+): ExecutionArgument {
+  if (read.kind === 'invalid') throw new CommandError(read.diagnostic, source, text);
+  if (read.kind === 'no-execution') throw noExecutionError(read, text);
+  const { execution, columnOf, notation = formatNumbered(execution, first) } = read;
+  const locate: ExecutionArgument['locate'] = (diagnostic, path) =>
+    new CommandError({ ...diagnostic, at: { line: 1, column: columnOf(path) } }, source, text);
+  const errorAt: ExecutionArgument['errorAt'] = (fault, model) => {
+    const explanation = {
+      ...explainExecutionFault(fault, model, first),
+      ...valuesHint(fault, read),
+    };
+    return locate({ code: fault.code, at: undefined, ...explanation }, fault.path);
+  };
+  return { execution, notation, errorAt, locate };
+}
+
+const EXAMPLES = { n: '-n 4', f: '-f 1', r: '-r 2' } as const;
+
+export function noExecutionError(
+  { needs, message, hint }: NoExecution,
+  text: string,
+): CommandError {
+  return needs
+    ? usageError(`${visible(text)} requires -${needs}`, `add ${EXAMPLES[needs]}, for example`)
+    : usageError(message, hint);
+}
+
+function valuesHint(
+  { code }: AlgorithmExecutionFault,
+  { execution }: TypedExecution,
+): { hint?: string } {
+  return code === 'execution.input-value'
+    ? { hint: `to allow these inputs, use --values ${Math.max(...execution.inputs) + 1}` }
     : {};
 }
 
-function syntaxError(
-  fault: Extract<NotationFault, { readonly kind: 'syntax' }>,
-  text: string,
-  isByzantine: boolean,
-): Diagnostic {
-  const at = { line: 1, column: fault.column };
-  const [before, rest] = [text.slice(0, at.column - 1), text.slice(at.column - 1)];
-  // The usual corrections would remove the brackets and quotes of a message.
-  if (isByzantine) {
-    const found = rest.trim() === '' ? 'the end of the line' : quote(rest);
-    const message = `expected ${fault.expected}, found ${found}`;
-    return diagnosticOf('format.syntax', at, message, BYZANTINE_HINT);
-  }
-  if (!withPlainCharacters(rest).startsWith(FORGERY_SIGN) || !/\sp\d+$/.test(before))
-    return unexpected(fault, text, at, HINT);
-  return diagnosticOf(
-    'format.syntax',
-    at,
-    `"${FORGERY_SIGN}" marks a Byzantine process, but this model has no Byzantine failures`,
-    'use "sameview run" or "sameview draw" with --failures byzantine',
-  );
-}
-
-/** The text is first read as it is, because a custom message text may contain any character. */
-function parseForgeriesLeniently(text: string, first: number): Notation {
-  const parse = (it: string) =>
-    parseByzantineExecution(it.trim(), it.length - it.trimStart().length, first);
-  const notation = parse(text);
-  if (notation.kind === 'parsed') return notation;
-  return parse(withPlainCharacters(text.replace(/^\s*["'`‘“„](.*)["'`’”“]\s*$/s, ' $1')));
-}
-
-/** Reads look-alike characters in pasted text as their plain equivalents. */
-function parseLeniently(text: string, first: number): Notation {
-  const notation = parseExecution(text, 0, undefined, first);
-  if (notation.kind === 'parsed' || notation.fault.kind === 'execution') return notation;
-  const normalised = normalizeLine(text, () => undefined);
-  const plain = parseExecution(
-    normalised.trim(),
-    normalised.length - normalised.trimStart().length,
-    undefined,
-    first,
-  );
-  return plain.kind === 'parsed' ? plain : notation;
-}
-
-const HINT = 'write the inputs and then the failures, as in "0000 p0@1-p3"';
-const BYZANTINE_HINT = 'write the messages as in "0000 p1*1:p2=0,p3=nothing p1*2=[0,1]"';
-
-/** Reads an argument, with the model that the options describe; n is the number of inputs. */
-export function executionArgument(
-  text: string,
-  source: string,
-  options: Omit<AlgorithmModelOptions, 'processes'> & { readonly first?: number | undefined },
-): { readonly execution: Execution; readonly model: Model } {
-  const { execution, errorAt } = parseArgument(text, source, options.first);
+/**
+ * The model that the options describe, in which n is the argument's number of inputs.
+ * @throws CommandError if the argument is no execution of that model
+ */
+export function modelFor(
+  { execution, errorAt }: ExecutionArgument,
+  options: Omit<AlgorithmModelOptions, 'processes'>,
+): Model {
   const model = algorithmModelOf({ ...options, processes: execution.inputs.length });
   const fault = executionFault(model, execution);
   if (fault) throw errorAt(fault, model);
-  return { execution, model };
+  return model;
 }

@@ -1,18 +1,18 @@
 import type { Command, OptionValues } from '@commander-js/extra-typings';
 import type { FormatName } from '../../input/format.js';
+import { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { readExecution } from '../../lower-bound/read/execution.js';
 import type {
   ChainRequest,
   ChainRequirements,
 } from '../../lower-bound/requirements/requirements.js';
-import { parseTextbookName } from '../../model/notation/textbook-name.js';
 import { option, withTraits } from '../framework/option.js';
 import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';
 import { parseArgument } from './execution.js';
 import { type ModelOptions, modelOf, type OrByzantine } from './model.js';
-import { expandExecutionNames } from './named-execution.js';
 import { firstOption } from './naming.js';
 import { parseWholeNumber } from './number.js';
 import { type QuestionOptions, requiredProblem } from './problem.js';
@@ -66,10 +66,14 @@ export function requirementsFrom(
 ): Pick<ChainRequest, 'requirements' | 'ends'> {
   const { first, requireWitnesses: witnesses, minLinks: links } = options;
   const { model, problem } = modelRequirements(options);
-  // A name needs the size of the chain's own model, unless the options give one.
+  // What the options do not say about n, f or r has to wait for the chain's own model.
   const endpoint = (key: 'from' | 'to', own?: Model): Execution | undefined => {
     const text = options[key];
-    const needsOwn = model?.n === undefined && parseTextbookName(text ?? '') !== undefined;
+    const read = readExecution(text ?? '', {
+      model: model ?? {},
+      reading: new Reading(false, first),
+    });
+    const needsOwn = read.kind === 'no-execution' && read.needs !== undefined;
     if (needsOwn && own === undefined) return undefined;
     return parseEndpoint(text, `--${key}`, first, needsOwn ? own : model);
   };
@@ -121,10 +125,7 @@ export function parseEndpoint(
 ): Execution | undefined {
   if (text === undefined) return undefined;
   const { n, f, rounds } = model;
-  const notation = parseTextbookName(text)
-    ? expandExecutionNames([text], { processes: n, failures: model.failures, first })[0]!
-    : text;
-  const { execution, errorAt } = parseArgument(notation, source, first);
+  const { execution, errorAt } = parseArgument(text, source, model, first);
   if (n === undefined || f === undefined || rounds === undefined) return execution;
   const whole = { ...model, n, f, rounds };
   const fault = new PackedExecution(whole).load(execution);

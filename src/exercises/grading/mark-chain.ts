@@ -16,7 +16,8 @@ import type { ChainFault, FaultyChain } from '../../lower-bound/faults/faults.js
 import { plainNotation } from '../../lower-bound/read/markup.js';
 import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
 import { claimOf } from '../../lower-bound/requirements/requirements.js';
-import { briefExecution, formatExecution, parseExecution } from '../../model/notation/notation.js';
+import { briefExecution, formatExecution } from '../../model/notation/notation.js';
+import { isExecution } from '../../model/notation/parse.js';
 import { hasSameMessages, isSame } from '../../model/notation/same-execution.js';
 import { conclusion, ONLY_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { count } from '../../text/count.js';
@@ -179,9 +180,7 @@ function isUnreadable({ faults }: FaultyChain, text: string): boolean {
 function isUnfilled(line: string): boolean {
   const plain = plainNotation(line).trim();
   const [, witness, rest = ''] = /^[>\s]*~p(\?|\d+)\s+(.*)$/i.exec(plain) ?? [];
-  const isExecution = (first: number) =>
-    parseExecution(rest, 0, undefined, first).kind === 'parsed';
-  return rest === '?' || (witness === '?' && [0, 1].some(isExecution));
+  return rest === '?' || (witness === '?' && isExecution(rest));
 }
 
 /** Undefined represents a line that is not an execution. */

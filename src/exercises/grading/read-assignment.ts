@@ -4,18 +4,18 @@ import type { Chunks } from '../../input/input.js';
 import { MAX_LINE_BYTES } from '../../input/lines.js';
 import type { Located } from '../../input/located.js';
 import { read, WholeReader } from '../../input/reader.js';
+import { Reading } from '../../input/reading.js';
 import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import { exampleFor, unexpected } from '../../lower-bound/read/syntax-hint.js';
+import { readExecution } from '../../lower-bound/read/execution.js';
+import { exampleFor } from '../../lower-bound/read/syntax-hint.js';
 import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
 import {
   explainExecutionFault,
   explainModelFault,
 } from '../../model/notation/explain-execution.js';
-import { formatExecution, parseExecution } from '../../model/notation/notation.js';
-import { parseTextbookName, resolveName } from '../../model/notation/textbook-name.js';
 import { chainProblem, type ProblemChoice } from '../../model/problem/problem.js';
 import { type ProblemName, statedProblem } from '../../model/problem/question.js';
 import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
@@ -166,26 +166,12 @@ function parseEndpoint(
   at: Position,
 ): Execution | Invalid | undefined {
   if (text === undefined) return undefined;
-  const name = parseTextbookName(text);
-  const named = name && resolveName(name, model);
-  if (named && 'message' in named) return invalid('format.syntax', at, named.message, named.hint);
-  const notation = named
-    ? parseExecution(formatExecution(named))
-    : parseExecution(text, 0, undefined, first);
-  if (notation.kind === 'parsed') {
-    const fault = new PackedExecution(model).load(notation.execution);
-    return fault
-      ? toInvalid({ code: fault.code, at, ...explainExecutionFault(fault, model, first) })
-      : notation.execution;
-  }
-  const { fault } = notation;
-  if (fault.kind === 'execution')
-    return toInvalid({
-      code: fault.fault.code,
-      at,
-      ...explainExecutionFault(fault.fault, model, first),
-    });
-  const format = `write it as in "${exampleFor(model, first).execution}" or "α^1"`;
-  const { message, hint } = unexpected(fault, text, at, format);
-  return invalid('format.syntax', at, message, hint);
+  const hint = `write it as in "${exampleFor(model, first).execution}" or "α^1"`;
+  const read = readExecution(text, { model, reading: new Reading(false, first), hint });
+  if (read.kind === 'invalid') return toInvalid({ ...read.diagnostic, at });
+  if (read.kind === 'no-execution') return invalid('format.syntax', at, read.message, read.hint);
+  const fault = new PackedExecution(model).load(read.execution);
+  return fault
+    ? toInvalid({ code: fault.code, at, ...explainExecutionFault(fault, model, first) })
+    : read.execution;
 }

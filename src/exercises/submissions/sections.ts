@@ -1,7 +1,7 @@
 import { plainNotation, wrapSeparator } from '../../lower-bound/read/markup.js';
-import { isExecution } from '../../lower-bound/read/syntax-hint.js';
 import { termsOf } from '../../lower-bound/read/terms.js';
 import { NAME_LETTER } from '../../model/notation/letters.js';
+import { isExecution } from '../../model/notation/parse.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';

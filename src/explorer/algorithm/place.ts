@@ -1,14 +1,12 @@
+import { Reading } from '../../input/reading.js';
 import type { TranslatedModule } from '../../isolation/load/module-graph.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
+import { readExecution } from '../../lower-bound/read/execution.js';
 import { isByzantine } from '../../model/failures/adversary.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
-import {
-  formatExecution,
-  parseByzantineExecution,
-  parseExecution,
-} from '../../model/notation/notation.js';
+import { formatExecution, parseByzantineExecution } from '../../model/notation/notation.js';
 import type { Demands } from '../../refute/algorithm/property.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
 import type { ShownRun } from './shown-run.js';
@@ -71,13 +69,15 @@ export function placeAt(hash: string, model: Model): RunPlace | string {
 }
 
 export function readRun(text: string, model: Model, names: Names): Execution | string {
-  const read = isByzantine(model)
-    ? parseByzantineExecution(text.trim(), 0, names.first)
-    : parseExecution(text.trim(), 0, undefined, names.first);
-  if (read.kind === 'parsed') return inModel(read.execution, model, names);
+  const forged = isByzantine(model) && parseByzantineExecution(text.trim(), 0, names.first);
+  if (forged && forged.kind === 'parsed') return inModel(forged.execution, model, names);
+  const read = readExecution(text.trim(), { model, reading: new Reading(false, names.first) });
+  if (read.kind === 'execution') return inModel(read.execution, model, names);
+  if (read.kind === 'no-execution') return read.message;
+  const column = forged ? forged.fault.column : read.diagnostic.at!.column;
   const [p, q, r] = [0, 1, 2].map((it) => processName(names, it));
   const example = isByzantine(model) ? `0111 ${p}*1:${q}=0,${r}=nothing` : `0111 ${p}@1:${q}`;
-  return `syntax error at column ${read.fault.column}; write an execution such as "${example}"`;
+  return `syntax error at column ${column}; write an execution such as "${example}"`;
 }
 
 /** Returns the execution if the model allows it, or else the reason why not. */

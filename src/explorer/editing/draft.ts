@@ -7,7 +7,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Step } from '../../lower-bound/chain/chain.js';
-import { textReader } from '../../lower-bound/read/read.js';
+import { textReader } from '../../lower-bound/read/plain-chain.js';
 import type { ChainHeader, StepConsumer } from '../../lower-bound/read/step.js';
 import { suppliedModel } from '../../lower-bound/requirements/requirements.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';

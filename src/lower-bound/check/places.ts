@@ -1,11 +1,13 @@
+import { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { executionOf } from '../../model/notation/instantiate.js';
-import { PatternFault, parsePattern } from '../../model/notation/parse-pattern.js';
+import { asPattern, parseTyped } from '../../model/notation/parse.js';
 import { type ExecutionPattern, formatPattern } from '../../model/notation/pattern.js';
 import { isSame } from '../../model/notation/same-execution.js';
+import { parseLeniently } from '../read/execution.js';
 
-/** An execution of a chain: its index, counted from 0, or else a name or a label as typed. */
+/** An execution of a chain: its index, counted from 0, or else itself or its label as typed. */
 export type ChainPlace = bigint | string;
 
 /** An execution with its index and its label. */
@@ -27,17 +29,15 @@ export function isAt(place: ChainPlace, definitions: Definitions): (step: Placed
 
 /** The pattern that a text is, if its name has a meaning. */
 export function knownPattern(text: string, definitions: Definitions): ExecutionPattern | undefined {
-  const pattern = patternIn(text);
-  return pattern?.start.kind === 'name' && !definitions.has(pattern.start) ? undefined : pattern;
-}
-
-function patternIn(text: string): ExecutionPattern | undefined {
-  const pattern = parsePattern(text.replaceAll('$', '').trim());
-  return pattern instanceof PatternFault ? undefined : pattern;
+  const { model, first } = definitions;
+  const { line, syntax } = parseLeniently(text, { model, reading: new Reading(false, first) });
+  if (syntax.kind === 'invalid') return undefined;
+  const pattern = asPattern(syntax, line.text.trim(), 0);
+  return pattern.start.kind === 'name' && !definitions.has(pattern.start) ? undefined : pattern;
 }
 
 /** `F3`, `F_3` and `$F_{3}$` are the same label. */
 function comparable(label: string): string {
-  const pattern = patternIn(label);
-  return pattern ? formatPattern(pattern) : label.trim();
+  const parsed = parseTyped(label.replaceAll('$', '').trim());
+  return parsed.kind === 'pattern' ? formatPattern(parsed.pattern) : label.trim();
 }

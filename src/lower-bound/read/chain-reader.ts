@@ -1,6 +1,15 @@
 import type { Reader } from '../../input/reader.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { ReadResult } from './step.js';
+import type { SuppliedModel } from './model-line.js';
+import type { ChainHeader, ReadResult, StepConsumer } from './step.js';
+
+export interface StepsRequest<Consumer extends StepConsumer> {
+  readonly supplied: SuppliedModel;
+  /** Creates the consumer of the steps, once the header is known. */
+  readonly start: (header: ChainHeader) => Consumer;
+  /** The first line from which every step needs its `text`, which makes reading slower. */
+  readonly textFrom?: number;
+}
 
 /** Reads a plain chain in one format, and can skip lines that were checked elsewhere. */
 export interface ChainReader<Consumer> extends Reader<ReadResult> {

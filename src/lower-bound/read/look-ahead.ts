@@ -2,7 +2,7 @@ import { GrowingBuffer } from '../../input/bytes.js';
 import { Input } from '../../input/input.js';
 import { Reading } from '../../input/reading.js';
 import type { SuppliedModel } from './model-line.js';
-import { textReader } from './read.js';
+import { textReader } from './plain-chain.js';
 import type { ReadStep, StepConsumer, Unreadable } from './step.js';
 import { FIRST_STEPS } from './step-builder.js';
 

@@ -4,8 +4,9 @@ import type { Model } from '../../kernel/model/model.js';
 import { parseClause } from '../../model/notation/clause.js';
 import { explainExecution } from '../../model/notation/explain-execution.js';
 import { IndexSum } from '../../model/notation/index-expression.js';
-import { type NotationFault, parseExecution } from '../../model/notation/notation.js';
-import { PatternFault, parsePattern } from '../../model/notation/parse-pattern.js';
+import type { NotationFault } from '../../model/notation/notation.js';
+import { parseTyped } from '../../model/notation/parse.js';
+import { PatternFault } from '../../model/notation/parse-pattern.js';
 import { ELLIPSIS } from '../../model/notation/signs.js';
 import { quote } from '../../text/json.js';
 import type { Unreadable } from './step.js';
@@ -70,7 +71,8 @@ function needsNoSign(value: TermValue, isLast: boolean, { mayStandAlone }: LineC
 /** The error for a definition of a word, such as `Good_m := …`. */
 function wordAsName({ text, textAt }: LineTerm, line: TextLine): TermValue | undefined {
   const isDefined = /^[A-Za-z]/.test(text) && /^\s*:=/.test(line.text.slice(textAt + text.length));
-  if (!isDefined || parsePattern(text) !== undefined) return undefined;
+  const parsed = isDefined ? parseTyped(text) : undefined;
+  if (parsed?.kind !== 'invalid' || parsed.fault instanceof PatternFault) return undefined;
   const hint = 'a name is one capital or Greek letter other than P, as in G_m or A_{k,j}';
   return { kind: 'invalid', fault: new PatternFault(textAt + 1, 'a name', hint) };
 }
@@ -84,12 +86,7 @@ function valueIn(
     if (clause instanceof PatternFault) return { kind: 'invalid', fault: clause };
     return { kind: 'clause', conditions: clause };
   }
-  const notation = parseExecution(text, textAt, model.n, first);
-  if (notation.kind === 'parsed') return notation;
-  if (ONLY_ELLIPSIS.test(text)) return { kind: 'ellipsis' };
-  const pattern = parsePattern(text, textAt);
-  if (pattern instanceof PatternFault) return { kind: 'invalid', fault: pattern };
-  return pattern ? { kind: 'pattern', pattern } : notation;
+  return ONLY_ELLIPSIS.test(text) ? { kind: 'ellipsis' } : parseTyped(text, textAt, model.n, first);
 }
 
 /** Only the first line of a chain starts without a sign. */

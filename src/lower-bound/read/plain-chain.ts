@@ -2,24 +2,53 @@ import type { Position } from '../../input/diagnostic.js';
 import { decode } from '../../input/encoding.js';
 import { LINE_FEED, textLine } from '../../input/lines.js';
 import type { Reading } from '../../input/reading.js';
-import type { FastPath } from '../../input/text-reader.js';
+import { type FastPath, TextReader } from '../../input/text-reader.js';
 import type { Path } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
-import type { LinkSyntax } from './chain-reader.js';
+import type { ChainReader, LinkSyntax, StepsRequest } from './chain-reader.js';
 import { LabelReader } from './labels.js';
 import { parseLine } from './parse-line.js';
 import { pass, type ReadResult, type StepConsumer, type Unreadable } from './step.js';
 import { StepBuilder } from './step-builder.js';
 import { locateIn } from './step-text.js';
 import type { ParsedTerm } from './terms.js';
-import type { ChainBody } from './text.js';
+import { type ChainBody, ChainGrammar } from './text.js';
 import { TextScanner } from './text-scanner.js';
 
 const HASH = 0x23;
 const TILDE = 0x7e;
 
-/** Passes the steps of a text without statements to a consumer, line by line. */
-export class PlainChain<Consumer extends StepConsumer>
+/** Reads a text without statements. */
+export function textReader<Consumer extends StepConsumer>(
+  reading: Reading,
+  { supplied, start, textFrom }: StepsRequest<Consumer>,
+): ChainReader<Consumer> {
+  const grammar = new ChainGrammar<ReadResult, PlainChain<Consumer>>(
+    supplied,
+    reading,
+    (header) => new PlainChain(start(header), header.definitions, reading, textFrom),
+  );
+  const reader = new TextReader(grammar, undefined, reading);
+  return {
+    limit: reader.limit,
+    write: (chunk) => reader.write(chunk),
+    flush: () => reader.flush(),
+    end: () => reader.end(),
+    get consumer() {
+      return grammar.body?.consumer;
+    },
+    get linkSyntax() {
+      return grammar.body?.linkSyntax;
+    },
+    skip(lines, links) {
+      reader.skip(lines);
+      grammar.body!.skip(links);
+    },
+  };
+}
+
+/** Passes the steps on each line to a consumer. */
+class PlainChain<Consumer extends StepConsumer>
   implements ChainBody<ReadResult>, FastPath<ReadResult>
 {
   /** Lines in plain notation bypass the parser. */

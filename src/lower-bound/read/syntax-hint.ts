@@ -9,8 +9,9 @@ import { type TextLine, typedPosition, typedSpan } from '../../input/lines.js';
 import type { Model } from '../../kernel/model/model.js';
 import { FAILURE_SIGN as SIGN } from '../../model/failures/omissions.js';
 import type { Definitions } from '../../model/notation/definitions.js';
-import { FROM_ONE, type NotationFault, parseExecution } from '../../model/notation/notation.js';
-import { PatternFault, parsePattern } from '../../model/notation/parse-pattern.js';
+import { FROM_ONE, type NotationFault } from '../../model/notation/notation.js';
+import { isExecution, parseTyped } from '../../model/notation/parse.js';
+import type { PatternFault } from '../../model/notation/parse-pattern.js';
 import {
   type ExecutionPattern,
   formatName,
@@ -77,7 +78,7 @@ export function unexpected(
 /** Describes a syntax error in an execution with a name, a run, a range or a variable. */
 export function unexpectedInPattern(
   { column, expected, hint = PATTERN_HINT }: PatternFault,
-  { text, textAt }: LineTerm,
+  { text, textAt }: Pick<LineTerm, 'text' | 'textAt'>,
   line: TextLine,
 ): Diagnostic {
   const [, name, inputs] = /^(\S*[^\s:]):?\s+(\d\d.*)/.exec(text) ?? [];
@@ -117,12 +118,6 @@ export function undefinedName(
 const PATTERN_HINT =
   'write a name or the inputs, and then the failures, as in "α^i p_i@1-p_{n-1}"; ' +
   'start a comment with #';
-
-/** Whether a text is an execution, with or without names and variables. */
-export function isExecution(text: string): boolean {
-  const pattern = parsePattern(text);
-  return pattern ? !(pattern instanceof PatternFault) : parseExecution(text).kind === 'parsed';
-}
 
 /** Shows where a missing round belongs in the user's own line. Only the user knows which round. */
 function roundHint(text: string, offset: number): string | undefined {
@@ -314,7 +309,7 @@ function corrected(line: string, mayBeLink: boolean): string | undefined {
   let text = withoutLookalikes(line).replace('≈', '~');
   for (let pass = 0; pass < MAX_PASSES; pass++) text = rewritten(text);
   const [, link = '', execution = ''] = /^(~(?:p\d+)?\s+)?(.*)/.exec(text) ?? [];
-  if (parseExecution(execution).kind === 'invalid') return undefined;
+  if (parseTyped(execution).kind !== 'parsed') return undefined;
   const sign = line.includes('≈') ? link.replace('~', '≈') : link;
   return `${mayBeLink ? sign : ''}${execution}`.replace(/\s+/g, ' ');
 }

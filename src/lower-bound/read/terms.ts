@@ -1,8 +1,7 @@
 import type { TextLine } from '../../input/lines.js';
 import { CLAUSE_START, type ClauseCondition } from '../../model/notation/clause.js';
 import { INDEX_TERM, type IndexSum } from '../../model/notation/index-expression.js';
-import type { Notation } from '../../model/notation/notation.js';
-import type { ExecutionPattern } from '../../model/notation/pattern.js';
+import type { ParsedExecution } from '../../model/notation/parse.js';
 
 /**
  * One step of a line such as `α^0 ≈ α_2^0 ~p1 100 p0@1`: a sign, perhaps a witness, and the text up
@@ -27,8 +26,7 @@ export interface ParsedTerm extends Omit<LineTerm, 'witness'> {
   readonly line: TextLine;
   readonly witness: IndexSum | undefined;
   readonly value:
-    | Extract<Notation, { readonly kind: 'parsed' }>
-    | { readonly kind: 'pattern'; readonly pattern: ExecutionPattern }
+    | ParsedExecution
     | { readonly kind: 'clause'; readonly conditions: readonly ClauseCondition[] }
     | { readonly kind: 'ellipsis' };
   /** The line's comment, if this is its last term. */

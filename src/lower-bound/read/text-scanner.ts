@@ -23,7 +23,7 @@ const KINDS: readonly (OmissionKind | undefined)[] = Array.from({ length: 256 },
 
 /**
  * Reads links in the text format straight from bytes, as in `~p1 0000 p0@1-p3 # comment`. It
- * reads the spellings that `TextWriter` produces and leaves every other line to `parseExecution`,
+ * reads the spellings that `TextWriter` produces and leaves every other line to the parser,
  * so it only saves time. A part that is spelled like its predecessor becomes the same object,
  * which the kernel does not check again.
  *

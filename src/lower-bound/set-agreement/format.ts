@@ -1,9 +1,10 @@
-import { type Diagnostic, invalid, type Position, toInvalid } from '../../input/diagnostic.js';
+import { type Diagnostic, invalid, type Position } from '../../input/diagnostic.js';
 import { firstLine } from '../../input/format.js';
 import type { ModelGrammar, ModelLine } from '../../input/header.js';
 import type { Chunks } from '../../input/input.js';
 import type { TextLine } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
+import type { Reading } from '../../input/reading.js';
 import { type Normalizer, type TextGrammar, TextReader } from '../../input/text-reader.js';
 import type { Path } from '../../kernel/model/model.js';
 import {
@@ -11,15 +12,11 @@ import {
   setAgreementModelFault,
 } from '../../kernel/set-agreement/model.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
-import {
-  formatExecution,
-  type NotationFault,
-  parseExecution,
-} from '../../model/notation/notation.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { readExecution } from '../read/execution.js';
 import { modelOfLine } from '../read/model-line.js';
 import type { ReadResult } from '../read/step.js';
-import { unexpected } from '../read/syntax-hint.js';
-import { explainSetAgreementModelFault, explainSimplicesFault } from './explain.js';
+import { explainSetAgreementModelFault } from './explain.js';
 import { setAgreementModelText } from './provable.js';
 
 /**
@@ -29,7 +26,7 @@ import { setAgreementModelText } from './provable.js';
 export function readSimplices(chunks: Chunks, sink: SimplexSink): Promise<ReadResult> {
   return read<ReadResult>(
     chunks,
-    ({ reading }) => new TextReader(new SimplicesGrammar(sink), undefined, reading),
+    ({ reading }) => new TextReader(new SimplicesGrammar(sink, reading), undefined, reading),
   );
 }
 
@@ -65,9 +62,11 @@ class SimplicesGrammar implements TextGrammar<ReadResult> {
   readonly format = 'simplices';
   #model: SetAgreementModel | undefined;
   #last: Position | undefined;
-  #count = 0;
 
-  constructor(readonly sink: SimplexSink) {}
+  constructor(
+    readonly sink: SimplexSink,
+    readonly reading: Reading,
+  ) {}
 
   modelLine(): ModelGrammar {
     return MODEL;
@@ -106,14 +105,15 @@ class SimplicesGrammar implements TextGrammar<ReadResult> {
         'expected a process list such as "p0,p1,p2", followed by an execution',
         HINT,
       );
-    const start = indent + prefix.length;
-    const notation = parseExecution(text.slice(start), start, this.#model?.n);
-    if (notation.kind === 'invalid')
-      return toInvalid(this.#notationFault(notation.fault, text, line));
+    const padded = text.slice(indent + prefix.length).padStart(text.length);
+    const { reading } = this;
+    const notation = readExecution(padded, { model: this.#model!, reading, hint: HINT, line });
+    if (notation.kind === 'invalid') return notation;
+    if (notation.kind === 'no-execution')
+      return invalid('format.syntax', at, notation.message, notation.hint);
     const processes = names.split(',').map((name) => Number(name.slice(1)));
     const path = this.sink.simplex({ execution: notation.execution, processes }, at);
     this.#last = at;
-    this.#count++;
     if (path === undefined) return undefined;
     const column =
       path[0] === 'processes' ? at.column + offsetOf(names, path[1]) : notation.columnOf(path);
@@ -122,17 +122,6 @@ class SimplicesGrammar implements TextGrammar<ReadResult> {
 
   end(end: Position): ReadResult {
     return { kind: 'complete', at: this.#last ?? end };
-  }
-
-  #notationFault(fault: NotationFault, text: string, line: number): Diagnostic {
-    const at = { line, column: fault.column };
-    return fault.kind === 'execution'
-      ? {
-          code: fault.fault.code,
-          at,
-          ...explainSimplicesFault(fault.fault, this.#count, this.#model!),
-        }
-      : unexpected(fault, text, at, HINT);
   }
 }
 

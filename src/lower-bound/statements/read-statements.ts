@@ -8,6 +8,7 @@ import type { ClauseCondition } from '../../model/notation/clause.js';
 import { type Definition, type Definitions, indicesOf } from '../../model/notation/definitions.js';
 import { variablesOf } from '../../model/notation/index-expression.js';
 import { executionOf } from '../../model/notation/instantiate.js';
+import { asPattern } from '../../model/notation/parse.js';
 import {
   type ExecutionPattern,
   formatName,
@@ -225,14 +226,9 @@ class StatementReader implements ChainBody<StatementText> {
 
 /** The execution of a term as a pattern. An ellipsis and a clause have none. */
 function patternOf({ value, text, textAt }: ParsedTerm): ExecutionPattern | undefined {
-  if (value.kind === 'pattern') return value.pattern;
-  if (value.kind !== 'parsed') return undefined;
-  const start = {
-    kind: 'literal',
-    execution: value.execution,
-    text: text.replace(/\s+/g, ' '),
-  } as const;
-  return { start, failures: [], variables: [], at: textAt };
+  return value.kind === 'ellipsis' || value.kind === 'clause'
+    ? undefined
+    : asPattern(value, text, textAt);
 }
 
 /** Whether a pattern is plain notation, or a name with no variable but i. */

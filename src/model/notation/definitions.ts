@@ -194,7 +194,7 @@ function familyOf(name: NamePattern): string {
   return family;
 }
 
-function isTextbookName({ letter, lower, upper }: NamePattern): boolean {
+export function isTextbookName({ letter, lower, upper }: NamePattern): boolean {
   return (letter === 'α' || letter === 'β') && upper.length === 1 && lower.length <= 1;
 }
 

@@ -23,7 +23,7 @@ export class PatternFault {
 
 /**
  * Parses an execution that has a name, a run, a range or a letter for a number. Returns undefined
- * if the text has none of these before its first error, which leaves it to `parseExecution`.
+ * if the text has none of these before its first error, because it is then plain notation.
  * @param offset the number of columns before `text` in its line
  */
 export function parsePattern(

@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Names } from '../../text/names.js';
-import { INDEX, IndexSum, modelValues } from './index-expression.js';
+import { INDEX } from './index-expression.js';
 import { SUBSCRIPTS, SUPERSCRIPTS } from './letters.js';
 import { others, truncatedNotation } from './notation.js';
 
@@ -15,24 +15,14 @@ import { others, truncatedNotation } from './notation.js';
  */
 
 /** A name whose indices are not evaluated yet, as in α_{n-1}^i. */
-export interface TextbookName {
+interface TextbookName {
   readonly letter: 'α' | 'β';
   readonly i: string;
   readonly j: string | undefined;
 }
 
 /** The part of a model that decides which names exist. */
-export type NamedModel = Pick<Model, 'n'> & {
-  readonly f?: number | undefined;
-  readonly rounds?: number;
-  readonly failures?: string | undefined;
-};
-
-/** Why a name stands for no execution. */
-interface NameFault {
-  readonly message: string;
-  readonly hint: string;
-}
+type NamedModel = Pick<Model, 'n' | 'rounds' | 'failures'>;
 
 const [LOWERED, RAISED] = [SUBSCRIPTS, SUPERSCRIPTS].map((it) => new RegExp(`[${it}]+`, 'g'));
 
@@ -61,36 +51,6 @@ function plainName(text: string): string {
     .replace(/\s*([-+_^{}])\s*/g, '$1')
     .replace(/(?<=[_^])\(([^()]*)\)/g, '$1')
     .replace(/[{}$]/g, '');
-}
-
-/** A name with the indices that its author wrote. */
-export function formatTextbookName({ letter, i, j }: TextbookName): string {
-  const braced = (index: string): string => (/[+-]/.test(index) ? `{${index}}` : index);
-  return `${letter}${j === undefined ? '' : `_${braced(j)}`}^${braced(i)}`;
-}
-
-/** The names in a family such as α_j^1, in the order of the chain. Other names stand alone. */
-export function familyMembers(name: TextbookName, n: number): readonly TextbookName[] {
-  if (name.j !== 'j') return [name];
-  const members = Array.from({ length: n }, (_, j) => ({ ...name, j: String(j) }));
-  return name.letter === 'α' ? members : members.reverse();
-}
-
-/** The execution that a name without variables stands for, or the reason why there is none. */
-export function resolveName(name: TextbookName, model: NamedModel): Execution | NameFault {
-  const values = modelValues(model);
-  const written = formatTextbookName(name);
-  const unknown = `${name.i}+${name.j ?? 0}`.match(/[a-z]/g)?.find((it) => !(values[it]! >= 0));
-  if (unknown)
-    return {
-      message: `the variable ${unknown} in ${written} has no value`,
-      hint: `replace ${unknown} with a number`,
-    };
-  const [i, j] = [name.i, name.j ?? '0'].map((index) => new IndexSum(index).valueIn(values));
-  const indices = { letter: name.letter, i: i!, j };
-  return hasTextbookExecution(indices, model)
-    ? textbookExecution(indices, model)
-    : { message: `there is no execution ${written} with n=${model.n}`, hint: namesHint(model) };
 }
 
 /** A name with the values of its indices. */

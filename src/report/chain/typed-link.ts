@@ -1,7 +1,8 @@
 import type { Position } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { termsOf } from '../../lower-bound/read/terms.js';
-import { briefExecution, formatExecution, parseExecution } from '../../model/notation/notation.js';
+import { briefExecution, formatExecution } from '../../model/notation/notation.js';
+import { parseTyped } from '../../model/notation/parse.js';
 
 /** Maximum number of lines, counting comments and blank ones, that a link is looked for in. */
 const MAX_LINES = 20;
@@ -40,7 +41,7 @@ export function typedLink(
 }
 
 function denotes(text: string, execution: Execution, first: number): boolean {
-  const notation = parseExecution(text, 0, undefined, first);
-  if (notation.kind === 'invalid') return false;
+  const notation = parseTyped(text, 0, undefined, first);
+  if (notation.kind !== 'parsed') return false;
   return formatExecution(notation.execution) === formatExecution(execution);
 }

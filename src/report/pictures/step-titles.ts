@@ -5,7 +5,8 @@ import { compare } from '../../lower-bound/link/comparison.js';
 import { type LinkChange, linkReason } from '../../lower-bound/link/link-reason.js';
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
 import { formatExecution } from '../../model/notation/notation.js';
-import { parseTextbookName, textbookNameOf } from '../../model/notation/textbook-name.js';
+import { textbookNameIn } from '../../model/notation/parse.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { type Names, processName, valueName } from '../../text/names.js';
 
 /** A longer name, such as a path through the lemmas, is not used as a title. */
@@ -69,7 +70,7 @@ export function ownNamesOf(steps: readonly KeptStep[]): Readonly<Record<string, 
       name !== '' &&
       name.length <= MAX_NAME_LENGTH &&
       !isGeneratedComment(name) &&
-      !parseTextbookName(name)
+      !textbookNameIn(name)
     )
       names[formatExecution(execution)] ??= name;
   }

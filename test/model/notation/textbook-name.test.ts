@@ -2,13 +2,9 @@ import { expect, test } from 'vitest';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { excerpt } from '../../../src/lower-bound/chain/excerpt.js';
 import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import {
-  familyMembers,
-  formatTextbookName,
-  parseTextbookName,
-  resolveName,
-  textbookNameOf,
-} from '../../../src/model/notation/textbook-name.js';
+import { readExecution } from '../../../src/lower-bound/read/execution.js';
+import { textbookNameIn } from '../../../src/model/notation/parse.js';
+import { textbookNameOf } from '../../../src/model/notation/textbook-name.js';
 import { sameview } from '../../cli/sameview.js';
 import { sharedFolder, writerIn } from '../../folder.js';
 import { tried } from '../../law.js';
@@ -27,7 +23,7 @@ function stepsFor(n: number) {
 test.each([3, 4, 7])('the names for n=%i are those that the generator gives', (n) => {
   const model = { n, rounds: 1 };
   for (const { name, execution } of stepsFor(n)) {
-    expect(resolveName(parseTextbookName(name!)!, model)).toEqual(execution);
+    expect(readExecution(name!, { model })).toMatchObject({ execution });
     expect(textbookNameOf(execution)).toBe(name);
   }
 });
@@ -39,12 +35,12 @@ test.each(['010', '200', '000 p0@1-p1', '000 p0@1-', '000 p1@1-p2', '000 p0@2-p2
   },
 );
 
-test('a family lists its members in the order of the chain', () => {
-  const members = (text: string, n: number) =>
-    familyMembers(parseTextbookName(text)!, n).map(formatTextbookName);
-  expect(members('alpha_j^1', 3)).toEqual(['α_0^1', 'α_1^1', 'α_2^1']);
-  expect(members('\\beta_{j}^{0}', 2)).toEqual(['β_1^0', 'β_0^0']);
-  expect(parseTextbookName('my_job.chain')).toBe(undefined);
+test('a family lists its members in the order of the chain', async () => {
+  const members = async (text: string) =>
+    (await sameview(['draw', text, '-n', '3'])).stdout.match(/[αβ]_\d\^\d/g);
+  expect(await members('alpha_j^1')).toEqual(['α_1^1', 'α_2^1']);
+  expect(await members('\\beta_{j}^{0}')).toEqual(['β_2^0', 'β_1^0']);
+  expect(textbookNameIn('my_job.chain')).toBe(undefined);
 });
 
 const LINES = stepsFor(4).map(({ name, witness }, i) => (i === 0 ? name! : `~p${witness} ${name}`));

@@ -1,6 +1,6 @@
 import type { Input } from '../../../input/input.js';
-import type { ChainReader, LinkSyntax } from '../../read/chain-reader.js';
-import { chainReader, readSteps, type StepsRead, type StepsRequest } from '../../read/read.js';
+import type { ChainReader, LinkSyntax, StepsRequest } from '../../read/chain-reader.js';
+import { chainReader, readSteps, type StepsRead } from '../../read/read.js';
 import type { ReadResult } from '../../read/step.js';
 import type { StepCheck } from '../step-check.js';
 import type { CheckedBlock } from './check-block.js';
