@@ -16,6 +16,7 @@
  *   step-check.ts  takes one step at a time to links.ts, gaps.ts and the requirements
  *   status.ts      decides the gaps, and says whether the file is a proof, a sketch or rejected
  *
+ * README.md says where to add a requirement, a strategy or a failure model.
  * Each folder imports only from those below it:
  *
  *   set-agreement/, byzantine/, proof/  the other kinds of proof, each with its own format

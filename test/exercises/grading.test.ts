@@ -154,7 +154,7 @@ test('long-a.chain counts for the part "long-a", not "a", whichever is listed fi
 
 test.each([
   [[{ to: '000 p3@1' }], 'execution.process-range: there is no p3'],
-  [[{ to: '000 p0@1–p2' }], '– is an en dash (U+2013); replace it with -'],
+  [[{ to: '000 p0@1->p2' }], 'arrows are not supported'],
   [[{}, {}], 'format.duplicate-key: two parts are named a'],
   [[{ model: { n: 0, f: 1, rounds: 1 } }], 'model.processes'],
   [[{ name: '../a' }], 'format.schema: name '],

@@ -4,12 +4,12 @@ import { lookAhead } from '../read/look-ahead.js';
 import type { ChainHeader } from '../read/step.js';
 import { RequirementCheck } from '../requirements/requirement-check.js';
 import { settleQuestion, suppliedModel } from '../requirements/requirements.js';
-import { checkSteps } from './check-steps.js';
 import type { CheckedChain } from './checked-chain.js';
 import { GapList } from './gaps.js';
 import { KeptSteps } from './kept-steps.js';
 import { LinkCheck } from './links.js';
 import type { ChainCheckOptions } from './options.js';
+import { readAndCheck } from './read-and-check.js';
 import { decideGapsOf, statusOf } from './status.js';
 import { StepCheck } from './step-check.js';
 
@@ -25,7 +25,7 @@ export async function checkChain(
   const preview = await lookAhead(await openInput(source), suppliedModel(options));
 
   // 2. Either kind gives a header and steps. Each step goes through these parts.
-  const read = await checkSteps(preview, options, (header: ChainHeader) => {
+  const read = await readAndCheck(preview, options, (header: ChainHeader) => {
     const { model, requirements } = settleQuestion(options, header);
     const parts = {
       links: new LinkCheck(model, requirements.claim),

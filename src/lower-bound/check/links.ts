@@ -16,7 +16,8 @@ export type Joint = 'start' | 'link' | 'gap';
 
 /**
  * Passes the steps of a chain to the kernel's `Checker`. That stops at the first step which is no
- * link, so a new checker takes over after a gap or an error.
+ * link, so a new checker takes over after an error, or after links that other threads have checked.
+ * A chain with a gap is at most a sketch, and `LinkTest` is enough for its later links.
  */
 export class LinkCheck {
   #checker: Checker;
@@ -56,18 +57,25 @@ export class LinkCheck {
     return found;
   }
 
-  /**
-   * Starting a checker after each of a thousand gaps would take much longer than the rest. So a
-   * chain with a gap, which is never accepted as a proof, is tested without one where possible.
-   */
-  #checkLink(before: Execution, { execution, witness, gap }: ReadStep): Joint | Rejected {
+  #checkLink(before: Execution, step: ReadStep): Joint | Rejected {
+    const { execution, witness, gap } = step;
     const isBehind = this.#progress === 'behind';
-    const isLink = gap || isBehind ? this.#test().isLink(before, execution, witness) : undefined;
-    if (gap && isLink === false) return 'gap';
-    const needsChecker = !(isLink && isBehind);
-    if (needsChecker && isBehind) this.restart(before);
-    const rejected = needsChecker ? this.#checker.push(execution, witness) : undefined;
+    const quickly = gap || isBehind ? this.#withoutChecker(before, step) : undefined;
+    if (quickly) return quickly;
+    if (isBehind) this.restart(before);
+    const rejected = this.#checker.push(execution, witness);
     return gap && isGap(gap, rejected) ? 'gap' : (rejected ?? 'link');
+  }
+
+  /**
+   * Recognises a gap, or a link after a gap. Starting a checker after each of a thousand gaps would
+   * take much longer than the rest. Returns undefined if the checker is needed after all.
+   */
+  #withoutChecker(before: Execution, { execution, witness, gap }: ReadStep): Joint | undefined {
+    const isLink = this.#test().isLink(before, execution, witness);
+    if (gap && isLink === false) return 'gap';
+    if (!isLink || this.#progress !== 'behind') return undefined;
+    return gap && isGap(gap, undefined) ? 'gap' : 'link';
   }
 
   /** Continues with a new checker, from this execution if there is one and it is valid. */
@@ -79,7 +87,10 @@ export class LinkCheck {
     this.#progress = 'end';
   }
 
-  /** What a chain of this many steps proves, if none was rejected and all its gaps hold. */
+  /**
+   * What a chain of this many steps proves, if none was rejected. With gaps, that is only what it
+   * would prove if they were filled, and `statusOf` makes it a sketch.
+   */
   verdict(links: number): Verdict {
     if (this.#progress === 'behind') this.restart(this.#last);
     const verdict = this.#checker.verdict();

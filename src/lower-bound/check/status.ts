@@ -5,9 +5,9 @@ import { nameOrNotation } from '../../model/notation/textbook-name.js';
 import type { DecidedGap } from '../connect/fill-gaps.js';
 import { faultyChain } from '../faults/faults.js';
 import { claimOf } from '../requirements/requirements.js';
-import type { ReadChain } from './check-steps.js';
 import type { ChainContents, CheckedChain, RejectedChain } from './checked-chain.js';
 import { type ChainCheckOptions, run } from './options.js';
+import type { ReadChain } from './read-and-check.js';
 
 /** Finds out for each gap whether a chain connects its ends. */
 export async function decideGapsOf(

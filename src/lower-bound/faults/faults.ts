@@ -4,7 +4,10 @@ import type { Model } from '../../kernel/model/model.js';
 import type { InvalidExecution, Unreadable } from '../read/step.js';
 import type { RequirementFault } from '../requirements/requirements.js';
 
-/** An error in a chain: the kernel rejects it, it misses a requirement, or it cannot be parsed. */
+/**
+ * An error in a chain: the kernel rejects it, it misses a requirement, or it cannot be parsed. A
+ * missed requirement or a false gap has the kind `demand`, and usually a code such as `claim.end`.
+ */
 export type ChainFault = (
   | {
       readonly kind: 'rejected';

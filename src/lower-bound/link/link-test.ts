@@ -7,7 +7,7 @@ import { hasMoreWitnesses } from './deadline-witness.js';
 /**
  * Tests separate pairs of executions with the kernel's comparison of views. A `Checker` is made for
  * one long chain: starting it takes time quadratic in n, and it explains every pair that is no
- * link. No accepted verdict rests on this test alone.
+ * link. A finished proof never rests on this test alone.
  */
 export class LinkTest {
   readonly #before: PackedExecution;

@@ -4,7 +4,10 @@ import { hasSameMessages, isSame } from '../../model/notation/same-execution.js'
 import type { Step } from '../chain/chain.js';
 import type { ChainRequirements, RequirementFault } from './requirements.js';
 
-/** Checks the requirements on a chain's steps and on its end. The kernel checks its `claim`. */
+/**
+ * Checks the requirements on a chain's end, and on its steps as the author wrote them, which
+ * excludes the links that fill gaps. `LinkCheck` checks the `claim`.
+ */
 export class RequirementCheck {
   /** The number of links between distinct executions. */
   #distinctLinks = 0;
@@ -28,14 +31,12 @@ export class RequirementCheck {
     isGap: boolean,
   ): RequirementFault | undefined {
     const { from, witnesses, executions, links } = this.required;
-    if (index === 0)
-      return from && !this.#isSame(found, from)
-        ? { code: 'claim.start', path: [], wanted: from, found }
-        : undefined;
-    const wanted = executions?.[index];
+    if (index === 0 && from && !this.#isSame(found, from))
+      return { code: 'claim.start', path: [], wanted: from, found };
+    const wanted = index > 0 && executions?.[index];
     if (wanted && !this.#isSame(found, wanted))
       return { code: 'claim.execution', path: [], index, wanted, found };
-    if (witnesses && witness === undefined && !isGap)
+    if (witnesses && index > 0 && witness === undefined && !isGap)
       return { code: 'claim.witness', path: [], link: index };
     if (links !== undefined && before && !this.#isSame(before, found)) this.#distinctLinks++;
     return undefined;

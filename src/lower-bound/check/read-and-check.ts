@@ -24,7 +24,7 @@ export interface ReadChain extends StepFindings {
  * Checks the steps of a text, as they are written or as its statements give them. The code for
  * statements and for threads is loaded on demand, so that it does not slow down every start.
  */
-export async function checkSteps(
+export async function readAndCheck(
   preview: ChainPreview,
   options: ChainCheckOptions,
   start: (header: ChainHeader) => StepCheck,
