@@ -17,7 +17,7 @@ import { plainNotation } from '../../lower-bound/read/markup.js';
 import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
 import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
-import { isExecution } from '../../model/notation/parse.js';
+import { parseTyped } from '../../model/notation/parse.js';
 import { hasSameMessages, isSame } from '../../model/notation/same-execution.js';
 import { conclusion, ONLY_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { count } from '../../text/count.js';
@@ -180,7 +180,9 @@ function isUnreadable({ faults }: FaultyChain, text: string): boolean {
 function isUnfilled(line: string): boolean {
   const plain = plainNotation(line).trim();
   const [, witness, rest = ''] = /^[>\s]*~p(\?|\d+)\s+(.*)$/i.exec(plain) ?? [];
-  return rest === '?' || (witness === '?' && isExecution(rest));
+  const isExecution = (first: number): boolean =>
+    parseTyped(rest, 0, undefined, first).kind !== 'invalid';
+  return rest === '?' || (witness === '?' && [0, 1].some(isExecution));
 }
 
 /** Undefined represents a line that is not an execution. */
