@@ -10,7 +10,10 @@ export interface PageAssets {
   readonly script: string;
   readonly steps: string;
   readonly style: string;
-  /** The editor script, which the page runs when the user starts editing. */
+  /**
+   * The editor script, which the page runs when the user starts editing. It is the largest by far,
+   * so it is stored as its hash, a space and its packed text.
+   */
   readonly editor: string;
   /** The script for an algorithm, and the one for the worker in which the algorithm runs. */
   readonly algorithm: string;
@@ -38,10 +41,10 @@ export function explorerPage(
 ): string {
   const own = subject ? escapedScript('steps' in subject ? assets.steps : assets.script) : '';
   const [script, deferredScript] = front ? [escapedScript(front.script), own] : [own, ''];
-  const editor = source || (subject && isEditable(subject)) ? escapedScript(assets.editor) : '';
+  const editor = source || (subject && isEditable(subject)) ? assets.editor : '';
   const style = [colours(), assets.style.trim()].join('\n');
   const allowed = [
-    `script-src ${hashesOf(script, editor, deferredScript)}`,
+    `script-src ${hashesOf(script, deferredScript)} ${editor.split(' ')[0]}`.trimEnd(),
     `style-src ${hashesOf(style)}`,
   ];
   return htmlPage('sameview', allowed, style, [

@@ -29,9 +29,10 @@ export interface PlaygroundParts {
  */
 export function playgroundPage(parts: PlaygroundParts): string {
   const { script, steps, editor, algorithm } = parts.explorer;
-  const scripts = [parts.page, script, steps, editor, algorithm].map(escapedScript);
+  const scripts = [parts.page, script, steps, algorithm].map(escapedScript);
+  const hashes = `${hashesOf(...scripts)} ${editor.split(' ')[0]}`;
   const allowed = [
-    `script-src 'unsafe-eval' ${hashesOf(...scripts)}${parts.hasPython ? ' blob:' : ''}`,
+    `script-src 'unsafe-eval' ${hashes}${parts.hasPython ? ' blob:' : ''}`,
     ...(parts.hasPython ? ["connect-src 'self' blob:"] : []),
     "style-src 'unsafe-inline'",
     'frame-src blob:',

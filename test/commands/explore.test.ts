@@ -108,7 +108,7 @@ describe('explore', () => {
       const page = stdout.replace(/<script type="text\/plain" id="editor">.*?<\/script>/s, '');
       expect([page !== stdout, Buffer.byteLength(stdout)]).toEqual([edits, stdout.length]);
       expect(page.length).toBeLessThan(most);
-      expect(stdout.length).toBeLessThan(1_050_000);
+      expect(stdout.length).toBeLessThan(750_000);
     },
   );
 

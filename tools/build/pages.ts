@@ -1,6 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
+import { packText } from '../../src/editor/packed-text.js';
+import { hashesOf } from '../../src/explorer/html.js';
 import { playgroundPage } from '../../src/playground/html.js';
 import type { EmbeddedAssets } from '../../src/playground/program.js';
 import { algorithmSources } from './algorithm-sources.js';
@@ -80,7 +82,7 @@ export async function buildPages({ withPlayground }: { withPlayground: boolean }
   writeFileSync('dist/explorer/browser/page.js', explorer.script);
   writeFileSync('dist/explorer/browser/steps.js', explorer.steps);
   writeFileSync('dist/explorer/browser/page.css', explorer.style);
-  writeFileSync('dist/explorer/browser/editor.js', explorer.editor);
+  writeFileSync('dist/explorer/browser/editor.txt', explorer.editor);
   writeFileSync('dist/explorer/browser/algorithm.js', explorer.algorithm);
   writeFileSync('dist/explorer/browser/algorithm-worker.js', worker);
   if (withPlayground) writeFileSync('dist/playground.html', await playground(explorer, false));
@@ -95,7 +97,7 @@ async function explorerAssets(): Promise<EmbeddedAssets> {
     bundled('src/explorer/browser/editor-script.ts', { conditions: ['text-only'] }),
     algorithmScript(),
   ]);
-  return { script, steps, style, editor, algorithm };
+  return { script, steps, style, editor: `${hashesOf(editor)} ${packText(editor)}`, algorithm };
 }
 
 async function algorithmScript(): Promise<string> {

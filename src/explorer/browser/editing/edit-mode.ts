@@ -1,3 +1,4 @@
+import { unpackText } from '../../../editor/packed-text.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { h } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';
@@ -12,7 +13,9 @@ declare const SameviewEditPage: typeof EditPage;
 
 /** Builds the editor. Its script runs only once, because it keeps the documents. */
 export function editMode(subject: ChainSubject, addressBar: AddressBar): Mode {
-  if (typeof SameviewEditPage === 'undefined')
-    document.head.append(h('script', {}, embeddedText('editor')));
+  if (typeof SameviewEditPage === 'undefined') {
+    const [, packed] = embeddedText('editor').split(' ');
+    document.head.append(h('script', {}, unpackText(packed!)!));
+  }
   return new SameviewEditPage(subject, addressBar, { ChainPage, BoardView });
 }
