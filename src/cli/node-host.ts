@@ -5,7 +5,7 @@ import type { HostWithoutStreams } from '../commands/framework/capture.js';
 import type { CommandHost, Stream } from '../commands/framework/host.js';
 import type { PageAssets } from '../explorer/html.js';
 import { PLAIN, type Style } from '../report/style.js';
-import { DISCARD_VARIABLE, permissionsIn } from '../scenario/permissions.js';
+import { DISCARD_VARIABLE, ELLIPSES_VARIABLE, permissionsIn } from '../scenario/permissions.js';
 import { shellOf } from '../text/shell.js';
 import { DiscardingFiles } from './discarding-files.js';
 import { DiskFiles } from './disk-files.js';
@@ -21,6 +21,7 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
     progress: (task) => new ProgressLine(io, task),
     // A scenario expects the same output on every system.
     shell: permissionsIn(io.env) ? 'posix' : shellOf(io.env),
+    ellipsesAreGaps: io.env[ELLIPSES_VARIABLE] !== undefined,
     stdin: io.stdin,
     stdinIsTerminal: io.stdinIsTerminal,
     stdout,

@@ -79,6 +79,8 @@ export interface ModelGrammar {
   readonly optional: readonly string[];
   /** The keys that only a later version of the format has. */
   readonly later?: readonly string[];
+  /** Other names for keys. */
+  readonly aliases?: Readonly<Record<string, string>>;
   /** The keys whose values are words, not numbers. */
   readonly words: readonly string[];
   /** The keys whose values are lists of numbers, which may contain spaces. */
@@ -96,12 +98,15 @@ export interface ModelLine {
   readonly number: (key: string) => number | undefined;
   /** The items of a list. An item that is not a number is NaN. */
   readonly numbers: (key: string) => readonly number[] | undefined;
+  /** The name under which the line has a key. */
+  readonly keyOf: (key: string) => string | undefined;
   /** The position of a key, or the start of the line if the key is absent. */
   readonly at: (key: string) => Position;
 }
 
 interface Field {
   readonly key: string;
+  readonly typedKey: string;
   readonly value: string;
   readonly at: Position;
 }
@@ -133,6 +138,7 @@ export function readModelLine(
   return {
     kind: 'model',
     word,
+    keyOf: (key) => found.get(key)?.typedKey,
     number: (key) => {
       const digits = word(key);
       return digits === undefined ? undefined : Number(digits);
@@ -147,10 +153,11 @@ export function readModelLine(
 }
 
 function readField(word: string, at: Position, grammar: ModelGrammar): Field | Invalid {
-  const { needed, optional, later = [], words, lists = [], example } = grammar;
-  const [, key, value = ''] = /^([^=]+)=\s*(.+)/.exec(word) ?? [];
+  const { needed, optional, later = [], words, lists = [], aliases = {}, example } = grammar;
+  const [, typedKey = '', value = ''] = /^([^=]+)=\s*(.+)/.exec(word) ?? [];
+  const key = Object.hasOwn(aliases, typedKey) ? aliases[typedKey]! : typedKey;
   const hint = `write the model like "${example}"`;
-  if (key === undefined || (![...words, ...lists].includes(key) && !/^\d+$/.test(value)))
+  if (key === '' || (![...words, ...lists].includes(key) && !/^\d+$/.test(value)))
     return invalid('format.syntax', at, `expected the model, found ${quote(word)}`, hint);
   if (later.includes(key))
     return invalid(
@@ -160,6 +167,6 @@ function readField(word: string, at: Position, grammar: ModelGrammar): Field | I
       'increase the version number on the first line',
     );
   return [...needed, ...optional].includes(key)
-    ? { key, value, at }
+    ? { key, typedKey, value, at }
     : invalid('format.schema', at, `unknown model parameter ${quote(key)}`, hint);
 }

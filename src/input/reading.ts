@@ -16,6 +16,9 @@ export class Reading {
   /** Whether a missing header is worth a note. It is not in a command-line argument. */
   expectsHeader = true;
 
+  /** Whether an ellipsis is a gap even if it runs over a family, as it was before version 1.6. */
+  ellipsesAreGaps = false;
+
   /** @param first the number of the first process, unless the input declares it */
   constructor(
     readonly isStrict = false,

@@ -307,11 +307,11 @@ export class TextReader<Result> implements Reader<Result> {
 }
 
 /** Whether a line starts with a key of the model, in any case. */
-function startsModel(text: string, { needed, optional }: ModelGrammar): boolean {
+function startsModel(text: string, { needed, optional, aliases = {} }: ModelGrammar): boolean {
   const [, key = ''] = /^\s*(\w+)\s*=/.exec(text) ?? [];
-  // `F = 100` defines a name, unless another field follows.
-  if (key === 'F' && !/^[^=]*=\s*\d+[\s,;]+[a-z]+\s*=/i.test(text)) return false;
-  return [...needed, ...optional].includes(key.toLowerCase());
+  // `F = 100` or `T = 100` defines a name, unless another field follows.
+  if (/^[FRT]$/.test(key) && !/^[^=]*=\s*\d+[\s,;]+[a-z]+\s*=/i.test(text)) return false;
+  return [...needed, ...optional, ...Object.keys(aliases)].includes(key.toLowerCase());
 }
 
 /** Rewrites `N = 3, F = 1` as `n=3   f=1`, keeping each key in its column. */

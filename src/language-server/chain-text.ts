@@ -11,8 +11,10 @@ import { readSteps } from '../lower-bound/read/read.js';
 import type { ReadStep, StepConsumer, Unreadable, WrittenGap } from '../lower-bound/read/step.js';
 import { StepBuilder } from '../lower-bound/read/step-builder.js';
 import type { StepText } from '../lower-bound/read/step-text.js';
-import { exampleAt, stepsOf } from '../lower-bound/statements/instances.js';
+import { exampleAt } from '../lower-bound/statements/file-instances.js';
+import { stepsOf } from '../lower-bound/statements/instances.js';
 import { readStatements } from '../lower-bound/statements/read-statements.js';
+import { type StatementValues, valuesOf } from '../lower-bound/statements/values.js';
 import { executionFault } from '../model/failures/execution-fault.js';
 import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
 
@@ -33,6 +35,8 @@ export interface StepInText {
   readonly gap?: WrittenGap | undefined;
   readonly before: Execution | undefined;
   readonly nameBefore: string | undefined;
+  /** How its statement was read, if it is part of one. */
+  readonly values: StatementValues | undefined;
 }
 
 /** The step at a position, or else the first one on its line. */
@@ -58,6 +62,8 @@ export async function stepsAround(
   const found = new LineSteps(line + 1);
   const source = await openInput(timeSlicedChunks(text, signal));
   const { input, hasStatements } = await lookAhead(source, {});
+  // An editor asks about the terms as they are written, and not about the members between them.
+  input.reading.ellipsesAreGaps = true;
   if (!hasStatements) {
     // The fast scanner reads the lines further above, so even a long chain takes little time.
     const textFrom = found.line - MAX_LINES_ABOVE;
@@ -67,8 +73,11 @@ export async function stepsAround(
   const { header, text: statements } = await readStatements(input, {});
   if (statements.kind === 'invalid') return found;
   const example = await runTimeSliced(exampleAt(statements, found.line), signal);
-  const builder = new StepBuilder(header.definitions, input.reading, new LabelReader(found));
-  for (const step of example ? stepsOf(example, builder) : []) if (!found.take(step)) break;
+  if (example === undefined) return found;
+  const { definitions } = header;
+  found.values = example.list && valuesOf(example.list, definitions);
+  const builder = new StepBuilder(definitions, input.reading, new LabelReader(found), () => false);
+  for (const step of stepsOf(example.instance, builder)) if (!found.take(step)) break;
   return found;
 }
 
@@ -76,6 +85,7 @@ class LineSteps implements StepConsumer {
   readonly labels = 'none';
   readonly onLine: StepInText[] = [];
   above: StepText | undefined;
+  values: StatementValues | undefined;
   #before: Execution | undefined;
   #textBefore: StepText | undefined;
 
@@ -100,7 +110,7 @@ class LineSteps implements StepConsumer {
     const end = written.at(written.term.textAt + written.term.text.length - 1);
     const nameBefore = this.#textBefore?.name;
     if (end.line < this.line) this.above = written;
-    else this.onLine.push({ written, gap, before: this.#before, nameBefore });
+    else this.onLine.push({ written, gap, before: this.#before, nameBefore, values: this.values });
   }
 }
 

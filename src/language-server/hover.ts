@@ -9,6 +9,7 @@ import type { StepText } from '../lower-bound/read/step-text.js';
 import { briefExecution } from '../model/notation/notation.js';
 import { knownInputs, processView, renderProcessView } from '../report/chain/process-view.js';
 import { renderComparisons, similarityText } from '../report/chain/similarity.js';
+import { statementLines } from '../report/chain/statements.js';
 import { typedLink } from '../report/chain/typed-link.js';
 import { EXTENT_WORDS, rollbackText, verdictText } from '../report/rollback-recovery/text.js';
 import { PLAIN } from '../report/style.js';
@@ -51,11 +52,13 @@ async function chainText(
   const { execution, name, definitions, variables } = written;
   const { model, first } = definitions;
   const instance = variables ? `For ${variablesText(variables)}:\n` : '';
+  const reading = variables && step.values ? `\n\n${statementLines(step.values).join('\n')}` : '';
   if (character <= (witnessRange(written)?.end.character ?? -1)) {
     const text = linkText(document, step);
-    return text && instance + text;
+    return text && instance + text.trimEnd() + reading;
   }
-  if (name !== undefined) return `${instance}${name} = ${briefExecution(execution, first)}`;
+  if (name !== undefined)
+    return `${instance}${name} = ${briefExecution(execution, first)}${reading}`;
   const process = processAt(written, character);
   if (process === undefined) return undefined;
   const known = await runTimeSliced(knownInputs(model, execution), signal);

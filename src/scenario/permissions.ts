@@ -10,6 +10,8 @@ export interface ScenarioPermissions {
   readonly isTrusted: boolean;
   /** If set, the commands run there, among the user's files, so what they write is discarded. */
   readonly directory?: string | undefined;
+  /** Whether the commands read every ellipsis as a gap, as they did before version 1.6. */
+  readonly ellipsesAreGaps?: boolean;
 }
 
 /** The environment variable that tells a command its rights. No scenario can change it. */
@@ -21,10 +23,14 @@ export const DISCARD_VARIABLE = 'SAMEVIEW_SCENARIO_DISCARD';
 /** The variable that names the file for a command's `CommandReport`. */
 export const REPORT_VARIABLE = 'SAMEVIEW_SCENARIO_REPORT';
 
+export const ELLIPSES_VARIABLE = 'SAMEVIEW_SCENARIO_ELLIPSES';
+
 type Environment = Readonly<Record<string, string | undefined>>;
 
-export function environmentOf({ folder, isTrusted, directory }: ScenarioPermissions): Environment {
+export function environmentOf(permissions: ScenarioPermissions): Environment {
+  const { folder, isTrusted, directory, ellipsesAreGaps } = permissions;
   return {
+    [ELLIPSES_VARIABLE]: ellipsesAreGaps ? 'gaps' : undefined,
     [PERMISSIONS_VARIABLE]: `${isTrusted ? 'trusted' : 'stranger'}:${resolve(folder)}`,
     [DISCARD_VARIABLE]: directory === undefined ? undefined : 'true',
   };

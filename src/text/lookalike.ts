@@ -9,6 +9,7 @@ const LOOKALIKES: Readonly<Record<string, readonly [name: string, write: string]
   '\u2013': ['an en dash', '-'],
   '\u2014': ['an em dash', '-'],
   '\u2212': ['a minus sign', '-'],
+  '\u2236': ['a ratio sign', ':'],
   '\u00a0': ['a non-breaking space', 'a space'],
   '\u2002': ['an en space', 'a space'],
   '\u2003': ['an em space', 'a space'],

@@ -23,7 +23,7 @@ const FILES = [
 /** What an output has if, and only if, the file has that status. A proof has none of these. */
 const MARKS = {
   sketch: /sketch/i,
-  unfinished: /unfinished|not the lower bound|valid so far/,
+  unfinished: /unfinished|not (?:prove )?the lower bound|valid so far/,
   rejected: /rejected|invalid|no-witness|no witness/,
 };
 

@@ -129,7 +129,7 @@ test.each([
   ['-n 3 -f 1', 'α^0 = α^n', 1, 'execution.not-equal', 5, /α\^n \(111\)/],
   ['-n 3 -f 1', '000 p0@1 = 000 p0@0-', 1, 'execution.round-range', 19, /round/],
   ['-n 4 -f 1', SLIDES.replace('~', '~p2'), 1, 'link.witness-faulty', 26, /^for i=2, /],
-  ['-n 4 -f 1', SLIDES.replace('~', '~p_{i+1}'), 1, 'link.witness-range', 26, /^for i=3, /],
+  ['-n 4 -f 1', SLIDES.replace('~', '~p_n'), 1, 'link.witness-range', 26, /^for i=0, /],
   ['-n 3 -f 1 --claim bound --allow-gaps', 'α^0 ≈ α^2', 1, 'claim.end', 7, /ends at 110/],
   ['-n 30 -f 28', 'α^0 ≈ α^n ~ α^0', 1, 'link.no-witness', 11, /no witness/],
   ['-n 3 -f 1', 'α^i ≈ α_n^i', 2, 'format.syntax', 1, /no instance/],

@@ -50,7 +50,7 @@ test.each([
   const checked = await sameview(`check - ${option}`, { stdin: WITH_CRASH });
   expect(checked).toMatchObject({
     exit,
-    stdout: expect.stringContaining('only under standard validity'),
+    stdout: expect.stringContaining('but not under weak validity'),
   });
   expect(checked.stdout).not.toContain('not the lower bound');
 });

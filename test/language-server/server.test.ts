@@ -164,6 +164,7 @@ slowTest('responds while checking a large proof, and cancels the check on an edi
 
 test.each([
   ['a.proof', TEXTBOOK, 12, 8, /Silence each.*to: p is silent/s],
+  ['a.chain', 'sameview/chain 1\nn=3 f=1\nα_j^i ~ α_{j+1}^i', 2, 1, /with j = 0…1, i = 0…2/],
   ['a.run', 'p0: [] a!\np1: a? []\n', 0, 0, /^If p0 crashes:.*p1 rolls back.*domino effect/s],
   ['cr.proof', TEXTBOOK.replaceAll('\n', '\r'), 12, 8, /to: p is silent/],
   ['a.windows', WINDOWS, 9, 6, /^p0=1 hears p1=1 p2=0\nIn this window, p1 is Byzantine/],

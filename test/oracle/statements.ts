@@ -3,9 +3,10 @@ import { isCorrect, Names, viewsOf } from './views.js';
 
 /*
  * Whether definitions and statements are a finished proof, by trying every assignment and comparing
- * full views. It reads one strict spelling: every index is in braces, signs have spaces around
- * them, and a clause has the form `for a ≤ i ≤ b`. It takes every ≈ to be true, so use it only in
- * models in which all executions are connected. An = never defines a name here.
+ * full views. It reads one strict spelling: each line is a statement, every index is in braces,
+ * signs have spaces around them, and a clause is `for a ≤ i ≤ b` or `for i = b, b-1, …, a`. It
+ * takes every ≈ to be true, so use it only in models in which all executions are connected. An =
+ * never defines a name here.
  */
 
 export interface Setting {
@@ -13,7 +14,11 @@ export interface Setting {
   readonly f: number;
   readonly rounds: number;
   readonly first: number;
+  /** No variable needs a larger value. */
+  readonly largest: number;
 }
+
+export const INDEX = /(?<=[{,])[\w+-]+(?=[,}])/g;
 
 type Values = Readonly<Record<string, number>>;
 
@@ -28,27 +33,62 @@ interface Statement {
   readonly clauses: string[];
 }
 
-export function isFinishedProof(setting: Setting, lines: readonly string[]): boolean {
-  const file = read(lines, setting);
-  if (file === undefined) return false;
+export type Judgement = 'proof' | 'true' | 'false' | 'ill-formed';
+
+export function judged(setting: Setting, lines: readonly string[]): Judgement {
+  const file = read(lines);
+  if (file === undefined) return 'ill-formed';
   const { key, isLink } = comparison(setting);
   const all = file.statements.map((it) => instancesOf(it, file.definitions, setting));
-  const isWellFormed = all.every((it) => it.length > 0);
-  if (!isWellFormed || !all.flat(2).every((it) => isValid(it, setting))) return false;
-  const steps = file.statements.flatMap(({ signs }, k) =>
+  const executions = all.flat().flatMap((it) => it.executions);
+  if (all.some((it) => it.length === 0) || !executions.every((it) => isValid(it, setting)))
+    return 'ill-formed';
+  const steps = file.statements.flatMap(({ signs, terms }, k) =>
     signs.map((sign, i) => {
-      const pairs = all[k]!.map((it) => [it[i]!, it[i + 1]!] as const);
-      const holds = pairs.every(([a, b]) => (sign === '=' ? key(a) === key(b) : isLink(a, b)));
-      return { sign, pairs, isStated: holds && sign !== '~ … ~' };
+      const pairs = all[k]!.flatMap(({ values, executions: own }) =>
+        sign === '~ … ~'
+          ? familyPairs(terms[i]!, terms[i + 1]!, values, file.definitions, setting)
+          : [[own[i], own[i + 1]]],
+      );
+      const holds = ([a, b]: Pair) => a && b && (sign === '=' ? key(a) === key(b) : isLink(a, b));
+      return { sign, pairs, isStated: pairs.every(holds) };
     }),
   );
-  if (steps.some(({ sign, isStated }) => !isStated && (sign === '=' || sign === '~'))) return false;
+  if (steps.some(({ sign, isStated }) => !isStated && '=~'.includes(sign))) return 'false';
   const [zeros, ones] = [0, 1].map((v) => key({ inputs: Array(setting.n).fill(v), crashes: [] }));
-  const ends = all.flat().map((it) => [key(it[0]!), key(it.at(-1)!)]);
-  if (ends.every(([start], i) => i === 0 || start === ends[i - 1]![1]))
-    return steps.every((it) => it.isStated) && ends[0]?.[0] === zeros && ends.at(-1)![1] === ones;
-  const edges = steps.flatMap((it) => (it.isStated ? it.pairs : [])).map((it) => it.map(key));
-  return reachedFrom(zeros!, edges).has(ones!);
+  const stated = steps.flatMap((it) => (it.isStated ? it.pairs : []));
+  const edges = stated.map((pair) => pair.map((it) => key(it!)));
+  return reachedFrom(zeros!, edges).has(ones!) ? 'proof' : 'true';
+}
+
+type Pair = readonly (Execution | undefined)[];
+
+/** The neighbours among the members from one name to another, or a pair of nothing. */
+function familyPairs(
+  from: string,
+  to: string,
+  values: Values,
+  definitions: readonly Definition[],
+  setting: Setting,
+): readonly Pair[] {
+  const [one, other] = [from, to].map((it): string[] => it.match(INDEX) ?? []);
+  const differing = one!.flatMap((index, i) => (isSameSum(index, other![i] ?? '') ? [] : i));
+  const isFamily = /^[^01 ]\S*$/.test(from) && from.replace(INDEX, '') === to.replace(INDEX, '');
+  if (!isFamily || differing.length > 1) return [[]];
+  const [place = 0] = differing;
+  const ends = [one!, other!].map((it) => sum(it[place]!, values));
+  const members = between(Math.min(...ends), Math.max(...ends)).map((index) => {
+    let count = 0;
+    const name = from.replace(INDEX, (old) => (count++ === place ? `${index}` : old));
+    return build(name, values, definitions, setting);
+  });
+  const valid = members.map((it) => (it && isValid(it, setting) ? it : undefined));
+  return valid.slice(1).map((it, i) => [valid[i], it]);
+}
+
+function isSameSum(one: string, other: string): boolean {
+  const values = Object.fromEntries([...'fijklmnqrvxy'].map((it, i) => [it, 10 ** (i + 2)]));
+  return sum(one, values) === sum(other, values);
 }
 
 function reachedFrom(start: string, edges: readonly (readonly string[])[]): ReadonlySet<string> {
@@ -61,47 +101,31 @@ function reachedFrom(start: string, edges: readonly (readonly string[])[]): Read
 }
 
 /** Undefined if a name is unknown or defined twice, or if a definition has a free variable. */
-function read(lines: readonly string[], setting: Setting) {
+function read(lines: readonly string[]) {
   const definitions: Definition[] = [];
   const statements: Statement[] = [];
   const isDefined = (term: string) => definitions.some((it) => it.head[0] === term[0]);
   const isKnown = (term: string) => /^[01αβ]/.test(term) || isDefined(term);
-  let open: Statement | undefined;
   for (const line of lines) {
     const [head, body] = line.split(' := ') as [string, string?];
     if (body !== undefined) {
       const isClosed = variablesIn(body).every((it) => variablesIn(head).includes(it));
       if (!isClosed || !isKnown(body) || isDefined(head)) return undefined;
       definitions.push({ head, body });
-      open = undefined;
       continue;
     }
     const [chain, ...clauses] = line.split(' for ');
-    const [start, ...rest] = chain!.split(/ (~ … ~|[~≈=]) /);
-    const last = open?.terms.at(-1);
-    if (!open || (last !== start && !isRespelled(last!, start!, setting))) {
-      open = { terms: [start!], signs: [], clauses: [] };
-      statements.push(open);
-    }
-    open.signs.push(...rest.filter((_, i) => i % 2 === 0));
-    open.terms.push(...rest.filter((_, i) => i % 2 === 1));
-    open.clauses.push(...clauses);
+    const parts = chain!.split(/ (~ … ~|[~≈=]) /);
+    const [terms, signs] = [0, 1].map((odd) => parts.filter((_, i) => i % 2 === odd));
+    statements.push({ terms: terms!, signs: signs!, clauses: clauses.map(asBounds) });
   }
   return statements.every((it) => it.terms.every(isKnown))
     ? { definitions, statements }
     : undefined;
 }
 
-/** Whether two built-in names agree for each i below n, like β_0^i and α^{i+1}. */
-function isRespelled(one: string, other: string, setting: Setting): boolean {
-  const { n } = setting;
-  const names = [one, other];
-  if (!names.every((it) => /^[αβ]/.test(it) && variablesIn(it).every((v) => v === 'i')))
-    return false;
-  return between(0, n - 1).every((i) => {
-    const [a, b] = names.map((it) => JSON.stringify(build(it, { i, n }, [], setting)));
-    return a !== undefined && a === b;
-  });
+function asBounds(clause: string): string {
+  return clause.replace(/(\w) = (\S+), \S+, …, (\S+)/, '$3 ≤ $1 ≤ $2');
 }
 
 function variablesIn(text: string): readonly string[] {
@@ -116,7 +140,7 @@ function sum(index: string, values: Values): number {
 }
 
 function indicesIn(text: string, values: Values): number[] {
-  return (text.match(/(?<=[{,])[\w+-]+(?=[,}])/g) ?? []).map((it) => sum(it, values));
+  return (text.match(INDEX) ?? []).map((it) => sum(it, values));
 }
 
 /** Empty if the statement is an error. */
@@ -124,14 +148,14 @@ function instancesOf(
   { terms, clauses }: Statement,
   definitions: readonly Definition[],
   setting: Setting,
-): readonly (readonly Execution[])[] {
+): readonly { values: Values; executions: Execution[] }[] {
   const { n, f, rounds } = setting;
   const variables = variablesIn(terms.join());
   if (!variablesIn(clauses.join()).every((it) => variables.includes(it))) return [];
   let all: Values[] = [{ n, f, r: rounds }];
   for (const variable of variables)
     all = all.flatMap((values) =>
-      Array.from({ length: Math.max(n, rounds) + 2 }, (_, v) => ({ ...values, [variable]: v })),
+      Array.from({ length: setting.largest + 1 }, (_, v) => ({ ...values, [variable]: v })),
     );
   const subjects = clauses.map((it) => it.split(' ')[2]!);
   for (const clause of clauses)
@@ -139,8 +163,11 @@ function instancesOf(
       const [low, value, high] = clause.split(' ≤ ').map((it) => sum(it, values));
       return low! <= value! && value! <= high!;
     });
-  const instances = all.map((it) => terms.map((term) => build(term, it, definitions, setting)));
-  const existing = instances.filter((it): it is Execution[] => !it.includes(undefined));
+  const instances = all.map((values) => ({
+    values,
+    executions: terms.map((term) => build(term, values, definitions, setting)!),
+  }));
+  const existing = instances.filter((it) => it.executions.every(Boolean));
   const isBounded = variables.every((it) => subjects.includes(it));
   return isBounded && existing.length < instances.length ? [] : existing;
 }

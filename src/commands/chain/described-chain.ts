@@ -67,8 +67,9 @@ async function expandProof(
   const result = await checkProof(context, name, read, model);
   if (result.kind !== 'accepted') return result.diagnostic;
   const { verdict } = result;
+  const first = options.first ?? (input.reading.first || undefined);
   const status = claimOf(model, verdict.start, verdict.end) === 'bound' ? 'proof' : 'unfinished';
-  return { chain: expand(read.proof, verdict), status, steps: [], first: options.first };
+  return { chain: expand(read.proof, verdict), status, steps: [], first };
 }
 
 async function expandSketch(

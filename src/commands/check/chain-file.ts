@@ -22,8 +22,9 @@ import {
   firstFaultAnswer,
   provenAnswer,
 } from '../../report/chain/check-answer.js';
-import { ONLY_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
+import { NEEDS_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { sketchAnswer } from '../../report/chain/sketch.js';
+import { withReading } from '../../report/chain/statements.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { InputFile } from '../framework/input.js';
@@ -58,7 +59,12 @@ export const checkChainFile: CheckFile = async (source, options, context) => {
     );
   if (checked.status === 'undecided')
     return faultAnswer({ kind: 'incomplete', file, diagnostic: checked.diagnostic });
-  if (checked.status === 'rejected') return rejectedAnswer(context, file, checked, options);
+  if (checked.status === 'rejected')
+    return withReading(
+      await rejectedAnswer(context, file, checked, options),
+      statements,
+      options.why,
+    );
   const { model, first } = checked;
   const chain = checked.status === 'sketch' ? checked.sketch : checked.verdict;
   const links = Number(chain.links);
@@ -111,7 +117,7 @@ function validityHint(rejected: Rejected | undefined, model: Model): { readonly 
   const standard = { ...model, problem: { validity: 'unanimous' } } as const;
   const forced = modelFault(standard) ? undefined : forcedValue(standard, rejected.execution);
   if (rejected.fault.code === 'claim.end')
-    return forced === 1 ? { hint: `the chain ${ONLY_STANDARD_VALIDITY}` } : {};
+    return forced === 1 ? { hint: `the chain ${NEEDS_STANDARD_VALIDITY}` } : {};
   const hint =
     'under standard validity (--problem consensus), either end may be any execution whose ' +
     'inputs are all equal';

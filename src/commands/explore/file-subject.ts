@@ -121,7 +121,11 @@ async function proofSubject(
   const result = await checkProof(context, name, read, proofModel(read.model, options, name));
   if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
   assertExpandable(result.verdict.model);
-  return givenProofSubject(basename(name), read.proof, result.verdict, figureNames(options));
+  const names = figureNames({
+    ...options,
+    first: options.first ?? (input.reading.first || undefined),
+  });
+  return givenProofSubject(basename(name), read.proof, result.verdict, names);
 }
 
 /**

@@ -20,7 +20,7 @@ A chain file has a header, the model, and the executions:
   000                # a comment
   ~p1 000 p0@1-p2    # p1 has the same view as in the previous execution
   ~ 000 p0@1         # the witness is optional
-  ≈ 100 = α^1        # ≈ leaves out links, which makes the chain a sketch
+  ≈ 100 = α^1        # a ≈ whose links are stated nowhere makes it a sketch
 α^i has no failures, and input 1 for the first i processes. In α_j^i, p_i misses
 the j highest others; β_j^i also gives it input 1. Chain files accept the names.
 Define your own with C_k := 1^k 0^{n-k}, and state links as in α_j^i ~ α_{j+1}^i

@@ -83,6 +83,7 @@ export function contextOf(
       ),
     reading(source) {
       const reading = new Reading(argv.includes('--strict'));
+      reading.ellipsesAreGaps = host.ellipsesAreGaps ?? false;
       readings.push([source, reading]);
       return reading;
     },

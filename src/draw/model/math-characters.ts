@@ -1,3 +1,5 @@
+import { SCRIPT_LETTERS } from '../../model/notation/letters.js';
+
 /* The closed list of TeX commands that labels may contain. Each stands for one character. */
 
 const LOWER =
@@ -45,6 +47,9 @@ export const MATH: Readonly<Record<string, string>> = {
   ...alphabet(0x3b1, LOWER),
   ...alphabet(0x391, UPPER),
   ...Object.fromEntries(Object.entries(LOWERED).map(([it, lowered]) => [lowered, `{}_${it}`])),
+  ...Object.fromEntries(
+    SCRIPT_LETTERS.map((it, i) => [it, `\\mathcal{${String.fromCharCode(65 + i)}}`]),
+  ),
   '−': '-',
 };
 

@@ -19,7 +19,7 @@ import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
 import { parseTyped } from '../../model/notation/parse.js';
 import { hasSameMessages, isSame } from '../../model/notation/same-execution.js';
-import { conclusion, ONLY_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
+import { conclusion, NEEDS_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { count } from '../../text/count.js';
 import type { Attempt } from '../submissions/attempt.js';
 import { MAX_TEXT_LENGTH } from '../submissions/sections.js';
@@ -89,7 +89,7 @@ async function markJudged(
 ): Promise<Marking> {
   if (checked.status === 'standard-validity')
     return {
-      ...simpleMarking('open', 'claim.end', `the chain ${ONLY_STANDARD_VALIDITY}`),
+      ...simpleMarking('open', 'claim.end', `the chain ${NEEDS_STANDARD_VALIDITY}`),
       review: WHICH_VALIDITY,
     };
   if (checked.status === 'undecided')

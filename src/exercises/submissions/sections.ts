@@ -26,7 +26,7 @@ const NAMED = new RegExp(String.raw`^${NAME_LETTER}[^\sa-z]\S*\s*(?:[~≈=]|$)`,
 /** The kinds of line in a chain, in order: header, model, first execution, link. */
 const CHAIN_LINES = [
   /^sameview\/chain/i,
-  /^n\s*=\s*\d|^f(?:irst)?=\d+[\s,;]*(?:[a-z]+\s*=|$)/i,
+  /^n\s*=\s*\d|^(?:f|first|t)=\d+[\s,;]*(?:[a-z]+\s*=|$)/i,
   /^[0-2]{2,}\s*(?:p\d|[#~≈]|$)/,
   LINK,
 ];

@@ -9,6 +9,7 @@ import { isUnparsed } from '../../lower-bound/faults/faults.js';
 import { tooLargeToExpand } from '../../lower-bound/proof/expansion-limit.js';
 import { formatNumbered } from '../../model/notation/notation.js';
 import { conclusion } from '../../report/chain/conclusion.js';
+import { breakOffSentence } from '../../report/chain/statements.js';
 import type { ChainSource } from '../editable-text.js';
 import { givenChainSubject } from '../subject/given-chain.js';
 import { givenProofSubject } from '../subject/given-proof.js';
@@ -54,6 +55,8 @@ export async function checkSource(source: ChainSource, signal: AbortSignal): Pro
     const [fault] = await diagnosticsOf(checked);
     return { verdict: isUnparsed(checked.faulty) ? 'error' : 'rejected', tone: 'bad', fault };
   }
+  const breakOff = checked.status === 'unfinished' ? breakOffSentence(checked.statements) : [];
+  if (breakOff[0]) return { verdict: UNFINISHED, tone: 'open', words: breakOff[0] };
   return validStatus(checked.verdict, checked.first);
 }
 
@@ -68,7 +71,7 @@ export async function sourceSubject(
   source: ChainSource,
   signal: AbortSignal,
 ): Promise<SubjectResult> {
-  const { file, requirements, first } = source;
+  const { file, requirements } = source;
   const input = await inputOf(source);
   if (formatOf(source) === 'chain')
     return givenChainSubject(input, file, requirements, { share: FILLED_SHARE });
@@ -76,7 +79,9 @@ export async function sourceSubject(
   if (checked.verdict !== 'accepted') return refused(checked.fault);
   const tooLarge = tooLargeToExpand(checked.result.model);
   if (tooLarge) return refused(tooLarge);
-  const subject = givenProofSubject(file, checked.proof, checked.result, { first });
+  const subject = givenProofSubject(file, checked.proof, checked.result, {
+    first: input.reading.first,
+  });
   return { kind: 'subject', subject };
 }
 

@@ -55,7 +55,7 @@ export async function givenChainSubject(
     checked.status === 'rejected'
       ? rejectedPart(checked, kept, file, names.first)
       : 'verdict' in checked
-        ? acceptedPart(checked.verdict, kept, names.first)
+        ? acceptedPart({ ...checked.verdict, statements: checked.statements }, kept, names.first)
         : sketchPart(
             checked,
             kept,
@@ -101,7 +101,11 @@ type Part = Pick<GivenChain, 'verdict' | 'from' | 'total' | 'gaps' | 'filled'> &
   readonly shown: ReturnType<typeof onPage>;
 };
 
-function acceptedPart(verdict: Accepted, { steps, count }: PageKeeper, first: number): Part {
+function acceptedPart(
+  verdict: Accepted & Pick<ChainContents, 'statements'>,
+  { steps, count }: PageKeeper,
+  first: number,
+): Part {
   const words = [
     ...conclusion(verdict, { first }),
     ...(verdict.model.problem ? validityRemarks(verdict, first) : []),

@@ -24,17 +24,8 @@ export async function checkChain(
   // 1. The start of the text shows whether it is a plain chain, or has statements.
   const preview = await lookAhead(await openInput(source), suppliedModel(options));
 
-  // 2. Either kind gives a header and steps. Each step goes through these parts.
-  const read = await readAndCheck(preview, options, (header: ChainHeader) => {
-    const { model, requirements } = settleQuestion(options, header);
-    const parts = {
-      links: new LinkCheck(model, requirements.claim),
-      gaps: new GapList(model, options.gaps !== 'reject'),
-      requirements: new RequirementCheck(model, requirements),
-      kept: options.keep && new KeptSteps(options.keep(model, header.definitions)),
-    };
-    return new StepCheck(header, parts, options.all ?? false);
-  });
+  // 2. Either kind gives a header and steps, each of which goes through the parts below.
+  const read = await readAndCheck(preview, options, startCheck);
 
   // 3. The gaps were only collected so far. Each is now found to be true, false or undecided.
   const gaps = await decideGapsOf(read, options);
@@ -44,6 +35,18 @@ export async function checkChain(
     const { whole, input } = preview;
     return read.first === 0 && whole !== undefined && holdsFromOne(whole, input.reading, options);
   });
+}
+
+/** The parts of a check: a step is a link or a gap, meets the requirements, and may be kept. */
+export function startCheck(header: ChainHeader, options: ChainCheckOptions): StepCheck {
+  const { model, requirements } = settleQuestion(options, header);
+  const parts = {
+    links: new LinkCheck(model, requirements.claim),
+    gaps: new GapList(model, options.gaps !== 'reject'),
+    requirements: new RequirementCheck(model, requirements),
+    kept: options.keep && new KeptSteps(options.keep(model, header.definitions)),
+  };
+  return new StepCheck(header, parts, options.all ?? false);
 }
 
 /** Whether every step of a text would hold if its processes were numbered from p1. */

@@ -6,8 +6,7 @@ import type { DecidedGap, Sketch } from '../connect/fill-gaps.js';
 import { explainFaults, type Hints } from '../faults/explain-fault.js';
 import type { FaultyChain } from '../faults/faults.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
-import { breakOffText } from '../statements/chain-ends.js';
-import type { StatementsSummary } from '../statements/statements-chain.js';
+import type { StatementValues } from '../statements/values.js';
 import type { KeptStep } from './kept-steps.js';
 
 /**
@@ -34,6 +33,19 @@ export interface ChainContents {
   readonly definitions: Definitions | undefined;
   /** Set if the text has definitions or variables. */
   readonly statements: StatementsSummary | undefined;
+}
+
+/** What a report says about a file's statements. The functions take time, so they are lazy. */
+export interface StatementsSummary {
+  readonly values: () => readonly StatementValues[];
+  /** Whether the file is one chain with variables, whose instances follow one another. */
+  readonly isOneChain: boolean;
+  /** Whether the chain is a path among the statements, so that its links have no numbers. */
+  readonly isPath: boolean;
+  /** Whether the path only joins the ends of the last statement, for want of better ones. */
+  readonly hasArbitraryEnds: boolean;
+  /** How far the stated links lead and which link is missing there, if they break off. */
+  readonly breakOff: () => string | undefined;
 }
 
 interface AcceptedChain extends ChainContents {
@@ -74,13 +86,9 @@ export async function diagnosticsOf(
   hints: Hints = 'all',
 ): Promise<readonly [Diagnostic, ...Diagnostic[]]> {
   const [first, ...others] = explainFaults(checked.faulty, checked.requirements, hints);
-  const isWrongEnd = first!.code === 'claim.end' && first!.hint === undefined;
-  const hint = (await checked.holdsFromOne()) ? NUMBER_FROM_ONE : isWrongEnd && breakOffIn(checked);
+  const lacksLinks = first!.code === 'claim.end' || first!.code === 'claim.gap';
+  const hint = (await checked.holdsFromOne())
+    ? NUMBER_FROM_ONE
+    : lacksLinks && hints === 'all' && checked.statements?.breakOff();
   return [hint ? { ...first!, hint } : first!, ...others];
-}
-
-/** Says where a file's statements break off, if it has any and they do. */
-function breakOffIn({ model, statements }: CheckedChain): string | undefined {
-  const k = statements?.breaksOff();
-  return k === undefined ? undefined : breakOffText(model!, k);
 }

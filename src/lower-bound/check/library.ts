@@ -11,8 +11,9 @@ import { readSteps } from '../read/read.js';
 import type { ChainHeader, ReadResult } from '../read/step.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
 import { type ChainSink, SinkAdapter } from './chain-sink.js';
-import { checkChain } from './check-chain.js';
+import { checkChain, startCheck } from './check-chain.js';
 import type { CheckedChain } from './checked-chain.js';
+import type { StepCheck } from './step-check.js';
 
 /* The library's functions for chain files. */
 
@@ -36,14 +37,13 @@ export async function readChain(
   const { header, text } = await readStatements(input, supplied);
   const consumer = start(header);
   if (text.kind === 'invalid') return text;
-  const { Connector } = await import('../connect/connector.js');
-  const { passStatements } = await import('../statements/statements-chain.js');
+  const { checkStatements } = await import('./check-statements.js');
+  const { passChain } = await import('../statements/stated-chain.js');
+  const trial = (): StepCheck => startCheck(header, { gaps: 'decide' });
+  const { chain, findings } = runToEnd(checkStatements(text, input.reading, trial(), trial));
+  if (chain) return consumer.finish(runToEnd(passChain(chain, consumer)));
   const { model, first } = header.definitions;
-  const connector = new Connector(model);
-  const request = { consumer, reading: input.reading, connector, requirements: {}, all: false };
-  const { end } = runToEnd(passStatements(text, request));
-  if (!('faults' in end)) return consumer.finish(end);
-  const [fault] = faultyChain(end, model, first, false).faults;
+  const [fault] = faultyChain(findings, model, first, false).faults;
   return toInvalid(explainFault(fault, model, {}, 'all', first));
 }
 

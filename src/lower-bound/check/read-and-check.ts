@@ -5,7 +5,7 @@ import type { ChainPreview } from '../read/look-ahead.js';
 import { readSteps } from '../read/read.js';
 import type { ChainHeader } from '../read/step.js';
 import { suppliedModel } from '../requirements/requirements.js';
-import type { StatementsSummary } from '../statements/statements-chain.js';
+import type { StatementsSummary } from './checked-chain.js';
 import { type ChainCheckOptions, run } from './options.js';
 import type { StepCheck, StepFindings } from './step-check.js';
 
@@ -16,9 +16,11 @@ export interface ReadChain extends StepFindings {
   /** The number of the first process in the text. */
   readonly first: number;
   readonly statements?: StatementsSummary;
-  /** The one that has decided the statements' gaps, and remembers its results. */
+  /** The one that has decided the statements' gaps. It may have searched the model already. */
   readonly connector?: Connector;
 }
+
+type StartCheck = (header: ChainHeader, options: ChainCheckOptions) => StepCheck;
 
 /**
  * Checks the steps of a text, as they are written or as its statements give them. The code for
@@ -27,10 +29,11 @@ export interface ReadChain extends StepFindings {
 export async function readAndCheck(
   preview: ChainPreview,
   options: ChainCheckOptions,
-  start: (header: ChainHeader) => StepCheck,
+  startCheck: StartCheck,
 ): Promise<ReadChain> {
-  if (preview.hasStatements) return checkStatedSteps(preview, options, start);
+  if (preview.hasStatements) return checkStatedSteps(preview, options, startCheck);
   const { input } = preview;
+  const start = (header: ChainHeader): StepCheck => startCheck(header, options);
   const request = { supplied: suppliedModel(options), start };
   const { consumer: check, end } = options.pool
     ? await (await import('./parallel/read-in-blocks.js')).readInBlocks(
@@ -52,21 +55,18 @@ export function invalidHeader(error: Invalid): StepFindings {
 async function checkStatedSteps(
   { input }: ChainPreview,
   options: ChainCheckOptions,
-  start: (header: ChainHeader) => StepCheck,
+  startCheck: StartCheck,
 ): Promise<ReadChain> {
   const { readStatements } = await import('../statements/read-statements.js');
   const { header, text } = await readStatements(input, suppliedModel(options));
-  const check = start(header);
+  const check = startCheck(header, options);
   const { reading } = input;
-  const known = { check, first: reading.first };
-  if (text.kind === 'invalid') return { ...known, ...check.finish(text) };
-  if (check.isOver) return { ...known, ...check.finish({ kind: 'stopped', at: text.end }) };
-  const { Connector } = await import('../connect/connector.js');
-  const { passStatements } = await import('../statements/statements-chain.js');
-  const { model, required: requirements } = check.parts.requirements;
-  const connector = new Connector(model);
-  const request = { consumer: check, reading, connector, requirements, all: check.all };
-  const { end, summary } = await run(options, 'checking statements', passStatements(text, request));
-  const checked = 'faults' in end ? end : check.finish(end);
-  return { ...known, ...checked, statements: summary, connector };
+  const { first } = reading;
+  if (text.kind === 'invalid') return { ...check.finish(text), check, first };
+  if (check.isOver) return { ...check.finish({ kind: 'stopped', at: text.end }), check, first };
+  const { checkStatements } = await import('./check-statements.js');
+  const trial = (): StepCheck => startCheck(header, { ...options, keep: undefined });
+  const work = checkStatements(text, reading, check, trial);
+  const { findings, ...checked } = await run(options, 'checking statements', work);
+  return { ...findings, ...checked, first };
 }

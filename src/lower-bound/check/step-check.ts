@@ -81,7 +81,8 @@ export class StepCheck implements StepConsumer {
     const before = joint === 'start' ? undefined : this.#last;
     const forbidden = joint === 'gap' && gaps.add(before!, step, index);
     if (forbidden) return forbidden;
-    const fault = requirements.checkStep(step, index, before?.execution, joint === 'gap');
+    const needsNoWitness = joint === 'gap' || (step.sign === '…' && gaps.allowsGaps);
+    const fault = requirements.checkStep(step, index, before?.execution, needsNoWitness);
     return fault && { kind: 'demand', at: step.locate(fault.path), fault };
   }
 

@@ -28,6 +28,7 @@ export async function lookAhead(given: Input, supplied: SuppliedModel): Promise<
   if (isJson || fault) return { input: given, hasStatements: false, whole: undefined };
   const preview = new Preview();
   const own = new Reading(reading.isStrict, reading.first);
+  own.ellipsesAreGaps = true;
   const reader = textReader(own, { supplied, start: () => preview });
   const seen = new GrowingBuffer();
   let chunk: Uint8Array | undefined = head;

@@ -1,3 +1,4 @@
+import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { ModelGrammar, ModelLine } from '../../input/header.js';
 import {
   type AgreementProblem,
@@ -35,6 +36,7 @@ export function modelGrammar(version: number, supplied: SuppliedModel): ModelGra
     needed: SIZE_KEYS.filter((key) => supplied[key] === undefined),
     optional: [...SIZE_KEYS, 'rounds', 'failures', 'values', 'first', ...PROBLEM_KEYS],
     later: LATER_KEYS[version - 1] ?? [],
+    aliases: { t: 'f', r: 'rounds' },
     words: ['failures', 'validity', 'uniform'],
     lists: ['deadline'],
     example: 'n=3 f=1 rounds=1',
@@ -47,6 +49,14 @@ export function completeModel(supplied: SuppliedModel): Model | undefined {
   const { overridesN: _, defaultProblem: __, ...model } = supplied;
   const isComplete = [model.n, model.f, model.rounds].every((it) => it !== undefined);
   return isComplete && !modelFault(model as Model) ? (model as Model) : undefined;
+}
+
+/** Whether the text numbers its processes from p0 or from p1. */
+export function firstOfLine(line: ModelLine, usual: number): number | Diagnostic {
+  const first = line.number('first') ?? usual;
+  return first > 1
+    ? diagnosticOf('format.schema', line.at('first'), 'first must be 0 or 1')
+    : first;
 }
 
 export function isPartial(line: ModelLine): boolean {

@@ -9,6 +9,7 @@ import { parseTyped } from '../../model/notation/parse.js';
 import { PatternFault } from '../../model/notation/parse-pattern.js';
 import { ELLIPSIS } from '../../model/notation/signs.js';
 import { quote } from '../../text/json.js';
+import { leftoverIn } from './leftovers.js';
 import type { Unreadable } from './step.js';
 import { exampleFor, notALink, unexpected, unexpectedInPattern } from './syntax-hint.js';
 import { type LineTerm, type ParsedTerm, termsOf } from './terms.js';
@@ -22,6 +23,10 @@ export interface LineContext {
   readonly count: number;
   /** Whether the line may be a single execution without a sign, although it is not the first. */
   readonly mayStandAlone: boolean;
+  /**
+   * Whether the markup that sameview understands has been removed, so that any other is unknown.
+   */
+  readonly isPlain?: boolean;
 }
 
 const MODEL_FIELD = /^\s*(?:rounds|failures|values|first|validity|uniform|deadline)\s*=/;
@@ -93,12 +98,14 @@ function valueIn(
 function startFault(
   { sign, witness }: LineTerm,
   line: TextLine,
-  { count, needsNoSign }: LineContext & { readonly needsNoSign: boolean },
+  { count, needsNoSign, isPlain }: LineContext & { readonly needsNoSign: boolean },
 ): Invalid | undefined {
   const { text, indent } = line;
   if (count > 0 && (sign || needsNoSign)) return undefined;
   const at = typedPosition(line, indent);
   const { typed } = typedSpan(line, indent);
+  const leftover = count > 0 && isPlain && leftoverIn(text, false);
+  if (leftover) return invalid('format.syntax', at, leftover.message, leftover.hint);
   if (count > 0) return toInvalid(notALink(text, at, typed));
   if (MODEL_FIELD.test(text)) {
     const hint = `move ${quote(typed.trim())} to the end of the model line`;
@@ -113,8 +120,14 @@ function notationFault(
   fault: TermFault,
   term: LineTerm,
   line: TextLine,
-  { model, first, count: index }: LineContext,
+  { model, first, count: index, isPlain }: LineContext,
 ): Unreadable {
+  const rest = line.text.slice(fault.column - 1);
+  const leftover = isPlain && 'expected' in fault && leftoverIn(rest, term.sign !== undefined);
+  if (leftover) {
+    const at = typedPosition(line, fault.column - 1 + rest.search(/[^\s,;]|$/));
+    return invalid('format.syntax', at, leftover.message, leftover.hint);
+  }
   if (fault instanceof PatternFault) return toInvalid(unexpectedInPattern(fault, term, line));
   const at = typedPosition(line, fault.column - 1);
   if (fault.kind === 'execution') {

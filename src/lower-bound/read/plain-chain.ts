@@ -1,3 +1,4 @@
+import { once } from '../../collections/lazy.js';
 import type { Position } from '../../input/diagnostic.js';
 import { decode } from '../../input/encoding.js';
 import { LINE_FEED, textLine } from '../../input/lines.js';
@@ -5,12 +6,14 @@ import type { Reading } from '../../input/reading.js';
 import { type FastPath, TextReader } from '../../input/text-reader.js';
 import type { Path } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
+import { LinkTest } from '../link/link-test.js';
 import type { ChainReader, LinkSyntax, StepsRequest } from './chain-reader.js';
+import { gapNote } from './family-ellipsis.js';
 import { LabelReader } from './labels.js';
 import { parseLine } from './parse-line.js';
 import { pass, type ReadResult, type StepConsumer, type Unreadable } from './step.js';
 import { StepBuilder } from './step-builder.js';
-import { locateIn } from './step-text.js';
+import { locateIn, positionIn } from './step-text.js';
 import type { ParsedTerm } from './terms.js';
 import { type ChainBody, ChainGrammar } from './text.js';
 import { TextScanner } from './text-scanner.js';
@@ -66,8 +69,13 @@ class PlainChain<Consumer extends StepConsumer>
     reading: Reading,
     readonly textFrom = Number.POSITIVE_INFINITY,
   ) {
+    const test = once(() => new LinkTest(definitions.model));
     this.#labels = new LabelReader(consumer);
-    this.#builder = new StepBuilder(definitions, reading, this.#labels);
+    this.#builder = new StepBuilder(definitions, reading, this.#labels, (ellipsis, end) => {
+      const obstacle = ellipsis.obstacle(test());
+      if (obstacle) reading.note(positionIn(end, end.signAt, undefined), gapNote(obstacle));
+      return obstacle === undefined;
+    });
   }
 
   get count(): number {
@@ -82,9 +90,10 @@ class PlainChain<Consumer extends StepConsumer>
     if ('kind' in line) return pass(this.#builder.unreadable(line), this.consumer);
     for (const term of line) {
       this.#scanner ??= new TextScanner(this.definitions.model.n, this.definitions.first);
-      const step = this.#builder.build(term);
-      const stop = step && pass(step, this.consumer);
-      if (stop) return stop;
+      for (const step of this.#builder.build(term)) {
+        const stop = pass(step, this.consumer);
+        if (stop) return stop;
+      }
     }
     return undefined;
   }

@@ -10,6 +10,7 @@ import { briefExecution, FROM_ONE } from '../../model/notation/notation.js';
 import type { ExecutionPattern } from '../../model/notation/pattern.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { grouped } from '../../text/count.js';
+import { FamilyEllipsis } from './family-ellipsis.js';
 import type { LabelReader } from './labels.js';
 import {
   type ReadResult,
@@ -24,9 +25,12 @@ import type { ParsedTerm } from './terms.js';
 /** A text has statements if a definition or a variable occurs within this many steps. */
 export const FIRST_STEPS = 10_000;
 
+/** Whether an ellipsis over a family, which ends at this term, stands for its members' links. */
+export type EllipsisRule = (ellipsis: FamilyEllipsis, end: ParsedTerm) => boolean;
+
 /**
  * Turns the terms of one chain into steps. It resolves names, verifies each `=`, and joins an
- * ellipsis with the execution after it.
+ * ellipsis with the execution after it, or replaces it with the members that it stands for.
  */
 export class StepBuilder {
   /** The number of executions so far, including invalid ones. */
@@ -36,11 +40,13 @@ export class StepBuilder {
   #lastAt: Position | undefined;
   /** Where an ellipsis starts that still lacks its next execution. */
   #ellipsisAt: Position | undefined;
+  #ellipsisTerm: ParsedTerm | undefined;
 
   constructor(
     readonly definitions: Definitions,
     readonly reading: Reading,
     readonly labels: LabelReader,
+    readonly statesLinks: EllipsisRule,
   ) {}
 
   get isInEllipsis(): boolean {
@@ -48,7 +54,7 @@ export class StepBuilder {
   }
 
   /**
-   * The next step. An ellipsis gives none, and neither does an `=` after unreadable text.
+   * The steps that a term adds, which is usually one. An ellipsis waits for the next term.
    * @param variables the values of the variables, if the term is part of a statement with any
    * @param built the term's execution, if the caller has it already
    */
@@ -56,9 +62,51 @@ export class StepBuilder {
     term: ParsedTerm,
     variables?: IndexValues,
     built?: Execution,
-  ): ReadStep | Unreadable | undefined {
+  ): readonly (ReadStep | Unreadable)[] {
+    const family = this.#familyEndingAt(term, variables);
+    if (family) return this.#members(family, term, variables);
     const step = this.#stepOf(term, variables, built);
-    return step && (step.kind === 'step' ? this.append(step) : this.unreadable(step));
+    if (step === undefined) return [];
+    return [step.kind === 'step' ? this.append(step) : this.unreadable(step)];
+  }
+
+  #familyEndingAt(
+    term: ParsedTerm,
+    variables: IndexValues | undefined,
+  ): FamilyEllipsis | undefined {
+    const from = this.#ellipsisAt && this.#last?.text?.term;
+    const isLink = term.sign === '~' || term.sign === undefined;
+    if (!from || !isLink || this.reading.ellipsesAreGaps) return undefined;
+    if (!variables && !this.#hasMeaning(term)) return undefined;
+    const terms = [from, this.#ellipsisTerm!, term] as const;
+    const family = FamilyEllipsis.between(terms, variables, this.definitions);
+    return family && this.statesLinks(family, term) ? family : undefined;
+  }
+
+  /**
+   * The links to each member of a family up to `end`, which is only a spelling if there are none.
+   */
+  #members(
+    family: FamilyEllipsis,
+    end: ParsedTerm,
+    variables: IndexValues | undefined,
+  ): ReadStep[] {
+    this.#ignoreWitness(end, variables);
+    const stepAfter = (links: number): ReadStep => {
+      const pattern = family.member(links);
+      const between = {
+        ...this.#ellipsisTerm!,
+        value: { kind: 'pattern', pattern } as const,
+        comment: undefined,
+      };
+      const execution = this.#execution(pattern, between, variables) as Execution;
+      const term = links === family.length ? end : between;
+      const text = new StepText(term, execution, this.definitions, variables);
+      const label = this.labels.labelOf(text);
+      return this.append(stepTo(text, { sign: links === 0 ? '=' : '…', label }));
+    };
+    const { length } = family;
+    return length === 0 ? [stepAfter(0)] : Array.from({ length }, (_, i) => stepAfter(i + 1));
   }
 
   /** Makes a step the last one. */
@@ -131,6 +179,7 @@ export class StepBuilder {
   #ellipsis(term: ParsedTerm, variables: IndexValues | undefined): Invalid | undefined {
     const at = positionIn(term, term.signAt, variables);
     if (this.count === 0 || term.sign === '=') return looseEllipsis(at);
+    if (!this.#ellipsisAt || term.sign === '≈') this.#ellipsisTerm = term;
     this.#ellipsisAt ??= at;
     return this.#ignoreWitness(term, variables);
   }

@@ -21,7 +21,10 @@ export interface ChainHeader {
 /** An execution, and how the text joins it to the previous one. Neither has been checked yet. */
 export interface ReadStep extends Step {
   readonly kind: 'step';
-  /** A step with `=` is another spelling of the previous execution, which the reader verifies. */
+  /**
+   * A step with `=` is another spelling of the previous execution, which the reader verifies. One
+   * with `…` but no gap is a link between two of the members that an ellipsis stands for.
+   */
   readonly sign: '~' | '≈' | '…' | '=' | undefined;
   /** Set if the step claims a chain instead of one link. */
   readonly gap: WrittenGap | undefined;

@@ -1,6 +1,7 @@
 import type { TextLine } from '../../input/lines.js';
 import { CLAUSE_START, type ClauseCondition } from '../../model/notation/clause.js';
 import { INDEX_TERM, type IndexSum } from '../../model/notation/index-expression.js';
+import { NAME_LETTER } from '../../model/notation/letters.js';
 import type { ParsedExecution } from '../../model/notation/parse.js';
 
 /**
@@ -19,6 +20,8 @@ export interface LineTerm {
   /** An execution, a name or an ellipsis, unless it is mistyped. */
   readonly text: string;
   readonly textAt: number;
+  /** Set for a clause that comes before its statement, as in `for all k: A_k ~ B_k`. */
+  readonly isLeading?: true;
 }
 
 /** A term of a line, and what its text stands for. */
@@ -41,17 +44,27 @@ const SIGN = new RegExp(`([~≈])(?:${WITNESS})?|:?=`, 'g');
 export function* termsOf(line: string): Generator<LineTerm> {
   const at = line.search(CLAUSE_START);
   if (at < 0) return yield* stepsOf(line);
-  const steps = line.slice(0, at).trimEnd();
-  yield* stepsOf(/[,;]$/.test(steps) ? steps.slice(0, -1).trimEnd() : steps);
-  yield {
-    sign: 'for',
-    signAt: at,
-    signEnd: at,
-    witness: undefined,
-    text: line.slice(at),
-    textAt: at,
+  const clauseUpTo = (end: number): LineTerm => {
+    const text = line.slice(at, end);
+    return { sign: 'for', signAt: at, signEnd: at, witness: undefined, text, textAt: at };
   };
+  const steps = line.slice(0, at).trimEnd();
+  const end = steps === '' ? line.search(END_OF_LEADING_CLAUSE) : -1;
+  if (end >= 0) {
+    yield { ...clauseUpTo(end), isLeading: true };
+    const rest = line.slice(end).replace(/^:/, '').padStart(line.length);
+    // Only one clause leads, so a line of many cannot make this recurse deeply.
+    const trailing = rest.search(CLAUSE_START);
+    return yield* trailing < 0 || rest.slice(0, trailing).trim() === ''
+      ? stepsOf(rest)
+      : termsOf(rest);
+  }
+  yield* stepsOf(/[,;]$/.test(steps) ? steps.slice(0, -1).trimEnd() : steps);
+  yield clauseUpTo(line.length);
 }
+
+/** A clause has neither a colon nor a name. */
+const END_OF_LEADING_CLAUSE = new RegExp(String.raw`:(?!=)|(?<![a-zA-Z\\])${NAME_LETTER}`, 'u');
 
 function* stepsOf(line: string): Generator<LineTerm> {
   const start = line.search(/\S|$/);

@@ -16,6 +16,7 @@ import { plainLine, plainNotation, wrapSeparator } from './markup.js';
 import {
   chainModel,
   completeModel,
+  firstOfLine,
   isPartial,
   modelGrammar,
   type SuppliedModel,
@@ -51,6 +52,7 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
   /** Both are set once the model is known. */
   body: Body | undefined;
   fastPath: FastPath<Result> | undefined;
+  #hasT = false;
 
   constructor(
     readonly supplied: SuppliedModel,
@@ -79,10 +81,10 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
     const model = withDefaultProblem(chainModel(line, this.supplied), this.supplied);
     const fault = modelDiagnostic(model, line.at);
     if (fault) return fault;
-    // `first` says whether the text numbers its processes from p0 or from p1.
-    const first = line.number('first') ?? this.reading.first;
-    if (first > 1) return diagnosticOf('format.schema', line.at('first'), 'first must be 0 or 1');
+    const first = firstOfLine(line, this.reading.first);
+    if (typeof first !== 'number') return first;
     this.reading.first = first;
+    this.#hasT = line.keyOf('f') === 't';
     this.#start(model, (key) => line.at(key), isPartial(line));
     return undefined;
   }
@@ -135,13 +137,24 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
   #parseLeniently(line: TextLine, body: Body): Iterable<ParsedTerm> | Unreadable {
     const { count, mayStandAlone, definitions } = body;
     const context = { model: definitions.model, first: definitions.first, count, mayStandAlone };
-    const result = parseLine(line, context);
+    const result = parseLine(this.#withF(line), context);
     const isSyntaxError = 'kind' in result && result.diagnostic.code === 'format.syntax';
     if (!isSyntaxError || this.reading.isStrict) return result;
     const plain = plainLine(line, this.reading);
-    if (plain) return parseLine(plain, context);
+    if (plain) return parseLine(this.#withF(plain), { ...context, isPlain: true });
     // After the first execution, a table row of words is not a header and may represent a link.
     return count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : [];
+  }
+
+  /** If the model line calls the number of failures t, then so does the text. */
+  #withF(line: TextLine): TextLine {
+    if (!this.#hasT) return line;
+    const plain =
+      line.text.includes('ₜ') && !this.reading.isStrict ? plainLine(line, this.reading)! : line;
+    const text = plain.text
+      .replace(/(?<![a-zA-Z\\.])t(?![a-oq-zA-Z])|(?<=\.\.)t\b/g, 'f')
+      .replaceAll('ᵗ', 'ᶠ');
+    return { ...plain, text, typedAt: (offset) => typedSpan(plain, offset) };
   }
 
   end(end: Position): Result | Invalid {

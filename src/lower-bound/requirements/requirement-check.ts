@@ -28,7 +28,7 @@ export class RequirementCheck {
     { execution: found, witness }: Step,
     index: number,
     before: Execution | undefined,
-    isGap: boolean,
+    needsNoWitness: boolean,
   ): RequirementFault | undefined {
     const { from, witnesses, executions, links } = this.required;
     if (index === 0 && from && !this.#isSame(found, from))
@@ -36,7 +36,7 @@ export class RequirementCheck {
     const wanted = index > 0 && executions?.[index];
     if (wanted && !this.#isSame(found, wanted))
       return { code: 'claim.execution', path: [], index, wanted, found };
-    if (witnesses && index > 0 && witness === undefined && !isGap)
+    if (witnesses && index > 0 && witness === undefined && !needsNoWitness)
       return { code: 'claim.witness', path: [], link: index };
     if (links !== undefined && before && !this.#isSame(before, found)) this.#distinctLinks++;
     return undefined;

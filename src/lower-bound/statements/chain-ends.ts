@@ -1,7 +1,6 @@
 import { areForcedApart, forcedValue } from '../../kernel/chain/problem.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { briefExecution } from '../../model/notation/notation.js';
 import { textbookExecution } from '../../model/notation/textbook-name.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
 import type { StatedGraph } from './stated-graph.js';
@@ -17,7 +16,7 @@ export function endsToTry(
   graph: StatedGraph,
   model: Model,
   { from, to, claim }: ChainRequirements,
-  last: readonly [Execution, Execution],
+  last: readonly [Execution, Execution] | undefined,
 ): readonly EndNodes[] {
   const nodeOf = (execution: Execution): readonly number[] =>
     [graph.find(execution, model.rounds) ?? []].flat();
@@ -32,32 +31,21 @@ export function endsToTry(
       ? nodeOf(to)
       : where((it) => (from ? areForcedApart(model, from, it) : forcedValue(model, it) === 1)),
   ];
-  return claim === 'bound' ? [bound] : [bound, [nodeOf(from ?? last[0]), nodeOf(to ?? last[1])]];
+  if (claim === 'bound' || last === undefined) return [bound];
+  return [bound, [nodeOf(from ?? last[0]), nodeOf(to ?? last[1])]];
 }
 
-/**
- * The k for which statements lead from α^0 to α^k, but to no later α. It is undefined if they reach
- * α^n, or if the problem needs other ends.
- * @param isReached whether the statements connect an execution to α^0
- */
-export function breakOff(
+/** The ends between which to look for a missing link. Some problems have no obvious ones. */
+export function wantedEnds(
   model: Model,
-  isReached: (execution: Execution) => boolean,
-): number | undefined {
+  { from, to }: ChainRequirements,
+): readonly [Execution, Execution] | undefined {
   const { validity } = model.problem ?? {};
-  if (validity === 'commit' || validity === 'sender') return undefined;
-  let k = model.n;
-  while (k > 0 && !isReached(milestone(model, k))) k--;
-  return k < model.n ? k : undefined;
+  if ((validity === 'commit' || validity === 'sender') && !(from && to)) return undefined;
+  return [from ?? milestone(model, 0), to ?? milestone(model, model.n)];
 }
 
 /** The built-in α^k. */
 export function milestone(model: Model, k: number): Execution {
   return textbookExecution({ letter: 'α', i: k, j: 0 }, model);
-}
-
-/** A sentence without its full stop, starting in lower case. */
-export function breakOffText(model: Model, k: number): string {
-  const [from, to] = [k, k + 1].map((i) => `α^${i} (${briefExecution(milestone(model, i))})`);
-  return `the statements break off between ${from} and ${to}`;
 }

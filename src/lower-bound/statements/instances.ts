@@ -1,27 +1,30 @@
 import { type Invalid, invalid } from '../../input/diagnostic.js';
-import { typedPosition } from '../../input/lines.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { VariableAssignment } from '../../model/notation/assignments.js';
+import type { Constraints, VariableAssignment } from '../../model/notation/assignments.js';
+import type { ClauseCondition } from '../../model/notation/clause.js';
 import type { Definitions } from '../../model/notation/definitions.js';
-import { explainExecutionFault } from '../../model/notation/explain-execution.js';
-import { type IndexValues, modelValues } from '../../model/notation/index-expression.js';
+import { processRegion } from '../../model/notation/existence.js';
+import {
+  type IndexSum,
+  type IndexValues,
+  modelValues,
+} from '../../model/notation/index-expression.js';
 import { executionOf, instantiate } from '../../model/notation/instantiate.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached, type Work } from '../../work.js';
 import type { ReadStep, Unreadable } from '../read/step.js';
 import type { StepBuilder } from '../read/step-builder.js';
-import {
-  type ChainStatement,
-  placeOf,
-  type StatementText,
-  tooManyAssignments,
-} from './read-statements.js';
+import { noInstance } from './no-instance.js';
+import { type ChainStatement, placeOf, tooManyAssignments } from './read-statements.js';
 
 /** The maximum number of executions in all instances. They take about half a gigabyte. */
-const MAX_EXECUTIONS = 1_000_000;
+export const MAX_EXECUTIONS = 1_000_000;
 
 /** An execution with more inputs and receivers than this counts as several. */
-const USUAL_SIZE = 40;
+export const USUAL_SIZE = 40;
+
+/** The number of instances between two pauses. */
+export const PAUSE_INTERVAL = 64;
 
 /** A statement with values for its variables. */
 export interface StatementInstance {
@@ -32,45 +35,34 @@ export interface StatementInstance {
   readonly executions: readonly (Execution | undefined)[];
 }
 
-export interface FileInstances {
-  /** The instances of each statement that is no definition. */
-  readonly byStatement: readonly (readonly StatementInstance[])[];
-  /** Set if the executions do not all fit in memory, so that they can only be streamed. */
-  readonly tooLarge: Invalid | undefined;
+/** A statement and its instances, of which there is at least one. */
+export interface InstanceList {
+  readonly statement: ChainStatement;
+  readonly instances: readonly StatementInstance[];
+  /** The variables that could take infinitely many values, and have been stopped. */
+  readonly capped: readonly string[];
 }
 
-/** Finds the instances of all statements, and builds their executions. */
-export function* instancesOf({
-  statements,
-  definitions,
-}: StatementText): Work<FileInstances | Invalid> {
-  const byStatement: (readonly StatementInstance[])[] = [];
-  const room: Room = { instances: MAX_EXECUTIONS / 2, executions: MAX_EXECUTIONS };
-  let tooLarge: Invalid | undefined;
-  for (const statement of statements.filter((it) => !it.isDefinition)) {
-    const instances = yield* instancesWithin(room, statement, definitions);
-    if ('kind' in instances) return instances;
-    if (instances.length === 0) return noInstance(statement, definitions);
-    if (room.executions < 0) tooLarge ??= tooManyExecutions(statement);
-    byStatement.push(instances);
-  }
-  return { byStatement, tooLarge };
-}
-
-/** What is left of the limits. */
-interface Room {
+/** What is left of the limits on a file. */
+export interface Room {
   instances: number;
   executions: number;
 }
 
-function* instancesWithin(
+export function wholeRoom(): Room {
+  return { instances: MAX_EXECUTIONS / 2, executions: MAX_EXECUTIONS };
+}
+
+/** Finds the instances of a statement, and builds their executions. */
+export function* instancesWithin(
   room: Room,
   statement: ChainStatement,
   definitions: Definitions,
-): Work<readonly StatementInstance[] | Invalid> {
+): Work<InstanceList | Invalid> {
+  const { assignments } = definitions;
   const instances: StatementInstance[] = [];
   try {
-    for (const found of assignmentsOf(statement, definitions)) {
+    for (const found of assignments.of(constraintsOf(statement, definitions))) {
       if (found === undefined || room.instances % PAUSE_INTERVAL === 0) yield 0;
       if (found === undefined) continue;
       if (--room.instances < 0) return tooManyExecutions(statement);
@@ -81,11 +73,55 @@ function* instancesWithin(
     if (error instanceof LimitReached) return tooManyAssignments(placeOf(statement.terms[0]!));
     throw error;
   }
-  return instances;
+  const { capped } = assignments;
+  return instances.length > 0
+    ? { statement, instances, capped }
+    : noInstance(statement, definitions);
 }
 
-/** The number of instances between two pauses. */
-export const PAUSE_INTERVAL = 64;
+export function variablesIn(
+  { variables }: ChainStatement,
+  found: VariableAssignment,
+): IndexValues | undefined {
+  return variables.length > 0 ? found.values : undefined;
+}
+
+/**
+ * An assignment is skipped if one of its executions or witnesses does not exist. But if the clause
+ * bounds every variable, the author has asked for each assignment, and reading it reports the
+ * error.
+ */
+export function constraintsOf(statement: ChainStatement, definitions: Definitions): Constraints {
+  const { terms, patterns, variables, conditions, inherited } = statement;
+  const isBounded = variables.every((variable) =>
+    (['lower', 'upper'] as const).every((side) =>
+      conditions.some((it) => it[side].includes(variable)),
+    ),
+  );
+  if (isBounded) return { variables, conditions, patterns: [] };
+  const witnesses = terms.flatMap(({ witness }) =>
+    witness?.variables.length ? witnessExists(witness, definitions) : [],
+  );
+  return {
+    variables,
+    conditions: [...conditions, ...inherited, ...witnesses],
+    patterns: patterns.filter((it) => it !== undefined),
+  };
+}
+
+function witnessExists(witness: IndexSum, { model, first }: Definitions): ClauseCondition {
+  return {
+    variables: witness.variables,
+    at: witness.at,
+    holds: (values) =>
+      witness.valueIn(values) >= first && witness.valueIn(values) < first + model.n,
+    whyNot: (values) => `there is no witness p${witness.valueIn(values)}`,
+    region: processRegion(witness, first),
+    lower: [],
+    upper: [],
+    lists: [],
+  };
+}
 
 /** Builds the executions of an instance for as long as there is room for them. */
 function build(
@@ -106,22 +142,14 @@ function build(
   });
 }
 
-function variablesIn(
-  { variables }: ChainStatement,
-  found: VariableAssignment,
-): IndexValues | undefined {
-  return variables.length > 0 ? found.values : undefined;
-}
-
 /** The steps of an instance. The builder explains why a term has no execution. */
 export function* stepsOf(
   { statement, variables, executions }: StatementInstance,
   builder: StepBuilder,
 ): Generator<ReadStep | Unreadable> {
-  for (const [i, term] of statement.terms.entries()) {
-    const step = builder.build(term, variables, executions[i]);
-    if (step) yield step;
-  }
+  const { terms } = statement;
+  for (let i = 0; i < terms.length; i++)
+    for (const step of builder.build(terms[i]!, variables, executions[i])) yield step;
 }
 
 /** The execution of an instance's term, if it has one. A negative index counts from the end. */
@@ -134,59 +162,7 @@ export function executionAt(
   return executions.at(index) ?? (pattern && executionOf(pattern, variables, definitions));
 }
 
-/**
- * An assignment is skipped if one of its executions does not exist. But if clauses bound every
- * variable, the author has asked for each assignment, and reading it will report the error.
- */
-function assignmentsOf(
-  { patterns, variables, conditions }: ChainStatement,
-  { assignments }: Definitions,
-): Generator<VariableAssignment | undefined> {
-  const isBounded = variables.every((variable) =>
-    (['lower', 'upper'] as const).every((side) =>
-      conditions.some((it) => it[side].includes(variable)),
-    ),
-  );
-  const existing = isBounded ? [] : patterns.flatMap((it) => it ?? []);
-  return assignments.of({ variables, conditions, patterns: existing });
-}
-
-/** The first instance of the statement or definition that reaches to a line. */
-export function* exampleAt(
-  { statements, definitions }: StatementText,
-  line: number,
-): Work<StatementInstance | undefined> {
-  const statement = statements.findLast(({ terms }) => terms[0]!.line.number <= line);
-  if (statement === undefined) return undefined;
-  try {
-    for (const found of assignmentsOf(statement, definitions)) {
-      if (found) return { statement, variables: variablesIn(statement, found), executions: [] };
-      yield 0;
-    }
-  } catch (error) {
-    if (!(error instanceof LimitReached)) throw error;
-  }
-  return undefined;
-}
-
-function noInstance({ terms, variables }: ChainStatement, definitions: Definitions): Invalid {
-  const { model, first, assignments } = definitions;
-  const { pattern, instance } = assignments.missing ?? {};
-  const term = terms.find((it) => it.value.kind === 'pattern' && it.value.pattern === pattern);
-  const message = `this statement has no instance with n=${model.n}`;
-  if (!term || !instance)
-    return invalid('format.syntax', placeOf(terms[0]!), message, 'no values satisfy its clause');
-  const why = instance.why();
-  const reason = 'code' in why ? explainExecutionFault(why, model, first) : why;
-  const hint =
-    pattern!.variables.length === 0
-      ? reason.message
-      : `for all values of ${variables.join(', ')}, one of its executions is outside the model`;
-  const at = pattern!.variables.length === 0 ? typedPosition(term.line, instance.at) : undefined;
-  return invalid('format.syntax', at ?? placeOf(terms[0]!), message, hint);
-}
-
-function tooManyExecutions({ terms }: ChainStatement): Invalid {
+export function tooManyExecutions({ terms }: ChainStatement): Invalid {
   return invalid(
     'chain.too-large',
     placeOf(terms[0]!),

@@ -12,8 +12,9 @@ export function* pathSteps(
   let spellings = [start];
   const step = (): ReadStep => {
     const label = hasLabels ? spellings.map(labelOf).find((it) => it?.trim()) : undefined;
-    const { witness, gap } = arrival ?? {};
-    return stepTo(spellings[0]!, { sign: arrival && (gap ? '≈' : '~'), witness, gap, label });
+    const { witness, gap, isEllipsis } = arrival ?? {};
+    const sign = isEllipsis ? '…' : gap ? '≈' : '~';
+    return stepTo(spellings[0]!, { sign: arrival && sign, witness, gap, label });
   };
   for (const edge of edges) {
     spellings.push(edge.source);

@@ -38,16 +38,22 @@ export interface ChainStatement {
   readonly patterns: readonly (ExecutionPattern | undefined)[];
   /** In the order in which they first occur. */
   readonly variables: readonly string[];
+  readonly clauses: readonly ParsedTerm[];
+  /** Those of its own clauses, and those that it gets from a clause further down in its run. */
   readonly conditions: readonly ClauseCondition[];
-  /** Whether it only defines a name, and claims nothing. */
-  readonly isDefinition: boolean;
+  readonly inherited: readonly ClauseCondition[];
+  /** Whether it follows the previous statement of its run without a blank line or a comment. */
+  readonly isDirectlyBelow: boolean;
+  /** Set if it only defines a name, and claims nothing. */
+  readonly definition?: Definition | undefined;
 }
 
 /** A text that has a definition or a variable, before any of its statements is checked. */
 export interface StatementText {
   readonly kind: 'statements';
   readonly definitions: Definitions;
-  readonly statements: readonly ChainStatement[];
+  /** In a run, each statement starts by repeating the last execution of the one before it. */
+  readonly runs: readonly (readonly ChainStatement[])[];
   /** The position of the end of the text. */
   readonly end: Position;
 }
@@ -64,16 +70,20 @@ export async function readStatements(
   return { header: grammar.body!.header, text };
 }
 
+interface WrittenStatement {
+  readonly terms: ParsedTerm[];
+  readonly clauses: ParsedTerm[];
+}
+
 /** Groups the lines of a text into statements, and records its definitions. */
 class StatementReader implements ChainBody<StatementText> {
   readonly mayStandAlone = true;
   readonly definitions: Definitions;
   /** The number of steps so far. */
   count = 0;
-  readonly #statements: ChainStatement[] = [];
-  /** The statement that the next line may continue, and its clauses. */
-  #terms: ParsedTerm[] = [];
-  #clauses: ParsedTerm[] = [];
+  readonly #runs: (readonly ChainStatement[])[] = [];
+  /** The run that the next line may continue. */
+  #open: WrittenStatement[] = [];
   /** For each letter, the length of the longest sequence of definitions that leads to it. */
   readonly #depths = new Map<string, number>();
 
@@ -89,9 +99,13 @@ class StatementReader implements ChainBody<StatementText> {
       if (++this.count > MAX_STATEMENT_STEPS) return tooManySteps(placeOf(term));
       terms.push(term);
     }
-    const fault = terms.length > 0 && !this.#isContinuedBy(terms) ? this.#close() : undefined;
+    if (terms.length === 0) return undefined;
+    const relation = this.#relationOf(terms);
+    const fault = relation === 'new' ? this.#close() : undefined;
+    if (relation !== 'continues') this.#open.push({ terms: [], clauses: [] });
+    const statement = this.#open.at(-1)!;
     for (const term of terms)
-      (term.value.kind === 'clause' ? this.#clauses : this.#terms).push(term);
+      (term.value.kind === 'clause' ? statement.clauses : statement.terms).push(term);
     return fault;
   }
 
@@ -100,18 +114,24 @@ class StatementReader implements ChainBody<StatementText> {
     const fault = this.#close();
     if (fault) return fault;
     // Unlike a definition, a statement may use the definitions below it.
-    const unknown = this.#statements.flatMap((it) => it.terms).find((it) => !this.#isKnown(it));
+    const unknown = this.#runs
+      .flat()
+      .flatMap((it) => it.terms)
+      .find((it) => !this.#isKnown(it));
     if (unknown) return undefinedName(patternOf(unknown)!, placeOf(unknown), definitions);
-    return { kind: 'statements', definitions, statements: this.#statements, end };
+    return { kind: 'statements', definitions, runs: this.#runs, end };
   }
 
-  #isContinuedBy([first, second]: readonly ParsedTerm[]): boolean {
-    const last = this.#terms.at(-1);
+  /** Whether a line continues the last statement, repeats its last execution, or does neither. */
+  #relationOf([first, second]: readonly ParsedTerm[]): 'continues' | 'repeats' | 'new' {
+    const terms = this.#open.at(-1)?.terms;
+    if (terms === undefined || first!.isLeading) return 'new';
+    const last = terms.at(-1);
     const [next, previous] = [first, last].map((it) => it && patternOf(it));
-    if (last === undefined || first!.sign || !next || !previous) return true;
-    const [head] = this.#terms;
-    const isDefinition = this.#terms.length === 2 && (last.sign === ':=' || !this.#isKnown(head!));
-    return !isDefinition && second?.sign !== ':=' && this.#isRepeated(previous, next);
+    if (last === undefined || first!.sign || !next || !previous) return 'continues';
+    const mayDefine = this.#open.length === 1 && terms.length === 2;
+    if (mayDefine && (last.sign === ':=' || !this.#isKnown(terms[0]!))) return 'new';
+    return second?.sign !== ':=' && this.#isRepeated(previous, next) ? 'repeats' : 'new';
   }
 
   /**
@@ -130,38 +150,31 @@ class StatementReader implements ChainBody<StatementText> {
     });
   }
 
-  /** Ends the current statement. */
+  /** Ends the current run. */
   #close(): Invalid | undefined {
-    const terms = this.#terms;
-    const clauses = this.#clauses;
-    this.#terms = [];
-    this.#clauses = [];
+    const run = this.#open;
+    this.#open = [];
+    const terms = run.flatMap((it) => it.terms);
+    const clauses = run.flatMap((it) => it.clauses);
     if (terms.length === 0) return clauses[0] && error(clauses[0], 'this clause has no statement');
     const ellipsis = [terms[0]!, terms.at(-1)!].find((it) => it.value.kind === 'ellipsis');
     if (ellipsis) return looseEllipsis(placeOf(ellipsis));
     if (terms.length === 1) return error(terms[0]!, LONE_EXECUTION, LONE_HINT);
-    const variables = variablesOf(
-      terms.flatMap((it) => [it.witness ?? [], patternOf(it) ?? []].flat()),
-    );
-    const conditions = clauses.flatMap(({ value }) =>
-      value.kind === 'clause' ? value.conditions : [],
-    );
-    const stray = strayVariable(clauses, variables);
+    const whole = statementOf({ terms, clauses }, undefined);
+    const stray = strayVariable(whole);
     if (stray) return stray;
     const before = this.definitions.size;
+    const conditions = terms.length === 2 ? whole.conditions : [];
     for (const [i, term] of terms.entries()) {
-      const fault =
-        i > 0 && this.#define(terms[i - 1]!, term, terms.length === 2 ? conditions : []);
+      const fault = i > 0 && this.#define(terms[i - 1]!, term, conditions);
       if (fault) return fault;
     }
-    const isDefinition = terms.length === 2 && this.definitions.size > before;
-    this.#statements.push({
-      terms,
-      patterns: terms.map(patternOf),
-      variables,
-      conditions,
-      isDefinition,
-    });
+    const definition = terms.length === 2 ? this.definitions.all[before] : undefined;
+    const lines = run.map((it, i) => statementOf(it, run[i - 1]));
+    // A lone execution belongs to the lines around it, and so does a clause about their variables.
+    const isWhole =
+      run.length === 1 || lines.some((it) => it.terms.length < 2 || strayVariable(it));
+    this.#runs.push(isWhole ? [{ ...whole, definition }] : lines);
     return undefined;
   }
 
@@ -224,6 +237,24 @@ class StatementReader implements ChainBody<StatementText> {
   }
 }
 
+function statementOf(
+  { terms, clauses }: WrittenStatement,
+  previous: WrittenStatement | undefined,
+): ChainStatement {
+  const patterns = terms.map(patternOf);
+  const variables = variablesOf(
+    terms.flatMap((it, i) => [it.witness ?? [], patterns[i] ?? []].flat()),
+  );
+  const conditions = clauses.flatMap(({ value }) =>
+    value.kind === 'clause' ? value.conditions : [],
+  );
+  const above = [previous?.terms.at(-1), previous?.clauses.at(-1)];
+  const isDirectlyBelow = above.some(
+    (it) => it && it.line.number + (it.line.wraps ?? 0) + 1 === terms[0]?.line.number,
+  );
+  return { terms, patterns, variables, clauses, conditions, inherited: [], isDirectlyBelow };
+}
+
 /** The execution of a term as a pattern. An ellipsis and a clause have none. */
 function patternOf({ value, text, textAt }: ParsedTerm): ExecutionPattern | undefined {
   return value.kind === 'ellipsis' || value.kind === 'clause'
@@ -258,10 +289,7 @@ function definitionOf(
 }
 
 /** A condition on a variable that the statement does not have is probably mistyped. */
-function strayVariable(
-  clauses: readonly ParsedTerm[],
-  variables: readonly string[],
-): Invalid | undefined {
+function strayVariable({ clauses, variables }: ChainStatement): Invalid | undefined {
   for (const { value, line } of clauses)
     for (const condition of value.kind === 'clause' ? value.conditions : []) {
       const stray = condition.variables.find((it) => !variables.includes(it));

@@ -25,6 +25,8 @@ export type EdgeKind = (typeof EDGE_KINDS)[number];
 export interface StatedEdge extends StatedStep {
   readonly kind: EdgeKind;
   readonly witness?: number | undefined;
+  /** Whether a link is one of those that an ellipsis stands for. */
+  readonly isEllipsis?: boolean;
   /** For a gap: its sign, and the number of links that fill it. */
   readonly gap?: WrittenGap;
   readonly length?: bigint;
@@ -82,14 +84,26 @@ export class StatedGraph {
     return components;
   }
 
+  /** The nodes that links alone lead to from a node, the nearest first. */
+  reachedFrom(start: number): readonly number[] {
+    const edgesAt = adjacency(
+      this.#edges.filter((it) => !it.gap),
+      this.nodes.length,
+    );
+    const reached = new Set([start]);
+    for (const node of reached) for (const { from, to } of edgesAt(node)) reached.add(from).add(to);
+    return [...reached];
+  }
+
   /** Dijkstra's algorithm for the path with the fewest links, using no edge worse than `worst`. */
   shortestPath(
     starts: readonly number[],
     ends: readonly number[],
     worst: EdgeKind,
+    isUsable: (edge: StatedEdge) => boolean,
   ): StatedPath | undefined {
     const allowed = new Set(EDGE_KINDS.slice(0, EDGE_KINDS.indexOf(worst) + 1));
-    const edges = this.#edges.filter((it) => allowed.has(it.kind));
+    const edges = this.#edges.filter((it) => allowed.has(it.kind) && isUsable(it));
     const edgesAt = adjacency(edges, this.nodes.length);
     const isEnd = new Set(ends);
     const queue = new MinHeap<Visit>(

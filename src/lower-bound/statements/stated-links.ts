@@ -28,6 +28,7 @@ export class StatedLinks implements FaultTally {
   /** The number of instances of ~, and of those that are valid. */
   links = 0;
   right = 0;
+  gaps: readonly StatedGap[] = [];
   #steps = 0;
   readonly #test: LinkTest;
   /** The instances of each ≈ or ellipsis, and whether every one of them is a single link. */
@@ -56,15 +57,15 @@ export class StatedLinks implements FaultTally {
   }
 
   /**
-   * Returns the gaps, once all instances have been added. A ≈ counts as a link only if all its
-   * instances are, because `α_j^i ≈ α_k^i` would otherwise leave it to sameview to find the proof.
+   * Completes the graph and `gaps`. A ≈ counts as a link only if all its instances are, because
+   * `α_j^i ≈ α_k^i` would otherwise leave it to sameview to find the proof.
    */
-  finish(): readonly StatedGap[] {
+  finish(): void {
     const gaps = [...this.#gaps.values()];
     for (const { instances } of gaps.filter((it) => it.areLinks))
       for (const { gap: _, ...step } of instances) this.graph.join({ ...step, kind: 'link' });
     this.graph.joinSpellings(this.model.rounds);
-    return gaps.flatMap((it) => (it.areLinks ? [] : it.instances));
+    this.gaps = gaps.flatMap((it) => (it.areLinks ? [] : it.instances));
   }
 
   #equate({ node: from, text: source }: PlacedNode, target: StepText): PlacedNode {
@@ -93,7 +94,8 @@ export class StatedLinks implements FaultTally {
       if (gap) this.#addGap({ from, to, source, target, gap, index }, found === true);
       else {
         this.right++;
-        this.graph.join({ kind: 'link', from, to, source, target, witness });
+        const isEllipsis = step.sign === '…';
+        this.graph.join({ kind: 'link', from, to, source, target, witness, isEllipsis });
       }
     }
     return placed;

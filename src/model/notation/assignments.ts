@@ -1,6 +1,7 @@
 import { BoundedCache } from '../../collections/bounded-cache.js';
 import { LimitReached } from '../../work.js';
 import type { ClauseCondition } from './clause.js';
+import { regionsOf } from './existence.js';
 import {
   type IndexSum,
   type IndexValues,
@@ -17,7 +18,8 @@ import {
   startOf,
   withFailure,
 } from './instantiate.js';
-import { type ExecutionPattern, indicesByPart } from './pattern.js';
+import { type ExecutionPattern, indicesByPart, type NamePattern } from './pattern.js';
+import { ascending, boundsOf, intersection, type Region, substituted } from './region.js';
 
 /** The maximum number of assignments of variables in all definitions and statements of a file. */
 export const MAX_ASSIGNMENTS = 10_000_000;
@@ -56,34 +58,47 @@ interface Level {
 /** The number of attempts between two pauses. */
 const PAUSE_INTERVAL = 1 << 12;
 
+/** What the values of variables depend on. */
+interface AssignmentContext extends PatternContext {
+  regionOf(name: NamePattern): Region;
+}
+
 /**
- * Finds the values of variables, from 0 to max(n, r)+1, that satisfy some constraints. Each
- * constraint is tried as soon as its variables have values. One object serves a whole file,
- * because it keeps count of the work.
+ * Finds the natural numbers for variables that satisfy some constraints. Each constraint is tried
+ * as soon as its variables have values. One object serves a whole file, because it keeps count of
+ * the work.
  */
 export class Assignments {
-  /** The first execution that did not exist in the latest search. */
-  missing: { readonly pattern: ExecutionPattern; readonly instance: MissingInstance } | undefined;
+  /** The first execution that did not exist in the latest search, and the values at that time. */
+  missing:
+    | {
+        readonly pattern: ExecutionPattern;
+        readonly instance: MissingInstance;
+        readonly values: IndexValues;
+      }
+    | undefined;
+  /** The variables of the latest search that could take infinitely many values. */
+  capped: readonly string[] = [];
   #assignments = 0;
   #attempts = 0;
 
-  constructor(readonly context: PatternContext) {}
+  constructor(readonly context: AssignmentContext) {}
+
+  /** The greatest value of a variable that could take infinitely many. */
+  get cap(): number {
+    const { n, rounds } = this.context.model;
+    return Math.max(n, rounds) + 1;
+  }
 
   /**
    * Yields the assignments in order, with the first variable changing least often. In between, it
    * yields undefined every few milliseconds.
    * @throws LimitReached at once if there are too many to try
    */
-  *of({ variables, conditions, patterns }: Constraints): Generator<VariableAssignment | undefined> {
-    const { model } = this.context;
-    const values: Record<string, number> = { ...modelValues(model) };
-    const all = Array.from({ length: Math.max(model.n, model.rounds) + 2 }, (_, value) => value);
-    const ranges = variables.map((variable) => {
-      const own = conditions.filter((it) => String(it.variables) === variable);
-      return all.filter((value) => own.every((it) => it.holds({ ...values, [variable]: value })));
-    });
-    this.#assignments += ranges.reduce((product, { length }) => product * length, 1);
-    if (this.#assignments > MAX_ASSIGNMENTS) throw new LimitReached();
+  *of(constraints: Constraints): Generator<VariableAssignment | undefined> {
+    const { variables, conditions, patterns } = constraints;
+    const values: Record<string, number> = { ...modelValues(this.context.model) };
+    const ranges = this.#rangesOf(constraints);
     const isDueAt = (depth: number) => (it: { readonly variables: readonly string[] }) =>
       Math.max(-1, ...it.variables.map((variable) => variables.indexOf(variable))) === depth;
     const prefixes = patterns.flatMap((it) => prefixesOf(it, this.context));
@@ -113,6 +128,38 @@ export class Assignments {
     }
   }
 
+  /** The values to try for each variable. */
+  #rangesOf({ variables, conditions, patterns }: Constraints): readonly (readonly number[])[] {
+    this.capped = [];
+    if (variables.length === 0) return [];
+    const known = modelValues(this.context.model);
+    const regions = [
+      ...variables.map((it) => ascending(0, { [it]: 1 })),
+      ...conditions.map((it) => it.region),
+      ...patterns.flatMap((it) => regionsOf(it, this.context)),
+    ];
+    const region = intersection(
+      regions.map((it) => substituted(it, known)),
+      known,
+    );
+    const bounds = variables.map((variable) => boundsOf(variable, region));
+    this.capped = variables.filter((_, i) => bounds[i]![1] === Number.POSITIVE_INFINITY);
+    const ranges = bounds.map(([least, greatest], i) => {
+      // If there are no values, trying a few shows which execution is missing.
+      const from = Number.isFinite(least) ? least : 0;
+      const length = Math.max(0, (Number.isFinite(greatest) ? greatest : this.cap) - from + 1);
+      if (length > MAX_ASSIGNMENTS) throw new LimitReached();
+      const variable = variables[i]!;
+      const own = conditions.filter((it) => String(it.variables) === variable);
+      const all = Array.from({ length }, (_, offset) => from + offset);
+      this.charge(length);
+      return all.filter((value) => own.every((it) => it.holds({ ...known, [variable]: value })));
+    });
+    this.#assignments += ranges.reduce((product, { length }) => product * length, 1);
+    if (this.#assignments > MAX_ASSIGNMENTS) throw new LimitReached();
+    return ranges;
+  }
+
   /** Counts work that an attempt has caused, such as looking through many definitions. */
   charge(attempts: number): void {
     this.#attempts += attempts;
@@ -129,7 +176,7 @@ export class Assignments {
         ? withFailure(shorter!.instance!, failure(values))
         : startOf(pattern, values, this.context);
       if (instance.kind === 'missing') {
-        this.missing ??= { pattern, instance };
+        this.missing ??= { pattern, instance, values: { ...values } };
         return false;
       }
       prefix.instance = instance;

@@ -1,5 +1,6 @@
 import { INDEX_TERM, IndexSum, type IndexValues, variablesOf } from './index-expression.js';
 import { PatternFault } from './parse-pattern.js';
+import { ascending, constantDifference, EVERYWHERE, plus, type Region } from './region.js';
 import { type ClauseSign, clauseSign, ELLIPSIS } from './signs.js';
 
 /** One requirement of a `for` clause, such as `i < n`. */
@@ -8,9 +9,22 @@ export interface ClauseCondition {
   /** The offset in its line. */
   readonly at: number;
   readonly holds: (values: IndexValues) => boolean;
+  /** Why some values do not satisfy it, if the author has not written it. */
+  readonly whyNot?: (values: IndexValues) => string;
+  readonly region: Region;
+  /** Its lists with one leading term, which are taken to count up. */
+  readonly lists: readonly (ClauseRange & { readonly subject: IndexSum })[];
   /** The variables that it bounds from below, and from above. */
   readonly lower: readonly string[];
   readonly upper: readonly string[];
+}
+
+/** The values from `from` up to `to`. */
+interface ClauseRange {
+  readonly from: IndexSum;
+  readonly to: IndexSum;
+  /** Whether the text leaves open in which direction it counts. */
+  readonly hasOneTerm?: boolean;
 }
 
 /** Where a clause starts in a line. */
@@ -25,7 +39,7 @@ export function parseClause(
   offset: number,
 ): readonly ClauseCondition[] | PatternFault {
   try {
-    return new ClauseParser(text.replace(/[\s.,;]+$/, ''), offset).clause();
+    return new ClauseParser(text.replace(/[\s.,;:]+$/, ''), offset).clause();
   } catch (error) {
     if (error instanceof PatternFault) return error;
     throw error;
@@ -130,6 +144,10 @@ class ClauseParser {
       variables: variablesOf([a, b]),
       at: (a.variables.length > 0 ? a : b).at,
       holds: (values) => RELATIONS[relation](a.valueIn(values), b.valueIn(values)),
+      region: isBound
+        ? ascending(plus(smaller.sum, Number('<>'.includes(relation))), greater.sum)
+        : EVERYWHERE,
+      lists: [],
       lower: isBound ? [greater.text] : [],
       upper: isBound ? [smaller.text] : [],
     });
@@ -138,21 +156,25 @@ class ClauseParser {
   /** Parses the values after `=` or `∈`, as in `0, 1` or `{1, …, n}`. */
   #list(subjects: readonly IndexSum[]): true {
     const hasBraces = this.#take(OPEN) !== undefined;
-    const ranges: (readonly [from: IndexSum, to: IndexSum])[] = [];
+    const ranges: ClauseRange[] = [];
     do {
       const from = this.#sum();
-      if (this.#take(TO) === undefined) ranges.push([from, from]);
-      else ranges.push([this.#rangeStart(from, ranges), this.#sum()]);
+      const sign = this.#take(TO);
+      if (sign === undefined) ranges.push({ from, to: from });
+      else if (/^(?:\.\.|to)$/.test(sign)) ranges.push({ from, to: this.#sum(), hasOneTerm: true });
+      else ranges.push(this.#rangeAfter(ranges, from));
     } while (this.#take(NEXT_VALUE));
     if (hasBraces && !this.#take(CLOSE)) throw this.#fault('a closing brace');
     for (const subject of subjects) {
       this.#requireVariable([subject]);
       const isIn = (value: number, values: IndexValues): boolean =>
-        ranges.some(([from, to]) => from.valueIn(values) <= value && value <= to.valueIn(values));
+        ranges.some(({ from, to }) => from.valueIn(values) <= value && value <= to.valueIn(values));
       this.#conditions.push({
-        variables: variablesOf([subject, ...ranges.flat()]),
+        variables: variablesOf([subject, ...ranges.flatMap((it) => [it.from, it.to])]),
         at: subject.at,
         holds: (values) => isIn(subject.valueIn(values), values),
+        region: ranges.flatMap(({ from, to }) => ascending(from.sum, subject.sum, to.sum)),
+        lists: ranges.flatMap((it) => (it.hasOneTerm ? { ...it, subject } : [])),
         lower: [subject.text],
         upper: [subject.text],
       });
@@ -160,11 +182,26 @@ class ClauseParser {
     return true;
   }
 
-  /** A range goes up in steps of one, so `0, 2, …, n` must not be read as one. */
-  #rangeStart(from: IndexSum, earlier: readonly (readonly IndexSum[])[]): IndexSum {
-    const step = Number(from.text) - Number(earlier.at(-1)?.[1]?.text);
-    if (Number.isNaN(step) || step === 1) return from;
-    throw new PatternFault(from.at + 1, 'a range that goes up in steps of one', CLAUSE_HINT);
+  /**
+   * Parses the end of a list with an ellipsis. The terms before `last` give its direction, and are
+   * taken out of `earlier` because they belong to it. `0, 2, …, n` must not be read as a range.
+   */
+  #rangeAfter(earlier: ClauseRange[], last: IndexSum): ClauseRange {
+    const stepTo = (term: IndexSum): number | undefined => {
+      const { from, to } = earlier.at(-1) ?? {};
+      return from && from === to ? constantDifference(term.sum, from.sum) : undefined;
+    };
+    const step = stepTo(last);
+    if (step !== undefined && Math.abs(step) !== 1)
+      throw new PatternFault(
+        last.at + 1,
+        'a list that goes up or down in steps of one',
+        CLAUSE_HINT,
+      );
+    let first = last;
+    while (step !== undefined && stepTo(first) === step) first = earlier.pop()!.from;
+    const end = this.#sum();
+    return step === -1 ? { from: end, to: first } : { from: first, to: end, hasOneTerm: !step };
   }
 
   #requireVariable(indices: readonly IndexSum[]): void {

@@ -2,6 +2,8 @@ import { once } from '../../collections/lazy.js';
 import type { Model } from '../../kernel/model/model.js';
 import { Assignments } from './assignments.js';
 import type { ClauseCondition } from './clause.js';
+import { memberRegions, regionAmong, regionsOf, textbookRegion } from './existence.js';
+import type { Explanation } from './explain-execution.js';
 import {
   type IndexSum,
   type IndexValues,
@@ -10,12 +12,14 @@ import {
   variablesOf,
 } from './index-expression.js';
 import {
+  causeOf,
   type ExistingInstance,
   instantiate,
   type PatternContext,
   type PatternInstance,
 } from './instantiate.js';
 import { type ExecutionPattern, formatName, type NamePattern } from './pattern.js';
+import { boxAround, intersection, MAX_PARTS, type Region, substituted } from './region.js';
 import { hasTextbookExecution, namesHint, textbookExecution } from './textbook-name.js';
 
 /** `A_{k,j} := C_{k-1} p_k@1:p_1..p_j`. Each index of the name is one variable, or has none. */
@@ -31,6 +35,8 @@ export interface Definition {
 interface OrderedDefinition extends Definition {
   readonly order: number;
   readonly context: PatternContext;
+  /** The indices of its members. */
+  readonly region: () => Region;
   /** The value of each index of the name, or undefined if it is a variable. */
   readonly fixed: readonly (number | undefined)[];
   /** The members that were asked for, by their indices. Null means that there is none. */
@@ -43,6 +49,9 @@ const MAX_REMEMBERED = 10_000_000;
 /** Working out a member takes about as long as this many attempts at an assignment. */
 const MEMBER_COST = 40;
 
+/** The same for finding out how far the members of a definition reach. */
+const REGION_COST = 200;
+
 /**
  * The names that a chain can use: the author's own, and the textbook's α and β unless those hide
  * them. A family is a letter with a number of lower and of upper indices. It may have several
@@ -51,7 +60,10 @@ const MEMBER_COST = 40;
 export class Definitions implements PatternContext {
   readonly assignments: Assignments = new Assignments(this);
   readonly #families = new Map<string, OrderedDefinition[]>();
-  #count = 0;
+  /** The members of each family, by the number of its definitions that are visible. */
+  readonly #regions = new Map<string, Region>();
+  /** The author's definitions, in their order. */
+  readonly all: Definition[] = [];
   #remembered = 0;
 
   /** @param first the number of the first process in the text */
@@ -62,7 +74,7 @@ export class Definitions implements PatternContext {
 
   /** The number of the author's definitions. */
   get size(): number {
-    return this.#count;
+    return this.all.length;
   }
 
   /** Whether a name belongs to a family, even if that has no member with its indices. */
@@ -82,7 +94,7 @@ export class Definitions implements PatternContext {
   }
 
   add({ name, body, conditions, line }: Definition): void {
-    const order = this.#count++;
+    const order = this.all.push({ name, body, conditions, line }) - 1;
     const { model, first } = this;
     const member: PatternContext['member'] = (...given) => this.#member(order, ...given);
     const family = this.#families.get(familyOf(name)) ?? [];
@@ -90,8 +102,23 @@ export class Definitions implements PatternContext {
       it.variables.length > 0 ? undefined : it.valueIn(modelValues(model)),
     );
     const context = { model, first, member };
+    const region = once(() => {
+      const earlier = { first, regionOf: (it: NamePattern) => this.regionOf(it, order) };
+      const own = [...conditions.map((it) => it.region), ...regionsOf(body, earlier)];
+      return intersection(memberRegions(indicesOf(name), own), modelValues(model));
+    });
     // Spreading the definition would make a large family several times as slow to look through.
-    family.push({ name, body, conditions, line, order, context, fixed, members: new Map() });
+    family.push({
+      name,
+      body,
+      conditions,
+      line,
+      order,
+      context,
+      region,
+      fixed,
+      members: new Map(),
+    });
     this.#families.set(familyOf(name), family);
   }
 
@@ -115,8 +142,29 @@ export class Definitions implements PatternContext {
     return undefined;
   }
 
+  /**
+   * Where a name's variables must lie for it to be a member of its family.
+   * @param visible the number of definitions that the name can see
+   * @throws LimitReached
+   */
+  regionOf(name: NamePattern, visible = this.all.length): Region {
+    const family = (this.#families.get(familyOf(name)) ?? []).filter((it) => it.order < visible);
+    if (family.length === 0) return textbookRegion(name);
+    const key = `${familyOf(name)} ${family.length}`;
+    if (!this.#regions.has(key)) {
+      const parts = family.flatMap((it) => it.region());
+      this.assignments.charge(REGION_COST * parts.length);
+      const known = modelValues(this.model);
+      this.#regions.set(
+        key,
+        parts.length > MAX_PARTS ? boxAround(substituted(parts, known)) : parts,
+      );
+    }
+    return regionAmong(this.#regions.get(key)!, indicesOf(name));
+  }
+
   member(name: NamePattern, values: IndexValues, at: number): PatternInstance {
-    return this.#member(this.#count, name, values, at);
+    return this.#member(this.all.length, name, values, at);
   }
 
   /** @param visible the number of definitions that the name can see */
@@ -130,11 +178,31 @@ export class Definitions implements PatternContext {
       if (found) return found;
     }
     const found = isOwn ? undefined : textbookMember(name, indices, model);
-    const why = () => ({
+    const own = family.length > 1 ? "its family's definitions, from" : 'its definition on';
+    const why = (): Explanation => ({
       message: `there is no execution ${formatName(name)} with n=${model.n}`,
-      hint: isOwn ? `see its definition on line ${family[0]!.line}` : namesHint(model),
+      hint: isOwn ? `see ${own} line ${family[0]!.line}` : namesHint(model),
     });
-    return found ?? { kind: 'missing', at, why };
+    const cause = (): string =>
+      isOwn
+        ? this.#whyNoMember(
+            family.filter((it) => it.order < visible),
+            indices,
+          )
+        : `the textbook has no such execution for n=${model.n}`;
+    return found ?? { kind: 'missing', at, why, cause };
+  }
+
+  #whyNoMember(family: readonly OrderedDefinition[], indices: readonly number[]): string {
+    for (const { name, body, conditions, line, context } of family) {
+      const values = this.#bind(name, indices);
+      if (values === undefined) continue;
+      const instance = instantiate(body, values, context);
+      const isExcluded =
+        instance.kind === 'existing' || !conditions.every((it) => it.holds(values));
+      return isExcluded ? `the clause on line ${line} excludes it` : causeOf(instance, this);
+    }
+    return 'no definition gives it';
   }
 
   #memberOf(definition: OrderedDefinition, indices: readonly number[]): ExistingInstance | null {

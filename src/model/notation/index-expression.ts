@@ -1,3 +1,5 @@
+import { type LinearSum, plus } from './region.js';
+
 /* The arithmetic in the indices of names, processes and rounds, as in α_{n-1}^{i+1}. */
 
 /** The values of the letters that an index may use. */
@@ -35,6 +37,13 @@ export class IndexSum {
     this.variables = this.#letters
       .map(({ letter }) => letter)
       .filter((letter) => !MODEL_LETTERS.includes(letter));
+  }
+
+  get sum(): LinearSum {
+    return this.#letters.reduce(
+      (sum, { letter, factor }) => plus(sum, { [letter]: factor }),
+      plus({}, this.#constant),
+    );
   }
 
   /** The value is NaN if a letter has none. */

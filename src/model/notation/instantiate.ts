@@ -2,7 +2,7 @@ import { once } from '../../collections/lazy.js';
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { OMISSION_KINDS, OMISSION_SIGNS, withFailures } from '../failures/omissions.js';
-import type { Explanation } from './explain-execution.js';
+import { type Explanation, explainExecutionFault } from './explain-execution.js';
 import { type IndexSum, type IndexValues, modelValues } from './index-expression.js';
 import type { ExecutionPattern, FailureTemplate, IndexRange, NamePattern } from './pattern.js';
 
@@ -26,6 +26,16 @@ export interface MissingInstance {
   /** The offset of the part of the pattern that is outside the model. */
   readonly at: number;
   readonly why: () => ExecutionFault | Explanation;
+  /** For a name, why its family has no such member. */
+  readonly cause?: () => string;
+}
+
+/** The underlying reason for which an execution does not exist, as a clause. */
+export function causeOf(missing: MissingInstance, { model, first }: PatternContext): string {
+  const why = missing.why();
+  return (
+    missing.cause?.() ?? ('code' in why ? explainExecutionFault(why, model, first) : why).message
+  );
 }
 
 /** What the numbers and names in a pattern refer to. */
@@ -76,7 +86,7 @@ export function startOf(
   }
   const lengths = start.runs.map(({ length }) => length?.valueIn(values) ?? 1);
   const negative = start.runs[lengths.findIndex((length) => length < 0)]?.length;
-  if (negative) return missing(negative, { message: 'this run has a negative length' });
+  if (negative) return missing(negative, { message: 'a run of inputs has a negative length' });
   const build = (): Execution | ExecutionFault => {
     const found = lengths.reduce((sum, length) => sum + length, 0);
     if (found !== n) return { code: 'execution.inputs-length', path: ['inputs'], found };

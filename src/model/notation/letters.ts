@@ -2,11 +2,14 @@ import type { EditedText } from '../../input/edited-text.js';
 
 /* The letters of names, and the Unicode subscripts and superscripts of their indices. */
 
-/** In the order of Unicode, from α on. A ρ is read as the p that it resembles. */
+/** In the order of Unicode, from α on. The final ς has no word. */
 const GREEK_WORDS = (
-  'alpha beta gamma delta epsilon zeta eta theta iota kappa lambda mu nu xi omicron pi - - ' +
+  'alpha beta gamma delta epsilon zeta eta theta iota kappa lambda mu nu xi omicron pi rho - ' +
   'sigma tau upsilon phi chi psi omega'
 ).split(' ');
+
+/** The letters of `\mathcal`, from A to Z. Unicode has some of them in another block. */
+export const SCRIPT_LETTERS: readonly string[] = [...'𝒜ℬ𝒞𝒟ℰℱ𝒢ℋℐ𝒥𝒦ℒℳ𝒩𝒪𝒫𝒬ℛ𝒮𝒯𝒰𝒱𝒲𝒳𝒴𝒵'];
 
 const GREEK: ReadonlyMap<string, string> = new Map(
   GREEK_WORDS.flatMap((word, i): [string, string][] =>
@@ -25,11 +28,14 @@ const GREEK: ReadonlyMap<string, string> = new Map(
  */
 export const NAME_LETTER =
   String.raw`(?:(?![Pp]i)\\?(?:var)?(?:${[...GREEK.keys()].join('|')})|\\[Pp]i|O(?![\dO])|` +
-  String.raw`[A-NQ-ZΑ-Ωα-πσ-ω\u{1D400}-\u{1D419}\u{1D434}-\u{1D44D}\u{1D6A8}-\u{1D755}])(?![a-z])`;
+  `[A-NQ-ZΑ-Ωα-ωϐϑϕϖϰϱϵ${SCRIPT_LETTERS.join('')}ÂÃĀĈÊĒẼĜḠĤÎĨĪĴÑÔÕŌŜÛŨŪṼŴŶỸȲẐ` +
+  String.raw`\u{1D400}-\u{1D419}\u{1D434}-\u{1D44D}\u{1D6A8}-\u{1D755}])[\u0302-\u0304]?(?![a-z])`;
 
-/** The letter that a match of `NAME_LETTER` stands for. */
-export function plainLetter(letter: string): string {
-  return GREEK.get(letter.replace(/^\\?(?:var)?/, '')) ?? letter.normalize('NFKC');
+/** The letter that a match of `NAME_LETTER` stands for, followed by its accent if it has one. */
+export function plainLetter(typed: string): string {
+  const [, letter = '', accent = ''] = /^(.*?)(\p{M}?)$/u.exec(typed)!;
+  const plain = SCRIPT_LETTERS.includes(letter) ? letter : letter.normalize('NFKD');
+  return (GREEK.get(letter.replace(/^\\?(?:var)?/, '')) ?? plain) + accent;
 }
 
 /** The characters of Unicode subscripts and superscripts, for use in a character class. */

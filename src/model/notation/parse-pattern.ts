@@ -9,6 +9,7 @@ import {
   indicesByPart,
   type NamePattern,
 } from './pattern.js';
+import { constantDifference } from './region.js';
 import { ELLIPSIS } from './signs.js';
 import { parseTextbookName } from './textbook-name.js';
 
@@ -53,6 +54,10 @@ function patternOf(
   at: number,
 ): ExecutionPattern {
   return { start, failures, variables: variablesOf(indicesByPart({ start, failures }).flat()), at };
+}
+
+function isJustBefore(term: IndexRange | undefined, next: IndexSum): boolean {
+  return term !== undefined && !term.to && constantDifference(next.sum, term.from.sum) === 1;
 }
 
 const sticky = (source: string): RegExp => new RegExp(source, 'uy');
@@ -145,17 +150,22 @@ class PatternParser {
     const isSet = this.#take(/\\?\{ */y) !== undefined;
     const listed: IndexRange[] = [];
     do {
-      const from = this.#process();
-      listed.push({ from, to: this.#takeRange() ? this.#process() : undefined });
+      let from = this.#process();
+      const sign = this.#takeRange();
+      // The consecutive terms before an ellipsis belong to its range, which may end before them.
+      while (sign && sign.trim() !== '..' && isJustBefore(listed.at(-1), from))
+        from = listed.pop()!.from;
+      listed.push({ from, to: sign ? this.#process() : undefined });
     } while (this.#take(/, */y));
     if (isSet && !this.#take(/ *\\?\}/y)) throw this.#fault('a comma or a closing brace');
     return listed;
   }
 
-  #takeRange(): boolean {
-    const isRange = this.#take(TO) !== undefined;
-    this.isGeneral ||= isRange;
-    return isRange;
+  /** Returns the sign of a range, if one follows. */
+  #takeRange(): string | undefined {
+    const sign = this.#take(TO);
+    this.isGeneral ||= sign !== undefined;
+    return sign;
   }
 
   #process(expected = 'a process, as in "p_1" or "p_{k+1}"'): IndexSum {

@@ -72,13 +72,20 @@ export function formatPattern({ start, failures }: ExecutionPattern, values?: In
   const process = (index: IndexSum): string =>
     /\D/.test(text(index)) ? `p${script('_', [index])}` : `p${text(index)}`;
   const round = (index: IndexSum): string => script('', [index]);
-  const range = ({ from, to }: IndexRange, write: (index: IndexSum) => string): string =>
-    to ? `${write(from)}..${write(to)}` : write(from);
-  const written = failures.map(
-    (it) =>
-      `${process(it.process)}${it.sign}${range(it.rounds, round)}` +
-      `${it.listSign}${it.listed.map((peers) => range(peers, process)).join(',')}`,
-  );
+  const size = ({ from, to }: IndexRange): number | undefined =>
+    values && to && to.valueIn(values) - from.valueIn(values) + 1;
+  const range = (it: IndexRange, write: (index: IndexSum) => string): string =>
+    it.to && size(it) !== 1 ? `${write(it.from)}..${write(it.to)}` : write(it.from);
+  const written = failures.flatMap(({ process: own, sign, rounds, listSign, listed }) => {
+    // A range skips the failing process.
+    const isOwn = (it: IndexRange): boolean => size(it) === 1 && text(it.from) === text(own);
+    const peers = listed.filter((it) => size(it) !== 0 && !isOwn(it));
+    const list = peers.map((it) => range(it, process)).join(',');
+    const before = list === '' && listSign === ':' ? '' : listSign;
+    return size(rounds) === 0
+      ? []
+      : `${process(own)}${sign}${range(rounds, round)}${before}${list}`;
+  });
   if (start.kind === 'literal') return start.text;
   const head =
     start.kind === 'name'

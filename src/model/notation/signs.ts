@@ -4,8 +4,11 @@
  */
 export const SPELLINGS = {
   '~': ['\\sim', '\\textasciitilde', 'tilde.op', 'tilde'],
-  '≈': ['\\approx', 'approx'],
-  ':=': ['\\coloneqq', '\\coloneq', '\\triangleq', 'colon.eq', '≔', '≜'],
+  '≈': ['\\approx', 'approx', '~~'],
+  ':=': [
+    ...['\\coloneqq', '\\coloneq', '\\triangleq', '\\defeq', '\\eqdef'],
+    ...['colon.eq', 'eq.def', '≔', '≜', '≝'],
+  ],
   '…': [
     ...['\\dots', '\\ldots', '\\cdots', '\\vdots', '\\dotsb', '\\dotsc', '\\dotso'],
     ...['dots.h.c', 'dots.h', 'dots.c', 'dots.v', 'dots'],

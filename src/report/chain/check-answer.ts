@@ -8,7 +8,7 @@ import { linkHeadline } from '../../lower-bound/faults/explain-rejection.js';
 import type { ChainFault, FaultyChain } from '../../lower-bound/faults/faults.js';
 import { hasMoreWitnesses, whyNoWitness } from '../../lower-bound/link/deadline-witness.js';
 import { describePropagation } from '../../lower-bound/link/explain-difference.js';
-import { claimOf } from '../../lower-bound/requirements/requirements.js';
+import { provesBoundUnder } from '../../lower-bound/requirements/requirements.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
@@ -27,7 +27,7 @@ import {
   validityRemarks,
 } from './conclusion.js';
 import { renderComparisons } from './similarity.js';
-import { breakOffSentence, instanceCounts, statementsData } from './statements.js';
+import { breakOffSentence, readingLines, statementsData } from './statements.js';
 import { typedLink } from './typed-link.js';
 
 /*
@@ -92,12 +92,12 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
     ...conclusion(proven, { first }),
     ...validityRemarks(proven, first),
     ...byzantineCorollary(proven),
-    ...(claimOf(model, start, end) === 'bound' ? [] : breakOffSentence(model, statements)),
+    ...(provesBoundUnder('unanimous', proven) ? [] : breakOffSentence(statements)),
   ];
   const isBound = claim === 'bound';
   const details = why
     ? [
-        ...instanceCounts(statements),
+        ...readingLines(statements),
         ...reasoning(proven),
         ...(isBound ? [randomisedBoundText(model, links)] : []),
       ]

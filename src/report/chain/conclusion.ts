@@ -3,12 +3,12 @@ import type { Accepted } from '../../kernel/chain/verdict.js';
 import { isUnanimous } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
+import type { StatementsSummary } from '../../lower-bound/check/checked-chain.js';
 import type { AcceptedLong, Merged } from '../../lower-bound/check/shard/merge.js';
 import { formatShard, type Shard } from '../../lower-bound/check/shard/shard.js';
 import { describeWrongEnd } from '../../lower-bound/faults/explain-rejection.js';
 import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
 import { claimOf, provesBoundUnder } from '../../lower-bound/requirements/requirements.js';
-import type { StatementsSummary } from '../../lower-bound/statements/statements-chain.js';
 import { failureFields } from '../../model/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../../model/failures/bounds.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
@@ -53,6 +53,13 @@ export function conclusion(
 ): readonly [result: string, meaning: string] {
   const { model, links, start, end, shard } = proven;
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
+  if (proven.statements?.hasArbitraryEnds && !needsStandardValidity(proven)) {
+    const last = `The last one gives ${lengthText(proven)} from ${from} to ${to}.`;
+    return [
+      'every statement holds, but together they do not prove the lower bound.',
+      BigInt(links) === 0n ? 'They do not form a chain.' : last,
+    ];
+  }
   if (BigInt(links) === 0n)
     return [`a single execution, ${from}, with no links.`, 'This proves nothing yet.'];
   const length = `${'cases' in proven ? 'a proof that expands to ' : ''}${lengthText(proven)}`;
@@ -64,7 +71,7 @@ export function conclusion(
     return [`${subject} ${ends}.`, capitalize(impossibility(askedModel(proven)))];
   }
   if (!shard && needsStandardValidity(proven))
-    return [`${length} ${ends}, with failures at an end.`, `It ${ONLY_STANDARD_VALIDITY}.`];
+    return [`${length} ${ends}, with failures at an end.`, `It ${NEEDS_STANDARD_VALIDITY}.`];
   const part = shard ? `shard ${formatShard(shard)}` : 'a valid chain';
   return [`${length}, but not the lower bound (${part} ${ends}).`, whatIsMissing(proven, first)];
 }
@@ -76,9 +83,9 @@ export function needsStandardValidity(chain: Pick<Accepted, 'model' | 'start' | 
   );
 }
 
-export const ONLY_STANDARD_VALIDITY =
-  'proves the bound only under standard validity (--problem consensus), because weak validity ' +
-  'forces a decision only in executions without failures';
+export const NEEDS_STANDARD_VALIDITY =
+  'proves the bound under standard validity (--problem consensus), but not under weak validity, ' +
+  'which forces a decision only in executions without failures';
 
 /** The chain's model, with the failures and the problem that the user asked about. */
 export function askedModel({ model, question }: Pick<ProvenChain, 'model' | 'question'>): Model {
@@ -141,10 +148,11 @@ export function validityRemarks({ model, start, end, shard }: ChainEnds, first =
     return [`Validity forces ${one} at the start (${from}), but ${other} at the end (${to}).`];
   }
   const chain = { model, start, end };
-  if (shard || provesBoundUnder('unanimous', chain)) return [];
+  if (shard || provesBoundUnder('weak', chain)) return [];
   const validity = (['commit', 'sender'] as const).find((it) => provesBoundUnder(it, chain));
   const name = validity === 'sender' ? 'broadcast' : validity;
-  return name ? [`These ends would be enough for another problem, --problem ${name}.`] : [];
+  const also = provesBoundUnder('unanimous', chain) ? 'also ' : '';
+  return name ? [`These ends would ${also}be enough for another problem, --problem ${name}.`] : [];
 }
 
 function lengthText(proven: ProvenChain): string {

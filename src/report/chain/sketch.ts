@@ -1,8 +1,8 @@
 import { groupBy } from '../../collections/groups.js';
 import { length } from '../../lower-bound/chain/derivation.js';
+import type { StatementsSummary } from '../../lower-bound/check/checked-chain.js';
 import type { FilledGap, Sketch } from '../../lower-bound/connect/fill-gaps.js';
 import { claimOf } from '../../lower-bound/requirements/requirements.js';
-import type { StatementsSummary } from '../../lower-bound/statements/statements-chain.js';
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
 import { count, grouped, groupedCount } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
@@ -10,12 +10,12 @@ import type { Answer } from '../answer.js';
 import { columns } from '../table.js';
 import { verdictHead } from './check-answer.js';
 import {
+  NEEDS_STANDARD_VALIDITY,
   needsStandardValidity,
-  ONLY_STANDARD_VALIDITY,
   validityRemarks,
   whatIsMissing,
 } from './conclusion.js';
-import { breakOffSentence, instanceCounts, statementsData } from './statements.js';
+import { breakOffSentence, readingLines, statementsData } from './statements.js';
 
 /** The maximum number of gaps that the text lists. JSON has all of them. */
 const MAX_LISTED = 20;
@@ -32,8 +32,8 @@ export function sketchAnswer(
   const { model, links, start, end, gaps } = sketch;
   const [result, ...meaning] = [
     ...sketchConclusion(sketch),
-    ...(claimOf(model, start, end) === 'bound' ? [] : breakOffSentence(model, statements)),
-    ...(why ? instanceCounts(statements) : []),
+    ...breakOffSentence(statements),
+    ...(why ? readingLines(statements) : []),
   ];
   const written = writtenGaps(sketch);
   const rows = written
@@ -88,7 +88,7 @@ export function sketchConclusion(sketch: Sketch): readonly [result: string, ...m
 
 function adviceOnEnds(sketch: Sketch): string {
   return needsStandardValidity(sketch)
-    ? `A chain with these ends ${ONLY_STANDARD_VALIDITY}.`
+    ? `A chain with these ends ${NEEDS_STANDARD_VALIDITY}.`
     : whatIsMissing(sketch, sketch.first);
 }
 

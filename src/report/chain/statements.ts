@@ -1,26 +1,56 @@
-import type { Model } from '../../kernel/model/model.js';
-import { breakOffText } from '../../lower-bound/statements/chain-ends.js';
-import type { StatementsSummary } from '../../lower-bound/statements/statements-chain.js';
+import { variablesText } from '../../input/diagnostic.js';
+import type { StatementsSummary } from '../../lower-bound/check/checked-chain.js';
+import type { StatementValues } from '../../lower-bound/statements/values.js';
 import { capitalize } from '../../text/capitalize.js';
 import { groupedCount } from '../../text/count.js';
+import type { Answer } from '../answer.js';
 
 /* What a verdict adds for a file with statements. Each function has nothing to add for another. */
 
-export function breakOffSentence(
-  model: Model,
-  statements: StatementsSummary | undefined,
-): readonly string[] {
-  const k = statements?.breaksOff();
-  return k === undefined ? [] : [`${capitalize(breakOffText(model, k))}.`];
+export function breakOffSentence(statements: StatementsSummary | undefined): readonly string[] {
+  const text = statements?.breakOff();
+  return text === undefined ? [] : [`${capitalize(text)}.`];
 }
 
-export function instanceCounts(statements: StatementsSummary | undefined): readonly string[] {
-  return (statements?.counts ?? []).map(
-    ({ line, instances }) =>
-      `The statement on line ${line} has ${groupedCount(instances, 'instance')}.`,
+/** How each statement was read. */
+export function readingLines(statements: StatementsSummary | undefined): readonly string[] {
+  return (statements?.values() ?? []).flatMap(statementLines);
+}
+
+export function statementLines({ line, instances, values, skipped }: StatementValues): string[] {
+  const ranges = Object.entries(values).map(
+    ([variable, own]) => `${variable} = ${rangesText(own)}`,
   );
+  const where = ranges.length === 0 ? '' : `, with ${ranges.join(', ')}`;
+  return [
+    `The statement on line ${line} has ${groupedCount(instances, 'instance')}${where}.`,
+    ...skipped.map((it) => `  ${variablesText(it.values)} is skipped, because ${it.reason}.`),
+  ];
+}
+
+/** `0…3`, or `{0…2, 5}` if the increasing values have a hole. */
+function rangesText(values: readonly number[]): string {
+  const starts = values.filter((value, i) => values[i - 1] !== value - 1);
+  const ends = values.filter((value, i) => values[i + 1] !== value + 1);
+  const ranges = starts.map((from, i) => (from === ends[i] ? `${from}` : `${from}…${ends[i]}`));
+  return ranges.length === 1 ? ranges[0]! : `{${ranges.join(', ')}}`;
 }
 
 export function statementsData(statements: StatementsSummary | undefined): object {
-  return statements ? { statements: statements.counts } : {};
+  return statements ? { statements: statements.values() } : {};
+}
+
+/** Adds the reading to the answer for a rejected file, in which it may be the cause. */
+export function withReading(
+  answer: Answer,
+  statements: StatementsSummary | undefined,
+  why: boolean | undefined,
+): Answer {
+  if (!statements?.values().length) return answer;
+  const reading = why ? `\n${readingLines(statements).join('\n')}\n` : '';
+  return {
+    ...answer,
+    text: (screen) => `${answer.text!(screen)}${reading}`,
+    data: { ...answer.data, ...statementsData(statements) },
+  };
 }

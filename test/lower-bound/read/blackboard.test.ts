@@ -84,6 +84,9 @@ law([fc.array(aLine, { minLength: 1, maxLength: 3 })], { numRuns: draws(4000) })
       });
       return item.replace('@', () => maths.replace('@', () => words.join(space))) + end;
     });
+    // Between two members of a family, an ellipsis stands for their links.
+    const starts = expected.map((it) => / (\d{4})(?: |$)/.exec(it)![1]);
+    fc.pre(!expected.some((it, i) => it.includes('…') && starts[i] === starts[i - 1]));
     const found: string[] = [];
     const result = await readChain(
       text.join(''),

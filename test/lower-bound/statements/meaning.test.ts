@@ -31,7 +31,7 @@ describe('a ≈', () => {
     ['a lemma is missing', lines(ALPHAS, TURN, 'α^0 ≈ α^n'), '3'],
     ['only some instances are links', lines('α_j^i ≈ α_k^i', BETAS, FLIP), '2'],
     ['it is no link, in instances that continue one another', TURN, '2'],
-    ['it is an ellipsis', lines('α_j^i ~ … ~ α_{j+1}^i', BETAS, FLIP), '2'],
+    ['it is an ellipsis between families', lines(ALPHAS, BETAS, FLIP.replace('~', '~ … ~')), '4'],
     ['an ellipsis is between ≈', lines('α_j^i ≈ … ≈ α_{j+1}^i', BETAS, FLIP), '2'],
     ['a longer claim would cover it', lines('α^0 ≈ α^n', ALPHAS, FLIP, 'β^i ≈ β_2^i'), '5'],
     ['it is the later of two', lines('β_2^i ≈ β^i', ALPHAS, 'β^k ≈ β_2^k', FLIP), '4'],
@@ -51,7 +51,8 @@ test.each([
   'α_j^i ≈ β_k^i\nα_j^i ≈ α_k^i for j ≠ k',
   'α_j^i = α_k^i\nβ_j^i = β_k^i\nα_2^i ~ β_2^i',
   'α_j^i ≈p_q α_k^i\nβ_j^i ≈p_q β_k^i\nα_2^i ~ β_2^i',
-  'α_j^i ~p0 … ~p0 α_{j+1}^i\nβ_j^i ~ … ~ β_{j+1}^i\nα_2^i ~ β_2^i',
+  'α^0 ~ … ~ α^n',
+  'α_j^i ~ … ~ α_k^l\nβ_j^i ~ … ~ β_k^l\nα_2^i ~ β_2^i',
   'α^i ~ … ~ α_1^i ~ … ~ α_2^i ~ … ~ β_2^i ~ … ~ β_1^i ~ … ~ β^i',
   'α^i := 0^n\nα^0 ~ α^n',
   'X := 000 := 111',
@@ -64,6 +65,32 @@ test.each([
   const ends = '--from 000 --to 111';
   expect(await outcomeOf(text)).not.toMatch(/^proof/);
   expect((await check(`-n 3 -f 1 ${ends}`, text)).exit).toBeOneOf([1, 2]);
+});
+
+describe('an ellipsis over a family', () => {
+  const LINE = 'α^i = α_0^i ~ α_1^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1}';
+
+  test('finishes the proof in one line, for every n from 3 to 20', async () => {
+    const { stdout } = await check('-n 3..20 -f 1 --claim bound', LINE);
+    expect(stdout).toContain('a proof for each n from 3 to 20, with 15 to 780 links');
+  });
+
+  test('states its links in a plain chain too', async () => {
+    const { stdout } = await check('-n 5 -f 1 --json', 'α_0^0 ~ … ~ α_4^0 ~ β_4^0 ~ … ~ β_0^0');
+    expect(JSON.parse(stdout)).toMatchObject({ verdict: 'accepted', links: 9 });
+  });
+
+  test('is a gap if two members are not linked, and a note names them', async () => {
+    const { stdout, stderr } = await check('-n 3 -f 1', 'α^0 ~ … ~ α^n');
+    expect(stdout).toMatch(/^sketch/);
+    expect(stderr).toContain('because α^0 and α^1 are not linked');
+  });
+
+  test('needs witnesses if they are required, unless gaps are allowed', async () => {
+    const exitWith = async (options: string) =>
+      (await check(`-n 4 -f 1 --require-witnesses ${options}`, 'α_0^0 ~ … ~ α_2^0')).exit;
+    expect([await exitWith(''), await exitWith('--allow-gaps')]).toEqual([1, 0]);
+  });
 });
 
 describe('a ≈ that cannot be decided', () => {
@@ -97,6 +124,12 @@ describe('the ends of the chain', () => {
     expect((await check('-n 3 -f 1 --from α^0 --to α^1', text)).exit).toBe(1);
   });
 
+  test('are joined by links with witnesses if those are required', async () => {
+    const text = lines('α_0^0 ~p1 α_1^0 ~p1 α_2^0 ~p3 α_3^0', 'X := α_2^0', 'α^0 ≈ X');
+    const options = '-n 4 -f 1 --from α^0 --to α_3^0 --require-witnesses';
+    expect((await check(options, text)).exit).toBe(0);
+  });
+
   test('join two spellings of an execution without a statement', async () => {
     const text = lines('n=4 f=2', '0000 p0@1:p1,p2,p3 ~ 0000 p0@2:p1', 'α^i p0@2 ~ α^i p0@2:p2');
     expect((await check("--from '0000 p0@2:p1' --to '0000 p0@2:p2'", text)).exit).toBe(0);
@@ -106,7 +139,7 @@ describe('the ends of the chain', () => {
 describe('check', () => {
   test('says where statements break off', async () => {
     const text = lines('n=3 f=1', ALPHAS, BETAS, `${FLIP} for i ≠ 1`);
-    const sentence = /break off between α\^1 \(100\) and α\^2 \(110\)/;
+    const sentence = /as far as α_2\^1; α_2\^1 ~ β_2\^1 would be line 4 for i=1, but .* the clause/;
     const [plain, strict] = [await check('', text), await check('--claim bound', text)];
     expect([plain.exit, strict.exit]).toEqual([0, 1]);
     for (const { stdout, stderr } of [plain, strict])
@@ -211,7 +244,7 @@ test.each([
   ...slowCases(
     [
       'the work for their assignments',
-      lines('n=40 f=1', 'A_{i,j,k,l} := α^{i+j+k+l+n}', ...aliases, 'O_{i,j,k,l} ~ α^0'),
+      lines('n=40 f=1', 'A_{i,j,k,l} := α^i p_j@1:p_j', ...aliases, 'O_{i,j,k,l} ~ α^0'),
       /^undecided.* assignments/,
     ],
     ['instances', 'n=90 f=1\nα_j^i ≈ α_k^i', /^undecided.* 1,000,000 executions/],

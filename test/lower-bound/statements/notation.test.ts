@@ -82,10 +82,21 @@ describe('a statement', () => {
     ['follows a trailing sign', 'α^i ~\nα_1^i ~\nα_2^i', [3]],
     ['repeats the last execution', 'α^i ~ α_1^i\nα_1^i ~ α_2^i', [3]],
     ['spells the last name differently', 'α^i ≈ β_0^i\nα^{i+1} ≈ α^n', [3]],
-    ['writes the last name out', 'α^i ≈ α_1^0\n000 p0@1:p1 ≈ α^{i+1}', [3]],
-    ['spells the last execution differently', 'α^i ≈ 000 p0@1:p1\n000 p0@1-p2 ≈ α^{i+1}', [3]],
+    ['writes the last name out', 'β_1^i ≈ α_1^0\n000 p0@1:p1 ≈ α^{i+1}', [3]],
+    ['spells the last execution differently', 'β^i ≈ 000 p0@1:p1\n000 p0@1-p2 ≈ α^{i+1}', [3]],
     ['is a clause', 'α^i ~ α_1^i\nfor i < 2', [2]],
   ])('continues on a line that %s', async (_, text, counts) => {
+    expect(await instancesIn(text)).toEqual(counts);
+  });
+
+  test.each([
+    ['if joining would lose an instance', 'α_1^i ≈ α^i\nα^i ≈ α_1^{i-1}', [3, 3]],
+    ['and a clause covers the lines above', 'α^i ~ α_1^i\nα_1^i ~ α_2^i for i < 2', [2]],
+    ['but not those below', 'α^i ~ α_1^i for i < 2\nα_1^i ~ α_2^i', [2, 3]],
+    ['nor those above a blank line', 'α^i ~ α_1^i\n\nα_1^i ~ α_2^i for i < 2', [3, 2]],
+    ['nor those above a comment', 'α^i ~ α_1^i\n# Next\nα_1^i ~ α_2^i for i < 2', [3, 2]],
+    ['nor one that lacks a value', 'α_1^i ≈ α^i\nα^i ≈ α^0 for i > 1', [3, 2]],
+  ])('ends before a line that repeats its last execution, %s', async (_, text, counts) => {
     expect(await instancesIn(text)).toEqual(counts);
   });
 
@@ -113,6 +124,8 @@ describe('a clause', () => {
     ['for n > i ≥ 1', 8],
     ['for i = 1, …, n', 12],
     ['for i = 0, 1, ..., n-1', 12],
+    ['for i = n-1, n-2, …, 0', 12],
+    ['for i = 1, 2, …, j', 6],
     ['for i = 1..2', 8],
     ['for i = 1 to n', 12],
     ['for i = 0, 2', 8],
@@ -143,6 +156,7 @@ describe('a clause', () => {
     ['for all f', /expected a variable/],
     ['for k < 2', /the variable k does not occur/],
     ['for i = 0, 2, …, n', /steps of one/],
+    ['for i = n-1, …, 0', /the list from n-1 to 0 ends before it starts/],
     ['for i ∈ {0, 1', /closing brace/],
     ['for i <', /a variable or a number/],
     ['for i even', /a comparison/],
@@ -161,6 +175,7 @@ describe('an instance', () => {
     ['a run of negative length', '1^{k-1} 0^{n-k+1} ≈ 000', 4],
     ['a range of negative length', '000 p0@1:p_2..p_j ≈ 000', 2],
     ['a member outside its family', 'A_k := α^k for k ≠ 1\nA_k ≈ 000', 3],
+    ['a witness outside the model', 'α^i ~p_i α^i', 3],
     ['a process that reaches itself', '000 p0@1:p_q ≈ 000', 2],
     ['two crashes of one process', 'n=4 f=2\nA := 0000 p0@1\nA p_q@2 ≈ A', 3],
   ])('does not exist if it has %s', async (_, text, count) => {
@@ -171,7 +186,7 @@ describe('an instance', () => {
     ['too many failures', '000 p0@1 p_q@1 ≈ 000', /^rejected execution.too-many/],
     ['a wrong number of inputs', '1^k 0^2 ≈ 000', /^rejected execution.inputs-length/],
     ['a wrong witness', '000 ~p_k 000 p0@1:p1', /^rejected link./],
-    ['a witness outside the model', 'α^i ~p_i α^i', /^rejected link./],
+    ['a constant witness outside the model', 'α^i ~p_n α^i', /^rejected link./],
   ])('with %s is an error', async (_, text, error) => {
     expect(await outcomeOf(text)).toMatch(error);
   });

@@ -44,7 +44,7 @@ export async function instancesIn(text: string): Promise<readonly number[] | str
   });
   return status === 'rejected' || !statements
     ? outcomeOf(text)
-    : statements.counts.map((it) => it.instances);
+    : statements.values().map((it) => it.instances);
 }
 
 function withModel(text: string): string {

@@ -64,9 +64,9 @@ export const TEXT: readonly Case[] = [
     n=3 f=1 rounds=1.5
     000
   `,
-  invalid('format.schema', '2:9', 'rounds is called r, as on the command line')`
+  invalid('format.schema', '2:9', 'rounds is called round')`
     sameview/chain 1
-    n=3 f=1 r=1
+    n=3 f=1 round=1
     000
   `,
   invalid('format.schema', '2:1', 'f is forgotten')`

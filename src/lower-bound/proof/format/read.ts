@@ -1,11 +1,19 @@
-import type { Diagnostic, Invalid, Position } from '../../../input/diagnostic.js';
+import {
+  type Diagnostic,
+  diagnosticOf,
+  type Invalid,
+  type Position,
+} from '../../../input/diagnostic.js';
+import { FORMATS } from '../../../input/format.js';
 import type { ModelGrammar, ModelLine } from '../../../input/header.js';
 import type { TextSource } from '../../../input/input.js';
 import type { TextLine } from '../../../input/lines.js';
 import { read, WholeReader } from '../../../input/reader.js';
+import type { Reading } from '../../../input/reading.js';
 import { type Normalizer, type TextGrammar, TextReader } from '../../../input/text-reader.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
+import { firstOfLine, modelGrammar, modelOfLine } from '../../read/model-line.js';
 import { parse } from './parse.js';
 import { type ProofResult, resolved } from './result.js';
 import { type Line, tokenize } from './tokens.js';
@@ -18,16 +26,17 @@ export function readProof(chunks: TextSource): Promise<ProofResult> {
   return read<ProofResult>(chunks, async ({ isJson, reading }) =>
     isJson
       ? new WholeReader(MAX_BYTES, (await import('#proof-json')).readJson)
-      : new TextReader(new ProofGrammar(), MAX_BYTES, reading),
+      : new TextReader(new ProofGrammar(reading), MAX_BYTES, reading),
   );
 }
 
-const MODEL: ModelGrammar = {
-  needed: ['n', 'f', 'rounds'],
-  optional: [],
-  words: [],
-  example: 'n=3 f=1 rounds=1',
-  mayBeMissing: true,
+/** The values that a proof with lemmas is always about, by their keys in a chain's model line. */
+const FIXED: Readonly<Record<string, string | undefined>> = {
+  failures: 'crash',
+  values: '2',
+  validity: 'weak',
+  uniform: '0',
+  deadline: undefined,
 };
 
 /** The text format for proofs: an optional model line, then the lemmas and the theorem. */
@@ -36,12 +45,22 @@ class ProofGrammar implements TextGrammar<ProofResult> {
   readonly #lines: Line[] = [];
   #model: Model | undefined;
 
+  constructor(readonly reading: Reading) {}
+
   modelLine(): ModelGrammar {
-    return MODEL;
+    return { ...modelGrammar(FORMATS.chain.latest!, {}), mayBeMissing: true };
   }
 
   model(line: ModelLine): Diagnostic | undefined {
-    const [n, f, rounds] = [line.number('n')!, line.number('f')!, line.number('rounds')!];
+    const other = Object.keys(FIXED).find((key) => (line.word(key) ?? FIXED[key]) !== FIXED[key]);
+    if (other) {
+      const message = `a proof with lemmas does not support ${other}=${line.word(other)}`;
+      return diagnosticOf('format.schema', line.at(other), message, 'remove it, or write a chain');
+    }
+    const first = firstOfLine(line, this.reading.first);
+    if (typeof first !== 'number') return first;
+    this.reading.first = first;
+    const { n, f, rounds } = modelOfLine(line);
     this.#model = { n, f, rounds };
     return modelDiagnostic(this.#model, line.at);
   }

@@ -1,0 +1,129 @@
+import { once } from '../../collections/lazy.js';
+import type { Reading } from '../../input/reading.js';
+import type { Work } from '../../work.js';
+import { Connector } from '../connect/connector.js';
+import { claimOf } from '../requirements/requirements.js';
+import { wantedEnds } from '../statements/chain-ends.js';
+import { type FileInstances, instancesOf } from '../statements/file-instances.js';
+import {
+  checkInstances,
+  findPath,
+  linksSuffice,
+  type PathRequest,
+} from '../statements/find-path.js';
+import { breakOffText } from '../statements/missing-link.js';
+import type { StatementText } from '../statements/read-statements.js';
+import { chainInOrder, passChain, type StatedChain } from '../statements/stated-chain.js';
+import type { StatedLinks } from '../statements/stated-links.js';
+import { valuesOf } from '../statements/values.js';
+import type { StatementsSummary } from './checked-chain.js';
+import type { StepCheck, StepFindings } from './step-check.js';
+
+/*
+ * Turns definitions and statements into a plain chain (docs/reference/statements.md). If their
+ * instances continue one another, they are that chain, unless a path does better. Otherwise the
+ * stated links form a graph, and the chain is a path in it. Either way its steps are checked like
+ * those of any other chain, so nothing in `statements/` is trusted for an accepted verdict.
+ */
+
+interface Attempt {
+  readonly check: StepCheck;
+  readonly findings: StepFindings;
+  /** Undefined if the statements give no chain. */
+  readonly chain?: StatedChain;
+}
+
+export interface CheckedStatements extends Attempt {
+  readonly statements: StatementsSummary;
+  /** It keeps the graph of executions, if deciding a gap has needed that. */
+  readonly connector: Connector;
+}
+
+/** @param trial starts a check like `check`, but one that keeps no steps */
+export function* checkStatements(
+  text: StatementText,
+  reading: Reading,
+  check: StepCheck,
+  trial: () => StepCheck,
+): Work<CheckedStatements> {
+  const { model, required: requirements } = check.parts.requirements;
+  const connector = new Connector(model);
+  const file = yield* instancesOf(text, reading);
+  if ('kind' in file) return { check, findings: check.finish(file), statements: NONE, connector };
+  const { allowsGaps } = check.parts.gaps;
+  const request = { connector, reading, requirements, all: check.all, allowsGaps };
+  const inOrder = chainInOrder(file);
+  const choice = inOrder
+    ? yield* betterOf(yield* attempt(inOrder, trial()), file, request, trial)
+    : yield* onlyPath(file, request, check);
+  const isFinal = choice.check === check || check.parts.kept === undefined;
+  const final: Attempt = isFinal ? choice : yield* attempt(choice.chain!, check);
+  const { stated, hasArbitraryEnds = false } = choice;
+  const ends = wantedEnds(model, requirements);
+  const statements: StatementsSummary = {
+    values: once(() => file.lists.map((it) => valuesOf(it, text.definitions))),
+    isOneChain: inOrder !== undefined && file.lists.length === 1 && text.definitions.size === 0,
+    isPath: inOrder === undefined || choice.chain !== inOrder,
+    hasArbitraryEnds,
+    breakOff: once(() => stated && ends && breakOffText(file, stated.graph, ends, model)),
+  };
+  return { ...final, statements, connector };
+}
+
+const NONE: StatementsSummary = {
+  values: () => [],
+  isOneChain: false,
+  isPath: false,
+  hasArbitraryEnds: false,
+  breakOff: () => undefined,
+};
+
+interface Choice extends Attempt {
+  /** Set if the graph was needed, and has all the stated links. */
+  readonly stated?: StatedLinks | undefined;
+  readonly hasArbitraryEnds?: boolean;
+}
+
+function* attempt(chain: StatedChain, check: StepCheck): Work<Attempt> {
+  return { chain, check, findings: check.finish(yield* passChain(chain, check)) };
+}
+
+function* onlyPath(file: FileInstances, request: PathRequest, check: StepCheck): Work<Choice> {
+  if (file.tooLarge) return { check, findings: check.finish(file.tooLarge) };
+  const stated = yield* checkInstances(file, request);
+  const isComplete = stated.faults.isEmpty;
+  const path = yield* findPath(file, stated, request);
+  if (path === undefined)
+    return { check, findings: stated, stated: isComplete ? stated : undefined };
+  path.addNotes();
+  return { ...(yield* attempt(path, check)), stated, hasArbitraryEnds: path.hasArbitraryEnds };
+}
+
+/** A path replaces the instances in order if it alone meets the requirements or is a proof. */
+function* betterOf(
+  inOrder: Attempt,
+  file: FileInstances,
+  request: PathRequest,
+  trial: () => StepCheck,
+): Work<Choice> {
+  const rank = rankOf(inOrder);
+  if (rank === PROOF || file.tooLarge || file.lists.length === 0) return inOrder;
+  const stated = yield* checkInstances(file, { ...request, all: false });
+  if (!stated.faults.isEmpty) return inOrder;
+  const mayBeBetter = rank === REJECTED || linksSuffice(stated, request.requirements);
+  const path = mayBeBetter ? yield* findPath(file, stated, request) : undefined;
+  const other = path && (yield* attempt(path, trial()));
+  if (!other || rankOf(other) <= rank) return { ...inOrder, stated };
+  path.addNotes();
+  return { ...other, stated, hasArbitraryEnds: path.hasArbitraryEnds };
+}
+
+const REJECTED = 0;
+const VALID = 1;
+const PROOF = 2;
+
+function rankOf({ check, findings: { faults, verdict } }: Attempt): number {
+  if (!faults.isEmpty || verdict === undefined) return REJECTED;
+  const isBound = claimOf(verdict.model, verdict.start, verdict.end) === 'bound';
+  return isBound && check.parts.gaps.gaps.length === 0 ? PROOF : VALID;
+}

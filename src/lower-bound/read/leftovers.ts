@@ -1,0 +1,47 @@
+import type { Explanation } from '../../model/notation/explain-execution.js';
+import { NAME_LETTER } from '../../model/notation/letters.js';
+import { ELLIPSIS } from '../../model/notation/signs.js';
+import { lookalikeIn } from '../../text/lookalike.js';
+
+const UNKNOWN_COMMAND = new RegExp(
+  String.raw`^[\s\{]*(?!${NAME_LETTER}|${ELLIPSIS})(\\[a-zA-Z]+)`,
+  'u',
+);
+
+const SECOND_STATEMENT = new RegExp(
+  String.raw`^(?:\s*(?:[,;.]|and\b))*\s*${NAME_LETTER}.*[~≈=]|^\s*[,;]\s*\d[\d^].*[~≈=]`,
+  'u',
+);
+
+/** A mathematical sign, or a letter of an alphabet that has no names. */
+const FOREIGN = /^\s*((?![\0-\x7f≈])[\p{S}\p{Script=Cyrillic}])/u;
+
+/**
+ * Names what the parser has stopped at, if that is ordinary mathematics which a chain cannot have.
+ * @param rest the text from the error on, without the markup that is understood
+ * @param isAfterSign whether the line has a complete step before the error
+ */
+export function leftoverIn(rest: string, isAfterSign: boolean): Explanation | undefined {
+  const [, command] = UNKNOWN_COMMAND.exec(rest) ?? [];
+  if (command)
+    return {
+      message: `unknown LaTeX command ${command}`,
+      hint: `remove it, or write the name or the sign without it; the signs are ${SIGNS}`,
+    };
+  if (isAfterSign && SECOND_STATEMENT.test(rest))
+    return {
+      message: 'a second statement seems to start here',
+      hint: 'put each statement on its own line, or join the two with a sign such as ~',
+    };
+  const [, character] = FOREIGN.exec(rest) ?? [];
+  if (character === undefined || lookalikeIn(character)) return undefined;
+  const code = `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`;
+  return /\p{L}/u.test(character)
+    ? {
+        message: `${character} is a Cyrillic letter (${code})`,
+        hint: 'retype it as a Latin or Greek letter',
+      }
+    : { message: `${character} (${code}) is not a sign of the notation`, hint: `use ${SIGNS}` };
+}
+
+const SIGNS = '~ for a link, ≈ for a chain, = for equal executions and := for a definition';

@@ -1,0 +1,131 @@
+import type { UnionFind } from '../../collections/union-find.js';
+import type { Reading } from '../../input/reading.js';
+import { briefExecution } from '../../model/notation/notation.js';
+import type { Work } from '../../work.js';
+import type { Connector } from '../connect/connector.js';
+import type { ChainRequirements, RequirementFault } from '../requirements/requirements.js';
+import { type EndNodes, endsToTry, milestone } from './chain-ends.js';
+import type { FileInstances } from './file-instances.js';
+import { executionAt, PAUSE_INTERVAL, stepsOf } from './instances.js';
+import { pathSteps } from './path-steps.js';
+import { placeOf } from './read-statements.js';
+import type { StatedChain } from './stated-chain.js';
+import { addGaps, type DecidedStatedGaps, decideStatedGaps } from './stated-gaps.js';
+import type { EdgeKind, StatedEdge, StatedGraph, StatedPath } from './stated-graph.js';
+import { StatedLinks } from './stated-links.js';
+
+export interface PathRequest {
+  /** It has the model in which links are checked. */
+  readonly connector: Connector;
+  readonly reading: Reading;
+  readonly requirements: ChainRequirements;
+  /** Whether to look for all false statements, and not only the first. */
+  readonly all: boolean;
+  readonly allowsGaps: boolean;
+}
+
+export interface PathChain extends StatedChain {
+  /** Whether the ends are only those of the last statement, for want of better ones. */
+  readonly hasArbitraryEnds: boolean;
+  /** Records the notes that apply if this is the file's chain. */
+  readonly addNotes: () => void;
+}
+
+/** Checks each instance as a chain of its own, which gives the graph of the stated links. */
+export function* checkInstances(
+  { lists, builder }: FileInstances,
+  { connector, all }: PathRequest,
+): Work<StatedLinks> {
+  const stated = new StatedLinks(connector.model, all);
+  const instances = lists.flatMap((it) => it.instances);
+  for (const [i, instance] of instances.entries()) {
+    if (!stated.add(stepsOf(instance, builder(NO_LABELS)))) return stated;
+    if (i % PAUSE_INTERVAL === 0 || instance.statement.terms.length > 8) yield i / instances.length;
+  }
+  stated.finish();
+  return stated;
+}
+
+const NO_LABELS = { labels: 'none' } as const;
+
+/** Whether the stated links alone connect the required ends, or ends that prove the bound. */
+export function linksSuffice({ graph, model }: StatedLinks, required: ChainRequirements): boolean {
+  return areConnected(endsToTry(graph, model, required, undefined)[0]!, graph.components());
+}
+
+/**
+ * Decides the gaps, and finds the path with the fewest links between the best ends. If a gap is
+ * false or there is no path, it adds that to the faults of `stated` instead.
+ */
+export function* findPath(
+  { lists, text: { definitions } }: FileInstances,
+  stated: StatedLinks,
+  request: PathRequest,
+): Work<PathChain | undefined> {
+  const { connector, reading, all, requirements } = request;
+  const { graph, faults, model } = stated;
+  if (!all && !faults.isEmpty) return undefined;
+  const gaps = yield* decideStatedGaps(stated.gaps, graph, { connector, faults, all });
+  if (!faults.isEmpty) return undefined;
+  const last = lists.at(-1)!.instances[0]!;
+  const own = [executionAt(last, 0, definitions)!, executionAt(last, -1, definitions)!] as const;
+  const candidates = endsToTry(graph, model, requirements, own);
+  const ends = candidates.find((it) => areConnected(it, gaps.components));
+  const path = ends && (yield* pathBetween(ends, graph, gaps, request));
+  if (path === undefined) {
+    const fault = unreachedEnd(request, definitions.first);
+    faults.add({ kind: 'demand', at: placeOf(last.statement.terms.at(-1)!), fault }, 0);
+    return undefined;
+  }
+  const unused = gaps.undecided.find((it) => !path.edges.some(({ gap }) => gap?.at === it.gap.at));
+  return {
+    size: path.edges.length + 1,
+    steps: ({ labels }) => pathSteps(path, labels !== 'none'),
+    hasArbitraryEnds: ends !== candidates[0] && !requirements.from && !requirements.to,
+    addNotes() {
+      if (unused)
+        reading.note(unused.gap.at, 'this ≈ cannot be decided, but the chain does not need it');
+    },
+  };
+}
+
+function areConnected([starts, ends]: EndNodes, components: UnionFind): boolean {
+  const reached = new Set(starts.map((it) => components.find(it)));
+  return ends.some((it) => reached.has(components.find(it)));
+}
+
+/** Prefers a path without gaps, and then one with named witnesses if they are required. */
+function* pathBetween(
+  ends: EndNodes,
+  graph: StatedGraph,
+  gaps: DecidedStatedGaps,
+  { connector, requirements, allowsGaps }: PathRequest,
+): Work<StatedPath | undefined> {
+  const isNamed = ({ kind, witness, isEllipsis }: StatedEdge): boolean =>
+    kind !== 'link' || witness !== undefined || (isEllipsis === true && allowsGaps);
+  const filters = [...(requirements.witnesses ? [isNamed] : []), () => true];
+  const best = (...kinds: readonly EdgeKind[]): StatedPath | undefined => {
+    for (const filter of filters)
+      for (const worst of kinds) {
+        const path = graph.shortestPath(ends[0], ends[1], worst, filter);
+        if (path) return path;
+      }
+    return undefined;
+  };
+  const stated = best('link', 'respelled');
+  if (stated) return stated;
+  yield* addGaps(gaps, graph, connector);
+  return best('gap', 'undecided');
+}
+
+function unreachedEnd({ connector, requirements }: PathRequest, first: number): RequirementFault {
+  const { model } = connector;
+  const { from, to } = requirements;
+  const [start, end] = [from, to].map((it) => it && briefExecution(it, first));
+  const ends = [start && ` from ${start}`, end && ` to ${end}`].filter(Boolean).join('');
+  const message = `every statement holds, but together they ${
+    ends ? `give no chain${ends}` : 'do not prove the lower bound'
+  }`;
+  const [found, wanted] = [from ?? milestone(model, 0), to ?? milestone(model, model.n)];
+  return { code: 'claim.end', path: [], wanted, found, explanation: { message } };
+}

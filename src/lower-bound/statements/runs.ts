@@ -1,0 +1,134 @@
+import { groupBy } from '../../collections/groups.js';
+import type { Invalid } from '../../input/diagnostic.js';
+import type { ClauseCondition } from '../../model/notation/clause.js';
+import type { Definitions } from '../../model/notation/definitions.js';
+import { type IndexValues, variablesOf } from '../../model/notation/index-expression.js';
+import { EVERYWHERE } from '../../model/notation/region.js';
+import type { Work } from '../../work.js';
+import { type InstanceList, instancesWithin, MAX_EXECUTIONS, type Room } from './instances.js';
+import type { ChainStatement } from './read-statements.js';
+
+/*
+ * A run is a sequence of lines that each repeat the last execution of the line above. Each line is
+ * a statement of its own, so that none loses an instance to another. Two rules keep a proof with
+ * one step per line working: a clause also covers the lines above it, and lines that agree on their
+ * instances are joined.
+ */
+
+export function* instancesOfRun(
+  run: readonly ChainStatement[],
+  definitions: Definitions,
+  room: Room,
+): Work<readonly InstanceList[] | Invalid> {
+  const lines: InstanceList[] = [];
+  /** The line further down whose clause reaches up to here. */
+  let clause: InstanceList | undefined;
+  for (const statement of run.toReversed()) {
+    const hasClause = statement.clauses.length > 0;
+    const covered: InstanceList | undefined =
+      clause && !hasClause ? yield* coveredBy(clause, statement, definitions, room) : undefined;
+    const own: InstanceList | Invalid =
+      covered ?? (yield* instancesWithin(room, statement, definitions));
+    if ('kind' in own) return own;
+    lines.push(own);
+    if (hasClause) clause = own;
+    if (!statement.isDirectlyBelow || !(hasClause || covered)) clause = undefined;
+  }
+  return joined(lines.reverse());
+}
+
+/** A line's instances under a later clause, unless it has none for one of that clause's values. */
+function* coveredBy(
+  clause: InstanceList,
+  statement: ChainStatement,
+  definitions: Definitions,
+  room: Room,
+): Work<InstanceList | undefined> {
+  const { variables } = statement;
+  const inherited = clause.statement.conditions.flatMap((it) => restricted(it, variables, clause));
+  const covered = { ...statement, inherited };
+  const left = { ...room };
+  const found = yield* instancesWithin(left, covered, definitions);
+  if ('kind' in found) return undefined;
+  const shared = variablesOf(inherited);
+  const own = keysOf(found, shared);
+  if (![...keysOf(clause, shared)].every((it) => own.has(it))) return undefined;
+  Object.assign(room, left);
+  return found;
+}
+
+/** For a line without k, `j < k` requires that of some k in the instances of the clause's line. */
+function restricted(
+  condition: ClauseCondition,
+  variables: readonly string[],
+  { instances }: InstanceList,
+): readonly ClauseCondition[] {
+  const own = condition.variables.filter((it) => variables.includes(it));
+  const others = condition.variables.filter((it) => !own.includes(it));
+  if (own.length === 0 || others.length === 0) return own.length === 0 ? [] : [condition];
+  const choices = [...new Map(instances.map((it) => [keyOf(it.variables, others), it])).values()];
+  const holds = (values: IndexValues): boolean =>
+    choices.some((it) => condition.holds({ ...it.variables, ...values }));
+  return [{ ...condition, variables: own, holds, region: EVERYWHERE, lists: [] }];
+}
+
+/** Joins neighbouring lines for as long as every instance of each is part of a joint one. */
+function joined(lines: readonly InstanceList[]): readonly InstanceList[] {
+  const groups: { lines: InstanceList[]; rows: readonly IndexValues[]; terms: number }[] = [];
+  for (const line of lines) {
+    const last = groups.at(-1);
+    const terms = line.statement.terms.length;
+    const rows = last && jointRows(last.rows, line, MAX_EXECUTIONS / (last.terms + terms));
+    if (rows) Object.assign(last, { rows, terms: last.terms + terms }).lines.push(line);
+    else
+      groups.push({ lines: [line], rows: line.instances.map((it) => it.variables ?? {}), terms });
+  }
+  return groups.map(({ lines: own, rows }) => (own.length === 1 ? own[0]! : asOne(own, rows)));
+}
+
+/** @param limit the maximum number of rows, if the line adds any */
+function jointRows(
+  rows: readonly IndexValues[],
+  line: InstanceList,
+  limit: number,
+): readonly IndexValues[] | undefined {
+  const shared = line.statement.variables.filter((it) => it in rows[0]!);
+  const matches = groupBy(line.instances, (it) => keyOf(it.variables, shared));
+  const keys = rows.map((it) => keyOf(it, shared));
+  if (new Set(keys).size !== matches.size || !keys.every((it) => matches.has(it))) return undefined;
+  const count = keys.reduce((sum, key) => sum + matches.get(key)!.length, 0);
+  if (count > Math.max(limit, rows.length)) return undefined;
+  return rows.flatMap((row, i) =>
+    matches.get(keys[i]!)!.map((it) => ({ ...row, ...it.variables })),
+  );
+}
+
+function asOne(lines: readonly InstanceList[], rows: readonly IndexValues[]): InstanceList {
+  const parts = lines.map((it) => it.statement);
+  const statement: ChainStatement = {
+    ...parts[0]!,
+    terms: parts.flatMap((it) => it.terms),
+    patterns: parts.flatMap((it) => it.patterns),
+    variables: variablesOf(parts),
+    conditions: parts.flatMap((it) => it.conditions),
+    inherited: [],
+  };
+  const lookups = lines.map(({ instances, statement: { variables } }) => {
+    const byKey = new Map(instances.map((it) => [keyOf(it.variables, variables), it.executions]));
+    return (row: IndexValues) => byKey.get(keyOf(row, variables))!;
+  });
+  const instances = rows.map((row) => {
+    const built = lookups.map((lookUp) => lookUp(row));
+    const executions = built.some((it) => it.length === 0) ? [] : built.flat();
+    return { statement, variables: statement.variables.length > 0 ? row : undefined, executions };
+  });
+  return { statement, instances, capped: [...new Set(lines.flatMap((it) => it.capped))] };
+}
+
+function keysOf({ instances }: InstanceList, variables: readonly string[]): ReadonlySet<string> {
+  return new Set(instances.map((it) => keyOf(it.variables, variables)));
+}
+
+function keyOf(values: IndexValues | undefined, variables: readonly string[]): string {
+  return variables.map((it) => values![it]).join();
+}

@@ -1,0 +1,79 @@
+import { describe, expect, test } from 'vitest';
+import { sameview } from '../../cli/sameview.js';
+import { instancesIn, outcomeOf } from './outcome.js';
+
+const tex = String.raw;
+
+/** A finished proof in which one family has this name. */
+const proofWith = (name: string) => `${name}_{k,j} := α_j^k
+${name}_{k,j} ~ ${name}_{k,j+1}
+${name}_{k,n-1} ~ β_{n-1}^k
+β_j^k ~ β_{j+1}^k`;
+
+describe('a name', () => {
+  const greek = [...'γδεζηθικλμνξπρστυφχψωΓΔΘΛΞΠΣΦΨΩ'];
+  const commands = ['rho', 'varrho', 'varepsilon', 'Sigma', 'hat C', 'tilde{C}', 'mathsf{C}'];
+
+  test.each([...greek, ...commands.map((it) => `\\${it}`), tex`\mathcal{E}`, 'Ĉ'])(
+    'may be %s',
+    async (name) => {
+      expect(await outcomeOf(proofWith(name))).toBe('proof from 000 to 111');
+    },
+  );
+
+  test.each([tex`\hat C`, tex`\bar{C}`, tex`\mathcal C`])('%s differs from C', async (name) => {
+    expect(await outcomeOf(`C := 000\n${name} := 111\nC = ${name}`)).toMatch(/not-equal/);
+  });
+
+  test.each([tex`\mathsf{C}`, tex`\mathbf C`])('%s is C', async (name) => {
+    expect(await outcomeOf(`C := 000\n${name} := 111\nC ~ C`)).toMatch(/already defined/);
+  });
+
+  test('leaves ρ a look-alike of p in failures and witnesses', async () => {
+    expect(await outcomeOf('000 ~ρ1 000 ρ0@1:ρ1')).toBe('unfinished from 000 to 000 p0@1-p2');
+  });
+});
+
+test.each([
+  ['A_i ≝ α^i\nA_i ~ A_i', 4],
+  ['A_i \\stackrel{\\text{def}}{=} α^i\nA_i ~ A_i', 4],
+  ['A_i \\triangleq α^i\nA_i ~ A_i', 4],
+  ['α^i ~~ α^{i+1}', 3],
+  [tex`000 p0@1:\left\{p_1,\dots,p_j\right\} \approx 000`, 3],
+  [tex`\forall i < 2: \alpha^i \sim \alpha_1^i`, 2],
+  ['Lemma 1: α^i ~ α_1^i', 3],
+  ['Claim 2 (one message). For 1 ≤ i < n, α^i ~ α_1^i', 2],
+  [tex`\alpha^i \sim \alpha_1^i \qquad (0 \le i < 2)`, 2],
+  ['α^i ~ α_1^i, i = 1, …, n-1', 2],
+  ['α^i ~ α_1^i where i ≠ 0', 2],
+  ['n=4 t=2 r=1\nα^i p_t@r ≈ α^i', 5],
+])('%j has %i instances', async (text, count) => {
+  expect(await instancesIn(text)).toEqual([count]);
+});
+
+test.each([
+  [tex`\vec{C}_k := α^k`, /unknown LaTeX command \\vec/],
+  [tex`α^i \equiv α_0^i`, /unknown LaTeX command \\equiv/],
+  ['α^i ⇝ α_1^i', /⇝ \(U\+21DD\) is not a sign/],
+  ['Ж_k := α^k', /Ж is a Cyrillic letter/],
+  ['α^i ~ α_1^i, β^i ~ β_1^i', /a second statement/],
+  ['n=3 f=1 first=1\nA_j := 000 p3@1:p_0..p_j\nA_j ~ A_j', /no p_0, because first=1/],
+])('%j is refused with its cause', async (text, cause) => {
+  expect(await outcomeOf(text)).toMatch(cause);
+});
+
+describe('a proof with lemmas', () => {
+  const body = 'theorem:\n  for each other i, lowest first:\n    i proposes 1';
+  const expanded = (model: string) =>
+    sameview('expand -', { stdin: `sameview/proof 1\n${model}\n${body}` });
+
+  test('takes the model line of a chain, and numbers its output from first', async () => {
+    const { stdout } = await expanded('n=2 t=0 first=1');
+    expect(stdout).toMatch(/n=2 f=0 rounds=0 first=1.*~p2 10.*~p1 11/s);
+  });
+
+  test('refuses a model that it cannot be about', async () => {
+    const { exit, stderr } = await expanded('n=2 f=0 failures=message-loss');
+    expect([exit, stderr]).toEqual([2, expect.stringContaining('does not support failures=')]);
+  });
+});
