@@ -1,4 +1,5 @@
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
+import { SCRIPT_LETTERS } from '../../model/notation/letters.js';
 import { visible } from '../../text/escape.js';
 import { ACCENTS, LOWERED, SIGNS, withoutCommands } from './math-characters.js';
 
@@ -49,6 +50,9 @@ export function splitLabel(label: string, separator: RegExp | string = ' '): rea
 const GREEK = 'α-ωΑ-Ω';
 const SIGN = Object.keys(SIGNS).join('');
 const ACCENT = `(?:${Object.keys(ACCENTS).join('|')})`;
+
+/** A letter that is mathematics even on its own. */
+const MATH_LETTER = `(?:[${GREEK}${SCRIPT_LETTERS.join('')}]${ACCENT}?|[A-Z]${ACCENT})`;
 const INNER_SCRIPT = `[${Object.keys(LOWERED).join('')}]`;
 const BRACED =
   String.raw`\{(?:[0-9A-Za-z${GREEK}${SIGN}+−*(),-]` +
@@ -68,13 +72,13 @@ function scripts(bare: string): string {
 const FAILURE = `p[0-9]+${FAILURE_SIGN}[0-9]+(?:[-:]p[0-9]+(?:,p[0-9]+)*)?`;
 
 /**
- * Matches a Greek letter with optional scripts, a Latin letter with short scripts (so that `a_name`
+ * Matches such a letter with optional scripts, a Latin letter with short scripts (so that `a_name`
  * stays a word), or a process. A relation symbol may precede it, as in ~p2. A failure is matched
  * without groups, so that the processes in it are skipped.
  */
 const SYMBOL_IN_TEXT = new RegExp(
   `${FAILURE}|(?<![\\p{L}\\p{N}])([~≁]?)` +
-    `([${GREEK}]${scripts('[0-9A-Za-z]+|\\*')}?|` +
+    `(${MATH_LETTER}${scripts('[0-9A-Za-z]+|\\*')}?|` +
     `(?<!_)[A-Za-z]${scripts('[0-9]+|[A-Za-z*]')}(?!_)|p[0-9]+)` +
     '(?![\\p{L}\\p{N}])',
   'gu',
@@ -83,13 +87,14 @@ const SYMBOL_IN_TEXT = new RegExp(
 /** In a formula, every letter is a symbol. The groups are those of `SYMBOL_IN_TEXT`. */
 const FORMULA_SCRIPTS = scripts(`[0-9]+|[A-Za-z${GREEK}*]`);
 const SYMBOL_IN_FORMULA = new RegExp(
-  `(^[~≁]|)([A-Za-z${GREEK}]${ACCENT}?${FORMULA_SCRIPTS}?|[0-9)${SIGN}]${FORMULA_SCRIPTS})`,
+  `(^[~≁]|)((?:${MATH_LETTER}|[A-Za-z]${ACCENT}?)${FORMULA_SCRIPTS}?|` +
+    `[0-9)${SIGN}]${FORMULA_SCRIPTS})`,
   'gu',
 );
 
 /** A defined name that failures follow, such as `E_{1,2}^0 p3@2`, is mathematics as a whole. */
 const NAME_WITH_FAILURES = new RegExp(
-  `^([A-Z${GREEK}]${FORMULA_SCRIPTS}?)((?: p[0-9]+${FAILURE_SIGN}[0-9][-0-9p:,.]*)+)$`,
+  `^((?:${MATH_LETTER}|[A-Z])${FORMULA_SCRIPTS}?)((?: p[0-9]+${FAILURE_SIGN}[0-9][-0-9p:,.]*)+)$`,
   'u',
 );
 const PROCESS = /()(p[0-9]+)/g;

@@ -77,3 +77,10 @@ describe('a proof with lemmas', () => {
     expect([exit, stderr]).toEqual([2, expect.stringContaining('does not support failures=')]);
   });
 });
+
+test('figures set accented and calligraphic names as mathematics', async () => {
+  const stdin = 'n=3 f=1\n\\bar\\rho_j := α_j^0\n\\mathcal E_j := β_j^0\nρ̄_2 ~ ℰ_2';
+  const { stdout } = await sameview('draw - --format tikz', { stdin });
+  expect(stdout).toContain(tex`$\bar{\rho}_{2}$`);
+  expect(stdout).toContain(tex`$\mathcal{E}_{2}$`);
+});
