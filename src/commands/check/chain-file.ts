@@ -95,9 +95,13 @@ async function rejectedAnswer(
   const hinted = context.isPage
     ? diagnostic
     : withBetweenHint(diagnostic, rejected, { model, first }, context.shell);
+  const advice = validityHint(rejected, model);
+  const lacksLinks = advice && hinted.hint && hinted.hint === checked.statements?.breakOff();
   const result = {
     file,
-    diagnostic: { ...hinted, ...validityHint(rejected, model) },
+    diagnostic: advice
+      ? { ...hinted, hint: lacksLinks ? `${hinted.hint}; ${advice}` : advice }
+      : hinted,
     model,
     links: faulty.right,
   };
@@ -112,16 +116,17 @@ function withModelOptions(diagnostic: Diagnostic): Diagnostic {
 }
 
 /** Standard validity allows more ends than the textbook's α^0 and α^n. */
-function validityHint(rejected: Rejected | undefined, model: Model): { readonly hint?: string } {
-  if (model.problem || !rejected?.execution || !rejected.fault.code.startsWith('claim.')) return {};
+function validityHint(rejected: Rejected | undefined, model: Model): string | undefined {
+  if (model.problem || !rejected?.execution || !rejected.fault.code.startsWith('claim.'))
+    return undefined;
   const standard = { ...model, problem: { validity: 'unanimous' } } as const;
   const forced = modelFault(standard) ? undefined : forcedValue(standard, rejected.execution);
   if (rejected.fault.code === 'claim.end')
-    return forced === 1 ? { hint: `the chain ${NEEDS_STANDARD_VALIDITY}` } : {};
+    return forced === 1 ? `the chain ${NEEDS_STANDARD_VALIDITY}` : undefined;
   const hint =
     'under standard validity (--problem consensus), either end may be any execution whose ' +
     'inputs are all equal';
-  return forced === undefined ? {} : { hint };
+  return forced === undefined ? undefined : hint;
 }
 
 /**

@@ -86,7 +86,7 @@ export async function diagnosticsOf(
   hints: Hints = 'all',
 ): Promise<readonly [Diagnostic, ...Diagnostic[]]> {
   const [first, ...others] = explainFaults(checked.faulty, checked.requirements, hints);
-  const lacksLinks = first!.code === 'claim.end' || first!.code === 'claim.gap';
+  const lacksLinks = ['claim.start', 'claim.end', 'claim.gap'].includes(first!.code);
   const hint = (await checked.holdsFromOne())
     ? NUMBER_FROM_ONE
     : lacksLinks && hints === 'all' && checked.statements?.breakOff();

@@ -1,6 +1,7 @@
 import type { Explanation } from '../../model/notation/explain-execution.js';
 import { NAME_LETTER } from '../../model/notation/letters.js';
 import { ELLIPSIS } from '../../model/notation/signs.js';
+import { quote } from '../../text/json.js';
 import { lookalikeIn } from '../../text/lookalike.js';
 
 const UNKNOWN_COMMAND = new RegExp(
@@ -12,6 +13,14 @@ const SECOND_STATEMENT = new RegExp(
   String.raw`^(?:\s*(?:[,;.]|and\b))*\s*${NAME_LETTER}.*[~≈=]|^\s*[,;]\s*\d[\d^].*[~≈=]`,
   'u',
 );
+
+const WORDS_BEFORE = new RegExp(
+  String.raw`^\s*((?:[A-Za-z][a-z]+[,:]?\s+){1,3})\$?${NAME_LETTER}[_^].*[~≈]`,
+  'u',
+);
+
+/** Inputs such as `v^n`, `v v` or `0 v`. */
+const VARIABLE_INPUT = /^\s*[a-eg-moqs-z](?:\^|\s+[a-z\d](?:[\s^]|$))/;
 
 /** A mathematical sign, or a letter of an alphabet that has no names. */
 const FOREIGN = /^\s*((?![\0-\x7f≈])[\p{S}\p{Script=Cyrillic}])/u;
@@ -32,6 +41,17 @@ export function leftoverIn(rest: string, isAfterSign: boolean): Explanation | un
     return {
       message: 'a second statement seems to start here',
       hint: 'put each statement on its own line, or join the two with a sign such as ~',
+    };
+  const [, words] = WORDS_BEFORE.exec(rest) ?? [];
+  if (words)
+    return {
+      message: `${quote(words.trim())} is not part of the notation`,
+      hint: 'remove the words in front of the statement, or move them to a comment',
+    };
+  if (isAfterSign && VARIABLE_INPUT.test(rest))
+    return {
+      message: 'an input cannot be a variable, but the length of a run can',
+      hint: 'write runs such as 1^k 0^{n-k}, or define X_0 and X_1 and then use X_v',
     };
   const [, character] = FOREIGN.exec(rest) ?? [];
   if (character === undefined || lookalikeIn(character)) return undefined;

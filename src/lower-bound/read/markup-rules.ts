@@ -55,7 +55,13 @@ const SHAPE = 'tt|rm|bf|it|sf';
 const FONT_NAME = `text(?:${SHAPE})?|math(?:${SHAPE}|bb|frak|cal|rel)|mbox|boldsymbol|bm`;
 const FONT = String.raw`\\(?:${FONT_NAME})`;
 const DEF = String.raw`(?:\\[a-z]+ )?def\.?|\\triangle|\\Delta`;
-const TITLE = 'Lemma|Claim|Theorem|Proposition|Corollary|Definition|Observation|Fact';
+const KIND = 'Lemma|Claim|Theorem|Proposition|Corollary|Definition|Observation|Fact';
+
+/** The title at the start of a line, such as `Lemma 1:`. */
+export const TITLE = new RegExp(
+  String.raw`^\s*(?:${KIND})\b[\s\d.]*(?:\([^()]*\)\s*)?[:.](?!=)`,
+  'gi',
+);
 
 const FOR = clauseSign('for');
 const SUM = String.raw`${INDEX_TERM}(?:\s*[+\-]\s*${INDEX_TERM})*`;
@@ -113,9 +119,7 @@ export const MARKUP: readonly { readonly message: string; readonly rules: readon
   },
   {
     message: 'the title of a statement was skipped',
-    rules: [
-      [new RegExp(String.raw`^\s*(?:${TITLE})\b[\s\d.]*(?:\([^()]*\)\s*)?[:.](?!=)`, 'gi'), blank],
-    ],
+    rules: [[TITLE, blank]],
   },
   {
     message: 'an equation number was skipped',

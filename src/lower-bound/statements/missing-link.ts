@@ -35,8 +35,11 @@ import { whySkipped } from './values.js';
 
 interface NamedExecution {
   readonly execution: Execution;
-  readonly name: string;
+  /** Its shortest names. A range that skips a process gives two members the same execution. */
+  readonly names: string[];
 }
+
+const MAX_NAMES = 8;
 
 type LinkEnds = readonly [Execution, Execution];
 
@@ -57,7 +60,6 @@ export function breakOffText(
   if (isReached.has(graph.find(end, model.rounds))) return undefined;
   const named = namedExecutions(file, graph, [start, end]);
   const reached = [start, ...nodes.slice(1).map((it) => graph.nodes[it]!.execution)];
-  const nameOf = (execution: Execution): string => named.get(formatExecution(execution))!.name;
   const others = [...named.values()]
     .map((it) => it.execution)
     .filter(
@@ -65,17 +67,25 @@ export function breakOffText(
     );
   const index = new NeighbourIndex(model, others);
   const [from, to] = missingLink(reached, index) ?? [reached.at(-1)!];
+  const [here, there] = similarNames(
+    named.get(formatExecution(from))!,
+    named.get(formatExecution(to ?? index.closestTo(from) ?? end))!,
+  );
   const lead =
-    reached.length > 1
-      ? `the links lead as far as ${nameOf(from)}`
-      : `no stated link leaves ${nameOf(from)}`;
-  if (to === undefined) {
-    const next = nameOf(index.closestTo(from) ?? end);
-    return `${lead}, and no statements give ${nameOf(from)} ≈ ${next}`;
-  }
-  const link = `${nameOf(from)} ~ ${nameOf(to)}`;
+    reached.length > 1 ? `the links lead as far as ${here}` : `no stated link leaves ${here}`;
+  if (to === undefined) return `${lead}, and no statements give ${here} ≈ ${there}`;
+  const link = `${here} ~ ${there}`;
   const skipped = file.lists.map((it) => skippedInstance(it, from, to, definitions)).find(Boolean);
   return skipped ? `${lead}; ${link} ${skipped}` : `${lead}, and no statement gives ${link}`;
+}
+
+/** The names whose indices are closest, and then smallest, as in the lemma that would link them. */
+function similarNames(one: NamedExecution, other: NamedExecution): readonly [string, string] {
+  const indices = (name: string): readonly number[] => name.match(/\d+/g)?.map(Number) ?? [];
+  const distance = (a: string, b: string): number =>
+    indices(a).reduce((sum, index, i) => sum + Math.abs(index - (indices(b)[i] ?? index)), 0);
+  const pairs = one.names.toSorted().flatMap((a) => other.names.map((b) => [a, b] as const));
+  return pairs.sort((p, q) => distance(...p) - distance(...q))[0]!;
 }
 
 /** The farthest one. If that changes an input, one with fewer failures is likelier to be meant. */
@@ -103,7 +113,7 @@ function firstLink(
   return undefined;
 }
 
-/** The executions that a file mentions or defines, by their notation, each with its best name. */
+/** The executions that a file mentions or defines, by their notation, each with its best names. */
 function namedExecutions(
   { text: { definitions }, lists }: FileInstances,
   graph: StatedGraph,
@@ -113,9 +123,10 @@ function namedExecutions(
   const named = new Map<string, NamedExecution>();
   const add = (execution: Execution, name: string | undefined): void => {
     const key = formatExecution(execution);
-    const known = named.get(key)?.name;
-    if (name !== undefined && (known === undefined || name.length < known.length))
-      named.set(key, { execution, name });
+    const names = named.get(key)?.names;
+    if (name === undefined || names?.includes(name)) return;
+    if (!names || name.length < names[0]!.length) named.set(key, { execution, names: [name] });
+    else if (name.length === names[0]!.length && names.length < MAX_NAMES) names.push(name);
   };
   for (const text of graph.nodes) add(text.execution, text.name);
   const used = lists.flatMap((it) => it.statement.patterns.flatMap((own) => own?.start ?? []));

@@ -1,6 +1,6 @@
 import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
 import type { Input } from '../../input/input.js';
-import { typedPosition } from '../../input/lines.js';
+import { typedPosition, typedSpan } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
 import { TextReader } from '../../input/text-reader.js';
 import { MAX_ASSIGNMENTS } from '../../model/notation/assignments.js';
@@ -18,6 +18,7 @@ import {
 import { isSame } from '../../model/notation/same-execution.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
+import { TITLE } from '../read/markup-rules.js';
 import type { SuppliedModel } from '../read/model-line.js';
 import type { ChainHeader, Unreadable } from '../read/step.js';
 import { looseEllipsis } from '../read/step-builder.js';
@@ -42,7 +43,9 @@ export interface ChainStatement {
   /** Those of its own clauses, and those that it gets from a clause further down in its run. */
   readonly conditions: readonly ClauseCondition[];
   readonly inherited: readonly ClauseCondition[];
-  /** Whether it follows the previous statement of its run without a blank line or a comment. */
+  /**
+   * Whether it follows the previous statement of its run without a blank line, comment or title.
+   */
   readonly isDirectlyBelow: boolean;
   /** Set if it only defines a name, and claims nothing. */
   readonly definition?: Definition | undefined;
@@ -249,9 +252,10 @@ function statementOf(
     value.kind === 'clause' ? value.conditions : [],
   );
   const above = [previous?.terms.at(-1), previous?.clauses.at(-1)];
-  const isDirectlyBelow = above.some(
-    (it) => it && it.line.number + (it.line.wraps ?? 0) + 1 === terms[0]?.line.number,
-  );
+  const line = terms[0]?.line;
+  const isDirectlyBelow =
+    above.some((it) => it && it.line.number + (it.line.wraps ?? 0) + 1 === line?.number) &&
+    typedSpan(line!, line!.indent).typed.search(TITLE) < 0;
   return { terms, patterns, variables, clauses, conditions, inherited: [], isDirectlyBelow };
 }
 

@@ -8,6 +8,7 @@ import { type ChainStatement, placeOf } from './read-statements.js';
 /** How a statement was read: the values of its variables, and why it has no others. */
 export interface StatementValues {
   readonly line: number;
+  readonly lastLine: number;
   readonly instances: number;
   /** The values that each variable takes in some instance, in increasing order. */
   readonly values: Readonly<Record<string, readonly number[]>>;
@@ -35,7 +36,9 @@ export function valuesOf(list: InstanceList, definitions: Definitions): Statemen
     values: row,
     reason: whySkipped(statement, row, definitions),
   }));
-  return { line: placeOf(statement.terms[0]!).line, instances: rows.length, values, skipped };
+  const line = placeOf(statement.terms[0]!).line;
+  const lastLine = placeOf(statement.terms.at(-1)!).line;
+  return { line, lastLine, instances: rows.length, values, skipped };
 }
 
 /**

@@ -8,7 +8,7 @@ import { linkHeadline } from '../../lower-bound/faults/explain-rejection.js';
 import type { ChainFault, FaultyChain } from '../../lower-bound/faults/faults.js';
 import { hasMoreWitnesses, whyNoWitness } from '../../lower-bound/link/deadline-witness.js';
 import { describePropagation } from '../../lower-bound/link/explain-difference.js';
-import { provesBoundUnder } from '../../lower-bound/requirements/requirements.js';
+import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
@@ -92,7 +92,7 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
     ...conclusion(proven, { first }),
     ...validityRemarks(proven, first),
     ...byzantineCorollary(proven),
-    ...(provesBoundUnder('unanimous', proven) ? [] : breakOffSentence(statements)),
+    ...(claimOf(model, start, end) === 'bound' ? [] : breakOffSentence(statements)),
   ];
   const isBound = claim === 'bound';
   const details = why

@@ -17,13 +17,15 @@ export function readingLines(statements: StatementsSummary | undefined): readonl
   return (statements?.values() ?? []).flatMap(statementLines);
 }
 
-export function statementLines({ line, instances, values, skipped }: StatementValues): string[] {
+export function statementLines(statement: StatementValues): string[] {
+  const { line, lastLine, instances, values, skipped } = statement;
+  const lines = line === lastLine ? `line ${line}` : `lines ${line} to ${lastLine}`;
   const ranges = Object.entries(values).map(
     ([variable, own]) => `${variable} = ${rangesText(own)}`,
   );
   const where = ranges.length === 0 ? '' : `, with ${ranges.join(', ')}`;
   return [
-    `The statement on line ${line} has ${groupedCount(instances, 'instance')}${where}.`,
+    `The statement on ${lines} has ${groupedCount(instances, 'instance')}${where}.`,
     ...skipped.map((it) => `  ${variablesText(it.values)} is skipped, because ${it.reason}.`),
   ];
 }

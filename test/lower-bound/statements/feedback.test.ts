@@ -50,6 +50,11 @@ test('true lemmas that form no chain are reported as statements that hold', asyn
   expect(words).toMatch(/^accepted: every statement holds/);
 });
 
+test('the missing link has the indices of the lemma that would give it', async () => {
+  const words = await wordsOf('', OWN.replace(' ~ B_{k,0}', '\nB_{k,0}'));
+  expect(words).toContain('no statement gives A_{1,0} ~ B_{1,0}');
+});
+
 test.each([
   ['own names', OWN],
   ['two crashes', readFileSync('examples/slides/two-crashes.chain', 'utf8')],

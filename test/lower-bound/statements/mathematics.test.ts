@@ -56,6 +56,9 @@ test.each([
   [tex`α^i \equiv α_0^i`, /unknown LaTeX command \\equiv/],
   ['α^i ⇝ α_1^i', /⇝ \(U\+21DD\) is not a sign/],
   ['Ж_k := α^k', /Ж is a Cyrillic letter/],
+  ['α^i ~ α_1^i\nHence α^0 ≈ α^n', /"Hence" is not part of the notation/],
+  ['X_v := v^n\nX_0 ≈ X_1', /an input cannot be a variable/],
+  ['X_v := v v v p0@1\nX_0 ≈ X_1', /an input cannot be a variable/],
   ['α^i ~ α_1^i, β^i ~ β_1^i', /a second statement/],
   ['n=3 f=1 first=1\nA_j := 000 p3@1:p_0..p_j\nA_j ~ A_j', /no p_0, because first=1/],
 ])('%j is refused with its cause', async (text, cause) => {

@@ -95,6 +95,7 @@ describe('a statement', () => {
     ['but not those below', 'α^i ~ α_1^i for i < 2\nα_1^i ~ α_2^i', [2, 3]],
     ['nor those above a blank line', 'α^i ~ α_1^i\n\nα_1^i ~ α_2^i for i < 2', [3, 2]],
     ['nor those above a comment', 'α^i ~ α_1^i\n# Next\nα_1^i ~ α_2^i for i < 2', [3, 2]],
+    ['nor those above a title', 'α^i ~ α_1^i\nLemma 2: α_1^i ~ α_2^i for i < 2', [3, 2]],
     ['nor one that lacks a value', 'α_1^i ≈ α^i\nα^i ≈ α^0 for i > 1', [3, 2]],
   ])('ends before a line that repeats its last execution, %s', async (_, text, counts) => {
     expect(await instancesIn(text)).toEqual(counts);
