@@ -14,7 +14,7 @@ import type { ParsedTerm } from '../read/terms.js';
 import {
   constraintsOf,
   type InstanceList,
-  type Room,
+  type InstanceRoom,
   type StatementInstance,
   stepsOf,
   tooManyExecutions,
@@ -63,7 +63,7 @@ export function* instancesOf(text: StatementText, reading: Reading): Work<FileIn
 function* listsOf(
   run: readonly ChainStatement[],
   { runs, definitions }: StatementText,
-  room: Room,
+  room: InstanceRoom,
 ): Work<readonly InstanceList[] | Invalid> {
   const descending = run.map((it) => descendingList(it, definitions)).find((it) => it);
   if (descending) return descending;
@@ -100,7 +100,7 @@ function* linkedEllipses(
   { statement, instances }: InstanceList,
   definitions: Definitions,
   reading: Reading,
-  room: Room,
+  room: InstanceRoom,
 ): Work<readonly ParsedTerm[]> {
   if (!statement.terms.some((it) => it.value.kind === 'ellipsis')) return [];
   const test = new LinkTest(definitions.model);

@@ -44,18 +44,18 @@ export interface InstanceList {
 }
 
 /** What is left of the limits on a file. */
-export interface Room {
+export interface InstanceRoom {
   instances: number;
   executions: number;
 }
 
-export function wholeRoom(): Room {
+export function wholeRoom(): InstanceRoom {
   return { instances: MAX_EXECUTIONS / 2, executions: MAX_EXECUTIONS };
 }
 
 /** Finds the instances of a statement, and builds their executions. */
 export function* instancesWithin(
-  room: Room,
+  room: InstanceRoom,
   statement: ChainStatement,
   definitions: Definitions,
 ): Work<InstanceList | Invalid> {
@@ -128,7 +128,7 @@ function build(
   { patterns }: ChainStatement,
   { values, instanceOf }: VariableAssignment,
   definitions: Definitions,
-  room: Room,
+  room: InstanceRoom,
 ): StatementInstance['executions'] {
   return patterns.map((pattern) => {
     const instance =

@@ -5,7 +5,12 @@ import type { Definitions } from '../../model/notation/definitions.js';
 import { type IndexValues, variablesOf } from '../../model/notation/index-expression.js';
 import { EVERYWHERE } from '../../model/notation/region.js';
 import type { Work } from '../../work.js';
-import { type InstanceList, instancesWithin, MAX_EXECUTIONS, type Room } from './instances.js';
+import {
+  type InstanceList,
+  type InstanceRoom,
+  instancesWithin,
+  MAX_EXECUTIONS,
+} from './instances.js';
 import type { ChainStatement } from './read-statements.js';
 
 /*
@@ -18,7 +23,7 @@ import type { ChainStatement } from './read-statements.js';
 export function* instancesOfRun(
   run: readonly ChainStatement[],
   definitions: Definitions,
-  room: Room,
+  room: InstanceRoom,
 ): Work<readonly InstanceList[] | Invalid> {
   const lines: InstanceList[] = [];
   /** The line further down whose clause reaches up to here. */
@@ -42,7 +47,7 @@ function* coveredBy(
   clause: InstanceList,
   statement: ChainStatement,
   definitions: Definitions,
-  room: Room,
+  room: InstanceRoom,
 ): Work<InstanceList | undefined> {
   const { variables } = statement;
   const inherited = clause.statement.conditions.flatMap((it) => restricted(it, variables, clause));
