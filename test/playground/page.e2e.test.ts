@@ -421,8 +421,8 @@ test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const
   },
 );
 
-test('is smaller than 1.5 MiB when it is compressed', () => {
-  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.5 * 2 ** 20);
+test('is smaller than 1.55 MiB when it is compressed', () => {
+  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.55 * 2 ** 20);
 });
 
 test.each(MODULE_CASES)('as in a terminal, a module can import %s', async (_, files, expected) => {

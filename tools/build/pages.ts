@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { deflateRawSync } from 'node:zlib';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
-import { packText } from '../../src/editor/packed-text.js';
 import { hashesOf } from '../../src/explorer/html.js';
 import { playgroundPage } from '../../src/playground/html.js';
 import type { EmbeddedAssets } from '../../src/playground/program.js';
@@ -97,7 +97,9 @@ async function explorerAssets(): Promise<EmbeddedAssets> {
     bundled('src/explorer/browser/editor-script.ts', { conditions: ['text-only'] }),
     algorithmScript(),
   ]);
-  return { script, steps, style, editor: `${hashesOf(editor)} ${packText(editor)}`, algorithm };
+  // This is the format of `packText`, but zlib compresses better.
+  const packed = deflateRawSync(editor, { level: 9, memLevel: 9 }).toString('base64url');
+  return { script, steps, style, editor: `${hashesOf(editor)} ${packed}`, algorithm };
 }
 
 async function algorithmScript(): Promise<string> {
