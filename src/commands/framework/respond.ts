@@ -9,7 +9,7 @@ import { STDIN } from './input.js';
 import { upgradeArguments } from './legacy-arguments.js';
 import { performOnStream } from './perform.js';
 import { Sources } from './sources.js';
-import { writeAnswer } from './write-answer.js';
+import { wrapped, writeAnswer } from './write-answer.js';
 
 /** A note on a correction made by lenient parsing, with the file that it applies to. */
 export interface FileNote extends ReadingNote {
@@ -35,7 +35,7 @@ export async function respond(given: readonly string[], host: CommandHost): Prom
   try {
     const all = await dispatch(argv, context, host.commands);
     const notes = context.notes();
-    for (const answered of all) await writeAnswer(host, answered, notes, sources);
+    for (const answered of all) await writeAnswer(host, answered, notes, sources, argv);
     for (const { source, at, message } of notes)
       await context.note(`${visible(`${source}:${at.line}:${at.column}: note: ${message}`)}\n`);
     return { ...all.at(-1)!, notes, sources, numberings: context.numberings() };
@@ -57,7 +57,7 @@ export async function reportError(
   const { errorAnswer } = await import('../reporters/error-answer.js');
   const answered = errorAnswer(argv, error);
   if (error.source && error.text) sources.add(error.source, error.text);
-  await writeAnswer(host, answered, [], sources);
+  await writeAnswer(host, answered, [], sources, argv);
   return answered;
 }
 
@@ -88,12 +88,12 @@ export function contextOf(
       return reading;
     },
     addSource: (source, text) => sources.add(source, text),
-    note: async (words) =>
-      stderr.write(
-        typeof words === 'string'
-          ? words
-          : await sources.renderWithSources(stderr.screen.style, words),
-      ),
+    async note(words) {
+      const { screen } = stderr;
+      const text =
+        typeof words === 'string' ? words : await sources.renderWithSources(screen.style, words);
+      await stderr.write(await wrapped(text, screen, argv));
+    },
     notes: () => readings.flatMap(([source, it]) => it.notes.map((note) => ({ source, ...note }))),
     numberings: () => new Map(readings.map(([source, { first }]) => [source, first])),
   };

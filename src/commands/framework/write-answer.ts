@@ -21,13 +21,14 @@ export async function writeAnswer(
   answered: CommandAnswer,
   notes: readonly object[] = [],
   sources = new Sources(host.files),
+  argv: readonly string[] = [],
 ): Promise<void> {
   const { answer } = answered;
   const form = withPageFile(answered.form, host);
   const { output = '-', reporter = 'human' } = form;
   const content =
     reporter === 'human'
-      ? await contentOf(host, answer, form, sources)
+      ? await contentOf(host, answer, form, sources, argv)
       : await reportOf(answered, reporter, notes);
   if (content !== undefined) {
     if (output !== '-') await assertFits(host.files, output, content);
@@ -39,7 +40,18 @@ export async function writeAnswer(
   const error = await sources.renderWithSources(screen.style, (style) =>
     answer.error?.({ ...screen, style }),
   );
-  if (error !== undefined) await writeContent(host, host.stderr, error);
+  if (error !== undefined)
+    await writeContent(host, host.stderr, await wrapped(error, screen, argv));
+}
+
+/** Wraps sentences in a terminal. The arguments stay whole, because they may be paths. */
+export async function wrapped<Text extends Content>(
+  content: Text,
+  { width }: Screen,
+  argv: readonly string[],
+): Promise<Text | string> {
+  if (typeof content !== 'string' || width?.kind !== 'plain') return content;
+  return (await import('../../report/wrap-prose.js')).wrapProse(content, width.value, argv);
 }
 
 /** @throws CommandError if the content is known to be larger than the free disk space */
@@ -89,15 +101,14 @@ async function contentOf(
   answer: Answer,
   form: OutputForm,
   sources: Sources,
+  argv: readonly string[],
 ): Promise<Content | Uint8Array | undefined> {
   const { format = 'text', output = '-' } = form;
   const { screen, isTerminal } = output === '-' ? host.stdout : FILE_SCREEN;
   const content =
     answer.document ??
     answer.documents?.[format]?.() ??
-    (await sources.renderWithSources(screen.style, (style) =>
-      textContentOf(answer, format, { ...screen, style }),
-    ));
+    (await textContentOf(answer, format, screen, sources, argv));
   if (content !== undefined) return content;
   const { page, picture } = answer;
   const drawn = picture && (await renderDrawable(picture(), form, screen));
@@ -115,10 +126,19 @@ async function contentOf(
 /** An output without colours or a line length limit. */
 export const FILE_SCREEN: Omit<Stream, 'write'> = { isTerminal: false, screen: { style: PLAIN } };
 
-function textContentOf(answer: Answer, format: string, screen: Screen): Content | undefined {
-  if (format === 'text') return answer.text?.(screen);
-  const data = format === 'json' ? answer.data : undefined;
-  return data && jsonDocument(data);
+async function textContentOf(
+  answer: Answer,
+  format: string,
+  screen: Screen,
+  sources: Sources,
+  argv: readonly string[],
+): Promise<Content | undefined> {
+  if (format !== 'text')
+    return format === 'json' ? answer.data && jsonDocument(answer.data) : undefined;
+  const text = await sources.renderWithSources(screen.style, (style) =>
+    answer.text?.({ ...screen, style }),
+  );
+  return text && wrapped(text, screen, argv);
 }
 
 async function renderDrawable(
