@@ -45,8 +45,8 @@ export function edgesOf({ nodes }: Ring): { from: number; to: number; isMutual: 
 }
 
 const RING_LEGEND =
-  'Blue: the correct processes, with their inputs. Thick orange: Byzantine messages. ' +
-  'Grey: the rest of the ring.';
+  'On a shaded disc: the correct processes, with their inputs. Thickest arrows: Byzantine ' +
+  'messages. Thin arrows: the rest of the ring.';
 
 const [MARGIN, NODE, GAP] = [16, 24, 20];
 
