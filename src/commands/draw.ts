@@ -37,6 +37,9 @@ import {
   looksLikeName,
   namedExcerpt,
   rangeIn,
+  stepsIn,
+  type TypedStep,
+  withAskedNames,
 } from './draw/named.js';
 import {
   type DrawOptions,
@@ -101,7 +104,7 @@ export const declare: Declare = (command, context, toAction) => {
         'executions such as "0000 p0@1-p3", names such as alpha_1^2 or a ' +
           'family such as alpha_j^2 ' +
           '(with -n), or a chain file (- for standard input), ' +
-          'perhaps followed by names that it defines',
+          'perhaps followed by names that it defines, or by a link between them',
       ),
     )
     .addOption(processesOption())
@@ -299,6 +302,13 @@ async function drawGenerated(
   );
 }
 
+/** Suggests other figures if a whole chain is too long to take in. */
+function lengthNote({ steps }: Excerpt, options: Omit<DrawOptions, 'failures'>): string {
+  if (selectionOf(options) || options.ends || steps.length - 1 <= MAX_STRIP_LINKS) return '';
+  const advice = 'use --levels to draw its structure, or --strip to draw a part';
+  return `note: this chain has ${steps.length - 1} links; ${advice}\n`;
+}
+
 /** Draws a chain in a file. */
 async function drawFile(
   context: Context,
@@ -307,7 +317,9 @@ async function drawFile(
 ): Promise<Drawn> {
   if (given.processes === undefined && looksLikeName(path) && !(await exists(context.files, path)))
     throw usageError(`${visible(path)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
-  if (!others.every((it) => parseLeniently(it, { model: {} }).syntax.kind !== 'invalid'))
+  const isExecution = ({ text }: TypedStep): boolean =>
+    parseLeniently(text, { model: {} }).syntax.kind !== 'invalid';
+  if (!others.flatMap(stepsIn).every(isExecution))
     throw usageError(
       'cannot draw several files',
       'pass one file, perhaps followed by names that it defines, such as "A_{2,j}"',
@@ -337,7 +349,8 @@ async function drawFile(
   const shown = arrangement === 'strip' ? excerpt : { ...excerpt, forced: undefined };
   const drawn = await drawGiven(context, shown, { ...options, first: checked.first }, arrangement);
   const isEvident = status === 'rejected' && !options.blank && brokenLink(excerpt) !== undefined;
-  const note = isEvident ? '' : statusNote(status, placeOf(checked));
+  const note =
+    (isEvident ? '' : statusNote(status, placeOf(checked))) + lengthNote(excerpt, options);
   return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note };
 }
 
@@ -380,7 +393,7 @@ async function drawExcerpt(
 ): Promise<Drawn> {
   const facts = (): Facts => excerptFacts(given, options);
   const names = drawnNames(given.model, options);
-  const excerpt = withoutStaleLabels(given, names, options.first);
+  const excerpt = withoutStaleLabels(withAskedNames(given, options), names, options.first);
   const style = { ...options, names, highlight: highlightedProcess(options, given.model.n) };
   const broken = options.ends && brokenLink(excerpt);
   if (broken !== undefined)

@@ -22,7 +22,8 @@ const titles = (text: string) => text.match(/\b(?:[A-F]_(?:\{[\d,]+\}|\d)|silent
 
 test.each([
   [['--at', 'B_{2,0}'], PROOF, ['B_{2,0}']],
-  [['--strip', 'C1..A_{2,1}'], PROOF, ['C_1', 'A_{2,3}', 'A_{2,2}']],
+  [['--strip', 'C1..A_{2,1}'], PROOF, ['C_1', 'A_{2,3}', 'A_{2,1}']],
+  [['A_{2,0} ~ B_{2,0}'], PROOF, ['A_{2,0}', 'B_{2,0}']],
   [['A_{2,j}'], DEFINITIONS, ['A_{2,0}', 'A_{2,1}', 'A_{2,2}', 'A_{2,3}']],
   [['--strip', 'F1..silent'], LABELLED, ['F_1', 'silent']],
 ])('draw %j selects and titles executions by the author’s names', async (words, text, names) => {
@@ -32,8 +33,29 @@ test.each([
 
 test('a list of blank executions may have names with two indices', async () => {
   const blank = (list: string) => run(['draw', '-', '--blank-executions', list], PROOF);
-  expect((await blank('A_{1,3},B_{1,0}')).stdout).toBe((await blank('1,4')).stdout);
+  expect((await blank('A_{1,3},A_{1,2}')).stdout).toBe((await blank('1,2')).stdout);
+  // A_{2,1} and A_{2,2} are one execution, because p2 sends nothing to itself.
+  for (const name of ['A_{2,1}', 'A_{2,2}'])
+    expect(titles((await blank(name)).stdout)).toContain(name);
   expect((await blank('D_1')).stderr).toContain('no execution D_1');
+});
+
+test.each([
+  ['A_{2,0} \\sim_{p_3} B_{2,0}', 0, 'p3 has the same view in both'],
+  ['C_0 ~p1 C_1', 0, 'p1 can distinguish'],
+  ['A_{2,j} ~ B_{2,j}', 2, 'more than one execution'],
+  ['C_0 ~p0 C_0', 2, 'there is no witness p0'],
+])('draw FILE %j exits with %i and says %j', async (link, exit, words) => {
+  const drawn = await run(['draw', '-', link], PROOF);
+  expect(drawn.exit).toBe(exit);
+  expect((drawn.stdout + drawn.stderr).replace(/\s+/g, ' ')).toContain(words);
+});
+
+test('draw suggests other figures for a whole chain of more than 63 links', async () => {
+  const long = PROOF.replace('n=3', 'n=6');
+  expect((await run(['draw', '-'], long)).stderr).toContain('78 links; use --levels');
+  expect((await run(['draw', '-', '--strip', '0..70'], long)).stderr).toBe('');
+  expect((await run(['draw', '-'], PROOF)).stderr).toBe('');
 });
 
 test('expand, the levels and the explorer use the author’s names', async () => {

@@ -19,6 +19,7 @@ import { assertApplicable } from '../framework/option-rules.js';
 import { perform } from '../framework/perform.js';
 import { modelRequirements } from '../options/requirements.js';
 import type { FileExcerpt } from './excerpt.js';
+import { stepsIn } from './named.js';
 import type { DrawOptions } from './options.js';
 
 /**
@@ -43,13 +44,32 @@ export async function familyExcerpt(
       throw new CommandError(diagnostic, name);
   }
   const definitions = checked.definitions!;
-  const members = texts.flatMap((text) => membersOf(text, definitions));
+  const members = texts.flatMap((text) => executionsIn(text, definitions));
   assertChainDrawable(definitions.model, members.length);
-  const steps = members.map((it, i) => ({ ...it, index: BigInt(i), witness: undefined }));
+  const steps = members.map((it, i) => ({ witness: undefined, ...it, index: BigInt(i) }));
   return { excerpt: { model: definitions.model, steps, definitions, hasLabels: true }, checked };
 }
 
-type Member = Pick<NumberedStep, 'execution' | 'name'>;
+type Member = Pick<NumberedStep, 'execution' | 'name'> & Partial<Pick<NumberedStep, 'witness'>>;
+
+/** The members of a family, or the executions of one instance of a statement. */
+function executionsIn(argument: string, definitions: Definitions): readonly Member[] {
+  const steps = stepsIn(argument);
+  if (steps.length === 1) return membersOf(argument, definitions);
+  const { model, first } = definitions;
+  return steps.map(({ text, witness: typed }) => {
+    const [member, another] = membersOf(text, definitions);
+    if (another)
+      throw usageError(
+        `${quote(text)} is more than one execution, so it cannot be an end of a link`,
+        `replace its variables with numbers, as in ${quote(member!.name!)}`,
+      );
+    const witness = typed === undefined ? undefined : typed - first;
+    if (witness !== undefined && (witness < 0 || witness >= model.n))
+      throw usageError(`there is no witness p${typed} with n=${model.n}`);
+    return { ...member!, witness };
+  });
+}
 
 function membersOf(text: string, definitions: Definitions): readonly Member[] {
   const pattern = knownPattern(text, definitions);

@@ -4,8 +4,9 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { findMilestone } from '../../lower-bound/chain/find-milestone.js';
-import { type ChainPlace, isAt } from '../../lower-bound/check/places.js';
+import { type ChainPlace, isAt, knownPattern } from '../../lower-bound/check/places.js';
 import { parseLeniently, readExecution, resolvePattern } from '../../lower-bound/read/execution.js';
+import { plainNotation } from '../../lower-bound/read/markup.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import { Definitions, indicesOf } from '../../model/notation/definitions.js';
 import {
@@ -25,7 +26,7 @@ import { exists } from '../framework/files.js';
 import { assertApplicable } from '../framework/option-rules.js';
 import { noExecutionError } from '../options/execution.js';
 import { itemsOf } from '../options/list.js';
-import { parsePlace, type Selection, type SelectionOptions } from './options.js';
+import { parsePlace, type Selection, type SelectionOptions, selectionOf } from './options.js';
 
 /* Finds the executions that the arguments and options of `draw` give by name. */
 
@@ -130,6 +131,45 @@ export function blankIndicesIn(excerpt: Excerpt, listed: string): ReadonlySet<bi
     return excerpt.steps.slice(Math.min(...places), Math.max(...places) + 1).map((it) => it.index);
   });
   return new Set(indices);
+}
+
+/** Titles executions with the file's names by which the options ask for them. */
+export function withAskedNames(
+  excerpt: Excerpt,
+  options: SelectionOptions & { readonly blankExecutions?: string | undefined },
+): Excerpt {
+  const { definitions } = excerpt;
+  if (definitions === undefined) return excerpt;
+  const { from, to } = selectionOf(options) ?? {};
+  const blanks = placesIn(options.blankExecutions ?? '').flatMap((it) => it.split('..'));
+  const asked = [from, to, ...blanks].flatMap((place) => {
+    const pattern = typeof place === 'string' ? knownPattern(place, definitions) : undefined;
+    if (pattern?.start.kind !== 'name' || !definitions.isOwn(pattern.start)) return [];
+    const name = formatPattern(pattern, modelValues(definitions.model));
+    if (excerpt.steps.some((it) => it.name === name)) return [];
+    return { name, isWanted: isAt(place!, definitions) };
+  });
+  const steps = excerpt.steps.map((step) => {
+    const found = asked.find((it) => it.isWanted({ ...step, label: step.name }));
+    return found ? { ...step, name: found.name } : step;
+  });
+  return { ...excerpt, steps };
+}
+
+/** An execution in an argument, and the number of the witness of the link that leads to it. */
+export interface TypedStep {
+  readonly text: string;
+  readonly witness: number | undefined;
+}
+
+/** Splits an argument such as `A_{2,0} ~p1 B_{2,0}` at its links. */
+export function stepsIn(argument: string): readonly TypedStep[] {
+  const [start, ...rest] = plainNotation(argument).split(/~(?:p(\d+)(?=\s))?/);
+  if (rest.length === 0) return [{ text: argument, witness: undefined }];
+  const later = rest.flatMap((witness, i) =>
+    i % 2 ? [] : { text: rest[i + 1]!.trim(), witness: witness ? Number(witness) : undefined },
+  );
+  return [{ text: start!.trim(), witness: undefined }, ...later];
 }
 
 /** The items of a list, in which a comma between braces belongs to a name such as `A_{1,2}`. */
