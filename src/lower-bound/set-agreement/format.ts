@@ -1,4 +1,4 @@
-import { type Diagnostic, invalid, type Position } from '../../input/diagnostic.js';
+import { type Diagnostic, type Invalid, invalid, type Position } from '../../input/diagnostic.js';
 import { firstLine } from '../../input/format.js';
 import type { ModelGrammar, ModelLine } from '../../input/header.js';
 import type { Chunks } from '../../input/input.js';
@@ -62,6 +62,7 @@ class SimplicesGrammar implements TextGrammar<ReadResult> {
   readonly format = 'simplices';
   #model: SetAgreementModel | undefined;
   #last: Position | undefined;
+  #count = 0;
 
   constructor(
     readonly sink: SimplexSink,
@@ -108,12 +109,13 @@ class SimplicesGrammar implements TextGrammar<ReadResult> {
     const padded = text.slice(indent + prefix.length).padStart(text.length);
     const { reading } = this;
     const notation = readExecution(padded, { model: this.#model!, reading, hint: HINT, line });
-    if (notation.kind === 'invalid') return notation;
+    if (notation.kind === 'invalid') return this.#withSimplex(notation);
     if (notation.kind === 'no-execution')
       return invalid('format.syntax', at, notation.message, notation.hint);
     const processes = names.split(',').map((name) => Number(name.slice(1)));
     const path = this.sink.simplex({ execution: notation.execution, processes }, at);
     this.#last = at;
+    this.#count++;
     if (path === undefined) return undefined;
     const column =
       path[0] === 'processes' ? at.column + offsetOf(names, path[1]) : notation.columnOf(path);
@@ -122,6 +124,14 @@ class SimplicesGrammar implements TextGrammar<ReadResult> {
 
   end(end: Position): ReadResult {
     return { kind: 'complete', at: this.#last ?? end };
+  }
+
+  /** Says which simplex has an invalid execution, as the kernel's faults do. */
+  #withSimplex(error: Invalid): Invalid {
+    const { diagnostic } = error;
+    if (!diagnostic.code.startsWith('execution.')) return error;
+    const message = `simplex ${this.#count + 1} has an invalid execution: ${diagnostic.message}`;
+    return { ...error, diagnostic: { ...diagnostic, message } };
   }
 }
 
