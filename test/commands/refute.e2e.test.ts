@@ -197,7 +197,7 @@ test('a terminal shows progress, and Ctrl-C prints how far the search got', asyn
 test('Ctrl-C lists the stages that had passed in the child process', async () => {
   const abort = new AbortController();
   const io = testIo({ signal: abort.signal, stderrIsTerminal: true });
-  const refuted = run('refute floodset -n 12 -f 6 --exhaustive'.split(' '), io);
+  const refuted = run('refute floodset -n 20 -f 12 --exhaustive'.split(' '), io);
   await vi.waitUntil(() => /exhaustive search: [\d,]+ steps/.test(io.written.stderr), {
     timeout: 50_000,
   });

@@ -41,7 +41,9 @@ describe('the reading of a statement', () => {
   });
 
   test('needs no note on r with one round', async () => {
-    expect(await wordsOf('-n 4 -f 1', 'X^r := 0000 p0@r\nX^r ~ X^r')).not.toContain('number of');
+    const words = await wordsOf('-n 4 -f 1', 'X^r := 0000 p0@r\nX^r ~ X^r');
+    expect(words).toMatch(/^accepted/);
+    expect(words).not.toContain('number of');
   });
 });
 
