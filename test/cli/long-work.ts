@@ -23,7 +23,7 @@ export const LONG_WORK: readonly string[] = [
   'scenarios',
   // These have something to tidy up.
   'generate -n 9 -f 7 -o new.chain',
-  'generate -n 300 -f 298 -o new.chain',
+  'generate -n 300 -f 298 --count 100000 -o new.chain',
   'graph -n 5 -f 3 --export graphml --no-symmetry -o new.graphml',
   'check -n 9 -f 7 --result result.json',
   'check -n 300 -f 298 --result result.json',
