@@ -322,7 +322,7 @@ async function drawFile(
   if (!others.flatMap(stepsIn).every(isExecution))
     throw usageError(
       'cannot draw several files',
-      'pass one file, perhaps followed by names that it defines, such as "A_{2,j}"',
+      'pass one file, perhaps followed by names such as "A_{2,j}" or a link such as "A_1 ~ B_1"',
     );
   const selection = selectionOf(given);
   const file = await openFor(context, path, given.levels ? 'draw --levels' : 'draw');

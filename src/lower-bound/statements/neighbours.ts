@@ -48,7 +48,7 @@ export class NeighbourIndex {
       .map(({ other }) => other);
   }
 
-  /** The one that agrees for the most rounds, then on who fails, and then on the most facts. */
+  /** The one whose first difference is latest. Ties go to the same failures and fewest changes. */
   closestTo(execution: Execution): Execution | undefined {
     const { n } = this.model;
     const facts = this.#factsOf(execution);
