@@ -49,7 +49,7 @@ export function* instancesOf(text: StatementText, reading: Reading): Work<FileIn
     if (room.executions < 0) tooLarge ??= tooManyExecutions(run[0]!);
     for (const list of found) lists.push(list);
   }
-  noteCaps(lists, definitions, reading);
+  noteCaps(lists, reading);
   noteRoundIndex(text, reading);
   const linked = new Set<ParsedTerm>();
   for (const list of lists)
@@ -72,16 +72,12 @@ function* listsOf(
   return (hasNoInstance && processZero(runs.flat(), definitions)) || found;
 }
 
-function noteCaps(
-  lists: readonly InstanceList[],
-  { assignments }: Definitions,
-  reading: Reading,
-): void {
+function noteCaps(lists: readonly InstanceList[], reading: Reading): void {
   for (const { statement, capped } of lists)
-    for (const variable of capped) {
+    for (const { variable, cap } of capped) {
       const at = placeOf(statement.terms[0]!);
       const message = `${variable} could take infinitely many values on line ${at.line}, so only`;
-      reading.note(at, `${message} those up to ${assignments.cap} were checked`);
+      reading.note(at, `${message} those up to ${cap} were checked`);
     }
 }
 

@@ -1,6 +1,10 @@
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Constraints, VariableAssignment } from '../../model/notation/assignments.js';
+import type {
+  CappedVariable,
+  Constraints,
+  VariableAssignment,
+} from '../../model/notation/assignments.js';
 import type { ClauseCondition } from '../../model/notation/clause.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { processRegion } from '../../model/notation/existence.js';
@@ -40,7 +44,7 @@ export interface InstanceList {
   readonly statement: ChainStatement;
   readonly instances: readonly StatementInstance[];
   /** The variables that could take infinitely many values, and have been stopped. */
-  readonly capped: readonly string[];
+  readonly capped: readonly CappedVariable[];
 }
 
 /** What is left of the limits on a file. */

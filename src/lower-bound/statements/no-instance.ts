@@ -30,7 +30,8 @@ export function noInstance(
   const at = placeOf(terms[0]!);
   const [capped] = assignments.capped;
   if (capped) {
-    const limit = `${capped} could take infinitely many values, so it stops at ${assignments.cap}`;
+    const { variable, cap } = capped;
+    const limit = `${variable} could take infinitely many values, so it stops at ${cap}`;
     return invalid('format.syntax', at, message, `${limit}; give it an upper bound in a clause`);
   }
   if (!term || !instance)

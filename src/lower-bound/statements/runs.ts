@@ -127,7 +127,7 @@ function asOne(lines: readonly InstanceList[], rows: readonly IndexValues[]): In
     const executions = built.some((it) => it.length === 0) ? [] : built.flat();
     return { statement, variables: statement.variables.length > 0 ? row : undefined, executions };
   });
-  return { statement, instances, capped: [...new Set(lines.flatMap((it) => it.capped))] };
+  return { statement, instances, capped: lines.flatMap((it) => it.capped) };
 }
 
 function keysOf({ instances }: InstanceList, variables: readonly string[]): ReadonlySet<string> {

@@ -73,5 +73,5 @@ export function whySkipped(
     if (instance?.kind !== 'missing') continue;
     return `${formatPattern(pattern!, values)} does not exist (${causeOf(instance, definitions)})`;
   }
-  return `a variable without an upper bound stops at ${definitions.assignments.cap}`;
+  return 'a variable without an upper bound stops before this value';
 }

@@ -58,6 +58,18 @@ interface Level {
 /** The number of attempts between two pauses. */
 const PAUSE_INTERVAL = 1 << 12;
 
+/** A variable that could take infinitely many values, and the last one that is tried. */
+export interface CappedVariable {
+  readonly variable: string;
+  readonly cap: number;
+}
+
+/** One more than the model's size, and than each number in a variable's conditions. */
+function capOf(variable: string, region: Region, { n, rounds }: PatternContext['model']): number {
+  const own = region.flat().filter((sum) => variable in sum);
+  return Math.max(n, rounds, ...own.map((sum) => Math.abs(sum['1'] ?? 0))) + 1;
+}
+
 /** What the values of variables depend on. */
 interface AssignmentContext extends PatternContext {
   regionOf(name: NamePattern): Region;
@@ -78,17 +90,11 @@ export class Assignments {
       }
     | undefined;
   /** The variables of the latest search that could take infinitely many values. */
-  capped: readonly string[] = [];
+  capped: readonly CappedVariable[] = [];
   #assignments = 0;
   #attempts = 0;
 
   constructor(readonly context: AssignmentContext) {}
-
-  /** The greatest value of a variable that could take infinitely many. */
-  get cap(): number {
-    const { n, rounds } = this.context.model;
-    return Math.max(n, rounds) + 1;
-  }
 
   /**
    * Yields the assignments in order, with the first variable changing least often. In between, it
@@ -132,7 +138,8 @@ export class Assignments {
   #rangesOf({ variables, conditions, patterns }: Constraints): readonly (readonly number[])[] {
     this.capped = [];
     if (variables.length === 0) return [];
-    const known = modelValues(this.context.model);
+    const { model } = this.context;
+    const known = modelValues(model);
     const regions = [
       ...variables.map((it) => ascending(0, { [it]: 1 })),
       ...conditions.map((it) => it.region),
@@ -143,13 +150,16 @@ export class Assignments {
       known,
     );
     const bounds = variables.map((variable) => boundsOf(variable, region));
-    this.capped = variables.filter((_, i) => bounds[i]![1] === Number.POSITIVE_INFINITY);
+    this.capped = variables
+      .filter((_, i) => bounds[i]![1] === Number.POSITIVE_INFINITY)
+      .map((variable) => ({ variable, cap: capOf(variable, region, model) }));
     const ranges = bounds.map(([least, greatest], i) => {
       // If there are no values, trying a few shows which execution is missing.
       const from = Number.isFinite(least) ? least : 0;
-      const length = Math.max(0, (Number.isFinite(greatest) ? greatest : this.cap) - from + 1);
-      if (length > MAX_ASSIGNMENTS) throw new LimitReached();
       const variable = variables[i]!;
+      const last = Number.isFinite(greatest) ? greatest : capOf(variable, region, model);
+      const length = Math.max(0, last - from + 1);
+      if (length > MAX_ASSIGNMENTS) throw new LimitReached();
       const own = conditions.filter((it) => String(it.variables) === variable);
       const all = Array.from({ length }, (_, offset) => from + offset);
       this.charge(length);

@@ -74,3 +74,10 @@ test.each([
     expect(stdout, `${deleted}: ${words}`).toMatch(/^accepted/);
   }
 });
+
+test('a variable without an upper bound reaches past the numbers in the definitions', async () => {
+  const text = 'n=3 f=1\nA_k := 000 for k < 9\nA_k := 111 for k ≥ 9\nA_k ~ A_{k+1}\n';
+  const { exit, stdout, stderr } = await check('', text);
+  expect(exit).toBe(1);
+  expect(stdout + stderr).toContain('k=8');
+});
