@@ -3,7 +3,6 @@ import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { inNames } from '../lower-bound/chain/name.js';
-import { parseLeniently } from '../lower-bound/read/execution.js';
 import { withPlainCharacters } from '../model/notation/forgery-notation.js';
 import type { Facts } from '../report/answer.js';
 import { placeOf, statusNote } from '../report/chain/status.js';
@@ -33,12 +32,11 @@ import { animationOf, assertAnimatable, assertShort, drawAnimation } from './dra
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
 import {
   areExecutions,
+  assertNames,
   blankIndicesIn,
   looksLikeName,
   namedExcerpt,
   rangeIn,
-  stepsIn,
-  type TypedStep,
   withAskedNames,
 } from './draw/named.js';
 import {
@@ -87,7 +85,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
   ['Draw the proof that Byzantine agreement needs n > 3f', 'draw -n 3 -f 1 --failures byzantine'],
-  ['Draw the whole recursion on one page', 'draw -n 4 -f 2 --levels -o levels.svg'],
+  ['Draw the whole recursion', 'draw -n 4 -f 2 --levels -o levels.svg'],
   ['Animate a short chain', 'draw -n 3 -f 1 --animate -o proof.svg'],
   ['Draw one link of a long chain', 'draw -n 6 -f 4 --link 20000'],
 ];
@@ -142,11 +140,15 @@ export const declare: Declare = (command, context, toAction) => {
       }),
     )
     .addOption(
-      option('--levels', 'draw one row for each level of the recursion (--link picks the path)', {
-        group: 'chain',
-        common: true,
-        notFor: ['executions', 'windows'],
-      }).conflicts(['at', 'strip', 'ends', 'animate']),
+      option(
+        '--levels',
+        'draw a row for each statement, or each level of the recursion (--link picks the path)',
+        {
+          group: 'chain',
+          common: true,
+          notFor: ['executions', 'windows'],
+        },
+      ).conflicts(['at', 'strip', 'ends', 'animate']),
     )
     .addOption(
       option('--ends', 'draw only the first and last executions, joined by ≈', {
@@ -317,13 +319,7 @@ async function drawFile(
 ): Promise<Drawn> {
   if (given.processes === undefined && looksLikeName(path) && !(await exists(context.files, path)))
     throw usageError(`${visible(path)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
-  const isExecution = ({ text }: TypedStep): boolean =>
-    parseLeniently(text, { model: {} }).syntax.kind !== 'invalid';
-  if (!others.flatMap(stepsIn).every(isExecution))
-    throw usageError(
-      'cannot draw several files',
-      'pass one file, perhaps followed by names such as "A_{2,j}" or a link such as "A_1 ~ B_1"',
-    );
+  assertNames(others);
   const selection = selectionOf(given);
   const file = await openFor(context, path, given.levels ? 'draw --levels' : 'draw');
   const format = file.input.format?.name;

@@ -13,14 +13,14 @@ const BY_HAND = fileOf(
 );
 
 test.each([
-  ['alpha_j^1 -n 4', 'α^1 α_1^1 α_2^1 α_3^1'],
-  ['beta_j^1 -n 3', 'β_2^1 β_1^1 α^2'],
+  ['alpha_j^1 -n 4', 'α_0^1 α_1^1 α_2^1 α_3^1'],
+  ['beta_j^1 -n 3', 'β_2^1 β_1^1 β_0^1'],
   ['alpha_2^0 beta_2^0 beta_1^0 -n 3', 'α_2^0 β_2^0 β_1^0'],
   ['-n 4 -f 1 --strip alpha_2^1..beta_3^1', 'α_2^1 α_3^1 β_3^1'],
   [BY_HAND, 'α^0 α_1^0 α_2^0 β_2^0 β_1^0'],
   [`${BY_HAND} --strip 1..beta_2^0`, 'α_1^0 α_2^0 β_2^0'],
   [`${BY_HAND} --blank-executions alpha_1^0,3`, 'α^0 α_1^0 α_2^0 β_2^0 β_1^0'],
-  ['alpha_j^1 -n 4 --blank-executions 1..2', 'α^1 α_1^1 α_2^1 α_3^1'],
+  ['alpha_j^1 -n 4 --blank-executions 1..2', 'α_0^1 α_1^1 α_2^1 α_3^1'],
 ])('draw %s has the titles %s', async (line, titles) => {
   expect(namesIn(await drawn(line))).toBe(titles);
 });
@@ -95,7 +95,8 @@ test('a figure does not depend on the executions and witnesses that are blank', 
 
 test('an invalid link has a band, and the caption begins with it', async () => {
   const file = fileOf('broken.chain', 'n=3 f=1\n000\n~p1 000 p0@1-p2\n~p1 000 p0@1');
-  const bands = async (line: string) => (await layoutOf(line)).svg.match(/<rect/g)?.length ?? 0;
+  const bands = async (line: string) =>
+    (await layoutOf(line)).svg.match(/<rect class="sv change"/g)?.length ?? 0;
   expect(await bands(file)).toBe((await bands(`${BY_HAND} --strip 0..2`)) + 1);
   expect(await drawn(file)).toMatch(/^The .*link.* is invalid, because p1 is not a witness/m);
 });

@@ -33,9 +33,9 @@ test.each(['alpha_1^2', 'a_1^2', 'α^2_1', '\\alpha_{1}^{2}', 'α₁²'])(
   },
 );
 
-test('draw compares two executions given by name, and reads β_0^i as α^(i+1)', async () => {
+test('draw compares two executions given by name, under those names', async () => {
   const { stdout } = await sameview(['draw', 'β_1^0', 'β_0^0', '-n4', '-f1']);
-  expect(stdout).toContain('β_1^0 ~p1 α^1');
+  expect(stdout).toContain('β_1^0 ~p1 β_0^0');
 });
 
 test.each([

@@ -58,6 +58,7 @@ test.each(SIZES)('%s fits an A4 page with margins, with no text under 7 pt', asy
   expect(0.75 * Math.min(...sizes)).toBeGreaterThanOrEqual(7);
   const tikz = await levels(`${line} --format tikz --width 17cm`);
   expect(smallestText(tikz)).toBeGreaterThanOrEqual(7);
+  expect(tikz.match(/\\begin\{tikzpicture/g)).toHaveLength(1);
 });
 
 test.each(SIZES)('the slides for %s fill the frame, with no text under 8 pt', async (line) => {

@@ -44,17 +44,13 @@ function faults(markup: string): readonly string[] {
     .filter((text) => !text.closest('defs'))
     .map((text) => {
       const { x, y, width, height } = text.getBBox();
-      const at = root.createSVGPoint();
-      [at.x, at.y] = [x, y];
-      const corner = at.matrixTransform(
-        (root.getCTM() as DOMMatrix).inverse().multiply(text.getCTM() as DOMMatrix),
-      );
+      const { a: scale, e, f } = root.getCTM()!.inverse().multiply(text.getCTM()!);
       return {
         content: text.textContent,
-        left: corner.x,
-        top: corner.y,
-        right: corner.x + width,
-        bottom: corner.y + height,
+        left: e + scale * x,
+        top: f + scale * y,
+        right: e + scale * (x + width),
+        bottom: f + scale * (y + height),
       };
     });
   const [, , width, height] = (root.getAttribute('viewBox') ?? '').split(' ').map(Number);

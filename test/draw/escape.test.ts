@@ -80,7 +80,10 @@ law([anyName], { numRuns: draws(100) })(
     const parts = labelParts(name).map((piece) =>
       piece.kind === 'plain' ? piece.text : piece.base + piece.below + piece.above,
     );
-    expect(drawn.join(' ').replaceAll(' ', '')).toBe(parts.join('').replaceAll(' ', ''));
+    // Arial lacks three signs, which are drawn with others.
+    const signs = { ' ': '', '∼': '~', '≁': '~/', '⋯': '…' };
+    const expected = parts.join('').replace(/[ ∼≁⋯]/g, (it) => signs[it as keyof typeof signs]);
+    expect(drawn.join(' ').replaceAll(' ', '')).toBe(expected);
   },
 );
 

@@ -28,6 +28,9 @@ const FIGURES: readonly (readonly [command: string, names: string])[] = [
     ].map((command) => [command, NAMES] as const);
   }),
   ['draw - --levels', NAMES],
+  ['draw examples/slides/two-crashes.chain --levels', NAMES],
+  ['draw examples/slides/two-crashes.chain --levels --width 345pt', NAMES],
+  ['draw -n 5 -f 3 --levels --width 345pt', NAMES],
   ['valence floodset -n 3 -f 1', NAMES],
   ['valence floodset -n 4 -f 2', NAMES],
   ['graph -n 3 -f 1', NAMES],
@@ -51,16 +54,16 @@ function collisions(markup: string): readonly string[] {
       .filter((element) => !element.closest('defs'))
       .map((element) => {
         const { x, y, width, height } = element.getBBox();
-        const { e, f } = root.getCTM()!.inverse().multiply(element.getCTM()!);
+        const { a: scale, e, f } = root.getCTM()!.inverse().multiply(element.getCTM()!);
         // The bounding box of a text includes blank space above and below its letters.
         const blank = 0.2 * Number(element.getAttribute('font-size'));
         return {
           content: element.textContent,
           hasOutline: getComputedStyle(element).stroke !== 'none',
-          left: x + e,
-          right: x + e + width,
-          top: y + f + blank,
-          bottom: y + f + height - blank,
+          left: e + scale * x,
+          right: e + scale * (x + width),
+          top: f + scale * (y + blank),
+          bottom: f + scale * (y + height - blank),
         };
       });
   type Area = Record<'left' | 'right' | 'top' | 'bottom', number>;

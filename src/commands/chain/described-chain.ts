@@ -23,13 +23,15 @@ import { modelRequirements } from '../options/requirements.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
 
 /** A valid chain without gaps, and the status of the file that describes it. */
-interface DescribedChain {
+export interface DescribedChain {
   readonly chain: Chain;
   readonly status: ValidChain['status'];
   /** The executions that the file writes out, with their labels. */
   readonly steps: ValidChain['steps'];
   /** The number of the first process in the file. */
   readonly first?: number | undefined;
+  readonly statements?: ValidChain['statements'];
+  readonly gaps?: ValidChain['gaps'];
 }
 
 /** A diagnostic is the reason why the file describes no chain. */

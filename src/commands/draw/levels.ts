@@ -4,17 +4,23 @@ import { children } from '../../lower-bound/chain/derivation.js';
 import type { KeptStep } from '../../lower-bound/check/kept-steps.js';
 import { groupSteps } from '../../lower-bound/levels/group-steps.js';
 import { ProofLevel } from '../../lower-bound/levels/level.js';
+import { examplesOf, wordsOf } from '../../lower-bound/statements/examples.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import type { Facts } from '../../report/answer.js';
 import { statusNote } from '../../report/chain/status.js';
 import { levelRowFacts } from '../../report/pictures/facts.js';
 import { levelsPicture } from '../../report/pictures/levels-picture.js';
+import {
+  type DrawnStatements,
+  statementsPicture,
+} from '../../report/pictures/statements-picture.js';
 import { isGeneratedComment, isStaleLabel, ownNamesOf } from '../../report/pictures/step-titles.js';
 import { groupedCount } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
-import { describedChain, isProof } from '../chain/described-chain.js';
+import { type DescribedChain, describedChain, isProof } from '../chain/described-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
+import { assertChainDrawable } from '../framework/drawable.js';
 import type { InputFile } from '../framework/input.js';
 import { highlightedProcess } from '../options/picture.js';
 import { type DrawOptions, drawnNames } from './options.js';
@@ -32,6 +38,8 @@ interface DrawnLevels {
 interface LevelsSource {
   readonly isSketch?: boolean;
   readonly ownLabels?: ReadonlyMap<string, string>;
+  /** Set if the figure shows the file's statements, and not the levels of its chain. */
+  readonly statements?: DrawnStatements | undefined;
 }
 
 /** The figure of `draw --levels`, for a valid chain. */
@@ -59,13 +67,19 @@ export function drawLevels(
     names: drawnNames(model, options),
     highlight: highlightedProcess(options, model.n),
   };
+  const { statements } = source;
+  const examples = statements ? [statements.theorem ?? [], statements.others].flat() : [];
+  assertChainDrawable(model, examples.flatMap((it) => it.steps).length);
   return {
-    picture: levelsPicture(opened, { ...options, ...style, ...source }),
+    picture: statements
+      ? statementsPicture(whole, statements, { ...options, ...style })
+      : levelsPicture(opened, { ...options, ...style, ...source }),
     facts: () => ({
       model,
       links: exactNumber(whole.links),
       levels: opened.path.map((it) => [it.first, it.last].map((end) => formatExecution(end))),
       rows: levelRowFacts(opened),
+      ...(statements && { statements: examples.map(({ line, values }) => ({ line, values })) }),
     }),
   };
 }
@@ -87,9 +101,29 @@ export async function drawFileLevels(
   const drawn = drawLevels(
     { ...chain, derivation, ownNames: ownNamesOf(steps) },
     { ...options, first },
-    { isSketch: status === 'sketch', ownLabels: ownLabelsOf(steps) },
+    {
+      isSketch: status === 'sketch',
+      ownLabels: ownLabelsOf(steps),
+      statements: options.link === undefined ? statementsOf(described) : undefined,
+    },
   );
   return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note: statusNote(status) };
+}
+
+/** A file that only names the executions of one chain has no statements to speak of. */
+function statementsOf(described: DescribedChain): DrawnStatements | undefined {
+  const { chain, status, statements, gaps = [], first = 0 } = described;
+  const file = statements?.file;
+  const [one, another] = file?.lists ?? [];
+  if (!file || !(another || one?.statement.variables.length)) return undefined;
+  const definitions = file.text.runs.flat().filter((it) => it.definition);
+  const { first: start, last: end } = new ProofLevel(chain);
+  const examples = examplesOf(
+    file,
+    [start, end],
+    gaps.map((it) => it.at),
+  );
+  return { ...examples, definitions: definitions.map(wordsOf), status, first };
 }
 
 /** The first label that the author gave to each execution, by the execution's notation. */

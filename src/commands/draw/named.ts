@@ -69,12 +69,10 @@ export function namedExcerpt(
   const steps = members.map(({ pattern, variables }, i): NumberedStep => {
     const found = resolvePattern(pattern, model, 0, variables);
     if (found.kind === 'no-execution') throw usageError(found.message, found.hint);
-    if (found.kind === 'fault' || executionFault(model, found.execution)) {
-      const name = formatPattern(pattern, { ...modelValues(model), ...variables });
+    const name = formatPattern(pattern, { ...modelValues(model), ...variables });
+    if (found.kind === 'fault' || executionFault(model, found.execution))
       throw usageError(`${name} has too many failures for f=${model.f}`);
-    }
-    const { execution } = found;
-    return { index: BigInt(i), execution, witness: undefined, name: textbookNameOf(execution) };
+    return { index: BigInt(i), execution: found.execution, witness: undefined, name };
   });
   return { model, steps };
 }
@@ -133,7 +131,7 @@ export function blankIndicesIn(excerpt: Excerpt, listed: string): ReadonlySet<bi
   return new Set(indices);
 }
 
-/** Titles executions with the file's names by which the options ask for them. */
+/** Titles executions as the options ask for them, or else as their statement calls them. */
 export function withAskedNames(
   excerpt: Excerpt,
   options: SelectionOptions & { readonly blankExecutions?: string | undefined },
@@ -144,20 +142,20 @@ export function withAskedNames(
   const blanks = placesIn(options.blankExecutions ?? '').flatMap((it) => it.split('..'));
   const asked = [from, to, ...blanks].flatMap((place) => {
     const pattern = typeof place === 'string' ? knownPattern(place, definitions) : undefined;
-    if (pattern?.start.kind !== 'name' || !definitions.isOwn(pattern.start)) return [];
+    if (pattern?.start.kind !== 'name') return [];
     const name = formatPattern(pattern, modelValues(definitions.model));
-    if (excerpt.steps.some((it) => it.name === name)) return [];
     return { name, isWanted: isAt(place!, definitions) };
   });
-  const steps = excerpt.steps.map((step) => {
-    const found = asked.find((it) => it.isWanted({ ...step, label: step.name }));
-    return found ? { ...step, name: found.name } : step;
+  const steps = excerpt.steps.map((step, i) => {
+    const matching = asked.filter((it) => it.isWanted({ ...step, label: step.name }));
+    const found = matching.find((it) => it.name === step.name) ?? matching[0];
+    return { ...step, name: found?.name ?? excerpt.statedNames?.[i] ?? step.name };
   });
   return { ...excerpt, steps };
 }
 
 /** An execution in an argument, and the number of the witness of the link that leads to it. */
-export interface TypedStep {
+interface TypedStep {
   readonly text: string;
   readonly witness: number | undefined;
 }
@@ -170,6 +168,27 @@ export function stepsIn(argument: string): readonly TypedStep[] {
     i % 2 ? [] : { text: rest[i + 1]!.trim(), witness: witness ? Number(witness) : undefined },
   );
   return [{ text: start!.trim(), witness: undefined }, ...later];
+}
+
+/** @throws CommandError unless the arguments after a file are names, or links between names */
+export function assertNames(texts: readonly string[]): void {
+  for (const text of texts) {
+    const ends = plainNotation(text)
+      .split('≈')
+      .map((it) => visible(it.trim()));
+    if (ends.length > 1)
+      throw usageError(
+        'a ≈ stands for many links, so it cannot be drawn as one',
+        `use --strip "${ends[0]}..${ends.at(-1)}", perhaps with --ends`,
+      );
+    if (
+      stepsIn(text).some((it) => parseLeniently(it.text, { model: {} }).syntax.kind === 'invalid')
+    )
+      throw usageError(
+        'cannot draw several files',
+        'pass one file, perhaps followed by names such as "A_{2,j}" or a link such as "A_1 ~ B_1"',
+      );
+  }
 }
 
 /** The items of a list, in which a comma between braces belongs to a name such as `A_{1,2}`. */

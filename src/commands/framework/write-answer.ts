@@ -111,7 +111,7 @@ async function contentOf(
     (await textContentOf(answer, format, screen, sources, argv));
   if (content !== undefined) return content;
   const { page, picture } = answer;
-  const drawn = picture && (await renderDrawable(picture(), form, screen));
+  const drawn = picture && (await renderDrawable(picture(), form, screen, host.stderr));
   if (format === 'png' || format === 'pdf') {
     const name = format.toUpperCase();
     if (isTerminal) throw usageError(`cannot write ${name} to a terminal`, `add -o FILE.${format}`);
@@ -145,12 +145,15 @@ async function renderDrawable(
   picture: Drawable,
   form: OutputForm,
   screen: Screen,
+  stderr: Stream,
 ): Promise<string> {
   const { render } = await import('../../report/pictures/render.js');
   const format = form.format as PictureFormat;
   const width = form.width ?? (format === 'text' || format === 'ascii' ? screen.width : undefined);
   try {
-    const text = render(picture, { ...form, format, width });
+    const notes: string[] = [];
+    const text = render(picture, { ...form, format, width, note: (it) => notes.push(it) });
+    for (const it of notes) await stderr.write(await wrapped(`note: ${it}\n`, stderr.screen, []));
     return format === 'text' ? colourText(text, screen.style) : text;
   } catch (error) {
     throw error instanceof SlidesTooLarge ? tooLarge(error.message, error.hint) : error;

@@ -13,6 +13,7 @@ import type { Block } from './figure.js';
 import { box, group, line, text } from './items.js';
 import { type ItemCache, layOut } from './layout.js';
 import { METRICS, type Metrics, type Size } from './metrics.js';
+import { asRows } from './pages.js';
 import { implies } from './symbols.js';
 
 /*
@@ -27,14 +28,20 @@ const SIZES = {
   compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 26, gap: 12 },
 } as const;
 
-/** Ever narrower rounds, tried in turn to fit each stage of a one-round chain into one row. */
-const SQUEEZED: readonly Metrics[] = [48, 44, 40, 36].map((round) => ({
-  ...METRICS.compact,
-  roundMin: round,
-  roundMax: round,
-  edge: 1,
-  pad: 4,
-}));
+/** Ever narrower rounds, tried in turn to fit a pair, or more of a chain, into one row. */
+const SQUEEZED: Readonly<Record<Size, readonly Metrics[]>> = {
+  full: [108, 96, 86, 76].map((round) => ({ ...METRICS.full, roundMin: round, roundMax: round })),
+  compact: [48, 44, 40, 36].map((round) => ({
+    ...METRICS.compact,
+    roundMin: round,
+    roundMax: round,
+    edge: 1,
+    pad: 4,
+  })),
+};
+
+/** A chain that wraps is squeezed only to get this many executions into a row. */
+const MIN_PER_ROW = 4;
 
 /** Compact diagrams whose lines are far enough apart, at 8 mm, to draw arrows between by hand. */
 const TO_DRAW_IN: Metrics = {
@@ -63,22 +70,27 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
     limit,
     isChain,
     isCompactChain,
+    isAlone: cells.length === 1,
     slot: slotWidth(solved, size) + (isCompactChain ? 2 : 0),
   };
   const isEnlarged = picture.hasRoomToDraw === true && size === 'compact';
   const natural = new RowLayout(shape, isEnlarged ? TO_DRAW_IN : METRICS[size]);
-  const tight = { ...shape, slot: shape.slot - 2 * OVERHANG };
+  const tight = isCompactChain ? { ...shape, slot: shape.slot - 2 * OVERHANG } : shape;
   const { rows = [], columns = [] } = cells[0]?.diagram ?? {};
-  const squeezed = SQUEEZED.filter(
-    (it) =>
-      isCompactChain &&
-      !isEnlarged &&
-      columns.length === 1 &&
-      (rows.length - 1) * it.row <= MAX_SLOPE * it.roundMin,
+  const isPair = size === 'full' && cells.length === 2 && columns[0]?.kind === 'round';
+  const squeezed = SQUEEZED[size]
+    .filter((it) => (rows.length - 1) * it.row <= MAX_SLOPE * it.roundMin)
+    .filter(() => isPair || (isCompactChain && !isEnlarged))
+    .map((it) => new RowLayout(tight, it));
+  const unwrapped = [natural, ...(isPair || columns.length === 1 ? squeezed : [])].find((layout) =>
+    stages.every((stage) => layout.capacity(stage) === stage.length),
   );
-  const layouts = [natural, ...squeezed.map((it) => new RowLayout(tight, it))];
-  const fitting = layouts.find((layout) => stages.every((stage) => layout.fits(stage)));
-  return stages.flatMap((stage) => (fitting ? [fitting.row(stage)] : natural.wrapped(stage)));
+  if (unwrapped) return stages.map((stage) => unwrapped.row(stage));
+  // Wrapped rows start with a relation symbol, as the chain does from its second cell on.
+  const perRow = (layout: RowLayout): number =>
+    Math.min(MIN_PER_ROW, layout.capacity(cells.slice(1)));
+  const best = squeezed.reduce((a, b) => (perRow(b) > perRow(a) ? b : a), natural);
+  return stages.flatMap((stage) => (isPair ? natural : best).wrapped(stage));
 }
 
 interface Shape {
@@ -87,6 +99,8 @@ interface Shape {
   readonly isChain: boolean;
   /** If so, the relation symbols are between the names, so that a row reads as a formula. */
   readonly isCompactChain: boolean;
+  /** If there is only one diagram, a page may end between its panels. */
+  readonly isAlone: boolean;
   /** The space for a relation symbol between two diagrams. */
   readonly slot: number;
 }
@@ -109,12 +123,14 @@ class RowLayout {
     this.#gap = shape.isCompactChain ? 0 : SIZES[shape.size].gap / 2;
   }
 
-  fits(stage: readonly PictureCell[]): boolean {
+  /** How many of these cells, from the first one on, fit in a row. */
+  capacity(cells: readonly PictureCell[]): number {
     let width = -this.#gap;
-    return stage.every((cell, i) => {
+    const beyond = cells.findIndex((cell, i) => {
       width += this.#gap + this.#cell(cell, i === 0).width;
-      return width <= this.shape.limit;
+      return width > this.shape.limit;
     });
+    return beyond < 0 ? cells.length : beyond;
   }
 
   row(cells: readonly PictureCell[]): Block {
@@ -158,7 +174,7 @@ class RowLayout {
    * under the symbol, followed by the decision, which is centred under the diagram.
    */
   #cell(cell: PictureCell, startsRow: boolean, indent = 0, minWidth = 0): CellBlock {
-    const { size, limit, slot, isCompactChain } = this.shape;
+    const { size, limit, slot, isCompactChain, isAlone } = this.shape;
     const { name, relation } = cell;
     const sizes = SIZES[size];
     const symbolWidth = relation ? slot : indent;
@@ -166,7 +182,7 @@ class RowLayout {
     const panels = sizedBySolution(cell, ({ diagram }) => {
       const drawn = omitsLabels ? { ...diagram, labels: false } : diagram;
       const parts = layOut(drawn, this.metrics, limit - symbolWidth, this.#cache);
-      return stack(parts, sizes.gap, 'left');
+      return stack(isAlone ? asRows(parts) : parts, sizes.gap, 'left');
     });
     const headingLimit = Math.max(panels.width, 8 * sizes.name);
     const title = ({ name }: PictureCell) => proseBlock(name!, headingLimit, sizes.name, 'name');

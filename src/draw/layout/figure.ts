@@ -64,6 +64,8 @@ export interface ItemGroup {
   readonly kind: 'group';
   readonly at: Point;
   readonly items: readonly Item[];
+  /** Set if the group starts a further row of a figure, so that a page may end above it. */
+  readonly startsRow?: true;
 }
 
 export interface LineItem {

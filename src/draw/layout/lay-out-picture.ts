@@ -4,6 +4,7 @@ import { cellRows } from './cells.js';
 import type { Block, Figure } from './figure.js';
 import { CHAIN_LEGEND, type LegendWords, legendBlock, legendOf } from './legend.js';
 import type { Size } from './metrics.js';
+import { asRows } from './pages.js';
 
 /** Layout options for `layOutPicture`. */
 export interface SheetOptions {
@@ -41,7 +42,7 @@ export function layOutPicture(picture: Picture, options: SheetOptions = {}): Fig
   const size = options.size ?? (isLarge(picture) ? 'compact' : 'full');
   const limit = (options.width ?? WIDTH) - 2 * MARGIN;
   const { space, stroke } = FONTS[size];
-  const body = stack(cellRows(picture, size, limit), space, 'left');
+  const body = stack(asRows(cellRows(picture, size, limit)), space, 'left');
   const { narrowest, gap } = textStyle(picture.cells);
   const textWidth = Math.max(body.width, Math.min(limit, narrowest));
   const below = footerBlocks(picture, textWidth, FONTS[size].text, options.legend);

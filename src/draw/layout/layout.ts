@@ -238,7 +238,7 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
   const barsByColumn = [...groupBy(onePerBar(lost), ({ to }) => to.column).values()];
   const [name, draw] = isCrowded(diagram) ? ['crowd', messageInCrowd] : ['arrows', message];
   const items = [
-    group(rows.flatMap((row, y) => band(geometry, row, y))),
+    group(rows.flatMap((row, y) => [...band(geometry, row, y), ...witnessBand(geometry, row, y)])),
     layer('columns', columns, heading),
     ...valueHeadings(geometry),
     ...sent.map((arrows) => layer(name, arrows.sort(prominentLast), draw, arrowKey)),
@@ -291,6 +291,17 @@ function band(geometry: Geometry, row: Row, y: number): readonly Item[] {
   const { width, metrics, rowHeight } = geometry;
   const height = Math.min(0.92 * rowHeight, 3.1 * metrics.pill);
   return [box({ x: width / 2, y: geometry.y(y) }, width, height, height / 4, role)];
+}
+
+/** The half of a witness's line that faces its link. It reaches out to the other half. */
+function witnessBand(geometry: Geometry, { isWitness }: Row, y: number): readonly Item[] {
+  if (isWitness === undefined) return [];
+  const { start, end, width, rowHeight, metrics } = geometry;
+  const middle = (start + end) / 2;
+  const left = isWitness[0] ? -metrics.font : middle;
+  const right = isWitness[1] ? width + metrics.font : middle;
+  const at = { x: (left + right) / 2, y: geometry.y(y) };
+  return [box(at, right - left, Math.min(0.92 * rowHeight, 2.4 * metrics.pill), 0, 'witness')];
 }
 
 /** `round 3`, or only the number if there is no room, and the line between two rounds. */

@@ -51,9 +51,14 @@ const SYMBOLS = {
   rollback: [
     'rollback, in order',
     arrow({ x: 24, y: 8 }, { x: -2, y: 8 }, 'plain', 'process'),
-    ...stepNumber({ x: 14, y: 8 }, '1', 9),
+    ...stepNumber({ x: 14, y: 8 }, '1', 9.4),
   ],
   seen: ['seen by', box(MIDDLE, 24, 14, 3, 'witness'), line(LEFT, RIGHT, 'process', 'lit')],
+  witness: [
+    'witness of ∼, with the same view on both sides',
+    box(MIDDLE, 24, 14, 0, 'witness'),
+    line(LEFT, RIGHT, 'process'),
+  ],
   outside: ['not seen', arrow(LEFT, RIGHT, 'muted')],
   kept: ['kept', line(LEFT, RIGHT, 'process', 'lit')],
   undone: ['not kept', arrow(LEFT, RIGHT, 'muted')],
@@ -184,6 +189,7 @@ function symbolsIn(diagram: Diagram): ReadonlySet<string> {
     decided: marks.some((it) => it.kind === 'decide' && it.at.side !== 'middle'),
     affected: diagram.violation && !hasViewer && arrows.some((it) => it.emphasis === 'lit'),
     wrong: marks.some((it) => it.isWrong),
+    witness: rows.some((it) => it.isWitness),
     cut: hasCut,
     rollback: rollbacks?.length,
     sent: diagram.marks.some((it) => it.kind === 'compute' && isBoxed(diagram, it)),

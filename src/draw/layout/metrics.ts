@@ -6,7 +6,7 @@ export interface Metrics {
   /** Whether there is room for optional details. */
   readonly isRoomy: boolean;
   readonly font: number;
-  /** The font size for values, rounds and labels. */
+  /** The font size for values, rounds and labels. 9.4 is just over 7 points. */
   readonly small: number;
   /** The normal row height, and the row height when there are many rows. */
   readonly row: number;
@@ -61,7 +61,7 @@ export const METRICS: Readonly<Record<Size, Metrics>> = {
   compact: {
     isRoomy: false,
     font: 10.5,
-    small: 8.5,
+    small: 9.4,
     row: 19,
     crowdedRow: 16,
     pill: 6.5,

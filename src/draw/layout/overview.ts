@@ -12,6 +12,7 @@ import { padded, stack } from './arrange.js';
 import type { Block, Figure, Item, Point } from './figure.js';
 import { box, line, text } from './items.js';
 import { legendBlock, MIDDLE } from './legend.js';
+import { asRows } from './pages.js';
 
 export interface OverviewOptions {
   /** The width in pixels (default 900). */
@@ -82,7 +83,7 @@ function rowsBelow(outline: ChainOutline, depth: number): readonly OutlineLevel[
 
 function chartOf(rows: readonly OutlineLevel[], width: number): Block {
   const blocks = rows.map((row, i) => rowBlock(row, width, i + 1 < rows.length));
-  return stack(blocks, GAP, 'left');
+  return stack(asRows(blocks), GAP, 'left');
 }
 
 /** A row of bars, as tall as its longest title needs. The zoom lines extend into the gap below. */
@@ -104,13 +105,13 @@ function rowBlock(row: OutlineLevel, width: number, hasNext: boolean): Block {
 }
 
 /**
- * Wraps a title into at most two lines, balanced if possible. A round number alone on the second
+ * Wraps a title into lines, balanced if possible. A round number alone on the last
  * line would look like part of the link count below it.
  */
 function titleLines(title: string, width: number): readonly string[] {
   const full = lines(title, width, FONT);
   const balanced = lines(title, Math.min(width, 0.7 * measure(title, FONT)), FONT);
-  return (balanced.length === full.length ? balanced : full).slice(0, 2);
+  return balanced.length === full.length ? balanced : full;
 }
 
 /** An entry with its horizontal position and the lines of its title. */

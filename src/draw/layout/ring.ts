@@ -2,6 +2,7 @@ import { measure } from '../model/label.js';
 import { flowedRows, padded, stack, textBlock } from './arrange.js';
 import type { Block, Figure, Point, SimpleItem } from './figure.js';
 import { box, group, text } from './items.js';
+import { asRows } from './pages.js';
 import { distance } from './plane.js';
 import { arrow } from './symbols.js';
 
@@ -45,7 +46,7 @@ export function edgesOf({ nodes }: Ring): { from: number; to: number; isMutual: 
 }
 
 const RING_LEGEND =
-  'On a shaded disc: the correct processes, with their inputs. Thickest arrows: Byzantine ' +
+  'With a halo: the correct processes, with their inputs. Thickest arrows: Byzantine ' +
   'messages. Thin arrows: the rest of the ring.';
 
 const [MARGIN, NODE, GAP] = [16, 24, 20];
@@ -55,7 +56,7 @@ export function ringFigure(ring: Ring, width = 960): Figure {
   const rings = ring.windows.map((it) => windowBlock(ring, it));
   const height = Math.max(...rings.map((it) => it.height));
   const equal = rings.map((it) => ({ ...it, height }));
-  const body = stack(flowedRows(equal, width - 2 * MARGIN, GAP), GAP, 'centre');
+  const body = stack(asRows(flowedRows(equal, width - 2 * MARGIN, GAP)), GAP, 'centre');
   const all = stack([body, textBlock(RING_LEGEND, body.width, 12, 'note')], 10, 'centre');
   return {
     title: ring.title,

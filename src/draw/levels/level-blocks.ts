@@ -6,7 +6,9 @@ import { box, group, text } from '../layout/items.js';
 import { layOut } from '../layout/layout.js';
 import { legendBlock, legendOf } from '../layout/legend.js';
 import type { Metrics, Size } from '../layout/metrics.js';
-import { lines, measure } from '../model/label.js';
+import { withoutChanges } from '../layout/slides.js';
+import { lines, measure, packed } from '../model/label.js';
+import { splitLabel } from '../model/label-parts.js';
 import type { LevelCell, LevelRow, ProofLevels } from './proof-levels.js';
 
 /* The parts of a level that the page and the slides have in common. */
@@ -18,6 +20,8 @@ export interface LevelStyle {
   readonly signs: Size;
   /** The minimum and maximum width of a round. */
   readonly round: readonly [number, number];
+  /** The space between a diagram and the signs and labels around it. */
+  readonly air: number;
 }
 
 /** A row's diagrams. `opened` has the left and right edges of the two around the opened ≈. */
@@ -79,6 +83,24 @@ export function minWidth(cells: readonly LevelCell[], style: LevelStyle): number
   return executions(cells, style, style.round[0]).width;
 }
 
+/** Splits a row evenly into parts that fit. Each starts with the last cell of the one before. */
+export function partsWithin(
+  cells: readonly LevelCell[],
+  style: LevelStyle,
+  width: number,
+): readonly (readonly LevelCell[])[] {
+  const steps = cells.length - 1;
+  for (let count = Math.max(1, Math.floor(minWidth(cells, style) / width)); ; count++) {
+    const length = Math.max(1, Math.min(count, steps));
+    const cut = (i: number): number => Math.ceil((i * steps) / length);
+    const parts = Array.from({ length }, (_, i) => {
+      const [first, ...others] = cells.slice(cut(i), cut(i + 1) + 1);
+      return [{ ...first!, diagram: withoutChanges(first!.diagram) }, ...others];
+    });
+    if (count >= steps || parts.every((it) => minWidth(it, style) <= width)) return parts;
+  }
+}
+
 /** Widens the rounds until the cells fill the width. */
 export function executionsWithin(
   cells: readonly LevelCell[],
@@ -96,31 +118,33 @@ export function executionsWithin(
  * decisions come last. The first cell's step is not drawn.
  */
 function executions(cells: readonly LevelCell[], style: LevelStyle, round: number): Executions {
-  const { signs } = style;
+  const { signs, air } = style;
   const metrics = { ...style.metrics, roundMin: round, roundMax: round };
-  const slot = slotWidth(cells.slice(1), signs) + 6;
-  const columns = cells.map((cell, i) => columnOf(cell, i === 0, metrics, slot));
+  const slots = cells.map((cell, i) => (i === 0 ? 0 : slotWidth([cell], signs) + 2.5 * air));
+  const columns = cells.map((cell, i) => columnOf(cell, i === 0, metrics, slots[i]!));
   const bottom = Math.max(...columns.map(({ body }) => body.height));
-  const pitch = slot + Math.min(...columns.map(({ body }) => body.width));
+  const pitch = Math.min(...columns.slice(1).map(({ body }, i) => slots[i + 1]! + body.width));
   const steps = cells.map(({ step }, i) =>
-    textLines(step && i > 0 ? lines(step, pitch, metrics.small) : [], 'middle', metrics.small),
+    textLines(
+      step && i > 0 ? phraseLines(step, pitch, metrics.small) : [],
+      'middle',
+      metrics.small,
+    ),
   );
-  const stepsBottom = bottom + Math.max(...steps.map((it) => it.height));
+  const stepsTop = bottom + air - 3;
+  const stepsBottom = stepsTop + Math.max(...steps.map((it) => it.height));
   const items: Item[] = [];
   let x = 0;
   let previous = 0;
   let opened: Executions['opened'];
   for (const [i, { relation, isOpened }] of cells.entries()) {
     const { body, decision, linesHeight } = columns[i]!;
+    const slot = slots[i]!;
     if (relation && i > 0) {
-      const top = bottom - linesHeight;
-      const middle = { x: x + slot / 2 - 1, y: top + linesHeight / 2 };
-      // Without a frame, the witness would pass for the name of the line next to it.
-      if (relation.kind === 'similar')
-        items.push(box(middle, slot - 3, LINK_HEIGHT[signs], 5, 'link'));
+      const sign = signItems(cells[i]!, style, slot, linesHeight);
       items.push(
-        group(relationBlock(relation, signs, slot, linesHeight).items, { x, y: top }),
-        group(steps[i]!.items, { x: x + slot / 2, y: bottom }),
+        group(sign, { x, y: bottom - linesHeight }),
+        group(steps[i]!.items, { x: x + slot / 2, y: stepsTop }),
       );
       x += slot;
       if (isOpened) opened = [previous, x + body.width];
@@ -135,12 +159,29 @@ function executions(cells: readonly LevelCell[], style: LevelStyle, round: numbe
   }
   if (opened) {
     const [left, right] = opened;
-    items.unshift(
-      box({ x: (left + right) / 2, y: bottom / 2 }, right - left + 2, bottom, 2, 'witness'),
-    );
+    const middle = { x: (left + right) / 2, y: bottom / 2 };
+    items.unshift(box(middle, right - left + air, bottom + air, 2, 'witness'));
   }
   const height = stepsBottom + Math.max(...columns.map(({ decision }) => decision.height));
   return { width: x, height, items, opened };
+}
+
+/** A frame keeps a witness from passing for the name of a line. That of a gap is dashed. */
+function signItems(
+  { relation, isGap }: LevelCell,
+  { signs, air }: LevelStyle,
+  width: number,
+  height: number,
+): readonly Item[] {
+  const middle = { x: width / 2 - 1, y: height / 2 };
+  const frame = box(middle, width - 2 * air, LINK_HEIGHT[signs], 5, isGap ? 'lost' : 'link');
+  const { items } = relationBlock(relation!, signs, width, height);
+  return relation!.kind === 'similar' || isGap ? [frame, ...items] : items;
+}
+
+/** Wraps a step's description, but not within `in round 2` or `from round 2`. */
+function phraseLines(words: string, width: number, size: number): readonly string[] {
+  return packed(splitLabel(words, /(?<! in| from) (?!\d)/), width, size);
 }
 
 /** A diagram under its name, and its decision, which may extend under the symbol to its left. */
@@ -156,7 +197,7 @@ function columnOf(cell: LevelCell, isFirst: boolean, metrics: Metrics, slot: num
   const diagram = { ...cell.diagram, labels: cell.diagram.labels && isFirst };
   const panel = layOut(diagram, metrics, Number.POSITIVE_INFINITY)[0]!;
   const { isHeaded, start } = new Geometry(diagram, metrics);
-  const name = textLines(lines(cell.name ?? '', panel.width, small), 'start', small, 'name');
+  const name = textLines(nameLines(cell, panel.width, small), 'start', small, 'name');
   // A short name fits to the left of the round numbers.
   const overlap = isHeaded && name.width <= start ? Math.min(header, name.height) : 0;
   const named = cell.name ? stack([name, panel], 1 - overlap, 'left') : panel;
@@ -167,6 +208,11 @@ function columnOf(cell: LevelCell, isFirst: boolean, metrics: Metrics, slot: num
     decision,
     linesHeight: panel.height - (isHeaded ? header - edge : 0),
   };
+}
+
+/** Two names for one execution break before their =. */
+function nameLines({ name = '' }: LevelCell, width: number, size: number): readonly string[] {
+  return packed(splitLabel(name, / (?==)/), width, size).flatMap((it) => lines(it, width, size));
 }
 
 /** Lines of text that are anchored at x = 0. */

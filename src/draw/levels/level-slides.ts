@@ -1,18 +1,17 @@
-import { padded, space, stack } from '../layout/arrange.js';
+import { flow, padded, space, stack } from '../layout/arrange.js';
 import type { Block, Figure } from '../layout/figure.js';
 import type { Room } from '../layout/geometry.js';
 import { METRICS } from '../layout/metrics.js';
-import { withoutChanges } from '../layout/slides.js';
 import {
   executionsWithin,
   figureOf,
   type LevelStyle,
   legendFor,
-  minWidth,
   paragraph,
+  partsWithin,
   wordsAbove,
 } from './level-blocks.js';
-import type { LevelCell, LevelRow, ProofLevels } from './proof-levels.js';
+import type { LevelRow, ProofLevels } from './proof-levels.js';
 
 /** 8.25 points, and the size of a text that has an overlay to itself. */
 const [FONT, LARGE_FONT] = [11, 16];
@@ -34,6 +33,7 @@ const SLIDE: LevelStyle = {
   },
   signs: 'full',
   round: [32, 110],
+  air: 3,
 };
 
 /**
@@ -45,9 +45,8 @@ export function levelSlides(levels: ProofLevels, room: Room, legend = true): rea
   const height = room.height - 2 * MARGIN;
   const overlays = levels.rows.flatMap((row) => {
     const below = legend ? [legendFor(row.cells, levels.messagesNote, width, FONT)] : [];
-    const parts = partsOf(row.cells, width);
-    return parts.map(([first, ...others], i) => {
-      const cells = [{ ...first!, diagram: withoutChanges(first!.diagram) }, ...others];
+    const parts = partsWithin(row.cells, SLIDE, width);
+    return parts.map((cells, i) => {
       const heading = parts.length > 1 ? `${row.heading} (${i + 1}/${parts.length})` : row.heading;
       return overlay({ ...row, heading, cells }, below, { width, height });
     });
@@ -56,19 +55,21 @@ export function levelSlides(levels: ProofLevels, room: Room, legend = true): rea
     paragraph(words, width, LARGE_FONT, 'caption').map((it) =>
       stack([space(width), it], Math.max(0, height - it.height) / 2, 'left'),
     );
-  return [...alone(levels.lead), ...overlays, ...alone(levels.caption)].map((block) =>
+  const defined = (levels.definitions ?? []).flatMap((it) => paragraph(it, width, FONT, 'caption'));
+  const names = flow(
+    defined.map((it) => ({ width: it.height, it })),
+    height,
+    GAP,
+  ).map((page) =>
+    stack(
+      page.map(({ it }) => it),
+      GAP,
+      'left',
+    ),
+  );
+  return [...alone(levels.lead), ...names, ...overlays, ...alone(levels.caption)].map((block) =>
     figureOf(levels, padded(block, MARGIN), 0.75),
   );
-}
-
-/** Splits a row evenly into parts that fit. Each starts with the last cell of the one before. */
-function partsOf(cells: readonly LevelCell[], width: number): readonly (readonly LevelCell[])[] {
-  const steps = cells.length - 1;
-  for (let count = 1; ; count++) {
-    const cut = (i: number): number => Math.ceil((i * steps) / count);
-    const parts = Array.from({ length: count }, (_, i) => cells.slice(cut(i), cut(i + 1) + 1));
-    if (count >= steps || parts.every((it) => minWidth(it, SLIDE) <= width)) return parts;
-  }
 }
 
 /** The diagrams take all the height that the words leave. */

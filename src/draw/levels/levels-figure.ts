@@ -1,7 +1,8 @@
-import { padded, stack } from '../layout/arrange.js';
+import { padded, space, stack } from '../layout/arrange.js';
 import type { Block, Figure } from '../layout/figure.js';
 import { box, line } from '../layout/items.js';
 import { METRICS } from '../layout/metrics.js';
+import { asRows } from '../layout/pages.js';
 import {
   executionsWithin,
   figureOf,
@@ -9,9 +10,10 @@ import {
   legendFor,
   minWidth,
   paragraph,
+  partsWithin,
   wordsAbove,
 } from './level-blocks.js';
-import type { LevelRow, ProofLevels } from './proof-levels.js';
+import type { LevelCell, LevelRow, ProofLevels } from './proof-levels.js';
 
 /** The width of the text on an A4 page with margins of 2 cm. */
 const WIDTH = 640;
@@ -19,17 +21,20 @@ const WIDTH = 640;
 /** The part of such a page's height that is left for the diagrams. */
 const DIAGRAMS_HEIGHT = 360;
 
-/** Just over 7 points. */
-const FONT = 9.4;
+const FONT = METRICS.compact.small;
+const MARGIN = 2;
 
-const [PADDING, MARGIN] = [3, 2];
+/** The usual distance between two processes, and the maximum number of levels on a page. */
+const [ROW, MAX_ROWS_PER_PAGE] = [17, 7];
+
+/** The space in and between frames. It is tight only if that keeps a deep proof on one page. */
+const [AIR, TIGHT_AIR] = [6, 3];
 
 /** Smaller than `compact`, so that seven rows fit on a page. */
 const PAGE: LevelStyle = {
   metrics: {
     ...METRICS.compact,
     font: FONT,
-    small: FONT,
     row: 11,
     crowdedRow: 11,
     pill: 5.1,
@@ -40,48 +45,59 @@ const PAGE: LevelStyle = {
     cross: 2.8,
   },
   signs: 'compact',
-  round: [16, 56],
+  round: [18, 56],
+  air: TIGHT_AIR,
 };
 
 /** All rows in frames, with lines from each opened ≈ to the frame that opens it. */
 export function levelsFigure(levels: ProofLevels, limit = WIDTH, legend = true): Figure {
-  const { rows, lead, caption, messagesNote } = levels;
-  const needed = Math.max(...rows.map((it) => minWidth(it.cells, PAGE))) + 2 * PADDING;
-  const width = Math.max(limit - 2 * MARGIN, needed);
+  const { rows, lead, definitions = [], caption, messagesNote } = levels;
   const cells = rows.flatMap((it) => it.cells);
-  const share = DIAGRAMS_HEIGHT / (rows.length * cells[0]!.diagram.rows.length);
-  const row = Math.max(PAGE.metrics.row, Math.min(METRICS.compact.row, share));
-  const style = { ...PAGE, metrics: { ...PAGE.metrics, row } };
-  const frames = rows.map((it) => framedRow(it, style, width));
+  const style = styleFor(levels, limit);
+  const { air } = style;
+  const parts = rows.map((it) => partsWithin(it.cells, style, limit - 2 * (MARGIN + air)));
+  const needed = Math.max(...parts.flat().map((it) => minWidth(it, style))) + 2 * air;
+  const width = Math.max(limit - 2 * MARGIN, needed);
+  const frames = rows.map((it, i) => framedRow(it, parts[i]!, style, width));
+  const joined = frames.map((it, i) => stack([frames[i - 1]?.funnel ?? space(0), it], 0, 'left'));
+  const words = (content: string | undefined) => paragraph(content, width, FONT, 'caption');
   const blocks = [
-    ...paragraph(lead, width, FONT, 'caption'),
-    stack(frames, 0, 'left'),
+    ...words(lead),
+    ...(definitions.length > 0 ? [stack(definitions.flatMap(words), 2, 'left')] : []),
+    // The legend comes first, because the last row may be on another page.
     ...(legend ? [legendFor(cells, messagesNote, width, FONT)] : []),
-    ...paragraph(caption, width, FONT, 'caption'),
+    stack(asRows(joined), 0, 'left'),
+    ...words(caption),
   ];
-  return figureOf(levels, padded(stack(blocks, PADDING, 'centre'), MARGIN), 0.5);
+  return figureOf(levels, padded(stack(blocks, air, 'centre'), MARGIN), 0.5);
 }
 
-function framedRow(row: LevelRow, style: LevelStyle, width: number): Block {
-  const inner = width - 2 * PADDING;
-  const drawn = executionsWithin(row.cells, style, inner);
-  const { height, items } = padded(
-    stack([...wordsAbove(row, inner, FONT), drawn], 1, 'centre'),
-    PADDING,
-  );
+/** The diagrams share a page's height. A figure that needs several pages anyway has more room. */
+function styleFor({ rows }: ProofLevels, width: number): LevelStyle {
+  const share = DIAGRAMS_HEIGHT / (rows.length * rows[0]!.cells[0]!.diagram.rows.length);
+  const isTight = width >= WIDTH && share < ROW && rows.length <= MAX_ROWS_PER_PAGE;
+  const row = isTight ? Math.max(PAGE.metrics.row, share) : ROW;
+  const metrics = { ...PAGE.metrics, row, crowdedRow: row };
+  return isTight ? { ...PAGE, metrics } : { ...PAGE, metrics, air: AIR, round: [26, 56] };
+}
+
+/** A row in its frame, and the space below it with the lines to the next frame. */
+function framedRow(
+  row: LevelRow,
+  parts: readonly (readonly LevelCell[])[],
+  style: LevelStyle,
+  width: number,
+): Block & { readonly funnel: Block } {
+  const { air } = style;
+  const inner = width - 2 * air;
+  const drawn = parts.map((it) => executionsWithin(it, style, inner));
+  const words = stack(wordsAbove(row, inner, FONT), air / 3, 'left');
+  const { height, items } = padded(stack([words, ...drawn], 2 * air - 5, 'centre'), air);
   const frame = box({ x: width / 2, y: height / 2 }, width, height, 0, 'link');
-  const gap = 1.5 * style.metrics.row - 11.5;
-  const funnel = (drawn.opened ?? []).map((x, side) =>
-    line(
-      { x: x + (width - drawn.width) / 2, y: height },
-      { x: side * width, y: height + gap },
-      'process',
-      'lit',
-    ),
+  const part = drawn.find((it) => it.opened);
+  const gap = part ? 2.5 * air - 2.5 : air;
+  const lines = (part?.opened ?? []).map((x, side) =>
+    line({ x: x + (width - part!.width) / 2, y: 0 }, { x: side * width, y: gap }, 'process', 'lit'),
   );
-  return {
-    width,
-    height: height + (drawn.opened ? gap : 0),
-    items: [frame, ...items, ...funnel],
-  };
+  return { width, height, items: [frame, ...items], funnel: { width, height: gap, items: lines } };
 }

@@ -7,7 +7,7 @@ import type { LevelCell, ProofLevels } from './proof-levels.js';
 
 /** Each level as a sketch in the notation of chains. */
 export function levelsText(
-  { rows, lead, caption }: ProofLevels,
+  { rows, lead, definitions = [], caption }: ProofLevels,
   { width = 80, ascii }: TextOptions,
 ): string {
   const { text } = ascii ? ASCII : UNICODE;
@@ -22,7 +22,9 @@ export function levelsText(
     });
     return [...prose(`${heading} (${cost})`), ...prose(explanation), ...commented];
   });
-  const all = [prose(lead), ...blocks, prose(caption)].filter((it) => it.length > 0);
+  const all = [prose(lead), definitions.flatMap(prose), ...blocks, prose(caption)].filter(
+    (it) => it.length > 0,
+  );
   return all.map((it) => `${it.join('\n')}\n`).join('\n');
 }
 

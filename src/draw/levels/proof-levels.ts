@@ -1,11 +1,13 @@
 import type { PictureCell } from '../model/picture.js';
 
-/** A proof from the top down. Each row opens one ≈ of the row above it. */
+/** A proof from the top down. Each row opens one ≈ of the row above it, or shows a statement. */
 export interface ProofLevels {
   readonly kind: 'levels';
   readonly title: string;
   /** How to read the figure. */
   readonly lead: string | undefined;
+  /** The author's definitions, each of which gets a line below the lead. */
+  readonly definitions?: readonly string[];
   readonly rows: readonly LevelRow[];
   readonly caption: string | undefined;
   /** Says which messages are drawn, unless all of them are. */
@@ -29,4 +31,6 @@ export interface LevelCell extends PictureCell {
   readonly step: string | undefined;
   /** Whether the next row opens the step. */
   readonly isOpened: boolean;
+  /** Whether the step is a ≈ for which the author states no links. */
+  readonly isGap?: boolean;
 }

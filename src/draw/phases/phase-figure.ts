@@ -1,6 +1,7 @@
 import { flowedRows, padded, stack, textBlock } from '../layout/arrange.js';
 import type { Block, Figure, Item } from '../layout/figure.js';
 import { box, line, text } from '../layout/items.js';
+import { asRows } from '../layout/pages.js';
 import { arrow, bar, contradiction, cross } from '../layout/symbols.js';
 import { measure } from '../model/label.js';
 import { describePhases, PHASE_KEYS, type PhaseDiagram } from './phase-diagram.js';
@@ -15,9 +16,6 @@ interface PhaseOptions {
 /** The default width, and the width of a figure that is still legible on a slide. */
 const [WIDTH, SLIDE] = [1200, 1000];
 
-/** A figure may be this much too wide, and be scaled down, if it then needs fewer panels. */
-const WIDER = 1.25;
-
 const [MARGIN, FONT, NARROWEST_TEXT] = [10, 14, 520];
 
 /**
@@ -27,10 +25,10 @@ const [MARGIN, FONT, NARROWEST_TEXT] = [10, 14, 520];
 export function phaseFigure(diagram: PhaseDiagram, { width, legend }: PhaseOptions): Figure {
   const grid = new PhaseGrid(diagram);
   const room = (width ?? WIDTH) - 2 * MARGIN;
-  const [fitting, wider] = [splitColumns(grid, room), splitColumns(grid, WIDER * room)];
-  const split = width !== undefined && wider.length < fitting.length ? wider : fitting;
-  const panels = split.flatMap((it, i) => [...(i > 0 ? [CONTINUED] : []), phasePanel(grid, it)]);
-  const body = stack(panels, 8, 'left');
+  const panels = splitColumns(grid, room).map((it, i) =>
+    stack([...(i > 0 ? [CONTINUED] : []), phasePanel(grid, it)], 8, 'left'),
+  );
+  const body = stack(asRows(panels), 8, 'left');
   const textWidth = Math.max(body.width, Math.min(room, NARROWEST_TEXT));
   return framed(diagram, body, remarks(diagram, textWidth, legend));
 }

@@ -19,20 +19,39 @@ export function textElement(item: TextItem, look: string, at: Point, font: SvgFo
   const parts: readonly LabelPart[] =
     role === 'bold' ? [{ kind: 'plain', text: plainLabel(text) }] : labelParts(text);
   const relation = role === 'relation' ? leadingSign(parts) : undefined;
-  const { markup, width } = spans(relation?.rest ?? parts, size);
+  const zoom = font === 'arial' && hasSymbolAfterWords(parts) ? ZOOM : 1;
+  const { markup, width: relativeWidth } = spans(relation?.rest ?? parts, zoom * size);
+  const width = relativeWidth * size;
+  const transform = zoom === 1 ? '' : ` transform="scale(${1 / zoom})"`;
   const element = (x: number, anchoring: string) =>
-    `<text ${look} x="${decimal(x)}" y="${decimal(at.y + size * 0.34)}" ` +
-    `font-size="${decimal(size)}"${anchoring}>${markup}</text>`;
+    `<text ${look} x="${decimal(zoom * x)}" y="${decimal(zoom * (at.y + size * 0.34))}" ` +
+    `font-size="${decimal(zoom * size)}"${transform}${anchoring}>${markup}</text>`;
   const startOf = (whole: number) => at.x - LEFT_OF_ANCHOR[anchor] * whole;
   if (relation) {
     const x = startOf(SIGN_WIDTH * size + width);
     const sign = `<path ${look} d="${signOutline(relation.sign, { x, y: at.y }, size)}"/>`;
     return markup === '' ? sign : sign + element(x + SIGN_WIDTH * size, '');
   }
-  const hasSpans = parts.some(({ kind }) => kind === 'symbol');
+  const hasSpans = markup.includes('<tspan');
   if (anchor === 'start' || (hasSpans && font === 'arial')) return element(startOf(width), '');
   return element(at.x, ` text-anchor="${anchor}"`);
 }
+
+/**
+ * LibreOffice rounds the width of each letter to whole pixels, and then places the next span where
+ * those end. So words before a symbol are set this many times as large, and scaled down.
+ */
+const ZOOM = 10;
+
+function hasSymbolAfterWords(parts: readonly LabelPart[]): boolean {
+  return parts.slice(0, -1).some((it) => it.kind === 'plain' && it.text.length > 6);
+}
+
+/** Arial lacks these signs, and some programs have no other font to fall back on. */
+const SUBSTITUTES: Readonly<Record<string, string>> = { '∼': '~', '≁': '~', '⋯': '…' };
+
+/** How far the slash of ≁ reaches back over its ~, and how much of the ~ is left after it. */
+const SLASH = { back: 0.43, rest: 0.15 };
 
 /** A file sets its font. The elements of a page inherit one whose widths are unknown. */
 export type SvgFont = 'arial' | 'inherited';
@@ -46,7 +65,7 @@ const SCRIPT = 0.75;
 /**
  * Renders a label's parts in sequence: plain text, or a base with a subscript (`below`) and a
  * superscript (`above`), as in α_1^2. Raising or lowering text shifts everything after it, so each
- * part first undoes the previous shift. `width` is the width in Arial.
+ * part first undoes the previous shift. `width` is the width in Arial at font size 1.
  */
 function spans(parts: readonly LabelPart[], size: number): { markup: string; width: number } {
   let markup = '';
@@ -54,7 +73,7 @@ function spans(parts: readonly LabelPart[], size: number): { markup: string; wid
   let width = 0;
   let baseline = 0;
   let advance = 0;
-  const add = (content: string, isItalic: boolean, newBaseline: number): void => {
+  const addSpan = (content: string, isItalic: boolean, newBaseline: number): void => {
     if (content === '') return;
     const scale = newBaseline === 0 ? 1 : SCRIPT;
     const dy = decimal((newBaseline - baseline) * size);
@@ -69,6 +88,19 @@ function spans(parts: readonly LabelPart[], size: number): { markup: string; wid
     width += advance + scale * arialWidth(content);
     baseline = newBaseline;
     advance = 0;
+  };
+  const add = (content: string, isItalic: boolean, newBaseline: number): void => {
+    for (const piece of content.split(/(?<=≁)/)) {
+      addSpan(
+        piece.replace(/[∼≁⋯]/g, (it) => SUBSTITUTES[it]!),
+        isItalic,
+        newBaseline,
+      );
+      if (!piece.endsWith('≁')) continue;
+      advance = -SLASH.back;
+      addSpan('/', false, newBaseline);
+      advance = SLASH.rest;
+    }
   };
   for (const part of parts) {
     if (part.kind === 'plain') {
@@ -86,5 +118,5 @@ function spans(parts: readonly LabelPart[], size: number): { markup: string; wid
     add(above, hasItalicScripts, -0.44);
     advance = Math.max(0, subscriptWidth - 0.7 * scriptWidth(above) - KERN);
   }
-  return { markup, width: width * size };
+  return { markup, width };
 }

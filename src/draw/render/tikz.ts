@@ -19,10 +19,32 @@ export interface TikzOptions {
 export const UNIT = 0.75;
 
 /** Renders a figure as TikZ, typesetting execution and process names as mathematics. */
-export function tikz(
-  figure: Figure,
-  { standalone = false, scale = 1, within, theme }: TikzOptions = {},
-): string {
+export function tikz(figure: Figure, options: TikzOptions = {}): string {
+  return tikzPictures([figure], options);
+}
+
+/** Renders the parts of a figure below each other. A complete document has a page for each. */
+export function tikzPictures(parts: readonly Figure[], options: TikzOptions): string {
+  const pictures = parts.map((it) => pictureOf(it, options));
+  const lines = options.standalone
+    ? [...PREAMBLE, ...pictures.flatMap(croppedPage), '\\end{document}']
+    : ['% needs \\usepackage{tikz}', ...column(pictures)];
+  return `${lines.join('\n')}\n`;
+}
+
+/** Pages can end between the pictures. Within a box, as in `\resizebox`, they form one column. */
+function column([first, ...others]: readonly (readonly string[])[]): readonly string[] {
+  const start = ['\\noindent', ...first!];
+  if (others.length === 0) return start;
+  return [
+    '\\ifhmode\\ifinner\\vbox\\fi\\fi\\bgroup\\par',
+    ...start,
+    ...others.flatMap((it) => ['\\par\\nointerlineskip\\noindent', ...it]),
+    '\\par\\egroup%',
+  ];
+}
+
+function pictureOf(figure: Figure, { scale = 1, within, theme }: TikzOptions): readonly string[] {
   const writer = new Writer(figure.stroke, scale);
   const body = [...writer.statements(figure.items)];
   const frame = `(0,0) rectangle ${point({ x: figure.width, y: figure.height })};`;
@@ -41,11 +63,7 @@ export function tikz(
     ...body,
     '\\end{tikzpicture}%',
   ];
-  const picture = within === undefined ? drawn : fitted(drawn, within);
-  const lines = standalone
-    ? [...PREAMBLE, ...picture, ...POSTAMBLE]
-    : ['% needs \\usepackage{tikz}', ...picture];
-  return `${lines.join('\n')}\n`;
+  return within === undefined ? drawn : fitted(drawn, within);
 }
 
 function fitted(picture: readonly string[], width: string): readonly string[] {
@@ -57,21 +75,19 @@ function fitted(picture: readonly string[], width: string): readonly string[] {
   ];
 }
 
-const PREAMBLE = [
-  '\\documentclass{article}',
-  '\\usepackage{tikz}',
-  '\\begin{document}',
-  '\\setbox0\\hbox{%',
-];
+const PREAMBLE = ['\\documentclass{article}', '\\usepackage{tikz}', '\\begin{document}'];
 
 /** TeX engines name the page size differently. Handling both names avoids needing a package. */
-const POSTAMBLE = [
-  '}%',
-  '\\ifdefined\\pagewidth\\pagewidth=\\wd0\\pageheight=\\ht0' +
-    '\\else\\pdfpagewidth=\\wd0\\pdfpageheight=\\ht0\\fi',
-  '\\hoffset=-1in\\voffset=-1in\\shipout\\box0',
-  '\\end{document}',
-];
+function croppedPage(picture: readonly string[]): readonly string[] {
+  return [
+    '\\setbox0\\hbox{%',
+    ...picture,
+    '}%',
+    '\\ifdefined\\pagewidth\\pagewidth=\\wd0\\pageheight=\\ht0' +
+      '\\else\\pdfpagewidth=\\wd0\\pdfpageheight=\\ht0\\fi',
+    '\\hoffset=-1in\\voffset=-1in\\shipout\\box0',
+  ];
+}
 
 /** Maximum number of lines in one path, because TikZ slows down on long paths. */
 const MAX_LINES = 32;
@@ -144,7 +160,7 @@ class Writer {
   /** Text is scaled from ten points, so its size does not depend on the document. */
   #text({ at, anchor, text, size, role }: TextItem, style: string): string {
     const side = { start: 'mid west', middle: 'mid', end: 'mid east' }[anchor];
-    const scale = decimal((size * UNIT * this.scale) / 10);
+    const scale = Number(((size * UNIT * this.scale) / 10).toFixed(3));
     const middle = point({ x: at.x, y: at.y + 0.1 * size });
     const content = role === 'bold' ? `\\textbf{${tex(text)}}` : tex(text);
     return `\\node[${style},anchor=${side},scale=${scale}] at ${middle} {${content}};`;

@@ -2,6 +2,7 @@ import { grouped } from '../../text/count.js';
 import { flow, flowedRows, padded, row, stack } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point } from '../layout/figure.js';
 import { box, text } from '../layout/items.js';
+import { asRows } from '../layout/pages.js';
 import { SlidesTooLarge } from '../layout/slides-too-large.js';
 import { lines, measure } from '../model/label.js';
 import {
@@ -19,7 +20,7 @@ import {
 export function slotFigure(tables: SlotTables, width = 960): Figure {
   const room = width - 2 * MARGIN;
   const rows = flowedRows(tableBlocks(tables, room), room, TABLE_GAP);
-  return withLegend(tables, stack(rows, TABLE_GAP / 2, 'left'));
+  return withLegend(tables, stack(asRows(rows), TABLE_GAP / 2, 'left'));
 }
 
 /**

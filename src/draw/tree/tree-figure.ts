@@ -1,8 +1,9 @@
 import { flow, padded, stack, textBlock } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point, Role } from '../layout/figure.js';
 import { box, text } from '../layout/items.js';
+import { asRows } from '../layout/pages.js';
 import { arrow } from '../layout/symbols.js';
-import { measure } from '../model/label.js';
+import { measure, lines as wrap } from '../model/label.js';
 import { type ConfigurationTree, nodeText, type TreeNode } from './configuration-tree.js';
 
 /*
@@ -45,7 +46,7 @@ export function treeSlides(tree: ConfigurationTree, width: number): readonly Fig
 }
 
 function figureOf({ title, caption, levels }: ConfigurationTree, blocks: readonly Block[]): Figure {
-  const body = stack(blocks, 0, 'left');
+  const body = stack(asRows(blocks), 0, 'left');
   const words = caption === '' ? [] : [textBlock(caption, body.width, 13, 'caption')];
   const rows = levels.map(({ name, nodes }) => `${name}: ${nodes.map(nodeText).join(', ')}.`);
   return {
@@ -73,7 +74,8 @@ interface SizedLevel {
 /** Blocks of equal width. Each includes the arrows from the level above. */
 function levelBlocks({ levels, relation }: ConfigurationTree, maxWidth: number): readonly Block[] {
   const sizedLevels = levels.map(({ name, nodes, followed }, level): SizedLevel => {
-    const row = nodes.map((node, i) => ({
+    const room = maxWidth - NAME_COLUMN_WIDTH - 2 * MARGIN;
+    const row = (level === 0 ? nodes : narrowed(nodes, room)).map((node, i) => ({
       node,
       width: widthOf(node),
       isFollowed: i === followed,
@@ -81,7 +83,7 @@ function levelBlocks({ levels, relation }: ConfigurationTree, maxWidth: number):
     if (level === 0)
       return {
         name,
-        rows: wrapped(row, maxWidth - NAME_COLUMN_WIDTH - 2 * MARGIN),
+        rows: wrapped(row, room),
         gap: INITIAL_GAP,
       };
     return relation && level === levels.length - 1
@@ -111,6 +113,16 @@ function wrapped(nodes: readonly SizedNode[], width: number): SizedLevel['rows']
   return groups
     .flatMap((it) => flow(it, width, INITIAL_GAP))
     .toSorted((a, b) => sortKey(a) - sortKey(b));
+}
+
+/** Siblings stay in one row, so their labels wrap if that row is too wide. */
+function narrowed(nodes: readonly TreeNode[], width: number): readonly TreeNode[] {
+  const share = width / nodes.length - 2 * SIBLING_GAP;
+  if (nodes.reduce((sum, it) => sum + widthOf(it) + SIBLING_GAP, 0) <= width) return nodes;
+  return nodes.map((node) => ({
+    ...node,
+    lines: node.lines.flatMap((it) => wrap(it, share, FONT_SIZE)),
+  }));
 }
 
 function rowWidth(row: readonly SizedNode[], gap: number): number {

@@ -61,6 +61,7 @@ export function* checkStatements(
   const { stated, hasArbitraryEnds = false } = choice;
   const ends = wantedEnds(model, requirements);
   const statements: StatementsSummary = {
+    file,
     values: once(() => file.lists.map((it) => valuesOf(it, text.definitions))),
     isOneChain: inOrder !== undefined && file.lists.length === 1 && text.definitions.size === 0,
     isPath: inOrder === undefined || choice.chain !== inOrder,

@@ -6,6 +6,7 @@ import type { DecidedGap, Sketch } from '../connect/fill-gaps.js';
 import { explainFaults, type Hints } from '../faults/explain-fault.js';
 import type { FaultyChain } from '../faults/faults.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
+import type { FileInstances } from '../statements/file-instances.js';
 import type { StatementValues } from '../statements/values.js';
 import type { KeptStep } from './kept-steps.js';
 
@@ -37,6 +38,8 @@ export interface ChainContents {
 
 /** What a report says about a file's statements. The functions take time, so they are lazy. */
 export interface StatementsSummary {
+  /** Undefined if the statements could not be read. */
+  readonly file?: FileInstances;
   readonly values: () => readonly StatementValues[];
   /** Whether the file is one chain with variables, whose instances follow one another. */
   readonly isOneChain: boolean;

@@ -10,6 +10,8 @@ export interface KeptStep extends Step {
   readonly index: number;
   /** What the author calls the execution. */
   readonly label: string | undefined;
+  /** What the statement that leads here calls its two executions, if it has variables. */
+  readonly statedNames?: readonly (string | undefined)[] | undefined;
   /** Whether a valid link leads here, or a gap that has yet to be decided. */
   readonly isLinked: boolean;
   readonly isAfterGap: boolean;
@@ -32,17 +34,22 @@ export class KeptSteps {
   isCut = false;
   /** The last execution, for as long as a step with `=` may follow. */
   #held: KeptStep | undefined;
+  #lastText: ReadStep['text'];
 
   constructor(readonly keeper: StepKeeper) {}
 
-  add({ execution, witness, label }: ReadStep, index: number, joint: Joint | Rejected): void {
+  add(step: ReadStep, index: number, joint: Joint | Rejected): void {
+    const { execution, witness, label, text, source = this.#lastText } = step;
+    this.#lastText = text;
     if (typeof joint !== 'string' && joint.fault.code.startsWith('execution.')) return;
     const isAfterGap = joint === 'gap';
     const isLinked = isAfterGap || joint === 'link';
-    this.#held = { index, execution, witness, label, isLinked, isAfterGap };
+    const statedNames = text?.variables && [source?.name, text.name];
+    this.#held = { index, execution, witness, label, statedNames, isLinked, isAfterGap };
   }
 
-  addSpelling({ label }: ReadStep): void {
+  addSpelling({ label, text }: ReadStep): void {
+    this.#lastText = text;
     const held = this.#held;
     if (held && label !== undefined && !held.label?.trim()) this.#held = { ...held, label };
   }

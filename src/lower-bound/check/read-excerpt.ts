@@ -68,6 +68,7 @@ export async function readExcerpt(
     }),
     forced: keeper!.forced(gaps.flatMap((it) => (it.noChain ? it.index : []))),
     hasLabels: true,
+    statedNames: steps.length === 2 ? steps[1]!.statedNames : undefined,
     definitions: checked.definitions,
     isSketch: gaps.some((it) => it.connection.kind === 'connected'),
   };

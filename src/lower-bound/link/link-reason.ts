@@ -4,7 +4,8 @@ import type { OmissionKind } from '../../kernel/model/model.js';
 import { NEVER } from '../../kernel/model/packed-execution.js';
 import type { MessageSlot } from '../../model/failures/delivery.js';
 import { isFault } from '../../model/failures/omissions.js';
-import type { ComparedExecution, Comparison } from './comparison.js';
+import { isSame } from '../../model/notation/same-execution.js';
+import { type ComparedExecution, type Comparison, wasSent } from './comparison.js';
 
 /**
  * A difference in the second execution. The `messages` field lists the messages that are received
@@ -68,13 +69,22 @@ export interface LinkReason {
   readonly informed: readonly Informed[];
   /** For each other process that notices the change, a message that informs it. */
   readonly news: readonly MessageSlot[];
+  /** If nothing else changes: the messages to a crashed process that only one execution sends. */
+  readonly unseen: readonly (MessageSlot & { readonly isLost: boolean })[];
+  /** Whether the two are one execution, perhaps spelled in two ways. */
+  readonly isSame: boolean;
 }
 
 export function linkReason(comparison: Comparison): LinkReason {
   const news = comparison.comparisons.flatMap((it) => relayTo(it, comparison));
   const indirect = new Set(news.map(({ to }) => to));
+  const { first, second, processes, model } = comparison;
+  const changes = processes.flatMap((p) => changesOf(p, comparison));
+  const isHidden = changes.length === 0;
   return {
-    changes: comparison.processes.flatMap((p) => changesOf(p, comparison)),
+    changes,
+    unseen: isHidden ? processes.flatMap((p) => unseenMessages(p, comparison)) : [],
+    isSame: isHidden && isSame(first.execution, second.execution, model.rounds),
     informed: comparison.comparisons.flatMap(({ process, difference }) => {
       if (difference === undefined || indirect.has(process)) return [];
       const since = difference.round;
@@ -82,6 +92,18 @@ export function linkReason(comparison: Comparison): LinkReason {
     }),
     news,
   };
+}
+
+function unseenMessages(p: number, comparison: Comparison): LinkReason['unseen'] {
+  const { first, second } = comparison;
+  return [...candidates(p, comparison)].flatMap((message) => {
+    const { from, to, round } = message;
+    const [wasSentBefore, isSent] = [first, second].map((it) => wasSent(it.crashOf(p), to, round));
+    const isUnseen = [first, second].some((it) => !it.pattern.computes(to, round));
+    return from === p && isUnseen && wasSentBefore !== isSent
+      ? { ...message, isLost: !isSent }
+      : [];
+  });
 }
 
 function changesOf(p: number, comparison: Comparison): readonly LinkChange[] {

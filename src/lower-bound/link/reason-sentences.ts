@@ -10,12 +10,25 @@ import type { Informed, LinkChange, LinkReason } from './link-reason.js';
 const MAX_SENTENCES = 12;
 
 /** Describes each change in the second execution in one sentence. A long list is truncated. */
-export function changeSentences({ changes }: LinkReason, names: Names): readonly string[] {
-  if (changes.length === 0) return ['No process could notice the change.'];
+export function changeSentences(reason: LinkReason, names: Names): readonly string[] {
+  const { changes } = reason;
+  if (changes.length === 0) return hiddenChangeSentences(reason, names);
   return shortened(
     changes.map((it) => changeText(it, names)),
     'changes',
   );
+}
+
+/** Says how two executions differ if their diagrams look the same. */
+function hiddenChangeSentences({ unseen, isSame }: LinkReason, names: Names): readonly string[] {
+  if (isSame) return ['These are two names for the same execution.'];
+  if (unseen.length === 0) return ['No process could notice the change.'];
+  const sentences = unseen.map(({ from, to, round, isLost }) => {
+    const receiver = processName(names, to);
+    const message = `${processName(names, from)}’s round-${round} message to ${receiver}`;
+    return `${message} is ${isLost ? 'no longer' : 'now'} sent, but ${receiver} has crashed.`;
+  });
+  return shortened(sentences, 'changes');
 }
 
 /** Says which processes notice a change, and either which others learn of it or why none do. */

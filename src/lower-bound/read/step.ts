@@ -33,6 +33,8 @@ export interface ReadStep extends Step {
   readonly at: Position;
   /** Undefined in JSON, and for a line that the fast scanner has read. */
   readonly text: StepText | undefined;
+  /** On a path among statements: the previous execution in the words of this step's statement. */
+  readonly source?: StepText | undefined;
   /**
    * Locates the sign (for an empty path), the witness or a part of the execution. Without `text`,
    * this works only until the next step is read.

@@ -12,9 +12,10 @@ export function* pathSteps(
   let spellings = [start];
   const step = (): ReadStep => {
     const label = hasLabels ? spellings.map(labelOf).find((it) => it?.trim()) : undefined;
-    const { witness, gap, isEllipsis } = arrival ?? {};
+    const { witness, gap, isEllipsis, source } = arrival ?? {};
     const sign = isEllipsis ? '…' : gap ? '≈' : '~';
-    return stepTo(spellings[0]!, { sign: arrival && sign, witness, gap, label });
+    const read = stepTo(spellings[0]!, { sign: arrival && sign, witness, gap, label });
+    return hasLabels ? { ...read, source } : read;
   };
   for (const edge of edges) {
     spellings.push(edge.source);

@@ -32,6 +32,9 @@ const MAX_STATEMENT_STEPS = 10_000;
 /** The maximum number of definitions that build on one another. */
 const MAX_DEPTH = 500;
 
+/** The maximum number of comment lines that are kept for one statement. */
+const MAX_COMMENT_LINES = 20;
+
 /** One chain of ~, ≈ and =, which stands for each assignment of its variables. */
 export interface ChainStatement {
   readonly terms: readonly ParsedTerm[];
@@ -47,6 +50,8 @@ export interface ChainStatement {
    * Whether it follows the previous statement of its run without a blank line, comment or title.
    */
   readonly isDirectlyBelow: boolean;
+  /** The comment lines between it and the previous statement, and those at its lines' ends. */
+  readonly comments: readonly string[];
   /** Set if it only defines a name, and claims nothing. */
   readonly definition?: Definition | undefined;
 }
@@ -76,6 +81,7 @@ export async function readStatements(
 interface WrittenStatement {
   readonly terms: ParsedTerm[];
   readonly clauses: ParsedTerm[];
+  readonly comments: string[];
 }
 
 /** Groups the lines of a text into statements, and records its definitions. */
@@ -87,6 +93,8 @@ class StatementReader implements ChainBody<StatementText> {
   readonly #runs: (readonly ChainStatement[])[] = [];
   /** The run that the next line may continue. */
   #open: WrittenStatement[] = [];
+  /** The comment lines since the last line with terms. */
+  #comments: string[] = [];
   /** For each letter, the length of the longest sequence of definitions that leads to it. */
   readonly #depths = new Map<string, number>();
 
@@ -105,11 +113,17 @@ class StatementReader implements ChainBody<StatementText> {
     if (terms.length === 0) return undefined;
     const relation = this.#relationOf(terms);
     const fault = relation === 'new' ? this.#close() : undefined;
-    if (relation !== 'continues') this.#open.push({ terms: [], clauses: [] });
+    if (relation !== 'continues') this.#open.push({ terms: [], clauses: [], comments: [] });
     const statement = this.#open.at(-1)!;
     for (const term of terms)
       (term.value.kind === 'clause' ? statement.clauses : statement.terms).push(term);
+    statement.comments.push(...this.#comments, ...terms.flatMap((it) => it.comment ?? []));
+    this.#comments = [];
     return fault;
+  }
+
+  comment(text: string): void {
+    if (this.#comments.length < MAX_COMMENT_LINES) this.#comments.push(text);
   }
 
   end(end: Position): StatementText | Invalid {
@@ -159,11 +173,12 @@ class StatementReader implements ChainBody<StatementText> {
     this.#open = [];
     const terms = run.flatMap((it) => it.terms);
     const clauses = run.flatMap((it) => it.clauses);
+    const comments = run.flatMap((it) => it.comments);
     if (terms.length === 0) return clauses[0] && error(clauses[0], 'this clause has no statement');
     const ellipsis = [terms[0]!, terms.at(-1)!].find((it) => it.value.kind === 'ellipsis');
     if (ellipsis) return looseEllipsis(placeOf(ellipsis));
     if (terms.length === 1) return error(terms[0]!, LONE_EXECUTION, LONE_HINT);
-    const whole = statementOf({ terms, clauses }, undefined);
+    const whole = statementOf({ terms, clauses, comments }, undefined);
     const stray = strayVariable(whole);
     if (stray) return stray;
     const before = this.definitions.size;
@@ -241,9 +256,10 @@ class StatementReader implements ChainBody<StatementText> {
 }
 
 function statementOf(
-  { terms, clauses }: WrittenStatement,
+  written: WrittenStatement,
   previous: WrittenStatement | undefined,
 ): ChainStatement {
+  const { terms, clauses } = written;
   const patterns = terms.map(patternOf);
   const variables = variablesOf(
     terms.flatMap((it, i) => [it.witness ?? [], patterns[i] ?? []].flat()),
@@ -256,7 +272,7 @@ function statementOf(
   const isDirectlyBelow =
     above.some((it) => it && it.line.number + (it.line.wraps ?? 0) + 1 === line?.number) &&
     typedSpan(line!, line!.indent).typed.search(TITLE) < 0;
-  return { terms, patterns, variables, clauses, conditions, inherited: [], isDirectlyBelow };
+  return { ...written, patterns, variables, conditions, inherited: [], isDirectlyBelow };
 }
 
 /** The execution of a term as a pattern. An ellipsis and a clause have none. */

@@ -116,6 +116,8 @@ function asOne(lines: readonly InstanceList[], rows: readonly IndexValues[]): In
     patterns: parts.flatMap((it) => it.patterns),
     variables: variablesOf(parts),
     conditions: parts.flatMap((it) => it.conditions),
+    comments: parts.flatMap((it) => it.comments),
+    clauses: parts.flatMap((it) => it.clauses),
     inherited: [],
   };
   const lookups = lines.map(({ instances, statement: { variables } }) => {

@@ -85,7 +85,7 @@ function linkRule({ problem }: Model): readonly string[] {
   const until = problem?.deadline ? ' until it decides' : '';
   const sentences = [
     'Each ∼ preserves the decision, because the process next to it has the same view on both ' +
-      `sides${until}.`,
+      `sides${until}, and the others must agree with it.`,
     problem?.deadline &&
       'A process decides at its mark, because it has the same view as in an execution whose ' +
         'deadline has come.',

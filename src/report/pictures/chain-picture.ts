@@ -161,18 +161,40 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
 function* stripCells(
   steps: readonly DrawnStep[],
   excerpt: Excerpt,
-  options: PictureOptions,
+  options: ChainPictureOptions,
 ): Work<readonly PictureCell[]> {
   const breaks = stageBreaks(excerpt);
   const cells: PictureCell[] = [];
   for (const [i, step] of steps.entries()) {
-    cells.push(stripCell(step, steps[i - 1], steps[i + 1], options));
+    const next = steps[i + 1];
+    const cell = stripCell(step, steps[i - 1], next, options);
+    cells.push(withWitnesses(cell, breaks.has(i) ? undefined : next, options));
     // Repeat the execution, without its link, to start the next row.
-    if (breaks.has(i))
-      cells.push(stripCell({ ...step, relation: undefined }, undefined, steps[i + 1], options));
+    if (breaks.has(i)) {
+      const again = stripCell({ ...step, relation: undefined }, undefined, next, options);
+      cells.push(withWitnesses(again, next, options));
+    }
     yield i + 1;
   }
   return cells;
+}
+
+/** Marks the lines of the witnesses of a cell's two links, unless a view is highlighted. */
+function withWitnesses(
+  cell: PictureCell,
+  next: DrawnStep | undefined,
+  options: ChainPictureOptions,
+): PictureCell {
+  const { marks, highlight, blank } = options;
+  if (marks === false || highlight !== undefined || blank || hasBlanks(options)) return cell;
+  const [left, right] = [cell.relation, next?.relation].map((it) =>
+    it?.kind === 'similar' ? it.witness : undefined,
+  );
+  const rows = cell.diagram.rows.map((row) => {
+    const isWitness = [row.process === left, row.process === right] as const;
+    return isWitness.includes(true) ? { ...row, isWitness } : row;
+  });
+  return { ...cell, diagram: { ...cell.diagram, rows } };
 }
 
 /** Says which link is the first invalid one, and why. */

@@ -58,8 +58,6 @@ export interface FigureKind<T = Drawable> {
   /** Completes the note "… has no effect on". */
   readonly noun: string;
   readonly options: readonly (typeof KIND_OPTIONS)[number][];
-  /** Whether it is meant for a page of its own, so that a wider TikZ figure may also be taller. */
-  readonly fillsPage?: true;
   /** Whether the figure's own title is shown. Otherwise it only names the file or slide. */
   showsTitle?(drawn: T): boolean;
   /** Removes anything else that serves as a title. */
@@ -163,9 +161,8 @@ export const FIGURE_KINDS: {
   },
   levels: {
     noun: 'the levels of a proof',
-    fillsPage: true,
     options: KIND_OPTIONS.filter((it) => it !== '--blank'),
-    withoutCaption: (it) => ({ ...it, lead: undefined, caption: undefined }),
+    withoutCaption: (it) => ({ ...it, lead: undefined, definitions: [], caption: undefined }),
     text: levelsText,
     mermaid: levelsMermaid,
     figure: (it, { width, legend }) => levelsFigure(it, width, legend),

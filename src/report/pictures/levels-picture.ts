@@ -35,7 +35,7 @@ const MESSAGES_NOTES = {
   row: 'only lost messages and senders being silenced are shown',
 } as const;
 
-interface LevelsOptions extends PictureOptions, DecisionOptions {
+export interface LevelsOptions extends PictureOptions, DecisionOptions {
   readonly isSketch?: boolean;
   /** The author's labels, of any length, by their executions' notation. */
   readonly ownLabels?: ReadonlyMap<string, string> | undefined;
@@ -43,18 +43,16 @@ interface LevelsOptions extends PictureOptions, DecisionOptions {
 
 /** The levels of a valid chain from the top down to one of its links. */
 export function levelsPicture(link: ProofLevel, given: LevelsOptions): ProofLevels {
-  const { names = DEFAULT_NAMES, isSketch, highlight } = given;
-  // A highlighted view consists of messages from all processes.
-  const messages = given.messages ?? (highlight === undefined ? undefined : 'all');
+  const { names = DEFAULT_NAMES, isSketch } = given;
+  const { messages, messagesNote } = messagesOf(given);
   const options = { ...given, messages };
   const whole = link.path[0]!;
   const rows = shownRows(link).map(({ part, runs, shown }, i): LevelRow => {
     const level = part.parent ?? part;
-    const costliest = shown.reduce((a, b) => (failuresIn(b) > failuresIn(a) ? b : a));
     const theorem = i === 0 && options.decisions !== false ? theoremText(whole, names) : undefined;
     return {
       heading: `Level ${i + 1}: ${levelTitle(level, names)}`,
-      cost: `${failureCount(costliest)} in this row`,
+      cost: costOf(shown),
       explanation: [theorem, levelPlan(level, names)].filter(Boolean).join(' '),
       cells: cellsOf(shown, runs, part, i === 0 ? options : { ...options, decisions: false }),
     };
@@ -64,11 +62,26 @@ export function levelsPicture(link: ProofLevel, given: LevelsOptions): ProofLeve
     kind: 'levels',
     title: `${isSketch ? 'A sketch of ' : ''}${levelTitle(whole, names)}, level by level`,
     rows,
-    lead: `${isSketch ? `${FILLED_SKETCH_CAPTION} ` : ''}${readingOf(whole.chain.model)}`,
+    lead:
+      `${isSketch ? `${FILLED_SKETCH_CAPTION} ` : ''}${linkReading(whole.chain.model)} ` +
+      'A ≈ is a chain of links, and each level opens the marked ≈ of the level above.',
     caption,
-    messagesNote: MESSAGES_NOTES[messages ?? 'row'],
+    messagesNote,
     sketchNote: isSketch ? FILLED_SKETCH_CAPTION : undefined,
   };
+}
+
+/** Which messages are drawn. A highlighted view consists of messages from all processes. */
+export function messagesOf({
+  highlight,
+  messages = highlight === undefined ? undefined : 'all',
+}: LevelsOptions): Pick<LevelsOptions, 'messages'> & Pick<ProofLevels, 'messagesNote'> {
+  return { messages, messagesNote: MESSAGES_NOTES[messages ?? 'row'] };
+}
+
+export function costOf(row: readonly Execution[]): string {
+  const costliest = row.reduce((a, b) => (failuresIn(b) > failuresIn(a) ? b : a));
+  return `${failureCount(costliest)} in these diagrams`;
 }
 
 /** A row of the figure: the part that it opens, its steps, and the executions around them. */
@@ -90,14 +103,13 @@ export function witnessOfRun([first, last]: PartRun): number | undefined {
   return first.index === last.index ? first.witness : undefined;
 }
 
-function readingOf(model: Model): string {
+export function linkReading(model: Model): string {
   const witness = hasMoreWitnesses(model)
     ? 'has the same view on both sides until it decides'
     : 'is correct and has the same view (input and received messages) on both sides';
   return (
     `In a link ∼, the process named there ${witness}. ` +
-    `So it decides the same value, and the others ` +
-    'must agree. A ≈ is a chain of links, and each level opens the marked ≈ of the level above.'
+    'So it decides the same value, and the others must agree.'
   );
 }
 
@@ -136,9 +148,43 @@ function cellsOf(
   opened: ProofLevel,
   options: LevelsOptions,
 ): readonly LevelCell[] {
-  const { names = DEFAULT_NAMES, ownLabels, messages } = options;
-  const { model } = opened.chain;
-  const connected = executions.map((execution, i) => ({
+  const { names = DEFAULT_NAMES, ownLabels } = options;
+  const steps = executions.map((execution, i): LevelStep => {
+    const name = ownLabels?.get(formatExecution(execution)) ?? opened.nameOf(execution);
+    const run = runs[i - 1];
+    if (run === undefined) return { execution, name };
+    const [first, last] = run;
+    const parts = last.index - first.index + 1;
+    return {
+      execution,
+      name,
+      witness: witnessOfRun(run),
+      step: parts > 1 ? `${parts} more steps` : levelAction(first, names),
+      // Marks would cover the whole diagram if more than one message changed.
+      isMarked:
+        parts === 1 && (first.isLink || first.action.kind === 'input' || 'to' in first.action),
+      isOpened: first.index === opened.index && !opened.isLink,
+    };
+  });
+  return levelCells(steps, opened.chain.model, options);
+}
+
+/** An execution in a row. Without a witness, a ≈ leads to it. */
+export interface LevelStep extends Partial<Pick<LevelCell, 'step' | 'isOpened' | 'isGap'>> {
+  readonly execution: Execution;
+  readonly name: string | undefined;
+  readonly witness?: number | undefined;
+  /** Whether to mark what differs from the previous execution. */
+  readonly isMarked?: boolean;
+}
+
+export function levelCells(
+  row: readonly LevelStep[],
+  model: Model,
+  options: LevelsOptions,
+): readonly LevelCell[] {
+  const { names = DEFAULT_NAMES, messages } = options;
+  const connected = row.map(({ execution }, i) => ({
     execution,
     index: BigInt(i),
     name: undefined,
@@ -146,31 +192,19 @@ function cellsOf(
     gap: 'connected' as const,
   }));
   const { decisions } = chainDecisions({ model, steps: connected }, { ...options, blank: false });
-  const steps = executions.map((execution, i): DrawnStep => {
-    const parts = runs[i - 1];
-    const witness = parts && witnessOfRun(parts);
-    return {
-      run: unfold(execution, model.rounds),
-      name: ownLabels?.get(formatExecution(execution)) ?? opened.nameOf(execution),
-      decision: decisions[i],
-      relation: parts && { kind: witness === undefined ? 'connected' : 'similar', witness },
-    };
+  const steps = row.map(({ execution, name, witness }, i): DrawnStep => {
+    const kind = witness === undefined ? 'connected' : 'similar';
+    const relation = i === 0 ? undefined : ({ kind, witness } as const);
+    return { run: unfold(execution, model.rounds), name, decision: decisions[i], relation };
   });
   const senders = changingSenders(steps);
-  return steps.map((step, i) => {
-    const [first, last] = runs[i - 1] ?? [];
-    const parts = first ? last!.index - first.index + 1 : 0;
-    // Marks would cover the whole diagram if more than one message changed.
-    const isSmall =
-      parts === 1 && (first!.isLink || first!.action.kind === 'input' || 'to' in first!.action);
-    const marks = isSmall && options.marks;
-    const cell = stripCell(step, steps[i - 1], steps[i + 1], { ...options, marks });
+  return row.map(({ execution, step, isMarked = false, isOpened = false, isGap = false }, i) => {
+    const marks = isMarked && options.marks;
+    const cell = stripCell(steps[i]!, steps[i - 1], steps[i + 1], { ...options, marks });
     const drawn = messages ? cell.diagram : withMessagesThatMatter(cell.diagram, senders);
     return {
       ...namedCell({ ...cell, diagram: withFaintMessages(drawn) }, names),
-      notation: executionTitle(executions[i]!, names),
-      step: parts > 1 ? `${parts} more steps` : first && levelAction(first, names),
-      isOpened: first?.index === opened.index && !opened.isLink,
+      ...{ notation: executionTitle(execution, names), step, isOpened, isGap },
     };
   });
 }

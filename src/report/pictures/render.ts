@@ -2,14 +2,23 @@ import { captioned, captionedSlides } from '../../draw/layout/caption.js';
 import type { Figure } from '../../draw/layout/figure.js';
 import type { Room } from '../../draw/layout/geometry.js';
 import type { SheetOptions } from '../../draw/layout/lay-out-picture.js';
+import { pagesOf } from '../../draw/layout/pages.js';
 import { titled } from '../../draw/layout/title.js';
 import { beamer } from '../../draw/render/beamer.js';
 import { flowchartCaption, mermaidTitle } from '../../draw/render/mermaid.js';
 import { svg } from '../../draw/render/svg.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
 import { type TextOptions, textTitle } from '../../draw/render/text.js';
-import { tikz, UNIT } from '../../draw/render/tikz.js';
+import { tikz, tikzPictures, UNIT } from '../../draw/render/tikz.js';
 import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
+import {
+  type FigureRoom,
+  type FittedFigure,
+  fitFigure,
+  fitted,
+  isAtLeast,
+  LEGIBLE_TEXT,
+} from './fit.js';
 import { type PictureWidth, pixels, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
 
 /** The formats of every command that draws. */
@@ -38,8 +47,10 @@ export interface Rendering {
   readonly title?: string | undefined;
   /** Replaces the caption. `false` omits the caption and the notes. */
   readonly caption?: string | false | undefined;
-  /** The maximum height of TikZ output in points. Defaults to one page. */
+  /** The height of a page in points, for TikZ. Defaults to that of LaTeX's `article`. */
   readonly height?: number | undefined;
+  /** Is told if the figure is hard to read, or takes more than a page. */
+  readonly note?: ((message: string) => void) | undefined;
 }
 
 export type { Drawable };
@@ -84,14 +95,11 @@ function renderFramed(drawn: Drawable, rendering: Rendering): string {
       );
     }
     default:
-      return renderFigure(
-        (width) => {
-          const bare = kind.figure(drawn, { ...style, width });
-          const figure = caption ? captioned(bare, caption, width) : bare;
-          return title ? titled(figure, title, width) : figure;
-        },
-        kind.fillsPage ? { height: pageHeight(rendering), ...rendering } : rendering,
-      );
+      return renderFigure((width) => {
+        const bare = kind.figure(drawn, { ...style, width });
+        const figure = caption ? captioned(bare, caption, width) : bare;
+        return title ? titled(figure, title, width) : figure;
+      }, rendering);
   }
 }
 
@@ -119,12 +127,46 @@ function charactersOf({ width }: Rendering): number | undefined {
 
 type LayOut = (width?: number) => Figure;
 
+/** A width in pixels is for a screen, on which a figure is never enlarged or cut into pages. */
 function renderFigure(layOut: LayOut, rendering: Rendering): string {
-  const { width, standalone, format } = rendering;
-  const { figure, scale } = fitFigure(layOut, rendering);
-  if (format !== 'tikz') return svg(figure, { scale, theme: rendering.theme });
+  const { width, format, scale = 1, theme, note } = rendering;
+  if (format !== 'tikz' && (width === undefined || width.kind === 'tex'))
+    return svg(layOut(), { scale, theme });
+  const height = format === 'tikz' ? (rendering.height ?? pageHeight(rendering)) / UNIT : undefined;
+  const room = { width: maxWidthOf(rendering), height, scale };
+  const isForScreen = format !== 'tikz' && width?.kind === 'plain';
+  const found = isForScreen
+    ? fitted(layOut(room.width / scale), scale, room)
+    : fitFigure(layOut, room);
+  if (!isAtLeast(found.textSize, LEGIBLE_TEXT) && (!isForScreen || found.scale < scale))
+    note?.(smallTextNote(found, room));
+  return height === undefined
+    ? svg(found.figure, { scale: found.scale, theme })
+    : pagedTikz(found, height / found.scale, rendering);
+}
+
+/** In a document, LaTeX chooses between which rows of a tall figure its pages end. */
+function pagedTikz(
+  { figure, rows, scale }: FittedFigure,
+  height: number,
+  { width, standalone, theme, note }: Rendering,
+): string {
   const within = width?.kind === 'tex' ? width.length : undefined;
-  return tikz(figure, { scale, standalone, within, theme: rendering.theme });
+  const options = { scale, standalone, within, theme };
+  const pages = pagesOf(rows, height);
+  if (pages.length === 1) return tikz(figure, options);
+  const advice = standalone ? '' : ', so put it outside a figure environment';
+  note?.(`this figure continues over ${pages.length} pages${advice}`);
+  return tikzPictures(standalone ? pages : rows, options);
+}
+
+function smallTextNote({ figure, scale, textSize }: FittedFigure, room: FigureRoom): string {
+  const size = `the smallest text in this figure has ${Math.floor(10 * textSize) / 10} pt`;
+  if (room.scale < 1) return `${size}; use a larger --scale`;
+  if (!isAtLeast(figure.width * scale, room.width))
+    return `${size}, because it is too tall for a page; use fewer processes, or --format svg`;
+  const needed = Math.ceil((room.width * UNIT * LEGIBLE_TEXT) / textSize);
+  return `${size}; it needs --width ${needed}pt for ${LEGIBLE_TEXT} pt, or a smaller model`;
 }
 
 function slides(
@@ -138,33 +180,12 @@ function slides(
   return beamer(rendering.title ?? title, layOut, { ...rendering, width: within });
 }
 
-/** The scale factors to try when fitting a picture on a page. */
-const SHRINK_FACTORS = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3];
-
-/**
- * Lays out a figure for the requested width, and shrinks it if it is still too wide, or too tall
- * for a page. Shrinking also makes room for more diagrams per row.
- */
-function fitFigure(layOut: LayOut, rendering: Rendering): { figure: Figure; scale: number } {
-  const { scale: requestedScale = 1, format, height = TEXT_HEIGHT } = rendering;
-  const maxWidth = maxWidthOf(rendering);
-  if (maxWidth === undefined) return { figure: layOut(), scale: requestedScale };
-  const fittingFor = (shrinkFactor: number) => {
-    const figure = layOut(maxWidth / requestedScale / shrinkFactor);
-    return { figure, scale: Math.min(requestedScale * shrinkFactor, maxWidth / figure.width) };
-  };
-  if (format !== 'tikz') return fittingFor(1);
-  let found = fittingFor(1);
-  for (const shrinkFactor of SHRINK_FACTORS) {
-    if (found.figure.height * found.scale <= height / UNIT) break;
-    found = fittingFor(shrinkFactor);
-  }
-  return found;
-}
-
 /** The maximum width in figure units. A unit is a pixel in SVG, and `UNIT` points in TikZ. */
-function maxWidthOf({ width, format }: Rendering): number | undefined {
+function maxWidthOf({ width, format }: Rendering): number {
   if (width?.kind === 'plain') return width.value;
-  if (format === 'tikz') return (width?.kind === 'length' ? width.points : TEXT_COLUMN) / UNIT;
-  return width?.kind === 'length' ? pixels(width.points) : undefined;
+  if (width?.kind === 'length')
+    return format === 'tikz' ? width.points / UNIT : pixels(width.points);
+  // Only TeX knows `0.8\textwidth`, but it is probably that share of the usual column.
+  const share = Number.parseFloat(width?.length ?? '') || 1;
+  return (share * TEXT_COLUMN) / UNIT;
 }

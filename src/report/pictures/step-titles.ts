@@ -2,7 +2,11 @@ import type { Model } from '../../kernel/model/model.js';
 import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import type { KeptStep } from '../../lower-bound/check/kept-steps.js';
 import { compare } from '../../lower-bound/link/comparison.js';
-import { type LinkChange, linkReason } from '../../lower-bound/link/link-reason.js';
+import {
+  type LinkChange,
+  type LinkReason,
+  linkReason,
+} from '../../lower-bound/link/link-reason.js';
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { textbookNameIn } from '../../model/notation/parse.js';
@@ -118,8 +122,17 @@ function changeText(
   names: Names,
 ): string | undefined {
   if (model.n > MAX_DESCRIBED_PROCESSES) return undefined;
-  const { changes } = linkReason(compare(model, before.execution, step.execution));
-  const text = changes.map((it) => briefChange(it, model, names)).join('; ');
+  return briefChanges(linkReason(compare(model, before.execution, step.execution)), model, names);
+}
+
+/** What a link changes, if a few words can say that. */
+export function briefChanges(reason: LinkReason, model: Model, names: Names): string | undefined {
+  if (reason.isSame) return 'no message changes';
+  const unseen = reason.unseen.map(({ from, to, isLost }) => {
+    const [sender, receiver] = [from, to].map((it) => processName(names, it));
+    return `${sender}→${receiver} ${isLost ? 'lost' : 'restored'}, but ${receiver} has crashed`;
+  });
+  const text = [...reason.changes.map((it) => briefChange(it, model, names)), ...unseen].join('; ');
   return text !== '' && text.length <= MAX_CHANGE_LENGTH ? text : undefined;
 }
 

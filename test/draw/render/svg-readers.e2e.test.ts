@@ -24,7 +24,7 @@ test('Chromium ends a text with spans where the table of glyph widths says', asy
   );
   const ends = await page.evaluate(() =>
     [...document.querySelectorAll('text')].map(
-      (it) => it.getEndPositionOfChar(it.getNumberOfChars() - 1).x,
+      (it) => it.getEndPositionOfChar(it.getNumberOfChars() - 1).x * it.getCTM()!.a,
     ),
   );
   expect(ends.map((end) => Math.abs(end - 400) < 3)).toEqual([true, true, true]);

@@ -41,7 +41,7 @@ test('TeX compiles each standalone figure to a single page as wide as the figure
   }
 });
 
-test('every picture fits on a letter page of an article, also at half and at twice its size', {
+test('every picture fits on the letter pages of an article, also at half and at twice its size', {
   timeout: 120_000,
 }, (context) => {
   const pdflatex = tool('LaTeX', context);
@@ -60,8 +60,24 @@ test('every picture fits on a letter page of an article, also at half and at twi
     ...pictures.map((picture) => `\\clearpage ${picture}\\par`),
     '\\end{document}',
   ]);
-  expect(log).toContain(`(${pictures.length} pages`);
+  expect(Number(/\((\d+) pages/.exec(log)![1])).toBeGreaterThan(pictures.length);
   expect(log).not.toMatch(/Overfull|Missing character|undefined/);
+});
+
+test('a figure of several pages can be centred, boxed or compiled on its own', (context) => {
+  const pdflatex = tool('LaTeX', context);
+  const tall = { format: 'tikz', height: 150 } as const;
+  const picture = render(PICTURES.strip, tall);
+  const log = logOf(pdflatex, [
+    '\\documentclass{article}\\usepackage{tikz}\\begin{document}',
+    `\\begin{center}${picture}\\end{center}`,
+    `\\setbox1\\hbox{${picture}}\\typeout{boxed: \\the\\wd1}`,
+    '\\end{document}',
+  ]);
+  expect(log).toContain('boxed: 345.0pt');
+  expect(log).not.toContain('Overfull');
+  const alone = logOf(pdflatex, [render(PICTURES.strip, { ...tall, standalone: true })]);
+  expect(alone).toMatch(/\([2-9] pages/);
 });
 
 test.for(SHAPES)(

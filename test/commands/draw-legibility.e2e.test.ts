@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest';
+import type { FIGURE_KINDS } from '../../src/report/pictures/drawable.js';
+import { sameview } from '../cli/sameview.js';
+
+const STORY = 'scenarios/replicate-slides/slides.json';
+const TWO_CRASHES = 'examples/slides/two-crashes.chain';
+
+/** Every kind of figure, in the sizes that the manual uses. */
+const COMMANDS: Record<keyof typeof FIGURE_KINDS, readonly string[]> = {
+  diagrams: [
+    "draw '0110 p0@1-p3' -r 2 --highlight p3",
+    'draw alpha^0 alpha_1^0 -n 4',
+    'draw alpha_j^1 -n 4',
+    'draw -n 3 -f 1',
+    'draw -n 4 -f 1',
+    'draw -n 4 -f 1 --strip 0..7 --blank-executions 2 --blank-witnesses',
+    'draw -n 6 -f 4 --link 20000',
+    'draw examples/slides/general.chain',
+    `draw ${TWO_CRASHES}`,
+    'refute floodset -n 4 -f 2 -r 2',
+    'recover examples/starters/domino.run',
+    'recover examples/starters/domino.run --steps',
+    `replicate ${STORY} --messages all`,
+  ],
+  outline: ['draw -n 4 -f 2', 'draw -n 6 -f 4'],
+  ring: ['draw -n 3 -f 1 --failures byzantine', 'draw -n 6 -f 2 --failures byzantine'],
+  tree: ['valence floodset -n 3 -f 1', 'valence floodset -n 4 -f 2'],
+  graph: ['graph -n 3 -f 1'],
+  'slot-tables': [`replicate ${STORY} --slots`],
+  phases: [`replicate ${STORY}`, 'replicate duel'],
+  levels: ['draw -n 4 -f 2 --levels', 'draw -n 5 -f 3 --levels', `draw ${TWO_CRASHES} --levels`],
+};
+
+/** The sizes in points of a TikZ figure's pictures, and of its smallest text. */
+async function measured(line: string) {
+  const { stdout, stderr } = await sameview(`${line} --format tikz`);
+  const pictures = [...stdout.matchAll(/\[x=([\d.]+)pt.*?rectangle \((.*?),(.*?)\);/gs)].map(
+    ([, unit, width, height]) => ({
+      width: Number(unit) * Number(width),
+      height: Number(unit) * Number(height),
+    }),
+  );
+  const texts = [...stdout.matchAll(/\\node\[sv (?!relation).*?scale=([\d.]+)\] .*\{.+\};/g)];
+  const smallest = 10 * Math.min(...texts.map((it) => Number(it[1])));
+  return { pictures, smallest, stderr };
+}
+
+test.each(Object.values(COMMANDS).flat())(
+  '%s has text of at least 7 pt, in pictures that fit a page',
+  async (line) => {
+    const { pictures, smallest, stderr } = await measured(line);
+    expect(smallest).toBeGreaterThanOrEqual(7);
+    expect(smallest).toBeLessThan(10);
+    expect(Math.max(...pictures.map((it) => it.width))).toBeLessThanOrEqual(345.1);
+    expect(Math.max(...pictures.map((it) => it.height))).toBeLessThanOrEqual(550.1);
+    const height = pictures.reduce((sum, it) => sum + it.height, 0);
+    expect(pictures.length > 1).toBe(height > 550.1);
+    expect(stderr.includes('continues over')).toBe(pictures.length > 1);
+  },
+);
+
+test.each(['alpha^0 alpha_1^0 -n 4', '-n 4 -f 2 --link 20'])(
+  'the pair %s is side by side',
+  async (pair) => {
+    const [picture] = (await measured(`draw ${pair} --no-legend --no-caption`)).pictures;
+    expect(picture!.width).toBeGreaterThan(1.5 * picture!.height);
+  },
+);
+
+test('a note gives the size of text that is too small, and a width that is enough', async () => {
+  const { smallest, stderr } = await measured('graph -n 3 -f 1 --width 4cm');
+  const [, size, width] = /has ([\d.]+) pt; it needs --width (\d+pt)/.exec(stderr)!;
+  expect(Math.abs(Number(size) - smallest)).toBeLessThan(0.11);
+  const wider = await measured(`graph -n 3 -f 1 --width ${width}`);
+  expect(wider.smallest).toBeGreaterThanOrEqual(7);
+  expect(wider.stderr).toBe('');
+});
+
+test.each([
+  ['draw -n 3 -f 1 --scale 0.5', 'has 3.5 pt; use a larger --scale'],
+  [`draw ${'0'.repeat(60)}`, 'too tall for a page'],
+])('%s cannot be legible on a page, and says so', async (line, words) => {
+  expect((await measured(line)).stderr).toContain(words);
+});
+
+test('an SVG has no sign that Arial lacks, because some programs have no other font', async () => {
+  const { stdout } = await sameview("draw 000 '000 p0@1-p1' 111 --format svg");
+  const texts = stdout.match(/<text.*<\/text>/g)!.join('');
+  expect(texts).toContain('~');
+  expect(texts).not.toMatch(/[∼≁]/);
+});
