@@ -102,6 +102,12 @@ export class Editor {
     });
   }
 
+  /** Types a text at the cursor. */
+  insert(text: string): void {
+    this.#view.dispatch(this.#view.state.replaceSelection(text), { scrollIntoView: true });
+    this.#view.focus();
+  }
+
   /** Replaces the text. The extension of `name` selects the language. */
   open(name: string, text: string): void {
     this.#isProgrammaticEdit = true;

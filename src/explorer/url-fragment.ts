@@ -18,18 +18,18 @@ export interface PageFragment {
   readonly process?: number | undefined;
   /** Defaults to the tab with both executions. */
   readonly tab?: string | undefined;
-  /** Whether the proof is shown with f+1 rounds. */
-  readonly hasExtraRound?: boolean | undefined;
+  /** Selects a stop of the tour instead, counted from 0. Infinity is the last one. */
+  readonly stop?: number | undefined;
 }
 
 /** The URL fragment, such as `#link=77&process=p3&tab=process`. */
 export function formatFragment(fragment: PageFragment): string {
-  const { link, level = [], process, tab, hasExtraRound } = fragment;
+  const { link, level = [], process, tab, stop } = fragment;
+  const place = link === undefined ? `level=${level.join('.')}` : `link=${link}`;
   const parts = [
-    link === undefined ? `level=${level.join('.')}` : `link=${link}`,
+    stop === undefined ? place : `stop=${stop + 1}`,
     ...(process === undefined ? [] : [`process=p${process}`]),
     ...(tab === undefined ? [] : [`tab=${tab}`]),
-    ...(hasExtraRound ? ['extra-round'] : []),
   ];
   return `#${parts.join('&')}`;
 }
@@ -38,13 +38,15 @@ export function formatFragment(fragment: PageFragment): string {
 export function parseFragment(hash: string): PageFragment {
   const parts = new URLSearchParams(hash.replace(/^#/, ''));
   const link = /^\d{1,1000}$/.exec(parts.get('link') ?? '')?.[0];
+  const stop = /^[1-9]\d{0,3}$/.exec(parts.get('stop') ?? '')?.[0];
   const process = /^p(\d{1,4})$/.exec(parts.get('process') ?? '')?.[1];
   return {
     level: parts.has('level') ? (parts.get('level')!.match(/\d+/g) ?? []).map(Number) : undefined,
     link: link === undefined ? undefined : BigInt(link),
     process: process === undefined ? undefined : Number(process),
     tab: /^[a-z-]{1,40}$/.exec(parts.get('tab') ?? '')?.[0],
-    hasExtraRound: parts.has('extra-round') || undefined,
+    // Earlier releases had a switch for what the last stop shows.
+    stop: parts.has('extra-round') ? Infinity : stop === undefined ? undefined : Number(stop) - 1,
   };
 }
 

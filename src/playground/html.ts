@@ -28,9 +28,9 @@ export interface PlaygroundParts {
  * except those for Python. Unlike our other pages it allows eval, to run the user's algorithms.
  */
 export function playgroundPage(parts: PlaygroundParts): string {
-  const { script, steps, editor, algorithm } = parts.explorer;
+  const { script, steps, style, algorithm } = parts.explorer;
   const scripts = [parts.page, script, steps, algorithm].map(escapedScript);
-  const hashes = `${hashesOf(...scripts)} ${editor.split(' ')[0]}`;
+  const hashes = hashesOf(...scripts);
   const allowed = [
     `script-src 'unsafe-eval' ${hashes}${parts.hasPython ? ' blob:' : ''}`,
     ...(parts.hasPython ? ["connect-src 'self' blob:"] : []),
@@ -41,7 +41,7 @@ export function playgroundPage(parts: PlaygroundParts): string {
     '<noscript>Enable JavaScript to use the playground. It works offline.</noscript>',
     ...inertElement('text/plain', 'data', packText(JSON.stringify(parts.data))),
     ...inertElement('text/plain', 'program', escapedScript(parts.program)),
-    ...Object.entries(parts.explorer).flatMap(([id, it]) =>
+    ...Object.entries({ script, steps, style, algorithm }).flatMap(([id, it]) =>
       inertElement('text/plain', id, escapedScript(it)),
     ),
     `<script>${scripts[0]}</script>`,

@@ -1,6 +1,7 @@
 import { unpackText } from '../editor/packed-text.js';
 import type { DocumentHistory } from '../editor/store/document-history.js';
 import { Documents } from '../editor/store/documents.js';
+import '../explorer/browser/editor-script.js';
 import { fill, h, set } from '../explorer/browser/dom.js';
 import { documentMenu, missingDocument } from '../explorer/browser/editing/source-editor.js';
 import { embeddedText } from '../explorer/browser/frame/embedded.js';
@@ -23,8 +24,13 @@ import { textsOf } from './source/opened-files.js';
 import { SourcePanel } from './source/source-panel.js';
 import { EXAMPLES, TABS, type Tab, tabFor } from './tabs.js';
 
-/** Fills the page. The program and the examples are stored in separate, inert elements. */
+/**
+ * Fills the page. The program and the examples are stored in separate, inert elements. This script
+ * is also the editor script of the explorer's pages that the playground writes, and there it does
+ * nothing more. That saves a second copy of the editor.
+ */
 export function openPlayground(python?: PythonSupport): void {
+  if (document.getElementById('program') === null) return;
   const data = JSON.parse(unpackText(embeddedText('data'))!) as PlaygroundData;
   const playground = new Playground(data, python);
   document.body.append(playground.element);

@@ -23,7 +23,7 @@ export interface ProgramScripts {
   readonly assets: EmbeddedAssets;
 }
 
-/** The explorer's assets that the playground stores in elements, whose IDs are these keys. */
+/** The explorer's assets in the playground. The editor script is not packed yet. */
 export type EmbeddedAssets = Omit<PageAssets, 'algorithmWorker'>;
 
 /** A pipeline's output, and the exit code of its last command. */
@@ -65,7 +65,7 @@ export class PlaygroundProgram {
       script: embeddedText('script'),
       steps: embeddedText('steps'),
       style: embeddedText('style'),
-      editor: embeddedText('editor'),
+      editor: document.currentScript!.textContent,
       algorithm: embeddedText('algorithm'),
     },
   };

@@ -2,9 +2,11 @@ import { type Captured, capture, type HostWithoutStreams } from '../commands/fra
 import type { Progress } from '../commands/framework/context.js';
 import { EXIT } from '../commands/framework/host.js';
 import { MemoryFiles } from '../commands/framework/memory-files.js';
+import { packText } from '../editor/packed-text.js';
 import { serveQuestion } from '../explorer/algorithm/serve-question.js';
 import type { FileRemark } from '../explorer/browser/editing/source-editor.js';
 import { missingFrom } from '../explorer/editing/status.js';
+import { hashesOf } from '../explorer/html.js';
 import { readableText } from '../input/bytes.js';
 import { serveAlgorithm } from '../isolation/browser/algorithm-worker.js';
 import { preparePython } from '../isolation/browser/run-in-worker.js';
@@ -54,7 +56,11 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
     },
     isPage: true,
     holdInterrupts: () => nothing,
-    pageAssets: async () => ({ ...input.assets, algorithmWorker: input.script }),
+    pageAssets: async () => {
+      const { assets, script } = input;
+      const editor = `${hashesOf(assets.editor)} ${packText(assets.editor)}`;
+      return { ...assets, editor, algorithmWorker: script };
+    },
   };
   try {
     const result = await capture(input.commands, () => host);

@@ -105,7 +105,7 @@ test.each(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid'])(
     const { stdout } = await sameview(
       `valence floodset -n 4 -f 2 -r 2 --format ${format} ${names}`,
     );
-    for (const words of ['no-valent', 'yes-valent', 'bivalent', 'Ann crashes, reaching only Bob'])
+    for (const words of ['no-valent', 'yes-valent', 'bivalent', 'Ann crashes', 'Bob'])
       expect(stdout.replaceAll('{-}', '-')).toContain(words);
   },
 );

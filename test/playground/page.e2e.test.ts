@@ -421,11 +421,35 @@ test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const
   },
 );
 
-test('is smaller than 1.55 MiB when it is compressed', () => {
-  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.55 * 2 ** 20);
+test('is smaller than 1.5 MiB when it is compressed', () => {
+  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.5 * 2 ** 20);
 });
 
 test.each(MODULE_CASES)('as in a terminal, a module can import %s', async (_, files, expected) => {
   const visit = await open({ line: 'refute mine.ts -n 3 -f 1', files });
   expect(await visit.text('.report')).toMatch(expected);
+});
+
+const STATEMENTS = `sameview/chain 1
+n=4 f=1
+C_k := 1^k 0^{n-k}
+A_{k,j} := C_k p_k@1:p_0..p_{j-1}
+A_{k,j} ~ A_{k,j+1}
+`;
+
+test('the board shows a statement’s false instance, or else one at the cursor', async () => {
+  const visit = await open({ line: 'check a.chain', files: { 'a.chain': STATEMENTS } });
+  await visit.sees('has 16 instances, with k = 0');
+  expect(await visit.text('.builder dd')).toMatch(/^A_\{1,(\d)\} ~ A_\{1,\d\}$/);
+  expect(await visit.text('.builder .board')).toContain('p3');
+  await visit.page.locator('.cm-line').nth(2).click();
+  await expect.poll(() => visit.text('.builder dt')).toBe('Line 3');
+  await visit.press('Control+End');
+  await visit.page.keyboard.type('C_k ');
+  await visit.page.getByRole('group', { name: 'Insert a sign' }).getByText('~').click();
+  await visit.page.keyboard.type(' C_{k+1}');
+  await hasStatus(visit, 'Rejected');
+  await expect.poll(() => visit.text('.builder dd')).toBe('C_0 ~ C_1');
+  await visit.page.keyboard.type(' ~~~ ?');
+  await expect.poll(() => visit.page.locator('.builder .board').isVisible()).toBe(false);
 });

@@ -143,7 +143,9 @@ async function playground(explorer: EmbeddedAssets, hasPython: boolean): Promise
       },
       plugins: [standIns()],
     }),
-    bundled(hasPython ? 'src/playground/python/page.ts' : 'src/playground/page.ts'),
+    bundled(hasPython ? 'src/playground/python/page.ts' : 'src/playground/page.ts', {
+      conditions: ['text-only'],
+    }),
     bundled('src/playground/page.css'),
   ]);
   const data = await (await import('./playground-data.js')).playgroundData(hasPython);

@@ -144,11 +144,11 @@ export function withAskedNames(
     const pattern = typeof place === 'string' ? knownPattern(place, definitions) : undefined;
     if (pattern?.start.kind !== 'name') return [];
     const name = formatPattern(pattern, modelValues(definitions.model));
+    if (excerpt.steps.some((it) => it.name === name)) return [];
     return { name, isWanted: isAt(place!, definitions) };
   });
   const steps = excerpt.steps.map((step, i) => {
-    const matching = asked.filter((it) => it.isWanted({ ...step, label: step.name }));
-    const found = matching.find((it) => it.name === step.name) ?? matching[0];
+    const found = asked.find((it) => it.isWanted({ ...step, label: step.name }));
     return { ...step, name: found?.name ?? excerpt.statedNames?.[i] ?? step.name };
   });
   return { ...excerpt, steps };

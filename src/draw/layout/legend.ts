@@ -54,11 +54,7 @@ const SYMBOLS = {
     ...stepNumber({ x: 14, y: 8 }, '1', 9.4),
   ],
   seen: ['seen by', box(MIDDLE, 24, 14, 3, 'witness'), line(LEFT, RIGHT, 'process', 'lit')],
-  witness: [
-    'witness of ∼, with the same view on both sides',
-    box(MIDDLE, 24, 14, 0, 'witness'),
-    line(LEFT, RIGHT, 'process'),
-  ],
+  witness: ['witness (same view)', box(MIDDLE, 24, 14, 0, 'witness'), line(LEFT, RIGHT, 'process')],
   outside: ['not seen', arrow(LEFT, RIGHT, 'muted')],
   kept: ['kept', line(LEFT, RIGHT, 'process', 'lit')],
   undone: ['not kept', arrow(LEFT, RIGHT, 'muted')],

@@ -15,14 +15,20 @@ import { explainLinkFault, isLinkFault } from '../../lower-bound/faults/explain-
 import { isUnparsed } from '../../lower-bound/faults/faults.js';
 import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
 import { type ChainRequirements, claimOf } from '../../lower-bound/requirements/requirements.js';
+import { wordsOf } from '../../lower-bound/statements/examples.js';
+import { placeOf } from '../../lower-bound/statements/read-statements.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
 import { sketchConclusion } from '../../report/chain/sketch.js';
 import { ownNamesOf } from '../../report/pictures/step-titles.js';
+import { list } from '../../text/list.js';
 import { type GivenChain, refused, type SubjectResult } from './subject.js';
 
 /** The maximum number of executions on a page, and their maximum total length in characters. */
 const [MAX_KEPT, MAX_CHARACTERS] = [20_000, 6_000_000];
+
+/** The maximum number of statements that the tour visits. */
+const MAX_STATEMENTS = 40;
 
 /**
  * Builds the data that a page embeds (its subject) to show a user-written chain, which is checked
@@ -66,9 +72,21 @@ export async function givenChainSubject(
   const model = checked.model!;
   const ownNames = ownNamesOf(kept.steps);
   const named = Object.keys(ownNames).length > 0 && { ownNames };
+  const statements = checked.status === 'rejected' ? [] : statementLinks(checked, kept.steps);
+  const stated = statements.length > 0 && { statements };
   return {
     kind: 'subject',
-    subject: { kind: 'given', file, model, ...part, executions, witnesses, names, ...named },
+    subject: {
+      kind: 'given',
+      file,
+      model,
+      ...part,
+      executions,
+      witnesses,
+      names,
+      ...named,
+      ...stated,
+    },
   };
 }
 
@@ -139,6 +157,28 @@ function sketchPart(
   const verdict = { kind: 'sketch', words: words || [UNCHECKED] } as const;
   const total = count + steps.length - firsts.length;
   return { verdict, from: 0, total, gaps, filled: filledSpans(checked), shown: onPage(steps) };
+}
+
+/** For each statement, the middle one of the links that it gives to the chain with filled gaps. */
+function statementLinks(
+  checked: ChainContents,
+  steps: readonly KeptStep[],
+): NonNullable<GivenChain['statements']> {
+  const spans = filledSpans(checked);
+  return (checked.statements?.file?.lists ?? [])
+    .slice(0, MAX_STATEMENTS)
+    .flatMap(({ statement }) => {
+      const { line, title = `Line ${line}`, text, comment } = wordsOf(statement);
+      const last = placeOf(statement.terms.at(-1)!).line;
+      const own = steps.filter(({ at, index }) => index > 0 && line <= at.line && at.line <= last);
+      const step = own[own.length >> 1];
+      if (step === undefined) return [];
+      const gap = checked.gaps.findLastIndex((it) => it.index <= step.index);
+      const added = gap < 0 ? 0n : BigInt(spans[gap]![1]) - BigInt(checked.gaps[gap]!.index);
+      const values = list(Object.entries(step.at.variables ?? {}).map((it) => it.join('=')));
+      const claim = comment ? `${text} (${comment}).` : `${text}.`;
+      return { title, claim, values, link: String(BigInt(step.index) + added) };
+    });
 }
 
 function filledSpans({ gaps }: ChainContents): NonNullable<GivenChain['filled']> {

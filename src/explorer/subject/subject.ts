@@ -68,6 +68,8 @@ export interface GivenChain {
   readonly gaps?: readonly number[];
   /** The numbers of the executions at both ends of each gap, once all gaps are filled. */
   readonly filled?: readonly (readonly [from: string, to: string])[];
+  /** For each statement that the chain uses: its text and comment, and one of its links. */
+  readonly statements?: readonly Readonly<Record<'title' | 'claim' | 'values' | 'link', string>>[];
   /** A proof with lemmas has no `executions`, because the page expands it on demand. */
   readonly lemmas?: {
     readonly proof: Proof<number>;

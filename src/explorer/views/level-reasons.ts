@@ -3,10 +3,9 @@ import { levelAction, levelPlan, levelTitle } from '../../lower-bound/levels/lev
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 import type { LinkReason } from '../../lower-bound/link/link-reason.js';
 import { faultyIn } from '../../model/failures/omissions.js';
-import { count, grouped } from '../../text/count.js';
+import { grouped } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import { type Names, processName } from '../../text/names.js';
-import type { BrokenLink } from '../extra-round.js';
 
 /** A level's title: the author's names for its ends if both have one, or else what it changes. */
 export function titleOf(level: ProofLevel, names: Names): string {
@@ -15,14 +14,15 @@ export function titleOf(level: ProofLevel, names: Names): string {
   return level.faulty.length === 0 ? levelTitle(level, names) : actionOf(level, names);
 }
 
-/** What a part changes. The link in the middle of an induction step does not repeat its title. */
+/** What a part changes. The link in the middle of a level does not repeat its title. */
 export function actionOf(level: ProofLevel, names: Names): string {
   const { action, parent } = level;
   const words = levelAction(level, names);
-  if (!('to' in action) || !parent || levelAction(parent, names) !== words) return words;
+  if (!('process' in action) || !parent || levelAction(parent, names) !== words) return words;
   if (!level.isLink || !levelPlan(parent, names)) return words;
+  if (!('to' in action)) return `${words} while it is silent`;
   const verb = action.kind === 'drop' ? 'lose' : 'deliver';
-  return `${verb} it while ${processName(names, action.to)} is silent`;
+  return `${verb} the message while ${processName(names, action.to)} is silent`;
 }
 
 /** The place of a ≈ in the textbook's induction. */
@@ -59,10 +59,11 @@ export function lemmaText(level: ProofLevel, names: Names): string | undefined {
   // The lemma needs a crash for each round, so it is false with more than f rounds.
   if (crashed.length >= action.round || chain.model.rounds > chain.model.f) return undefined;
   const p = processName(names, action.process);
-  const who = crashed.length === 0 ? 'none' : processNames(crashed, names);
+  const who = crashed.length === 0 ? 'none' : `only ${processNames(crashed, names)}`;
   return (
     `If fewer than k processes have crashed (here ${who}), another one (here ${p}) can crash ` +
-    'and be silent from round k without changing the decision.'
+    'and be silent from round k without changing the decision.' +
+    (action.round < chain.model.rounds ? ` This rests on the lemma for k=${action.round + 1}.` : '')
   );
 }
 
@@ -89,15 +90,4 @@ function obstacle(
   return noticing.length === 0
     ? 'No process is correct in both and has the same view.'
     : `One link is not enough, because ${processNames(noticing, names)} would notice the change.`;
-}
-
-/** Why an extra round breaks a link, and whether a crash is left to repair it. */
-export function extraRoundText(broken: BrokenLink, names: Names): string {
-  const { link, informer, isFinal } = broken;
-  const { f, rounds } = link.chain.model;
-  const q = processName(names, informer);
-  const leak = `${q} notices a change and reports it in round ${rounds + 1}.`;
-  return isFinal
-    ? `${leak} Silencing ${q} would take ${count(f + 1, 'crash', 'crashes')}.`
-    : `${leak} A crash is still left here to silence ${q}.`;
 }

@@ -8,6 +8,7 @@ import type { Joint } from './links.js';
 export interface KeptStep extends Step {
   /** Counts from 0, and includes invalid executions. */
   readonly index: number;
+  readonly at: ReadStep['at'];
   /** What the author calls the execution. */
   readonly label: string | undefined;
   /** What the statement that leads here calls its two executions, if it has variables. */
@@ -39,13 +40,13 @@ export class KeptSteps {
   constructor(readonly keeper: StepKeeper) {}
 
   add(step: ReadStep, index: number, joint: Joint | Rejected): void {
-    const { execution, witness, label, text, source = this.#lastText } = step;
+    const { execution, witness, label, at, text, source = this.#lastText } = step;
     this.#lastText = text;
     if (typeof joint !== 'string' && joint.fault.code.startsWith('execution.')) return;
     const isAfterGap = joint === 'gap';
     const isLinked = isAfterGap || joint === 'link';
     const statedNames = text?.variables && [source?.name, text.name];
-    this.#held = { index, execution, witness, label, statedNames, isLinked, isAfterGap };
+    this.#held = { index, execution, witness, at, label, statedNames, isLinked, isAfterGap };
   }
 
   addSpelling({ label, text }: ReadStep): void {

@@ -1,17 +1,23 @@
 import type { Position } from '../../input/diagnostic.js';
 import { typedSpan } from '../../input/lines.js';
+import type { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { executionFault } from '../../model/failures/execution-fault.js';
 import { formatPattern } from '../../model/notation/pattern.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { list } from '../../text/list.js';
+import type { Work } from '../../work.js';
 import { compare } from '../link/comparison.js';
 import { linkReason } from '../link/link-reason.js';
+import { LabelReader } from '../read/labels.js';
 import { TITLE } from '../read/markup-rules.js';
 import type { ReadStep } from '../read/step.js';
-import type { FileInstances } from './file-instances.js';
+import { StepBuilder } from '../read/step-builder.js';
+import { exampleAt, type FileInstances } from './file-instances.js';
 import { type InstanceList, type StatementInstance, stepsOf } from './instances.js';
-import { type ChainStatement, placeOf } from './read-statements.js';
+import { type ChainStatement, placeOf, type StatementText } from './read-statements.js';
+import { type StatementValues, valuesOf } from './values.js';
 
 /* Picks the instance by which a figure or a page shows a statement. */
 
@@ -37,6 +43,8 @@ export interface ExampleStep {
   /** Undefined for the first step. A `gap` is a ≈ that the file's chain needs but lacks. */
   readonly relation: 'link' | 'chain' | 'gap' | undefined;
   readonly witness: number | undefined;
+  /** The position of its sign, unless the file does not state it. */
+  readonly at?: Position;
 }
 
 /** The number of instances near the middle among which the most telling one is chosen. */
@@ -77,6 +85,40 @@ export function exampleOf(
     ]),
   );
   return { ...wordsOf(statement), values, steps };
+}
+
+/**
+ * One step of the statement or definition at a position, with the execution before it. If the
+ * position has values for the variables, it is that step of that instance, and else a typical one.
+ */
+export function* stepShownFor(
+  text: StatementText,
+  reading: Reading,
+  at: Position,
+): Work<ShownStep | undefined> {
+  const { definitions } = text;
+  const found = (yield* exampleAt(text, at.line)) ?? (yield* exampleAt(text, Infinity));
+  if (found === undefined) return undefined;
+  const { statement } = found.instance;
+  const all = found.list?.instances ?? [found.instance];
+  const wanted = at.variables && all.find((it) => valuesKey(it) === valuesKey(at));
+  const builder: FileInstances['builder'] = (consumer) =>
+    new StepBuilder(definitions, reading, new LabelReader(consumer), () => false);
+  const own = { statement, instances: wanted ? [wanted] : all, capped: [] };
+  const { steps, line } = exampleOf(own, { builder, text });
+  const index = wanted
+    ? steps.findLastIndex((it) => (it.at!.line - at.line || it.at!.column - at.column) <= 0)
+    : steps.findIndex(
+        (_, i) => i > 0 && visibleChanges(steps.slice(i - 1, i + 1), definitions.model),
+      );
+  const ends = steps.slice(Math.max(0, index - 1)).slice(0, 2);
+  return { line, ends, values: found.list && valuesOf(found.list, definitions) };
+}
+
+interface ShownStep {
+  readonly line: number;
+  readonly ends: readonly ExampleStep[];
+  readonly values: StatementValues | undefined;
 }
 
 /** The text of a statement or definition, without any markup. */
@@ -140,6 +182,7 @@ function nearestToMiddle(instances: readonly StatementInstance[]): readonly Stat
 }
 
 function visibleChanges(steps: readonly ExampleStep[], model: Model): number {
+  if (steps.some((it) => executionFault(model, it.execution))) return 0;
   return steps.filter(
     ({ execution }, i) =>
       i > 0 && linkReason(compare(model, steps[i - 1]!.execution, execution)).changes.length > 0,
@@ -150,12 +193,13 @@ function exampleSteps(read: readonly ReadStep[], gaps: ReadonlySet<string>): Exa
   const relationOf = (gap: ReadStep['gap']): ExampleStep['relation'] =>
     gap ? (gaps.has(keyOf(gap.at)) ? 'gap' : 'chain') : 'link';
   const steps: ExampleStep[] = [];
-  for (const { execution, witness, sign, gap, text } of read) {
+  for (const { execution, witness, sign, gap, text, locate } of read) {
     const names = text?.name === undefined ? [] : [text.name];
     const last = steps.at(-1);
     if (last && (sign === '=' || sign === undefined))
       steps[steps.length - 1] = { ...last, names: [...new Set([...last.names, ...names])] };
-    else steps.push({ execution, witness, names, relation: last && relationOf(gap) });
+    else
+      steps.push({ execution, witness, names, relation: last && relationOf(gap), at: locate([]) });
   }
   return steps;
 }

@@ -125,8 +125,10 @@ export class Visit {
     return this.saved(format);
   }
 
-  title(): Promise<string> {
-    return this.text('h2.link-title');
+  /** The number of the current link, or else the heading. */
+  async title(): Promise<string> {
+    const [link] = await this.page.locator('.link-number').allTextContents();
+    return link || this.text('h2.link-title');
   }
 
   /** The text of the first element that a selector finds. */

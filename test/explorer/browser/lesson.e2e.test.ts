@@ -82,11 +82,11 @@ test('a standalone lesson’s last screen has no external hyperlinks or shell co
   expect(await visit.count('.lesson a:not([href^="#"])')).toBe(0);
   expect(await visit.text('.lesson')).not.toContain('npx');
   await visit.click('Open the full proof', 'link');
-  expect(await visit.title()).toBe('α0 ≈ α4');
+  expect(await visit.title()).toBe('The goal');
 });
 
 test('explore opens its page on the lesson only if it was run without arguments', async () => {
-  expect(await (await chromium.visit(await lesson(''))).title()).toBe('α0 ≈ α4');
+  expect(await (await chromium.visit(await lesson(''))).title()).toBe('The goal');
   await (await chromium.visit(await chromium.write('explore -o -'))).sees('1. How many rounds');
 });
 
@@ -110,7 +110,7 @@ test('a presentation remote’s PageDown key advances the lesson in presenter mo
   expect(new URL(visit.page.url()).hash).toBe('#lesson=witness&present');
   await visit.press('Escape');
   await visit.click('Full proof', 'link');
-  expect(await visit.title()).toBe('α0 ≈ α4');
+  expect(await visit.title()).toBe('The goal');
 });
 
 test('old URLs of the tour and the exercises redirect to their replacements', async () => {

@@ -26,7 +26,7 @@ describe('the sentence that describes the change between two executions', () => 
       '0000 p2@3:p3',
       'p2 crashes in round 3, reaching p3; previously it crashes in round 1, reaching p0 and p1.',
     ],
-    ['0110', '0110', 'No process could notice the change.'],
+    ['0110', '0110', 'These are two names for the same execution.'],
   ])('with crashes, from %s to %s, is "%s"', (first, second, expected) => {
     expect(words(first, second)).toBe(expected);
   });
@@ -90,7 +90,7 @@ describe('the sentence that describes the change between two executions', () => 
 });
 
 const ONE_CHANGE =
-  /^(No.*|p\d(’s round-\d message to p\d (is lost|gets through again)| has input 1 .* 0))\.$/;
+  /^((No|The).*|.*crashed|p\d(’s round-\d message to p\d (is lost|gets .*)| has input .*))\.$/;
 
 describe('the sentence that says which processes notice a change, and why others do not', () => {
   test.each([

@@ -1,7 +1,8 @@
-import { handleName } from '../../../draw/board/board.js';
+import { type Board, handleName } from '../../../draw/board/board.js';
 import { minimumSize } from '../../../draw/board/board-size.js';
 import type { Editor } from '../../../editor/editor.js';
 import { readableText } from '../../../input/bytes.js';
+import type { Position } from '../../../input/diagnostic.js';
 import { TextWriter } from '../../../lower-bound/write/text-writer.js';
 import { formatNumbered } from '../../../model/notation/notation.js';
 import type { ChainOptions } from '../../editable-text.js';
@@ -12,6 +13,7 @@ import {
   failuresLeft,
   readDraft,
 } from '../../editing/draft.js';
+import { instanceAt } from '../../editing/instance.js';
 import { goalOf } from '../../editing/status.js';
 import { promptFor, tappableBoard, withStep } from '../../editing/step-board.js';
 import { type Child, fill, h, set } from '../dom.js';
@@ -26,7 +28,6 @@ const SIGN = /^[~≈](p\d+)?(?=\s)/;
 
 const NO_START = 'To tap, begin with three lines such as “sameview/chain 1”, “n=3 f=1” and “000”.';
 const TOO_LARGE = `The diagram is limited to ${MAX_SIZE} processes and ${MAX_SIZE} rounds.`;
-const GENERAL = 'Tapping is off for definitions and variables, so edit the text instead.';
 
 /**
  * The execution at the editor's cursor, as a board on which a tap writes the next line. The text is
@@ -42,6 +43,10 @@ export class ChainBuilder {
   #tap: ((name: string | undefined) => void) | undefined;
   /** What the draft was read from, so that moving the cursor does not read it again. */
   #key: string | undefined;
+  #options: ChainOptions | string | undefined;
+  /** The false instance in the current text, once the check has found one. */
+  #fault: Position | undefined;
+  #job = 0;
   draft: Draft | undefined;
 
   /** `open` is called with the text of a new chain. */
@@ -62,20 +67,25 @@ export class ChainBuilder {
   }
 
   get canTap(): boolean {
-    return !this.element.hidden && !this.#view.element.inert;
+    return !this.element.hidden && this.#tap !== undefined;
   }
 
   /** A string is the reason why the text cannot be tapped. Undefined means that it is no chain. */
   show(options: ChainOptions | string | undefined): void {
     set(this.element, 'hidden', options === undefined);
     const key = options && JSON.stringify(options) + this.editor.text;
-    if (key !== this.#key)
+    if (key !== this.#key) {
       this.draft = typeof options === 'object' ? readDraft(this.editor.text, options) : undefined;
+      this.#fault = undefined;
+    }
     this.#key = key;
+    this.#options = options;
+    this.#job++;
+    set(this.element, 'data-still', this.draft?.hasStatements);
     const { draft } = this;
-    if (draft?.hasStatements) this.#disable(GENERAL);
+    if (draft && Math.max(draft.model.n, draft.model.rounds) > MAX_SIZE) this.#disable(TOO_LARGE);
+    else if (draft?.hasStatements) void this.#showInstance(options as ChainOptions);
     else if (!draft?.steps[0]) this.#disable(typeof options === 'string' ? options : NO_START);
-    else if (Math.max(draft.model.n, draft.model.rounds) > MAX_SIZE) this.#disable(TOO_LARGE);
     // With the cursor in the header, the index is -1, and the chain is continued at its end.
     else
       this.#showStep(
@@ -84,16 +94,39 @@ export class ChainBuilder {
       );
   }
 
-  /** Removes the last diagram, which otherwise stays while the text cannot be read. */
-  clear(): void {
-    set(this.#view.element, 'hidden', true);
+  /** Takes the position of the text's first error. */
+  showFault(at: Position | undefined): void {
+    this.#fault = at && { variables: {}, ...at };
+    if (this.draft?.hasStatements) this.show(this.#options);
   }
 
-  #disable(reason: string): void {
-    set(this.#view.element, 'inert', true);
+  #disable(reason: string | undefined): void {
+    this.#tap = undefined;
+    set(this.#view.element, 'hidden', true);
     fill(this.#prompt, reason);
     fill(this.#facts);
     fill(this.#choices);
+  }
+
+  /** Statements cannot be tapped, so the board shows the false instance, or one at the cursor. */
+  async #showInstance(options: ChainOptions): Promise<void> {
+    const job = this.#job;
+    const at = this.#fault ?? { line: this.editor.line, column: 1 };
+    const shown = await instanceAt(this.editor.text, options, at);
+    if (job !== this.#job) return;
+    this.#disable(shown?.words);
+    if (shown) this.#draw(shown.board, [shown.fact]);
+  }
+
+  #draw(board: Board, facts: readonly (readonly string[])[]): void {
+    fill(
+      this.#facts,
+      facts.map(([name, it]) => h('div', {}, h('dt', {}, name), h('dd', {}, it))),
+    );
+    const { width, height } = minimumSize(board);
+    set(this.#view.element, 'hidden', false);
+    this.#view.element.style.cssText = `min-width: ${width}em; height: ${height}em`;
+    this.#view.show(board);
   }
 
   #showStep(draft: Draft, index: number): void {
@@ -106,20 +139,13 @@ export class ChainBuilder {
       ['Goal', goalOf(model, formatNumbered(steps[0]!.execution, first))],
       failuresLeft(model, execution),
     ];
-    fill(
-      this.#facts,
-      facts.map(([name, it]) => h('div', {}, h('dt', {}, name), h('dd', {}, it))),
-    );
     const { words, isMarked } = promptFor(draft, step, before);
     fill(this.#prompt, words);
     const hadFocus = this.#choices.contains(document.activeElement);
     fill(this.#choices, before && this.#witnessButtons(step, first));
     if (hadFocus) this.#choices.querySelector<HTMLElement>('[aria-pressed=true]')?.focus();
     const board = tappableBoard(draft, step, isMarked ? before : undefined);
-    const { width, height } = minimumSize(board);
-    Object.assign(this.#view.element, { hidden: false, inert: false });
-    this.#view.element.style.cssText = `min-width: ${width}em; height: ${height}em`;
-    this.#view.show(board);
+    this.#draw(board, facts);
     this.#tap = (name) => {
       const handle = board.handles!.find((it) => handleName(it) === name);
       const next = handle && afterTap(draft, execution, handle);

@@ -1,4 +1,4 @@
-import { unpackText } from '../../../editor/packed-text.js';
+import { once } from '../../../collections/lazy.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { h } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';
@@ -11,11 +11,22 @@ import type { EditPage } from './edit-page.js';
 /** Set by the editor script. */
 declare const SameviewEditPage: typeof EditPage;
 
-/** Builds the editor. Its script runs only once, because it keeps the documents. */
+/** Runs the editor's script, and only once, because it keeps the documents. */
+const load = once(async () => {
+  const packed = embeddedText('editor').split(' ')[1]!.replaceAll('-', '+').replaceAll('_', '/');
+  const bytes = new Blob([Uint8Array.from(atob(packed), (it) => it.charCodeAt(0))]).stream();
+  const script = new Response(bytes.pipeThrough(new DecompressionStream('deflate-raw')));
+  document.head.append(h('script', {}, await script.text()));
+});
+
 export function editMode(subject: ChainSubject, addressBar: AddressBar): Mode {
-  if (typeof SameviewEditPage === 'undefined') {
-    const [, packed] = embeddedText('editor').split(' ');
-    document.head.append(h('script', {}, unpackText(packed!)!));
-  }
-  return new SameviewEditPage(subject, addressBar, { ChainPage, BoardView });
+  const element = h('div', { class: 'mode' });
+  const page = load().then(() => {
+    const it = new SameviewEditPage(subject, addressBar, { ChainPage, BoardView });
+    element.append(it.element);
+    return it;
+  });
+  const follow: Mode['follow'] = (before) =>
+    void page.then((it) => it.follow(before?.element === element ? it : before));
+  return { element, follow };
 }

@@ -27,6 +27,11 @@ export class SourceEditor {
   readonly buttons = [this.download, h('span', { class: 'group' }, this.#undo, this.#redo)];
   readonly #remarks = h('ul', { class: 'remarks', 'aria-live': 'polite' });
   readonly #notice = h('p', { class: 'notice', role: 'status' });
+  readonly #signs = h(
+    'div',
+    { class: 'signs row', role: 'group', 'aria-label': 'Insert a sign' },
+    [...SIGNS].map((sign) => textButton(sign, () => this.editor.insert(sign))),
+  );
   readonly body: Child;
   readonly builder: ChainBuilder;
   file = '';
@@ -40,14 +45,16 @@ export class SourceEditor {
   ) {
     const keys = 'Tab indents. To leave the editor, press Escape and then Tab.';
     const help = h('p', { class: 'editor-keys minor' }, keys);
-    this.body = [this.#notice, editor.element, help, this.#remarks];
+    this.body = [this.#notice, this.#signs, editor.element, help, this.#remarks];
     this.builder = new ChainBuilder(editor, View, openChain);
-    editor.onUpdate = () => this.builder.show(options());
+    editor.onUpdate = () => {
+      this.builder.show(options());
+      set(this.#signs, 'hidden', options() === undefined);
+    };
   }
 
   open(file: string, text: string): void {
     this.file = file;
-    this.builder.clear();
     this.editor.open(file, text);
   }
 
@@ -81,6 +88,9 @@ export class SourceEditor {
       this.editor.goTo(remark);
     };
     this.editor.mark(remarks.filter(({ file }) => file === this.file));
+    this.builder.showFault(
+      remarks.find((it) => it.file === this.file && !it.message.startsWith('note:')),
+    );
     const items = remarks.map((it) => [
       textButton(`${it.file === this.file ? 'Line' : `${it.file}, line`} ${it.line}`, () =>
         goTo(it),
@@ -90,6 +100,9 @@ export class SourceEditor {
     fill(this.#remarks, each('li', items));
   }
 }
+
+/** The signs of a chain that most keyboards lack. */
+const SIGNS = '~≈αβ…≤≠';
 
 const SMALLER_TAPS = 'on the diagram, first drop the messages that reveal this change, one by one';
 const NOT_SAVED = 'This browser does not save your work here. Download it before you leave.';

@@ -5,9 +5,9 @@ import { button, textButton } from '../widgets/controls.js';
 type KeyRow = readonly [keys: string, meaning: string];
 
 const CHAIN_KEYS: readonly KeyRow[] = [
+  ['→ ←', 'next and previous stop of the tour or, off the tour, part'],
   ['↓ ↑', 'step into the highlighted part, step out'],
-  ['→ ←', 'next step, previous step'],
-  ['t', 'return to the theorem'],
+  ['t', 'return to the start of the tour'],
   [', .', 'previous link, next link'],
   ['⇧← ⇧→', 'previous α^i, next α^i'],
   ['Home End', 'first link, last link'],
@@ -41,10 +41,8 @@ const ON_EVERY_PAGE: readonly KeyRow[] = [
 ];
 
 const CHAIN_NOTES = [
-  'The lemma for round k: if at most k−1 processes crash, and they are silent from round k on, ' +
-    'then any other process can be silenced from round k without changing the decision. The ' +
-    'proof is by induction from the last round down. With n ≥ f+2, two processes remain at the ' +
-    'end: one that notices the change, and a witness.',
+  'With n ≥ f+2, two processes remain at the bottom of the recursion: one that notices the ' +
+    'change, and a witness.',
   'In the notation, p1@2 crashes in round 2 and sends nothing, p1@2:p2 reaches only p2, and ' +
     'p1@2-p2 reaches all but p2.',
 ];

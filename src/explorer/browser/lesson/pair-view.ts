@@ -4,6 +4,7 @@ import type { BoardPair } from '../../lesson/pair.js';
 import type { ViewsRow, ViewsTable } from '../../lesson/views.js';
 import { type Child, each, fill, h, set } from '../dom.js';
 import { BoardView } from '../widgets/board-view.js';
+import { contradiction } from '../widgets/contradiction.js';
 import { textButton } from '../widgets/controls.js';
 import { emphasised } from './emphasised.js';
 
@@ -51,7 +52,8 @@ export class PairView {
     const { n, rounds } = after.comparison.model;
     const isEnd = 'links' in between;
     for (const [i, it] of this.#captions.entries()) fill(it, emphasised(captions[i]!));
-    const summary = outcome === 'contradiction' ? contradiction : collapsed;
+    const summary = (links: number): HTMLElement =>
+      outcome === 'contradiction' ? contradiction(`${grouped(links)} links`) : collapsed(links);
     fill(this.#between, isEnd ? summary(between.links) : table(between));
     fill(this.#key, isEnd ? undefined : between.key);
     set(this.element, 'data-outcome', outcome);
@@ -115,16 +117,4 @@ function view(own: ViewsRow['before'], other: ViewsRow['after']): HTMLElement {
 function collapsed(links: number): HTMLElement {
   const words = `${grouped(links)} links carry the decision 0`;
   return h('p', { class: 'collapsed' }, h('strong', {}, '≈'), words);
-}
-
-function contradiction(links: number): HTMLElement {
-  const side = (value: string, why: string) => h('p', {}, h('strong', {}, value), why);
-  return h(
-    'div',
-    { class: 'contradiction' },
-    h('h2', {}, 'Contradiction'),
-    side('0', `is carried along all ${grouped(links)} links`),
-    h('strong', {}, '≠'),
-    side('1', 'is required by validity'),
-  );
 }

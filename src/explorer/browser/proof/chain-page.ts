@@ -1,24 +1,26 @@
 import { linkCount } from '../../../draw/model/outline.js';
+import { contradictionAt } from '../../../lower-bound/levels/level-words.js';
+import { capitalize } from '../../../text/capitalize.js';
 import { count } from '../../../text/count.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../../text/names.js';
 import { embeddedChain, refutedIn, rejectionOf } from '../../embedded-chain.js';
-import { deadEndNear } from '../../extra-round.js';
 import type { IndexedChain } from '../../indexed-chain.js';
 import { hasLesson } from '../../lesson/scenes.js';
 import { positionText } from '../../position.js';
 import type { ChainSubject } from '../../subject/subject.js';
+import { type TourStop, tourOf } from '../../tour.js';
 import { formatFragment, parseFragment } from '../../url-fragment.js';
 import { titleOf } from '../../views/level-reasons.js';
-import { type Child, each, fill, h, label, set } from '../dom.js';
+import { each, fill, h, label, set } from '../dom.js';
 import type { AddressBar, HistoryMode } from '../frame/address-bar.js';
 import { header, type Mode, mainPane } from '../frame/page-frame.js';
-import { listenTo, presenterKeys } from '../keys.js';
+import { arrowKeys, listenTo, presenterKeys } from '../keys.js';
 import { counterexamplePanel } from '../views/counterexample-panel.js';
 import { GraphView } from '../views/graph-view.js';
 import { motionPanel } from '../views/motion-panel.js';
 import { ViewPanel } from '../views/view-panel.js';
 import { WhoKnows } from '../views/who-knows.js';
-import { textButton } from '../widgets/controls.js';
+import { contradiction } from '../widgets/contradiction.js';
 import { PositionBar } from '../widgets/position-bar.js';
 import { claimOf, reasonOf } from './explanation.js';
 import { LevelNavigator } from './level-navigator.js';
@@ -27,10 +29,11 @@ import type { ChainContext, ChainPosition, Panel, ShownLink } from './panel.js';
 import { ProofMap } from './proof-map.js';
 import { shownLink } from './shown-link.js';
 import { sizePicker } from './size-picker.js';
+import { TourControls } from './tour-controls.js';
 import { verdictLine } from './verdict-line.js';
 
 /**
- * Shows a proof from the top down: a map from the theorem, one ≈ or link, and why it holds.
+ * Shows a proof as a tour, or from the top down: a map, one ≈ or link, and why it holds.
  *
  * Call `follow` to show the theorem. The `subject` is a chain that the page generates itself, or
  * one from a file, which the checker may have rejected.
@@ -39,7 +42,8 @@ export class ChainPage implements Mode, ChainContext {
   readonly element: HTMLElement;
   readonly chain: IndexedChain;
   readonly names: Names;
-  readonly offersExtraRound: boolean;
+  readonly #tour: readonly TourStop[];
+  readonly #controls: TourControls;
   readonly #bar: PositionBar;
   readonly #navigator: LevelNavigator;
   readonly #map: ProofMap;
@@ -52,6 +56,9 @@ export class ChainPage implements Mode, ChainContext {
   readonly #linkTitle = h('h2', { class: 'link-title' });
   readonly #claim = h('p', { class: 'gist', role: 'status' });
   readonly #reason = h('p', { class: 'reason' });
+  readonly #next = h('p', { class: 'next' });
+  readonly #ending = h('div', { class: 'finale' });
+  readonly #linkNumber = h('span', { class: 'notation link-number' });
   /** Selects the process whose view is highlighted. */
   readonly #viewer: HTMLSelectElement = h('select', {
     onchange: () => {
@@ -77,10 +84,11 @@ export class ChainPage implements Mode, ChainContext {
     this.chain = embeddedChain(subject);
     this.names = subject.names ?? DEFAULT_NAMES;
     const { whole, model, first, last, milestones } = this.chain;
-    // A rejected chain ends at its fault.
-    this.#position = { level: rejectionOf(subject) ? whole.link(last) : whole };
+    this.#tour = tourOf(subject, whole, this.names);
+    this.#controls = new TourControls(this, this.#tour);
+    // A rejected chain opens at its fault.
+    this.#position = this.#atStop(rejectionOf(subject) ? Infinity : 0);
     const algorithm = refutedIn(subject);
-    this.offersExtraRound = !algorithm && !rejectionOf(subject) && deadEndNear(whole) !== undefined;
     this.#navigator = new LevelNavigator(this);
     this.#map = new ProofMap(this);
     const tipping = algorithm?.tipping && BigInt(algorithm.tipping.link);
@@ -91,7 +99,14 @@ export class ChainPage implements Mode, ChainContext {
       milestones,
       tipping,
     };
-    this.#bar = new PositionBar(track, this.#goToLink, this.#navigator.buttons);
+    // The notation is shown from the start only if the author wrote it.
+    const checked = subject.kind === 'given' && !subject.lemmas && !subject.statements;
+    const notation = h('input', { type: 'checkbox', class: 'shows-notation', checked });
+    const options = h('label', { class: 'row' }, notation, 'show notation and numbers');
+    this.#bar = new PositionBar(track, this.#goToLink, {
+      controls: this.#controls.elements,
+      options,
+    });
     this.#panels = this.#availablePanels();
     fill(
       this.#menu,
@@ -104,9 +119,12 @@ export class ChainPage implements Mode, ChainContext {
     listenTo(this.element, {
       ...this.#bar.keys,
       ...this.#navigator.keys,
+      ...arrowKeys((by) =>
+        this.#position.stop === undefined ? this.#navigator.step(by) : this.#controls.move(by),
+      ),
       ',': this.#bar.keys['ArrowLeft']!,
       '.': this.#bar.keys['ArrowRight']!,
-      t: () => this.go({ level: whole }),
+      t: () => this.go(this.#atStop(0)),
       w: () => this.go({ process: undefined }),
       v: () => this.go({ tab: this.#position.tab === 'process' ? undefined : 'process' }),
       ...presenterKeys(this.element),
@@ -123,14 +141,21 @@ export class ChainPage implements Mode, ChainContext {
   follow(): void {
     document.title = this.#title;
     const { whole } = this.chain;
-    const { link, level: path, ...view } = parseFragment(this.addressBar.read());
+    const { link, level: path, stop, ...view } = parseFragment(this.addressBar.read());
     const level = link === undefined ? path && whole.descend(path) : whole.link(link);
-    this.#show({ level: level ?? this.#position.level, ...view });
+    const place = level ? { level, stop: undefined } : this.#position;
+    this.#show({ ...(stop === undefined ? place : this.#atStop(stop)), ...view });
+  }
+
+  /** The position of a stop, or of the last one if there are fewer. */
+  #atStop(wanted: number): ChainPosition {
+    const stop = Math.min(wanted, this.#tour.length - 1);
+    return { level: this.#tour[stop]!.level, stop };
   }
 
   /** Moves to a position. 'push' adds a history entry, and 'write' replaces the current one. */
   readonly go: ChainContext['go'] = (to, how = 'push') => {
-    this.#show({ ...this.#position, ...to });
+    this.#show({ ...this.#position, ...(to.level && { stop: undefined }), ...to });
     const { level, ...view } = this.#position;
     const place = level.isLink
       ? { link: level.to }
@@ -154,10 +179,6 @@ export class ChainPage implements Mode, ChainContext {
     ].filter((it) => it !== undefined);
   }
 
-  get #hasLesson(): boolean {
-    return this.subject.kind === 'generated' && hasLesson(this.subject.model);
-  }
-
   get #panel(): Panel {
     return this.#panels.find(({ name }) => name === this.#position.tab) ?? this.#linkView;
   }
@@ -167,9 +188,11 @@ export class ChainPage implements Mode, ChainContext {
     const picker = sizePicker(subject);
     const views = this.#panels.map((it) => it.element);
     const main = mainPane(
-      [this.#linkTitle, this.#viewerLabel, this.#menu],
+      [this.#linkTitle, this.#linkNumber, this.#viewerLabel, this.#menu],
       this.#claim,
       this.#reason,
+      this.#next,
+      this.#ending,
       this.#navigator.parts,
       views,
     );
@@ -192,23 +215,23 @@ export class ChainPage implements Mode, ChainContext {
           name: `link-${positionText(this.link).replaceAll(',', '').replace('…', '--')}`,
           figure: this.#panel.figure?.() ?? this.#linkView.figure(),
         }),
-        hasLesson: this.#hasLesson,
+        hasLesson: subject.kind === 'generated' && hasLesson(subject.model),
       }),
       h('div', { class: 'proof' }, columns, this.#bar.element),
     );
   }
 
-  #show({ level, tab, ...asked }: ChainPosition): void {
+  #show({ level, tab, stop, ...asked }: ChainPosition): void {
     const process = (asked.process ?? 0) < this.chain.model.n ? asked.process : undefined;
-    const hasExtraRound = this.offersExtraRound && asked.hasExtraRound === true;
-    this.#position = { level, process, tab, hasExtraRound };
-    if (this.#shown?.level !== level || this.#shown.hasExtraRound !== hasExtraRound)
-      this.#shown = shownLink(this, level, hasExtraRound);
+    this.#position = { level, process, tab, stop };
+    const at = this.#tour[stop ?? -1];
+    if (this.#shown?.level !== level || this.#shown.stop !== at)
+      this.#shown = shownLink(this, level, at);
     const [shown, panel] = [{ ...this.#shown, process }, this.#panel];
-    set(this.element, 'data-below-top', level.parent !== undefined);
-    set(this.element, 'data-extra-round', hasExtraRound);
+    set(this.element, 'data-stop', at?.kind ?? 'none');
     this.#showHeader(shown, panel);
-    this.#map.show(this.#position);
+    this.#map.show(shown);
+    this.#controls.show(this.#position);
     this.#navigator.show(shown);
     for (const it of this.#panels) set(it.element, 'hidden', it !== panel);
     this.#bar.show(this.link, !level.isLink);
@@ -217,24 +240,17 @@ export class ChainPage implements Mode, ChainContext {
     if (panel !== this.#linkView) panel.show(shown);
   }
 
-  /** Where to go next: to the link that an extra round breaks, or from the top to the lesson. */
-  #invitation({ level, broken }: ShownLink): Child {
-    if (level.isLink) return undefined;
-    if (broken)
-      return [
-        ' ',
-        textButton('Show it', () => this.go({ level: broken.link }), { class: 'inline' }),
-      ];
-    if (level.parent || !this.#hasLesson) return undefined;
-    return [' Step into a part, or ', h('a', { href: '#lesson' }, 'start with the lesson'), '.'];
-  }
-
   #showHeader(shown: ShownLink, panel: Panel): void {
-    const { level, process, names } = shown;
-    const title = level.isLink ? `Link ${positionText(level.to)}` : titleOf(level, names);
-    fill(this.#linkTitle, label(level.links === 0n ? 'The only execution' : title));
+    const { level, process, names, stop } = shown;
+    const title = stop?.title ?? titleOf(level, names);
+    const heading = /^[a-z]{2}/.test(title) ? capitalize(title) : title;
+    fill(this.#linkTitle, label(level.links === 0n ? 'The only execution' : heading));
     fill(this.#claim, claimOf(shown));
-    fill(this.#reason, reasonOf(shown), this.#invitation(shown));
+    fill(this.#reason, reasonOf(shown));
+    fill(this.#linkNumber, level.links === 1n ? `Link ${positionText(level.to)}` : undefined);
+    fill(this.#next, stop?.next ? label(stop.next) : undefined);
+    const forced = stop?.kind === 'contradiction' ? contradictionAt(level, names) : undefined;
+    fill(this.#ending, forced && contradiction(linkCount(level.links), ...forced));
     this.#viewer.selectedIndex = process === undefined ? 0 : process + 1;
     this.#viewer.options[0]!.text = level.isLink ? 'the witness' : 'no process';
     this.#menu.value = panel.name;

@@ -3,57 +3,35 @@ import {
   changeSentences,
   propagationSentences,
 } from '../../../lower-bound/link/reason-sentences.js';
-import { theoremText } from '../../../report/pictures/levels-picture.js';
-import { count } from '../../../text/count.js';
 import { processName } from '../../../text/names.js';
 import { positionText } from '../../position.js';
 import { brokenConclusion, conclusion } from '../../views/decisions.js';
-import {
-  claimName,
-  claimText,
-  extraRoundText,
-  lemmaText,
-  proofText,
-} from '../../views/level-reasons.js';
+import { claimName, claimText, lemmaText, proofText } from '../../views/level-reasons.js';
 import { endText } from '../../views/spread.js';
 import { type Child, h, label } from '../dom.js';
 import { explained } from '../views/glossary-panel.js';
 import type { ShownLink } from './panel.js';
 
-/** The general help, which appears where the diagrams first show processes that notice a change. */
-const HOW_TO_READ =
-  'The ends of a ≈ may look different to everyone. But it is a chain of links (~), and in each ' +
-  'link a correct process has the same view, so the decision cannot change.';
-
 const GAP = 'The file leaves this as a gap, which sameview filled.';
 
 /** What a ≈ claims, or what changes in a link. */
 export function claimOf(shown: ShownLink): Child {
-  const { level, names, fault, broken } = shown;
+  const { level, names, fault, stop } = shown;
+  if (stop?.claim && !fault) return paragraph(...stop.claim);
   if (level.isLink) return label(linkSentence(shown));
   if (fault) return fault;
-  if (broken) return paragraph('This can no longer be shown', claimText(level, names));
-  const theorem = level.parent ? undefined : theoremText(level, names);
-  if (theorem) return paragraph('Goal', theorem);
   return paragraph(claimName(level, names), lemmaText(level, names) ?? claimText(level, names));
 }
 
 /** Why this step holds, or why it does not. */
 export function reasonOf(shown: ShownLink): Child {
-  const { level, names, fault, broken, comparison, status } = shown;
+  const { level, names, fault, stop, status } = shown;
   if (fault) return level.isLink ? [propagation(shown), ' ', faultText(fault)] : undefined;
   if (level.links === 0n) return undefined;
-  if (broken) {
-    const failure = level.isLink ? 'this link fails' : 'a link below fails';
-    const outcome = broken.isFinal ? failure : 'this needs a longer chain';
-    const heading = `With ${count(comparison.model.rounds, 'round')}, ${outcome}`;
-    const look = { class: broken.isFinal && 'fault' };
-    return h('span', look, paragraph(heading, extraRoundText(broken, names)));
-  }
+  if (stop?.reason) return paragraph(...stop.reason);
   const gap = status === 'gap' ? h('span', { class: 'filled' }, ` ${GAP}`) : undefined;
   if (level.isLink) return [paragraph('Why', propagation(shown)), ' ', conclusionOf(shown), gap];
-  const help = level.path.length === 2 ? ` ${HOW_TO_READ}` : '';
-  return [paragraph('Why', proofText(level, shown, names) + help), gap];
+  return [paragraph('Why', proofText(level, shown, names)), gap];
 }
 
 /** What changes in a link, and which process has the same view. */
@@ -66,7 +44,7 @@ export function linkSentence({ level, comparison, reason, witness, names }: Show
 }
 
 function paragraph(heading: string, words: string): Child {
-  return [h('b', {}, `${heading}. `), explained(words)];
+  return [h('b', {}, label(`${heading}. `)), explained(words)];
 }
 
 function propagation({ reason, names }: ShownLink): string {

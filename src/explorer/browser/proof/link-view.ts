@@ -79,8 +79,11 @@ export class LinkView implements Panel {
     this.#shown = link;
     const { before, after, names } = link;
     set(this.#pair, 'data-single', before.index === after.index ? 'true' : undefined);
-    for (const [i, step] of [before, after].entries())
-      fill(this.#captions[i]!, captionOf(step, names), forcedText(link.forced[i]));
+    for (const [i, step] of [before, after].entries()) {
+      // The tour does not introduce the textbook's names for executions with a crash.
+      const name = (link.stop ? link.level.nameOf(step.execution) : step.name) ?? SIDES[i]!;
+      fill(this.#captions[i]!, captionOf({ ...step, name }, names), forcedText(link.forced[i]));
+    }
     this.#showRelation();
     this.#availableSize = undefined;
     this.#measure();
@@ -212,9 +215,8 @@ export class LinkView implements Panel {
   }
 
   #relationOf(): Exclude<DrawnRelation, { kind: 'asked' }> {
-    const { comparison, level, fault, broken } = this.#link;
-    if (!level.isLink && !fault && !broken?.isFinal)
-      return { kind: 'connected', witness: undefined };
+    const { comparison, level, fault } = this.#link;
+    if (!level.isLink && !fault) return { kind: 'connected', witness: undefined };
     // The ends of a ≈ can be similar even if a link between them fails.
     const witness = this.#link.witness ?? comparison.witnesses[0];
     const isSimilar = witness !== undefined && comparison.witnesses.includes(witness);
@@ -235,13 +237,17 @@ export class LinkView implements Panel {
   }
 }
 
-function captionOf({ index, execution, name }: NumberedStep, names: Names): readonly Node[] {
-  const title = label(name ?? `execution ${positionText(index)}`);
+const SIDES = ['before', 'after'];
+
+function captionOf({ index, execution, name = '' }: NumberedStep, names: Names): readonly Node[] {
   const summary = executionSummary(execution, names);
   const isNotation = shortNotation(execution, names) !== undefined;
   return [
-    h('span', { class: 'name', title: String(index) }, ...title),
-    isNotation ? h('code', {}, summary) : h('span', { class: 'brief' }, label(summary)),
+    h('span', { class: 'name' }, label(name)),
+    h('span', { class: 'notation' }, `execution ${positionText(index)}`),
+    isNotation
+      ? h('code', { class: 'notation' }, summary)
+      : h('span', { class: 'brief' }, label(summary)),
   ];
 }
 

@@ -6,9 +6,9 @@ import type { ProofLevel } from '../../../lower-bound/levels/level.js';
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import type { LinkReason } from '../../../lower-bound/link/link-reason.js';
 import type { Names } from '../../../text/names.js';
-import type { BrokenLink } from '../../extra-round.js';
 import type { IndexedChain } from '../../indexed-chain.js';
 import type { ChainSubject } from '../../subject/subject.js';
+import type { TourStop } from '../../tour.js';
 import type { PageFragment } from '../../url-fragment.js';
 import type { HistoryMode } from '../frame/address-bar.js';
 
@@ -36,9 +36,8 @@ export interface ShownLink {
   /** Why the checker rejects this link, or a link within this ≈. */
   readonly fault: string | undefined;
   readonly status: LevelStatus | undefined;
-  /** Whether the executions are compared after f+1 rounds, and the link that this breaks. */
-  readonly hasExtraRound: boolean;
-  readonly broken: BrokenLink | undefined;
+  /** Set if the reader is on the tour. Its last stop compares the ends after one more round. */
+  readonly stop: TourStop | undefined;
   /** What any correct algorithm would have to decide at each end, if the chain shows that. */
   readonly forced: readonly (ForcedDecision<string> | undefined)[];
   readonly names: Names;
@@ -57,15 +56,11 @@ export interface ChainContext {
   readonly subject: ChainSubject;
   readonly chain: IndexedChain;
   readonly names: Names;
-  /** Whether the reader can switch to f+1 rounds, and see where the proof then fails. */
-  readonly offersExtraRound: boolean;
-  /**
-   * Navigates to a position, keeping omitted fields unchanged. Back undoes a jump (the default).
-   */
+  /** Navigates to a position. Without `stop`, a new level leaves the tour. */
   readonly go: (to: Partial<ChainPosition>, how?: HistoryMode) => void;
 }
 
-/** The selected level, the process whose view is shown, and the name of the panel. */
-export interface ChainPosition extends Pick<PageFragment, 'process' | 'tab' | 'hasExtraRound'> {
+/** The selected level, the process whose view is shown, the panel, and the stop of the tour. */
+export interface ChainPosition extends Pick<PageFragment, 'process' | 'tab' | 'stop'> {
   readonly level: ProofLevel;
 }

@@ -1,16 +1,16 @@
 import { linkCount } from '../../../draw/model/outline.js';
 import type { ProofLevel } from '../../../lower-bound/levels/level.js';
 import { failuresOf } from '../../../model/failures/failure-kinds.js';
-import { count } from '../../../text/count.js';
+import { faultyIn } from '../../../model/failures/omissions.js';
 import { processNames } from '../../../text/list.js';
 import { processName } from '../../../text/names.js';
 import { refutedIn } from '../../embedded-chain.js';
-import { type BrokenLink, deadEndNear, faultyAtOnce } from '../../extra-round.js';
+import { informerOf } from '../../tour.js';
 import { titleOf } from '../../views/level-reasons.js';
 import { type Child, fill, h, label, set } from '../dom.js';
 import { textButton } from '../widgets/controls.js';
 import { decisionLegend, decisionStrips } from './decision-strips.js';
-import type { ChainContext, ChainPosition } from './panel.js';
+import type { ChainContext, ShownLink } from './panel.js';
 import { statusOf } from './shown-link.js';
 
 /** A longer path is shown with only this many levels at each end. */
@@ -23,21 +23,15 @@ const MAX_SEGMENTS = 40;
 const MAX_TOKENS = 8;
 
 /**
- * The map of a proof, with one row for each level from the theorem down to the current one. A row's
+ * The map of a proof, with one row for each level from the theorem down to a link. A row's
  * bar enlarges the span that is lit in the row above, and its tokens count the crashes in use.
  */
 export class ProofMap {
   readonly element: HTMLElement;
   readonly #rows = h('ol', { class: 'levels' });
-  /** The buttons for f and f+1 rounds. There are none if the extra round would break nothing. */
-  readonly #rounds: readonly HTMLElement[];
 
   constructor(readonly page: ChainContext) {
-    const { chain, subject, go } = page;
-    const { rounds } = chain.model;
-    const choice = (extra: 0 | 1): HTMLElement =>
-      textButton(count(rounds + extra, 'round'), () => go({ hasExtraRound: extra === 1 }));
-    this.#rounds = page.offersExtraRound ? [choice(0), choice(1)] : [];
+    const { chain, subject } = page;
     const { blamesProcesses } = failuresOf(chain.model);
     const tokens = chain.model.failures?.includes('omission') ? 'faulty' : 'crashes';
     this.element = h(
@@ -47,7 +41,6 @@ export class ProofMap {
         'div',
         { class: 'map-head row minor' },
         h('h2', {}, 'Map'),
-        h('span', { class: 'group' }, this.#rounds),
         blamesProcesses ? h('span', {}, tokens) : undefined,
       ),
       this.#rows,
@@ -55,12 +48,8 @@ export class ProofMap {
     );
   }
 
-  show({ level, hasExtraRound = false }: ChainPosition): void {
-    for (const [i, it] of this.#rounds.entries())
-      set(it, 'aria-pressed', String(hasExtraRound === (i === 1)));
-    const deadEnd = hasExtraRound ? deadEndNear(level) : undefined;
-    const isBelow = deadEnd && level.from <= deadEnd.link.from && deadEnd.link.to <= level.to;
-    const { path } = isBelow ? deadEnd.link : level;
+  show({ level, stop }: ShownLink): void {
+    const { path } = level.deepest;
     const depth = level.path.length - 1;
     const isShown = (i: number): boolean =>
       i < PATH_END || i >= path.length - PATH_END || i === depth || path.length <= 2 * PATH_END + 1;
@@ -70,7 +59,7 @@ export class ProofMap {
       return isShown(i - 1) ? h('li', { class: 'minor' }, `… ${hidden} more levels`) : undefined;
     });
     const hadFocus = this.#rows.contains(document.activeElement);
-    fill(this.#rows, rows, deadEnd && this.#deadEndRow(deadEnd, isBelow === true));
+    fill(this.#rows, rows, stop?.kind === 'limit' ? this.#deadEndRow(level) : undefined);
     if (hadFocus) this.#rows.querySelector<HTMLElement>('[aria-current]')?.focus();
   }
 
@@ -117,18 +106,12 @@ export class ProofMap {
     });
   }
 
-  #deadEndRow({ link, informer }: BrokenLink, isBelow: boolean): HTMLElement {
-    const { names, chain, go } = this.page;
+  #deadEndRow(link: ProofLevel): HTMLElement {
+    const { names, chain } = this.page;
+    const informer = informerOf(link)!;
     const step = `silence ${processName(names, informer)} from round ${chain.model.rounds + 1}`;
-    const content = [
-      h('span', {}, label(`${isBelow ? step : 'in another part'}: no crash left`)),
-      this.#tokens([...faultyAtOnce(link), informer]),
-    ];
-    return h(
-      'li',
-      { class: 'dead-end' },
-      textButton(content, () => go({ level: link })),
-    );
+    const words = h('span', {}, label(`${step}: no crash left`));
+    return h('li', { class: 'dead-end' }, words, this.#tokens([...link.faulty, informer]));
   }
 
   #tokens(faulty: readonly number[]): HTMLElement | undefined {
@@ -143,6 +126,12 @@ export class ProofMap {
     const look = { class: 'tokens', role: 'img', title, 'aria-label': title };
     return h('span', look, model.f > MAX_TOKENS ? used : tokens);
   }
+}
+
+/** The faulty processes of the end that has more. Both ends together can have more than f. */
+function faultyAtOnce({ first, last }: ProofLevel): readonly number[] {
+  const [before, after] = [faultyIn(first), faultyIn(last)];
+  return [...(after.size > before.size ? after : before)];
 }
 
 function segmentOf({ parent, index }: ProofLevel): number {

@@ -6,19 +6,20 @@ import { compare } from '../../../lower-bound/link/comparison.js';
 import { linkReason } from '../../../lower-bound/link/link-reason.js';
 import { valueName } from '../../../text/names.js';
 import { refutedIn, rejectionOf } from '../../embedded-chain.js';
-import { brokenLinkIn, compareLonger } from '../../extra-round.js';
 import { endsOf } from '../../indexed-chain.js';
 import type { ChainSubject } from '../../subject/subject.js';
+import { compareLonger, type TourStop } from '../../tour.js';
 import type { ChainContext, LevelStatus, ShownLink } from './panel.js';
 
 /** Compares the ends of a level, and adds what the page knows about them. */
 export function shownLink(
   page: ChainContext,
   level: ProofLevel,
-  hasExtraRound: boolean,
+  stop: TourStop | undefined,
 ): ShownLink {
   const { subject, chain, names } = page;
   const [before, after] = endsOf(level);
+  const hasExtraRound = stop?.kind === 'limit';
   const comparison = hasExtraRound
     ? compareLonger(level)
     : compare(chain.model, before.execution, after.execution);
@@ -32,9 +33,8 @@ export function shownLink(
     reason: linkReason(comparison),
     fault: faultIn(level, subject),
     status: statusOf(level, subject),
-    hasExtraRound,
-    broken: hasExtraRound ? brokenLinkIn(level) : undefined,
-    forced: hasExtraRound ? [] : [before, after].map((it) => forcedAt(it, page)),
+    stop,
+    forced: hasExtraRound ? [] : [before, after].map((it) => forcedAt(it, page, stop)),
     witness: level.isLink ? (after.witness ?? comparison.witnesses[0]) : undefined,
     process: undefined,
     decisions: tipping?.link === String(after.index) ? tipping : undefined,
@@ -63,10 +63,13 @@ function faultIn(level: ProofLevel, subject: ChainSubject): string | undefined {
 function forcedAt(
   { index, execution }: NumberedStep,
   { subject, chain: { model, whole }, names }: ChainContext,
+  stop: TourStop | undefined,
 ): ForcedDecision<string> | undefined {
   const [carried, valid] = [whole.first, execution].map((it) => forcedValue(model, it));
   if (carried === undefined || refutedIn(subject) || rejectionOf(subject)?.link === Number(index))
     return undefined;
+  if (stop?.kind === 'goal' && valid !== undefined)
+    return { value: valueName(names, valid), reason: 'validity' };
   return {
     value: valueName(names, carried),
     reason: index === whole.from ? 'validity' : 'link',

@@ -52,10 +52,10 @@ class MotionView implements Panel {
     this.#board.show({ comparison, marks, names, viewer: process, ...this.#decisions(this.#link) });
   }
 
-  #decisions({ after, witness, hasExtraRound }: ShownLink): ShownDecisions {
+  #decisions({ after, witness, stop }: ShownLink): ShownDecisions {
     const { execution, index } = after;
     const { subject, chain } = this.page;
-    if (subject.kind === 'given' || hasExtraRound)
+    if (subject.kind === 'given' || stop?.kind === 'limit')
       return { decisions: execution.inputs.map(() => '?') };
     if (subject.algorithm !== undefined)
       return algorithmDecisions(subject.algorithm, execution, index, witness);

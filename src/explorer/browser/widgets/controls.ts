@@ -1,5 +1,6 @@
 import { type Child, type DomAttributes, each, fill, h, set, svgElement } from '../dom.js';
 import { followTheme, switchTheme, type Theme } from '../frame/theme.js';
+import { onKeys } from '../keys.js';
 
 export function textButton(
   content: Child,
@@ -38,6 +39,21 @@ export function menu<Entry>(
   const options = each('option', [title, ...entries.map(wordsOf)]);
   const list = h('select', { 'aria-label': name, onchange }, options);
   return list;
+}
+
+/** A button that opens its entries, until Escape or a click elsewhere closes them. */
+export function popUp(title: string, tooltip: string, entries: Child): HTMLDetailsElement {
+  const close = (): void => set(it, 'open', false);
+  const it = h(
+    'details',
+    { class: 'menu', onkeydown: onKeys({ Escape: close }) },
+    h('summary', { title: tooltip }, title),
+    h('div', { class: 'entries' }, entries),
+  );
+  document.addEventListener('click', ({ target }) => {
+    if (target instanceof Node && target.isConnected && !it.contains(target)) close();
+  });
+  return it;
 }
 
 const NAMES: Readonly<Record<Theme, string>> = {

@@ -1,9 +1,8 @@
 import type { Figure } from '../../../draw/layout/figure.js';
 import { svg } from '../../../draw/render/svg.js';
 import { tikz } from '../../../draw/render/tikz.js';
-import { h, set } from '../dom.js';
-import { onKeys } from '../keys.js';
-import { textButton } from './controls.js';
+import { h } from '../dom.js';
+import { popUp, textButton } from './controls.js';
 
 /** A figure and its file name, without the extension. */
 export interface Downloadable {
@@ -27,23 +26,15 @@ const FORMATS: Readonly<Record<string, (name: string, figure: Figure) => void>> 
 
 /** The menu that saves the current figure as a file. */
 export function downloadMenu(current: () => Downloadable, title = 'Download'): HTMLElement {
-  const close = (): void => set(menu, 'open', false);
-  const menu = h('details', { class: 'menu', onkeydown: onKeys({ Escape: close }) });
   const entries = Object.entries(FORMATS).map(([format, write]) => {
     const onclick = (): void => {
-      close();
+      menu.open = false;
       const { name, figure } = current();
       write(name, figure);
     };
     return textButton(format, onclick);
   });
-  menu.append(
-    h('summary', { title: 'Download the diagram' }, title),
-    h('div', { class: 'entries' }, ...entries),
-  );
-  document.addEventListener('click', ({ target }) => {
-    if (target instanceof Node && !menu.contains(target)) close();
-  });
+  const menu = popUp(title, 'Download the diagram', entries);
   return menu;
 }
 

@@ -1,9 +1,9 @@
 import { abbreviated } from '../../../text/count.js';
 import { clamp, type Milestone, type PositionRange, parsePosition } from '../../position.js';
-import { h, label, set } from '../dom.js';
+import { type Child, h, label, set } from '../dom.js';
 import type { HistoryMode } from '../frame/address-bar.js';
 import { arrowKeys, type Keys } from '../keys.js';
-import { button, icon, textButton } from './controls.js';
+import { button, icon, popUp, textButton } from './controls.js';
 import { Player } from './player.js';
 
 /** The positions on the position bar. `noun` says whether they are links or steps. */
@@ -37,17 +37,20 @@ export class PositionBar {
     SPEEDS.map((it) => h('option', { value: it, selected: it === 2 }, `${it}/s`)),
   );
   readonly #jump: JumpForm;
+  readonly #menu: HTMLDetailsElement | undefined;
   #position: bigint;
 
-  /** `moves` replace the slider, and the buttons that step from one position to the next. */
+  /** With a tour, its controls replace the slider, and the others move into a menu. */
   constructor(
     readonly track: Track,
     readonly onGo: (position: bigint, how: HistoryMode) => void,
-    readonly moves?: readonly HTMLElement[],
+    tour?: { readonly controls: Child; readonly options: Child },
   ) {
-    const go = (position: bigint, how?: HistoryMode): void => this.#go(position, how);
     this.#position = track.first;
-    this.#jump = new JumpForm(track, go);
+    this.#jump = new JumpForm(track, (position) => {
+      if (this.#menu) this.#menu.open = false;
+      this.#go(position);
+    });
     const played = {
       begin: () => this.#position !== track.last,
       step: () => this.#step(1n),
@@ -56,14 +59,19 @@ export class PositionBar {
     this.#player = new Player('Play', played, ' (space)');
     this.#player.button.className = 'play';
     const { tipping } = track;
+    const entries = () => [
+      h('div', { class: 'row' }, this.#player.button, this.#speed),
+      this.#jump.element,
+    ];
+    this.#menu =
+      tour &&
+      popUp('More', 'Play, jump to a link, or show the notation', [entries(), tour.options]);
     this.element = h(
       'footer',
       { class: 'bar controls row', 'aria-label': 'Position' },
-      moves
-        ? [h('span', { class: 'group moves' }, moves), this.#player.button]
-        : [this.#stepButtons(), this.#slider],
-      this.#speed,
-      this.#jump.element,
+      tour
+        ? [tour.controls, this.#menu]
+        : [this.#stepButtons(), this.#slider, this.#speed, this.#jump.element],
       tipping === undefined
         ? undefined
         : textButton('◆ Tipping point', () => this.#go(tipping), { class: 'tip' }),
@@ -102,7 +110,10 @@ export class PositionBar {
       Home: () => this.#go(this.track.first),
       End: () => this.#go(this.track.last),
       ' ': () => this.#player.toggle(),
-      '/': () => this.#jump.focus(),
+      '/': () => {
+        if (this.#menu) this.#menu.open = true;
+        this.#jump.focus();
+      },
     };
   }
 

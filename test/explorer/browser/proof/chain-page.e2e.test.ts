@@ -112,10 +112,11 @@ describe('the page of a generated chain', () => {
 
   test('plays the chain automatically and stops at the last link', async () => {
     const visit = await chromium.explore('-n 3 -f 1');
+    await visit.page.getByText('More', { exact: true }).click();
     await visit.page.getByLabel('Speed').selectOption('25/s');
     await visit.page.locator('body').focus();
     await visit.page.locator('button.play').click();
-    await visit.page.getByRole('heading', { name: 'Link 15', exact: true }).waitFor();
+    await expect.poll(() => visit.title(), { timeout: 10_000 }).toBe('Link 15');
     await visit.page.getByRole('button', { name: 'Play', exact: true }).waitFor();
   });
 
@@ -130,7 +131,7 @@ describe('the page of a generated chain', () => {
     await visit.page.evaluate(() => {
       location.hash = '#link=5';
     });
-    await visit.page.getByRole('heading', { name: 'Link 5', exact: true }).waitFor();
+    await expect.poll(() => visit.title(), { timeout: 10_000 }).toBe('Link 5');
     const nonsense = await chromium.open(`${address}#link=99999999&process=p99&tab=%3Cimg%3E`);
     expect(await nonsense.title()).toBe('Link 148');
   });
@@ -207,7 +208,7 @@ describe('the page of a hundred processes', () => {
     expect(await visit.title()).toBe(
       `Link ${String(middle).slice(0, 6)}…${String(middle).slice(-6)}`,
     );
-    const names = await page.locator('.execution .name').allTextContents();
+    const names = await page.locator('.execution span.notation').allTextContents();
     expect((await visit.savedPicture('SVG')).name).toBe(
       `link-${String(middle).slice(0, 6)}--${String(middle).slice(-6)}.svg`,
     );

@@ -27,12 +27,12 @@ async function explore(source: string, size: string) {
 }
 
 test.each(Object.keys(SOURCES))(
-  '%s opens on the contradiction, and leads down to a link',
+  '%s opens on the goal, and leads down to a link',
   async (source) => {
     const visit = await explore(source, '-n 4 -f 2');
     expect(await visit.page.locator('.forced').allTextContents()).toEqual([
       'decides 0 by validity',
-      'decides 0, but validity requires 1: contradiction',
+      'decides 1 by validity',
     ]);
     await visit.press('ArrowDown', 'ArrowDown', 'ArrowDown');
     expect(await visit.text('.gist')).toContain('If p1’s round-1 message to p2 is lost');
@@ -48,9 +48,6 @@ test.each(Object.keys(SOURCES))(
     ]);
     expect(await crashesOf(visit)).toEqual([0, 0, 1, 1, 2, 2]);
     expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 46', '~p0']);
-    await visit.click('3 rounds');
-    expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 46', '≁p0']);
-    expect(await visit.text('.dead-end')).toBe('silence p3 from round 3: no crash left');
   },
 );
 
@@ -67,26 +64,23 @@ test.each(['a proof', 'a sketch'])(
   },
 );
 
-test('a phone steps over, into and out by touch, and follows the map', async () => {
-  const visit = await chromium.explore('-n 5 -f 3', {
-    viewport: { width: 390, height: 700 },
-    hasTouch: true,
-  });
-  for (const [name, title] of [
-    ['change p0’s input', 'α0 ≈ α1'],
-    ['Step into', 'silence p0 from round 1'],
-    ['Next step', 'Link 181'],
-    ['Next step', 'restore p0 from round 1'],
-    ['Step out', 'α0 ≈ α1'],
-    ['Step into', 'restore p0 from round 1'],
-    ['Next step', 'α1 ≈ α2'],
-    ['Step back', 'α0 ≈ α1'],
+test('the keys step over, into and out of the parts, and the map leads back', async () => {
+  const visit = await chromium.explore('-n 5 -f 3');
+  await visit.click('change p0’s input');
+  for (const [key, title] of [
+    ['ArrowDown', 'Silence p0 from round 1'],
+    ['ArrowRight', 'Link 181'],
+    ['ArrowRight', 'Restore p0 from round 1'],
+    ['ArrowUp', 'α0 ≈ α1'],
+    ['ArrowDown', 'Restore p0 from round 1'],
+    ['ArrowRight', 'α1 ≈ α2'],
+    ['ArrowLeft', 'α0 ≈ α1'],
   ] as const) {
-    await visit.page.getByRole('button', { name }).tap();
+    await visit.press(key);
     expect(await visit.title()).toBe(title);
   }
   await visit.page.waitForURL(/#level=0$/);
-  await visit.page.locator('.levels button').first().tap();
+  await visit.page.locator('.levels button').first().click();
   expect(await visit.title()).toBe('α0 ≈ α5');
 });
 
@@ -95,31 +89,10 @@ test('a segment of the map opens its part, and the map’s old address still wor
   expect(await visit.title()).toBe('Link 6');
   expect((await pathOf(visit)).slice(-2)).toEqual([
     'lose p0→p3 in round 1',
-    'lose it while p3 is silent',
+    'lose the message while p3 is silent',
   ]);
   await visit.page.locator('.span').nth(1).locator('i').nth(2).click();
   expect(await visit.title()).toBe('α2 ≈ α3');
-});
-
-test('the switch to f+1 rounds keeps the place, and leads to the link that fails', async () => {
-  const visit = await chromium.explore('-n 5 -f 3 #level=1.0');
-  await visit.click('4 rounds');
-  await visit.page.waitForURL(/#level=1\.0&extra-round$/);
-  expect(await visit.count('.forced')).toBe(0);
-  // Silencing p1 from round 2 has a crash to spare, but losing its round-1 messages has none.
-  expect(await visit.page.locator('.sub-proofs strong').allTextContents()).toEqual([...'≈≁≁≁≁']);
-  expect(await visit.violations()).toEqual([]);
-  await visit.click('Show it');
-  const failing = await visit.title();
-  await visit.page.goBack();
-  await visit.click('no crash left');
-  expect(await visit.title()).toBe(failing);
-  expect(await visit.text('.reason')).toBe(
-    'With 4 rounds, this link fails. p0 notices a change and reports it in round 4. ' +
-      'Silencing p0 would take 4 crashes.',
-  );
-  await visit.click('3 rounds');
-  expect([await visit.text('.relation'), await visit.count('.dead-end')]).toEqual(['~p4', 0]);
 });
 
 test('a sketch marks its gaps, and uses its author’s names', async () => {
@@ -153,7 +126,7 @@ test('a part with an invalid link claims nothing', async () => {
 
 test('the lesson’s bonus level is the explorer, and leads back to the lesson', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #lesson=crashes-3');
-  expect(await visit.title()).toBe('α0 ≈ α5');
+  expect((await pathOf(visit))[0]).toBe('α0 ≈ α5');
   await visit.press('ArrowDown');
   await visit.page.waitForURL(/#lesson=crashes-3&level=1$/);
   await visit.click('Lesson', 'link');
@@ -168,22 +141,14 @@ test('the size picker keeps the focus, and Back returns to the previous size', a
   await visit.page.getByLabel('n =').focus();
   for (const n of [5, 6]) {
     await visit.press('ArrowUp');
-    await expect.poll(() => visit.title()).toBe(`α0 ≈ α${n}`);
+    await expect.poll(async () => (await pathOf(visit))[0]).toBe(`α0 ≈ α${n}`);
   }
   await visit.page.goBack();
-  await expect.poll(() => visit.title()).toBe('α0 ≈ α5');
+  await expect.poll(async () => (await pathOf(visit))[0]).toBe('α0 ≈ α5');
 });
 
 test('a chain of one execution is not explained as a link', async () => {
   const visit = await chromium.explore('-', { stdin: 'sameview/chain 1\nn=3 f=1\n000\n' });
   expect(await visit.text('.gist')).toBe('There is no link yet.');
   expect(await visit.text('.reason')).toBe('');
-});
-
-test('equal executions stay similar when the extra round breaks a link between them', async () => {
-  const stdin = 'sameview/chain 1\nn=4 f=1\n0000\n~p1 0000 p0@1-p2\n~p1 0000\n';
-  const visit = await chromium.explore('-', { stdin });
-  await visit.click('2 rounds');
-  expect(await visit.text('.reason')).toContain('a link below fails');
-  expect(await visit.count('.relation.similar')).toBe(1);
 });

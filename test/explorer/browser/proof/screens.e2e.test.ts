@@ -8,7 +8,9 @@ const chromium = sharedChromium();
 /** On the site, its own header takes this much of a phone's screen. */
 const SITE_HEADER = 38;
 
-/** One level of each kind at each depth, as a URL fragment. */
+/**
+ * One level of each kind at each depth, and the tour after its first stop, each as a URL fragment.
+ */
 function levelsOf(n: number, f: number) {
   const found = new Map<string, string>();
   const visit = (level: ProofLevel) => {
@@ -18,7 +20,7 @@ function levelsOf(n: number, f: number) {
     for (let i = 0; i < size; i++) visit(level.part(i));
   };
   visit(new ProofLevel(textbook({ n, f, rounds: f })));
-  return [...found.values()].flatMap((hash) => [hash, `${hash}&extra-round`]);
+  return [...found.values()].concat(Array.from({ length: 11 }, (_, i) => `#stop=${i + 2}`));
 }
 
 async function measure<T>(width: number, height: number, inPage: () => T) {
@@ -32,7 +34,7 @@ async function measure<T>(width: number, height: number, inPage: () => T) {
     }, hash);
     results.push([hash, await page.evaluate(inPage)]);
   }
-  expect(results.length).toBeGreaterThan(40);
+  expect(results.length).toBeGreaterThan(30);
   return results;
 }
 
@@ -46,15 +48,15 @@ test('a phone shows each level’s claim and changed messages without scrolling'
     return { shown: boxes.length - hidden.length, hidden: hidden.length };
   });
   expect(results.filter(([, it]) => it.hidden > 0)).toEqual([]);
-  expect(results.filter(([, it]) => it.shown > 1).length).toBeGreaterThan(30);
+  expect(results.filter(([, it]) => it.shown > 1).length).toBeGreaterThan(20);
 });
 
-test('no level has more than 150 words, apart from the labels inside its diagrams', async () => {
+test('no level has more than 150 words, apart from its map and its diagrams', async () => {
   const results = await measure(1366, 768, () => {
     const chosen = [...document.querySelectorAll('select')]
       .filter((it) => it.checkVisibility())
       .map((it) => it.selectedOptions[0]!.text);
-    const skipped = [...document.querySelectorAll<HTMLElement>('svg, select, .hidden, .skip')];
+    const skipped = [...document.querySelectorAll<HTMLElement>('svg, select, .map, .skip')];
     for (const it of skipped) it.style.display = 'none';
     // biome-ignore lint/performance/useDomNodeTextContent: only the visible text counts
     const text = [document.body.innerText, ...chosen].join(' ');

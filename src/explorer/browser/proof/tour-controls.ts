@@ -1,0 +1,42 @@
+import { failureCount } from '../../../lower-bound/levels/level-words.js';
+import { nearestStop, type TourStop } from '../../tour.js';
+import { fill, h, set } from '../dom.js';
+import { button } from '../widgets/controls.js';
+import type { ChainContext, ChainPosition } from './panel.js';
+
+/** Back, Next and the position on the tour. Off the tour, they lead back to the nearest stop. */
+export class TourControls {
+  readonly #back = button('← Back', 'Back (←)', () => this.move(-1));
+  readonly #next = button('Next →', 'Next (→)', () => this.move(1));
+  readonly #place = h('span', { class: 'place' });
+  /** A narrow window has no room for the map, which counts the crashes too. */
+  readonly #cost = h('span', { class: 'cost minor' });
+  readonly elements = [
+    h('span', { class: 'group moves' }, this.#back, this.#next),
+    this.#place,
+    this.#cost,
+  ];
+  #targets: Readonly<Record<-1 | 1, number>> = { [-1]: 0, 1: 0 };
+
+  constructor(
+    readonly page: ChainContext,
+    readonly tour: readonly TourStop[],
+  ) {}
+
+  show({ stop, level }: ChainPosition): void {
+    const { tour } = this;
+    const near = stop ?? nearestStop(tour, level);
+    this.#targets = { [-1]: stop === undefined ? near : near - 1, 1: near + 1 };
+    set(this.#back, 'aria-disabled', String(stop === 0));
+    set(this.#next, 'aria-disabled', String(near === tour.length - 1));
+    fill(this.#place, `${stop === undefined ? 'near ' : ''}${near + 1} of ${tour.length}`);
+    fill(this.#cost, `(${failureCount(level.last)})`);
+  }
+
+  move(by: -1 | 1): void {
+    const stop = this.#targets[by];
+    if (this.tour[stop] === undefined) return;
+    this.page.go({ level: this.tour[stop].level, stop }, 'write');
+    window.scrollTo(0, 0);
+  }
+}

@@ -1,0 +1,50 @@
+import type { Board } from '../../draw/board/board.js';
+import type { Position } from '../../input/diagnostic.js';
+import { openInput } from '../../input/input.js';
+import { Reading } from '../../input/reading.js';
+import { compare } from '../../lower-bound/link/comparison.js';
+import { suppliedModel } from '../../lower-bound/requirements/requirements.js';
+import { stepShownFor } from '../../lower-bound/statements/examples.js';
+import { readStatements } from '../../lower-bound/statements/read-statements.js';
+import { executionFault } from '../../model/failures/execution-fault.js';
+import { statementLines } from '../../report/chain/statements.js';
+import type { ChainOptions } from '../editable-text.js';
+
+/** The editor waits for this work, so it gives up after this many milliseconds. */
+const MAX_TIME = 1000;
+
+export interface ShownInstance {
+  readonly board: Board;
+  readonly fact: readonly [name: string, value: string];
+  /** The values that the statement's variables take. */
+  readonly words: string | undefined;
+}
+
+/** A step of the statement at a position. If that has variables, it is the false instance. */
+export async function instanceAt(
+  source: string,
+  { requirements = {}, first = 0 }: ChainOptions,
+  at: Position,
+): Promise<ShownInstance | undefined> {
+  const input = await openInput(source, new Reading(false, first));
+  const { text } = await readStatements(input, suppliedModel({ requirements }));
+  if (text.kind === 'invalid') return undefined;
+  const work = stepShownFor(text, input.reading, at);
+  let result = work.next();
+  for (const end = performance.now() + MAX_TIME; !result.done; result = work.next())
+    if (performance.now() > end) return undefined;
+  const { model } = text.definitions;
+  const { ends = [], line, values } = result.value ?? {};
+  const [before, after = before] = ends;
+  if (!before || ends.some((it) => executionFault(model, it.execution))) return undefined;
+  const comparison = compare(model, before.execution, after!.execution);
+  const decisions = before.execution.inputs.map(() => '?');
+  const names = ends
+    .map((it) => it.names[0] ?? '…')
+    .join(after!.relation === 'link' ? ' ~ ' : ' ≈ ');
+  return {
+    board: { comparison, names: { first: text.definitions.first }, marks: 'step', decisions },
+    fact: [`Line ${line}`, names],
+    words: values && statementLines(values)[0],
+  };
+}
