@@ -33,8 +33,10 @@ async function written(text: string): Promise<ChainSubject> {
 const stopsOf = (subject: ChainSubject) =>
   tourOf(subject, embeddedChain(subject).whole, subject.names ?? DEFAULT_NAMES);
 
+type Ends = Pick<ProofLevel, 'chain' | 'first' | 'last'>;
+
 /** The kernel's answer for the ends of a level: the witnesses, and the correct ones that notice. */
-function judged({ chain, first, last }: ProofLevel, rounds = chain.model.rounds) {
+function judged({ chain, first, last }: Ends, rounds = chain.model.rounds) {
   const result = similarity({ ...chain.model, rounds }, first, last);
   if (result.kind !== 'compared') throw new Error('an execution is invalid');
   const noticing = result.standings.filter((it) => it.faulty === undefined && !it.witness);
@@ -62,7 +64,7 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
         ...it,
         crashes: it.crashes.filter((c) => c.round <= round),
       });
-      const early = { ...inner, first: until(inner.first), last: until(inner.last) } as ProofLevel;
+      const early = { chain: inner.chain, first: until(inner.first), last: until(inner.last) };
       expect(judged(early, round).noticing).toEqual(processesIn(p));
       expect(judged(inner).witnesses).toEqual([]);
     },

@@ -147,7 +147,7 @@ test.each([
     }
     for (const [place, selector] of [
       ['generals', '.both'],
-      ['crashes-3', '.sub-proofs'],
+      ['crashes-3', '[data-stop="goal"] .map'],
       ['crashes-4&trick=&crashes-4=1-0-1-0-1-0-1-0-0', '.relation.similar'],
       ['contradiction&trick=&contradiction=15-done', '.contradiction'],
     ] as const) {
