@@ -14,6 +14,7 @@ import { type HelpExample, withExamples } from './framework/examples.js';
 import { type Files, unwritable } from './framework/files.js';
 import { needsShell } from './framework/host.js';
 import { option } from './framework/option.js';
+import { withUnusedOutputs } from './framework/overwrite.js';
 import { NO_RESULT } from './framework/result.js';
 import { chainStarter } from './new/chain-starter.js';
 import {
@@ -174,7 +175,8 @@ async function starter(
     throw unwritable(output, 'the file already exists', 'choose another name, or add --force');
   const document = text.replace(/.*/, (line) => firstLineFor(line, name, output, shell));
   const [, command] = /Test it: (.*)/.exec(document) ?? [];
-  const next = NEXT_STEPS[kind]?.(shellWord(output, shell)) ?? `Test it with:\n  ${command}`;
+  const step = NEXT_STEPS[kind]?.(shellWord(output, shell));
+  const next = step ? await withUnusedOutputs(files, step) : `Test it with:\n  ${command}`;
   return {
     outcome: 'holds',
     document,

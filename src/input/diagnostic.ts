@@ -8,6 +8,8 @@ export interface Position {
   readonly line: number;
   readonly column: number;
   readonly pointer?: string;
+  /** The file, if several were read together. */
+  readonly source?: string;
   /** The values of the variables, in a text that is read once for each of their values. */
   readonly variables?: Readonly<Record<string, number>>;
   /** The value of i, if that is one of the variables. */

@@ -114,7 +114,7 @@ describe('recover line', () => {
   });
 
   refuses('recover', DOMINO, [
-    ['line', "missing required argument 'file'"],
+    ['line', "missing required argument 'files'"],
     ['- --crash p7', 'there is no process "p7": the processes are p0 and p1'],
     ['- --checkpoint-event (', 'Invalid regular expression'],
     ['- --parser (?<host>.)', 'It must contain the group (?<event>…) and (?<clock>…)'],
@@ -284,8 +284,8 @@ test('recover zigzag exits with 0 if there is no zigzag path or cycle', async ()
 });
 
 refuses('recover zigzag', DOMINO, [
-  ['-', "missing required argument 'from'"],
-  ['- p0.1 p0.2 p1.1', 'too many arguments'],
+  ['-', "missing required argument 'checkpoints'"],
+  ['- p0.1 p0.2 p1.1', 'at most two checkpoints'],
   ['- p0.1 --format dot', 'Allowed choices are text, json'],
 ]);
 

@@ -89,7 +89,7 @@ async function subjectOf(
     throw usageError('--header cannot be used with a vector-clock log');
   const format = header ? 'replication-trace' : file.input.format?.name;
   if (logOptions(options) || format === 'run' || format === 'spans') {
-    const run = await readNamedRun(context, file, options);
+    const run = await readNamedRun(context, [file], options);
     return recoverySubject(
       options.crash === undefined ? run : crashedRun(run, options.crash),
       name,

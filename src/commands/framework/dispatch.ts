@@ -96,7 +96,7 @@ export async function dispatch(
   }
 }
 
-/** Returns a command line's arguments without running it, or undefined if it is invalid. */
+/** Returns a command line's arguments without running it, or undefined if it is no safe hint. */
 async function dryRun(
   argv: readonly string[],
   context: Context,
@@ -116,7 +116,8 @@ async function dryRun(
     const lacksValue = Object.values(command.opts()).some(
       (it) => typeof it === 'string' && /^--?[a-z]/.test(it),
     );
-    operands = lacksValue ? undefined : command.args;
+    const { overwritesOther } = await import('./overwrite.js');
+    operands = lacksValue || (await overwritesOther(command, context)) ? undefined : command.args;
   };
   try {
     await declareProgram(program, commandsToLoad(argv), hostCommands, (declareCommand, command) =>

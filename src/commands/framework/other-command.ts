@@ -44,7 +44,7 @@ function sourceFileDiagnostic(
     );
   if (!SOURCE_FILE.test(path) || ALGORITHM_COMMANDS.includes(command)) return undefined;
   const line = ['draw', 'explore'].includes(command)
-    ? `sameview refute ${quoted} -n 4 -f 1 -o counterexample.${command === 'draw' ? 'svg' : 'html'}`
+    ? `sameview refute ${quoted} -n 4 -f 1 -o FILE.${command === 'draw' ? 'svg' : 'html'}`
     : `sameview refute ${quoted} -n 4 -f 1`;
   return diagnosticOf('format.other', undefined, 'this is an algorithm', `test it with: ${line}`);
 }

@@ -4,7 +4,9 @@ import { CommandError, usageError } from './command-error.js';
 import { commandLine } from './command-line.js';
 import type { Context } from './context.js';
 import { examplesOf, quotedFor } from './examples.js';
+import { exists } from './files.js';
 import { openFor } from './input.js';
+import { withUnusedOutputs } from './overwrite.js';
 import { didYouMean, type UsageContext } from './suggestion.js';
 import { suggestArgument, suggestCommand, suggestFormat, suggestOption } from './synonyms.js';
 
@@ -107,7 +109,7 @@ async function usageDiagnostic(
   const seeHelp = `run "${pathOf(command)} --help" for usage`;
   const reason = message.replace(/^error: /, '');
   if (code === 'commander.missingArgument')
-    return usageError(reason, exampleHint(command, context) ?? seeHelp);
+    return usageError(reason, (await exampleHint(command, context)) ?? seeHelp);
   if (code === 'commander.invalidArgument')
     return usageError(
       reason,
@@ -126,7 +128,10 @@ async function usageDiagnostic(
   const surplus = expected.at(-1)?.variadic ? undefined : operands[expected.length];
   if (surplus === undefined)
     return usageError(reason, (await sizeHint(command, context)) ?? seeHelp);
-  const hint = await didYouMean([suggestArgument(command, argv, surplus)], context);
+  // A file that exists is more likely a second input than an output.
+  const isFile = await exists(context.files, surplus);
+  const guess = isFile ? undefined : suggestArgument(command, argv, surplus);
+  const hint = await didYouMean([guess], context);
   const isMissing = code === 'commander.missingMandatoryOptionValue';
   return usageError(isMissing ? `unexpected argument '${surplus}'` : reason, hint ?? seeHelp);
 }
@@ -161,10 +166,13 @@ async function sizeHint(
 }
 
 /** Offers a complete command line, preferably one that starts with the command itself. */
-function exampleHint(command: CommandUnknownOpts, { shell }: Context): string | undefined {
+async function exampleHint(
+  command: CommandUnknownOpts,
+  { shell, files }: Context,
+): Promise<string | undefined> {
   const lines = examplesOf(command).map(([, line]) => `sameview ${line}`);
   const example = lines.find((line) => line.startsWith(pathOf(command))) ?? lines[0];
-  return example && `try: ${quotedFor(shell, example)}`;
+  return example && `try: ${quotedFor(shell, await withUnusedOutputs(files, example))}`;
 }
 
 /** For example, "sameview recover line". */

@@ -1,11 +1,11 @@
-import { cutAnswer, zigzagAnswer } from '../../report/rollback-recovery/consistency.js';
+import type { Run } from '../../events/run.js';
+import { cutAnswer, cutVerdict, zigzagAnswer } from '../../report/rollback-recovery/consistency.js';
 import { type Checkpoint, patternOf } from '../../rollback-recovery/pattern.js';
 import { findZigzagPaths } from '../../rollback-recovery/zigzag.js';
 import { quote } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
 import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
-import { sourceName } from '../framework/input.js';
 import { option } from '../framework/option.js';
 import { perform } from '../framework/perform.js';
 import { reportFields } from '../framework/result.js';
@@ -13,7 +13,8 @@ import { numberBetween } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { reporterOption } from '../reporters/report.js';
 import { checkpointNamed } from './names.js';
-import { readRunFile, runFileCommand } from './run-file.js';
+import { logsAndCheckpoints, readRunFiles, runFileCommand } from './run-file.js';
+import { withOrder } from './send-order.js';
 
 const FORMATS = ['text', 'json'] as const;
 
@@ -46,11 +47,21 @@ export const declareCut: Declare = (recover, context, toAction) => {
     .action(
       toAction(
         reportFields('consistency', 'orphans', 'inTransit'),
-        async (file, checkpoints, options) => {
-          const named = await readRunFile(context, file, options);
+        async (file, words, options) => {
+          const [paths, checkpoints] = await logsAndCheckpoints(context, [file, ...words], options);
+          const named = await readRunFiles(context, paths, options);
           const through = checkpoints.map((word) => checkpointNamed(named, word));
           assertOnePerProcess(through, checkpoints);
-          return cutAnswer(sourceName(file), named, through);
+          const other = named.otherOrder?.();
+          const [own, otherwise] = [named.run, other].map(
+            (run) => run && cutVerdict({ ...named, run }, through),
+          );
+          const answer = cutAnswer(named.source, named, through);
+          return withOrder(
+            answer,
+            options,
+            other && own !== otherwise && `the cut is ${otherwise}`,
+          );
         },
       ),
     );
@@ -90,8 +101,10 @@ export const declareZigzag: Declare = (recover, context, toAction) => {
         'itself. No consistent cut contains two checkpoints with a zigzag path between them, or ' +
         'a checkpoint on a zigzag cycle.',
     )
-    .argument('<from>', "a checkpoint, such as p0.2 (p0's second checkpoint), or its label")
-    .argument('[to]', 'another checkpoint (default: the same one)')
+    .argument(
+      '<checkpoints...>',
+      "one checkpoint or two, such as p0.2 (p0's second checkpoint), or their labels",
+    )
     .addOption(
       option('--limit <paths>', 'maximum number of paths to list', { group: 'search' })
         .argParser(numberBetween(1, MAX_PATHS))
@@ -102,12 +115,24 @@ export const declareZigzag: Declare = (recover, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', ZIGZAG_HELP)
     .action(
-      toAction(reportFields('paths', 'complete'), async (file, from, to, options) => {
-        const named = await readRunFile(context, file, options);
-        const ends = { from: checkpointNamed(named, from), to: checkpointNamed(named, to ?? from) };
-        const search = findZigzagPaths(patternOf(named.run), ends, options.limit);
-        const found = await perform(context, { doing: 'tried', unit: 'messages' }, search);
-        return zigzagAnswer(sourceName(file), named, found);
+      toAction(reportFields('paths', 'complete'), async (file, words, options) => {
+        const [paths, checkpoints] = await logsAndCheckpoints(context, [file, ...words], options);
+        const [from = '', to = from, surplus] = checkpoints;
+        if (surplus !== undefined) throw usageError('a zigzag path has at most two checkpoints');
+        const named = await readRunFiles(context, paths, options);
+        const ends = { from: checkpointNamed(named, from), to: checkpointNamed(named, to) };
+        const pathsIn = (run: Run, limit: number) =>
+          perform(
+            context,
+            { doing: 'tried', unit: 'messages' },
+            findZigzagPaths(patternOf(run), ends, limit),
+          );
+        const found = await pathsIn(named.run, options.limit);
+        const other = named.otherOrder?.();
+        const hasPath = found.paths.length > 0;
+        const differs = other && (await pathsIn(other, 1)).paths.length > 0 !== hasPath;
+        const otherwise = differs && `there is ${hasPath ? 'no' : 'a'} zigzag path`;
+        return withOrder(zigzagAnswer(named.source, named, found), options, otherwise);
       }),
     );
 };

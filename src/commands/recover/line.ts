@@ -28,15 +28,16 @@ import { usageError } from '../framework/command-error.js';
 import type { Declare, OutputForm } from '../framework/declaration.js';
 import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
-import { sourceName } from '../framework/input.js';
-import { option } from '../framework/option.js';
+import { option, pathArgument } from '../framework/option.js';
 import { reportFields } from '../framework/result.js';
+import { withLogOptions } from '../options/log.js';
 import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
 import { crashedRun, messagesNamed } from './names.js';
-import { readRunFile, runFileCommand } from './run-file.js';
+import { RUN_FILE, readRunFiles } from './run-file.js';
+import { withOrder } from './send-order.js';
 
 const FORMATS = ['text', ...FIGURE_FORMATS, 'json', 'dot', 'run'] as const;
 
@@ -65,7 +66,10 @@ const RESULT = reportFields(
 );
 
 export const declareLine: Declare = (recoverCommand, context, toAction) => {
-  const baseCommand = withExamples(runFileCommand(recoverCommand, 'line', true), EXAMPLES)
+  const line = recoverCommand
+    .command('line', { isDefault: true })
+    .addArgument(pathArgument('<files...>', RUN_FILE));
+  const baseCommand = withExamples(withLogOptions(line), EXAMPLES)
     .summary('find the recovery line after a crash')
     .description(
       'Finds the recovery line: which processes must roll back after a crash, how far, and why.',
@@ -94,13 +98,22 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
     .action(
-      toAction(RESULT, async (file, options) => {
-        const read = await readRunFile(context, file, options);
-        const drawn = namingOf(options)?.processes;
-        const run = options.crash === undefined ? read : crashedRun(read, options.crash, drawn);
-        const findings = findingsOf(run, options.logged);
+      toAction(RESULT, async (paths, options) => {
+        const read = await readRunFiles(context, paths, options);
+        const { crash, logged } = options;
+        const findingsIn = (named: NamedRun): Findings =>
+          findingsOf(
+            crash === undefined ? named : crashedRun(named, crash, namingOf(options)?.processes),
+            logged,
+          );
+        const findings = findingsIn(read);
         if (options.question) return questionAnswer(findings, options);
-        return lineAnswer(findings, sourceName(file), options);
+        const run = read.otherOrder?.();
+        const other = run && findingsIn({ ...read, run }).recovery;
+        const { line, extent } = findings.recovery;
+        const differs = other && (other.extent !== extent || String(other.line) !== String(line));
+        const answer = lineAnswer(findings, read.source, options);
+        return withOrder(answer, options, differs && 'the recovery line is another one');
       }),
     );
 };

@@ -1,53 +1,84 @@
 import type { Command } from '@commander-js/extra-typings';
 import { readRun } from '../../events/format/read.js';
-import type { ParserSuggestion } from '../../events/format/result.js';
-import type { NamedRun } from '../../events/named-run.js';
+import type { ParserSuggestion, ReadRun } from '../../events/format/result.js';
 import type { Code } from '../../input/codes.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
 import { shellWord } from '../../text/shell.js';
-import { CommandError } from '../framework/command-error.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
+import { exists } from '../framework/files.js';
 import { type InputFile, openFor } from '../framework/input.js';
+import { JoinedLogs } from '../framework/joined-input.js';
 import { pathArgument } from '../framework/option.js';
 import { type LogFileOptions, logOptions, withLogOptions } from '../options/log.js';
 
 /** A subcommand that takes a run from a file, which may be a log with vector clocks. */
-export function runFileCommand(recover: Command, name: string, isDefault = false) {
-  return withLogOptions(
-    recover
-      .command(name, { isDefault })
-      .addArgument(
-        pathArgument('<file>', 'a run as text ("p0: [] a! b? x") or JSON; - for standard input'),
-      ),
-  );
+export function runFileCommand(recover: Command, name: string) {
+  return withLogOptions(recover.command(name).addArgument(pathArgument('<file>', RUN_FILE)));
 }
 
-/** Reads a run from a file; `-` is standard input. Throws CommandError. */
-export async function readRunFile(
-  context: Context,
-  path: string,
+export const RUN_FILE =
+  'a run as text ("p0: [] a! b? x") or JSON, or with --log one log for each host; - for ' +
+  'standard input';
+
+/** Separates further logs from the checkpoints that follow them on a command line. */
+export async function logsAndCheckpoints(
+  { files }: Context,
+  [path, ...words]: readonly [string, ...string[]],
   source: LogFileOptions,
-): Promise<NamedRun> {
-  const command = logOptions(source) ? 'recover --log' : 'recover';
-  return readNamedRun(context, await openFor(context, path, command), source);
+): Promise<readonly [paths: readonly string[], checkpoints: readonly string[]]> {
+  const isLog = async (word: string): Promise<boolean> =>
+    logOptions(source) !== undefined && !/^[^./]+\.\d+$/.test(word) && exists(files, word);
+  let count = 0;
+  while (count + 1 < words.length && (await isLog(words[count]!))) count++;
+  return [[path, ...words.slice(0, count)], words.slice(count)];
+}
+
+/** A run, and what a verdict calls its files. */
+export interface SourcedRun extends ReadRun {
+  readonly source: string;
+}
+
+/** Reads a run from a file or from several logs; `-` is standard input. Throws CommandError. */
+export async function readRunFiles(
+  context: Context,
+  paths: readonly string[],
+  source: LogFileOptions,
+): Promise<SourcedRun> {
+  const isLog = logOptions(source) !== undefined;
+  if (paths.length > 1 && !isLog)
+    throw usageError('a run is one file', 'add --log if these are the logs of its hosts');
+  if (paths.length > 1 && (source.separator ?? source.execution) !== undefined)
+    throw usageError('cannot choose an execution in several logs', 'first cut it out of each log');
+  const files: InputFile[] = [];
+  for (const path of paths)
+    files.push(await openFor(context, path, isLog ? 'recover --log' : 'recover'));
+  return readNamedRun(context, files, source);
 }
 
 /** Reads a run, and notes on standard error how it was interpreted. Throws CommandError. */
 export async function readNamedRun(
   context: Context,
-  { name, input }: InputFile,
+  files: readonly InputFile[],
   source: LogFileOptions,
-): Promise<NamedRun> {
-  const result = await readRun(input, logOptions(source));
-  const mayBeLog = input.format === undefined && logOptions(source) === undefined;
+): Promise<SourcedRun> {
+  const logs = new JoinedLogs(files);
+  const { name, input } = await logs.open(context);
+  const options = logOptions(source);
+  const result = await readRun(input, options && { ...options, sortsHosts: logs.isSeveral });
+  const mayBeLog = input.format === undefined && options === undefined;
   if (result.kind === 'invalid') {
     const fault = withOptionHint(result.diagnostic, mayBeLog, source);
-    throw new CommandError(withParserHint(fault, result.suggestion, context), name);
+    throw new CommandError(
+      ...logs.located(withParserHint(fault, result.suggestion, context), name),
+    );
   }
-  for (const note of result.notes) await context.note(`${visible(`${name}: ${note}`)}\n`);
-  return result;
+  for (const note of result.notes)
+    await context.note(`${visible(`${name}: ${logs.withFiles(note)}`)}\n`);
+  const { placeOf } = result;
+  return { ...result, source: name, ...(placeOf && { placeOf: (it) => logs.place(placeOf(it)) }) };
 }
 
 /** The options that may help with each log error, and how. */

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { toInvalid } from '../../input/diagnostic.js';
-import { verifyTrace } from '../../replication/trace/check.js';
+import { type TraceVerdict, verifyTrace } from '../../replication/trace/check.js';
 import { type RecordedTrace, recordTrace } from '../../replication/trace/recorded-trace.js';
 import type { Answer } from '../../report/answer.js';
 import { FIGURE_FORMATS } from '../../report/pictures/render.js';
@@ -14,7 +14,8 @@ import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { Declare, OutputForm } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
-import { openFile } from '../framework/input.js';
+import { type InputFile, openFile } from '../framework/input.js';
+import { JoinedLogs } from '../framework/joined-input.js';
 import { option, pathArgument } from '../framework/option.js';
 import { otherCommand } from '../framework/other-command.js';
 import { DIAGNOSTICS, type ResultOf, reportOf, selected } from '../framework/result.js';
@@ -62,7 +63,7 @@ export const declareTrace: Declare = (replicate, context, toAction) => {
       'Checks a log from your own Raft or Multi-Paxos implementation against the protocol rules, ' +
         'and reports the first event that violates one.',
     )
-    .addArgument(pathArgument('<file>', 'log file, or - for standard input'))
+    .addArgument(pathArgument('<files...>', 'a log, or one for each server; - for standard input'))
     .addOption(headerOption())
     .addOption(
       option(
@@ -88,7 +89,7 @@ export const declareTrace: Declare = (replicate, context, toAction) => {
     .addOption(reporterOption());
   withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
     .addHelpText('after', HELP)
-    .action(toAction(RESULT, (path, options) => checkTraceFile(context, path, options)));
+    .action(toAction(RESULT, (paths, options) => checkTraceFiles(context, paths, options)));
 };
 
 interface TraceOptions extends OutputForm, MessagesChoice {
@@ -98,16 +99,21 @@ interface TraceOptions extends OutputForm, MessagesChoice {
   readonly slots?: boolean | undefined;
 }
 
-async function checkTraceFile(
+async function checkTraceFiles(
   context: Context,
-  path: string,
+  paths: readonly string[],
   { reporter, header, parser, excerpt, ...picture }: TraceOptions,
 ) {
-  const file = await openFile(context, path);
+  const files: InputFile[] = [];
+  for (const path of paths) files.push(await openFile(context, path));
+  const logs = new JoinedLogs(files);
+  const file = await logs.open(context);
+  const { path } = file;
   const settings = {
     header: await headerIn(context, header),
     parser,
     excerpt,
+    isMerged: logs.isSeveral,
     excerptAdvice: 'add --excerpt',
     missingHeaderAdvice: MISSING_HEADER_ADVICE,
     mayReadAhead: path !== '-' && (await context.files.status(path)).kind === 'file',
@@ -117,13 +123,27 @@ async function checkTraceFile(
   const other = isOwn ? undefined : otherCommand(file, 'replicate trace');
   if (!other && (picture.slots || picture.format !== undefined || picture.output !== '-')) {
     const trace = await recordTrace(file.input, settings);
-    if (trace.kind === 'invalid') throw new CommandError(trace.diagnostic, file.name);
-    const data = traceAnswer(file.name, trace.verdict).data!;
+    if (trace.kind === 'invalid')
+      throw new CommandError(...logs.located(trace.diagnostic, file.name));
+    const data = answerFor(trace.verdict, logs, file.name).data!;
     return { ...drawTrace(trace, file.name, picture), data, form: picture };
   }
   const verdict = other ? toInvalid(other) : await verifyTrace(file.input, settings);
-  return { ...traceAnswer(file.name, verdict), form: { reporter } };
+  return { ...answerFor(verdict, logs, file.name), form: { reporter } };
 }
+
+/** The answer, in which each line of several logs is named by its own file. */
+function answerFor(given: TraceVerdict, logs: JoinedLogs, name: string): Answer {
+  if (!logs.isSeveral) return traceAnswer(name, given);
+  const own = 'remarks' in given ? given.remarks : [];
+  const verdict = { ...given, remarks: [SEVERAL_LOGS, ...own.map((it) => logs.withFiles(it))] };
+  if (verdict.kind === 'accepted') return traceAnswer(name, verdict);
+  const [diagnostic, source] = logs.located(verdict.diagnostic, name);
+  return traceAnswer(source, { ...verdict, diagnostic });
+}
+
+const SEVERAL_LOGS =
+  'The logs were checked with "order":"servers", so only the order within each server counts.';
 
 function collectParser(source: string, before: readonly string[] = []): readonly string[] {
   try {

@@ -10,6 +10,8 @@ export interface ReadRun extends NamedRun {
   readonly kind: 'run';
   /** Notes on how the file was interpreted and what was ignored. */
   readonly notes: readonly string[];
+  /** If a logged event both sends and checkpoints: the run with these two in the other order. */
+  readonly otherOrder?: (() => Run) | undefined;
 }
 
 /** An event pattern that fits a log's first event, and the host that it finds there. */

@@ -44,6 +44,11 @@ export class LateStart {
     this.#firstEntryTerm ??= event.term;
   }
 
+  /** Checks the events that have been waiting for a later one. */
+  end(): void {
+    if (this.isPossible) this.halt ??= this.verifier.order.end();
+  }
+
   /** Whether a fault at this point could be due to a late start, as no entry has been accepted. */
   get isPossible(): boolean {
     const { servers, root } = this.state;

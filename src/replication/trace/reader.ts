@@ -53,6 +53,8 @@ export interface TraceSettings {
   readonly parser?: readonly string[] | undefined;
   /** Like the header's field of that name. */
   readonly excerpt?: true | undefined;
+  /** Whether the text is several servers' logs in a row, which implies `"order":"servers"`. */
+  readonly isMerged?: boolean;
   /** How a hint says to declare an excerpt, if not in the header. */
   readonly excerptAdvice?: string;
   /** Extra advice to append to the hint if the log has no header. */
@@ -168,7 +170,10 @@ export class TraceReader implements Reader<ReadTrace> {
     const { header } = this;
     const mayBeEtcd =
       !this.#hasEvents && (!header || (header.protocol === 'raft' && !header.mapping));
-    if (mayBeEtcd && etcdEventIn(record.value)) this.#beginEtcd();
+    const isEtcd = mayBeEtcd && etcdEventIn(record.value);
+    if (isEtcd && !header && this.settings.isMerged)
+      return invalid('format.syntax', { line: record.line, column: 1 }, NO_SERVERS, SERVERS_HINT);
+    if (isEtcd) this.#beginEtcd();
     else if (mayBeEtcd && (this.#firstRecordError || isLoggerLine(record.value)))
       return this.#skipWhileAwaitingEtcd(record);
     return this.#read(record);
@@ -220,11 +225,12 @@ export class TraceReader implements Reader<ReadTrace> {
   }
 
   #begin(given: TraceHeader): void {
-    const { parser, excerpt } = this.settings;
+    const { parser, excerpt, isMerged } = this.settings;
     const header = {
       ...given,
       ...(parser && { mapping: { ...given.mapping, parser } }),
       ...(excerpt && { excerpt }),
+      ...(isMerged && { order: 'servers' as const }),
     };
     this.header = header;
     this.#records.use(header.mapping);
@@ -266,6 +272,7 @@ export class TraceReader implements Reader<ReadTrace> {
     const { code, message } = fault;
     const at = fieldPosition(record, this.#eventReader!.pathOf(event, fault.path));
     if (!isRule(code)) return invalid(code, at, message, fault.hint);
+    if (isFullyRead) this.#lateStart?.end();
     const evidence = this.#lateStart?.evidence(fault);
     if (evidence) return this.#excerptVerdict(evidence, at);
     const lines = `${plural(others.length, 'line')} ${list(others.map(String))}`;
@@ -310,6 +317,9 @@ export class TraceReader implements Reader<ReadTrace> {
     return this.settings.excerptAdvice ?? 'add "excerpt":true to the header';
   }
 }
+
+const NO_SERVERS = 'several etcd traces need a header that lists the servers';
+const SERVERS_HINT = 'pass it with --header';
 
 const NO_EXCERPTS = 'only a Raft log can be an excerpt, not a Paxos or etcd trace';
 

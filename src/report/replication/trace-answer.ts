@@ -105,11 +105,11 @@ function conclusion(summary: TraceSummary): readonly string[] {
     return [
       `an excerpt of ${groupedCount(events, 'event')} from ${groupedCount(servers, 'server')} ` +
         'shows no violation of the Raft rules.',
-      'Its lines have no double vote, second leader, falling term, or ' +
-        'conflicting entry or execution.',
+      'Its lines have no double vote, second leader, falling term, entry with two values, or ' +
+        'repeated or conflicting execution.',
       'Not decided without the earlier events: whether elections and commits have a majority, ' +
-        'leaders are up to date, logs match, entries are kept and executed without gaps, and ' +
-        'snapshots, restarts and changes of voters are safe.',
+        'leaders are up to date, logs match, all servers commit the same entries, entries are ' +
+        'kept and executed without gaps, and snapshots, restarts and changes of voters are safe.',
     ];
   return [
     `${groupedCount(events, 'event')} from ${groupedCount(servers, 'server')} in ` +

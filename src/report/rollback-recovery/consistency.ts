@@ -21,13 +21,7 @@ const MAX_LISTED = 10;
  */
 export function cutAnswer(source: string, named: NamedRun, through: readonly Checkpoint[]): Answer {
   const { run, names, hasUnknownMessages = false } = named;
-  const pattern = patternOf(run);
-  // Without logged messages, state number x of a process is its checkpoint x.
-  const cut = [...presentCut(pattern)];
-  for (const it of through) cut[it.process] = it.checkpoint;
-  const crossed = crossing(pattern, cut);
-  const shown = consistencyOf(crossed);
-  const verdict = hasUnknownMessages && shown === 'strongly consistent' ? 'consistent' : shown;
+  const { pattern, cut, crossed, verdict } = cutThrough(named, through);
   const holds = verdict !== 'inconsistent';
   const inTransit = crossed.inTransit.map((m) => nameOf(run, m));
   const faults = crossed.orphans.map((m) => orphanFault(named, pattern, m));
@@ -52,8 +46,23 @@ export function cutAnswer(source: string, named: NamedRun, through: readonly Che
     },
     findings: holds
       ? [{ source, verdict, conclusion: `the cut is ${verdict}` }]
-      : faults.map((diagnostic) => ({ source, diagnostic })),
+      : faults.map((diagnostic) => ({ source: diagnostic.at?.source ?? source, diagnostic })),
   };
+}
+
+export function cutVerdict(named: NamedRun, through: readonly Checkpoint[]): string {
+  return cutThrough(named, through).verdict;
+}
+
+function cutThrough({ run, hasUnknownMessages }: NamedRun, through: readonly Checkpoint[]) {
+  const pattern = patternOf(run);
+  // Without logged messages, state number x of a process is its checkpoint x.
+  const cut = [...presentCut(pattern)];
+  for (const it of through) cut[it.process] = it.checkpoint;
+  const crossed = crossing(pattern, cut);
+  const shown = consistencyOf(crossed);
+  const verdict = hasUnknownMessages && shown === 'strongly consistent' ? 'consistent' : shown;
+  return { pattern, cut, crossed, verdict };
 }
 
 function unknownTransitText(known: readonly string[]): string {
@@ -110,5 +119,5 @@ function zigzagFinding(source: string, named: NamedRun, found: ZigzagPaths): Fin
   );
   const index = checkpoints[checkpoint - 1];
   const at = index === undefined ? undefined : named.placeOf?.({ process, index });
-  return { source, diagnostic: diagnosticOf('recovery.zigzag', at, words) };
+  return { source: at?.source ?? source, diagnostic: diagnosticOf('recovery.zigzag', at, words) };
 }

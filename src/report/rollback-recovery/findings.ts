@@ -151,7 +151,7 @@ export function recoveryFinding(source: string, named: NamedRun, recovery: Recov
   const words = verdictText(named, recovery);
   if (extent !== 'domino') return { source, verdict: EXTENT_WORDS[extent], conclusion: words };
   const at = named.placeOf?.(lastDomino(recovery));
-  return { source, diagnostic: diagnosticOf('recovery.domino', at, words) };
+  return { source: at?.source ?? source, diagnostic: diagnosticOf('recovery.domino', at, words) };
 }
 
 /** The receive event that forces a process back to its initial state. */

@@ -1,4 +1,5 @@
 import { checkpointLabels, type NamedRun, nameOf } from '../../events/named-run.js';
+import type { Position } from '../../input/diagnostic.js';
 import type { Checkpoint, CheckpointPattern } from '../../rollback-recovery/pattern.js';
 import {
   dominoSteps,
@@ -7,6 +8,7 @@ import {
   totalLoss,
 } from '../../rollback-recovery/recovery.js';
 import { count, plural } from '../../text/count.js';
+import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 
 /*
@@ -62,7 +64,7 @@ function labelOf({ run, placeOf, timeOf }: NamedRun, process: number, checkpoint
       (it) => it.kind === 'checkpoint' && ++seen === checkpoint,
     );
     const event = { process, index };
-    return index < 0 ? '' : ` (line ${placeOf!(event).line}, time ${timeOf(event)})`;
+    return index < 0 ? '' : ` (${lineText(placeOf!(event))}, time ${timeOf(event)})`;
   }
   const label = checkpointLabels(run, process)[checkpoint - 1];
   return label === undefined ? '' : ` (${label})`;
@@ -72,7 +74,7 @@ function labelOf({ run, placeOf, timeOf }: NamedRun, process: number, checkpoint
 function messageText(subject: NamedRun, pattern: CheckpointPattern, message: number): string {
   const { run, loggedAs, placeOf } = subject;
   const receipt = { process: run.messages[message]!.to, index: pattern.receivedAt[message]! };
-  const line = loggedAs?.(receipt) === undefined ? '' : ` on line ${placeOf!(receipt).line}`;
+  const line = loggedAs?.(receipt) === undefined ? '' : ` on ${lineText(placeOf!(receipt))}`;
   return nameOf(run, message) + line;
 }
 
@@ -168,3 +170,7 @@ export const EXTENT_WORDS = {
   propagated: 'propagation',
   domino: 'domino effect',
 } as const;
+
+function lineText({ line, source }: Position): string {
+  return source === undefined ? `line ${line}` : `line ${line} of ${visible(source)}`;
+}

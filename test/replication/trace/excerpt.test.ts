@@ -56,6 +56,15 @@ law([aPart], { numRuns: draws(2000) })(
   },
 );
 
+law([aPart], { numRuns: draws(1000) })(
+  'no part of a healthy log is rejected because it has commits but no executions',
+  async ({ header, events }) => {
+    const others = events.filter(({ event }) => event !== 'execute');
+    fc.pre(others.length > 0);
+    expect(await check(others, header)).toMatchObject({ kind: 'accepted' });
+  },
+);
+
 /** Drops each optional field that names a command or a server's term with probability 1/2. */
 function withFewerFields(events: readonly RaftEvent[], seed: number): readonly RaftEvent[] {
   const random = new Random(seed);
@@ -142,6 +151,8 @@ test.each([
   ['execute-differs', [bare('b', 709, 4), executeAs('b', 709, 'y')]],
   ['execute-differs', [executeAs('b', 709, 'y'), execute('a', 709)]],
   ['commit-differs', [execute('a', 709), bare('b', 709, 5), execute('b', 709)]],
+  ['commit-differs', [commit('a', 709), append('b', 709, 5, 'y'), commit('b', 709)]],
+  ['commit-differs', [execute('a', 709), append('b', 709, 5, 'y'), commit('b', 709)]],
   ['two-values-in-entry', [bare('b', 800, 4), executeAs('b', 800, 'y'), append('c', 800)]],
   [
     'execute-differs',

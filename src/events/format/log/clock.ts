@@ -47,7 +47,7 @@ export type PositionalClock = readonly number[];
  * - JSON, `{"a":1,"b":2}`, also with escapes as in a TLA+ string, `{\"a\":1}`
  * - Erlang, Lisp or TLA+ pairs, `[{a,1},{b,2}]`, `((a . 1) (b . 2))`, `(a :> 1 @@ b :> 2)`
  * - a list, `a:1, b:2`, `a=1 b=2`, `a.1 b.2`
- * - bare numbers, `[1, 2]`, `<<1, 2>>`, `<1,2>`, `1,2`
+ * - bare numbers, `[1, 2]`, `<<1, 2>>`, `<1,2>`, `1,2`, `1 2`
  * - any of these with a type name, `map[a:1]`, `%{a: 1}`, `Counter({'a': 1})`
  *
  * Typographic quotation marks count as plain ones. Returns undefined for everything else.
@@ -89,7 +89,7 @@ function isCount(value: unknown): value is number {
 }
 
 function positionalClock(text: string): PositionalClock | undefined {
-  if (!/^(?:(?:\[|<<?|\()[\s,]*\d[\s\d,]*(?:\]|>>?|\))|\d+,[ \d,]*\d)$/.test(text))
+  if (!/^(?:(?:\[|<<?|\()[\s,]*\d[\s\d,]*(?:\]|>>?|\))|\d+[ ,][ \d,]*\d)$/.test(text.trim()))
     return undefined;
   const counts = Array.from(text.matchAll(/\d+/g), ([digits]) => Number(digits));
   return counts.every(isCount) ? counts : undefined;
@@ -120,7 +120,13 @@ function clockOfPairs(text: string): Clock | undefined {
 /** Whether a text is a clock that this host could have written. */
 export function isClockOf(text: string, host: string): boolean {
   const clock = parseClock(text);
-  return clock instanceof Map ? clock.has(hostIn(clock, host)) : clock !== undefined;
+  if (!(clock instanceof Map)) return clock !== undefined;
+  return clock.has(hostIn(clock, host)) || isInitial(clock, text);
+}
+
+/** Whether a clock with names is all zeros. Empty brackets are more likely no clock at all. */
+export function isInitial(clock: Clock, written: string): boolean {
+  return clock.size === 0 && written.includes('0');
 }
 
 /** Strips `[bank]` or `bank:` to the host name, unless the clock uses that exact spelling. */

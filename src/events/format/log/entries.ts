@@ -6,6 +6,7 @@ import { list } from '../../../text/list.js';
 import {
   type Clock,
   hostIn,
+  isInitial,
   isSameClock,
   type PositionalClock,
   parseClock,
@@ -45,7 +46,7 @@ export function withRepeatedClocks(entries: readonly Entry[]): readonly Entry[] 
 /** Each host's events, in order. */
 export type Hosts = ReadonlyMap<string, readonly Entry[]>;
 
-/** An entry's number among its host's events, from 1: the host's own component of the clock. */
+/** An entry's own component of its clock. Events count from 1, and 0 is the initial state. */
 export function eventNumberOf({ host, clock }: Entry): number {
   return clock.get(host) ?? 0;
 }
@@ -113,8 +114,8 @@ function parseEntry(
   if (clock === undefined)
     return reject(`expected a vector clock such as {"a":1,"b":2}, found ${quote(written)}`);
   const host = hostIn(clock, name);
-  if (clock instanceof Map && !clock.has(host))
-    return reject(`${host}'s clock has no entry for ${host}`);
+  if (clock instanceof Map && !clock.has(host) && !isInitial(clock, written))
+    return reject(`${host}'s clock has no entry for ${host}, or its entry is 0`);
   return { host, clock, text, start };
 }
 
@@ -128,10 +129,11 @@ export function clockGap(
   isIncomplete: boolean,
 ): Invalid | undefined {
   for (const entries of hosts.values()) {
+    const first = entries[0]!.clock.size === 0 ? 0 : 1;
     for (const [i, entry] of entries.entries()) {
       const before = entries[i - 1];
       const message =
-        (isIncomplete ? describeRepeat(entry, before) : describeSkip(entry, i + 1)) ??
+        (isIncomplete ? describeRepeat(entry, before) : describeSkip(entry, first + i)) ??
         describeDecrease(entry, before, hosts);
       if (message !== undefined)
         return invalid('log.clock-gap', positionIn(logText, entry.start), message, HINT);

@@ -95,7 +95,8 @@ function missingEvent(hosts: Hosts, { host, count }: Source, start: number): Ent
 /** The number of missing events for each host that appears in the log. */
 export function missingOf(hosts: Hosts): ReadonlyMap<string, number> {
   const counts = [...hosts].map(
-    ([host, entries]) => [host, eventNumberOf(entries.at(-1)!) - entries.length] as const,
+    ([host, entries]) =>
+      [host, eventNumberOf(entries.at(-1)!) - entries.filter(eventNumberOf).length] as const,
   );
   return new Map(counts.filter(([, count]) => count > 0));
 }
@@ -143,7 +144,8 @@ export function eventsOfRun(
   const localEventOf = (entry: Entry): Event | undefined => {
     if (entry === last && isCrash?.(entry.text)) return { kind: 'crash' };
     if (isCheckpoint(entry.text)) return { kind: 'checkpoint' };
-    return received.has(entry) || sent.has(entry) ? undefined : { kind: 'compute' };
+    const isInitial = eventNumberOf(entry) === 0;
+    return isInitial || received.has(entry) || sent.has(entry) ? undefined : { kind: 'compute' };
   };
   const drafts = entries.flatMap((entry) => {
     const receipts = (received.get(entry) ?? []).map(

@@ -12,7 +12,13 @@ export type HostAt = (place: number) => string;
  * host's position is the number in its name unless the log contradicts that, and otherwise the one
  * that counts its events.
  */
-export function hostsByPosition(hosts: EventsByHost): HostAt | readonly string[] {
+export function hostsByPosition(logged: EventsByHost): HostAt | readonly string[] {
+  // An initial clock of zeros says nothing about positions.
+  const hosts: EventsByHost = new Map(
+    [...logged]
+      .map(([host, events]) => [host, events.filter(({ clock }) => clock.some(Boolean))] as const)
+      .filter(([, events]) => events.length > 0),
+  );
   const numbered = byNumber(hosts);
   if (numbered) return numbered;
   const places = candidatePositions(hosts);

@@ -61,6 +61,8 @@ export interface LogOptions extends EventOptions {
    * external if its sender has no events at all. By default such a log is rejected.
    */
   readonly isIncomplete?: boolean | undefined;
+  /** Whether hosts become processes in the order of their names, as for one log per host. */
+  readonly sortsHosts?: boolean | undefined;
 }
 
 /**
@@ -112,7 +114,8 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   const { isIncomplete = false } = options;
   const gap = clockGap(entries.hosts, logText, isIncomplete);
   if (gap) return withIgnoredEvent(gap, entries.ignored, text);
-  const hosts = isIncomplete ? withMissingEvents(entries.hosts) : entries.hosts;
+  const logged = options.sortsHosts ? byName(entries.hosts) : entries.hosts;
+  const hosts = isIncomplete ? withMissingEvents(logged) : logged;
   const found = messagesOf(hosts, logText, isIncomplete);
   if (found.kind === 'invalid') return withIgnoredEvent(found, entries.ignored, text);
   const logs = [...hosts.values()].map(withRepeatedClocks);
@@ -142,16 +145,30 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   ];
   const outside = run.events.length > hosts.size ? [externalName(hosts)] : [];
   const entryAt = ({ process, index }: EventPosition) => drafts[process]?.[index]?.entry;
+  const swapped = { ...kinds, isSendFirst: !isSendFirst };
+  const otherOrder = (): Run =>
+    assembleRun(
+      logs.map((log) => eventsOfRun(log, found, swapped)),
+      found,
+    );
   return {
     kind: 'run',
     run,
     names: [...hosts.keys(), ...outside],
     notes,
+    otherOrder: checkpoints.some((it) => found.sent.has(it)) ? otherOrder : undefined,
     placeOf: (event) => text.inFile(positionIn(logText, entryAt(event)?.start ?? 0)),
     loggedAs: (event) => (entryAt(event)?.isMissing ? undefined : entryAt(event)),
     timeOf: (event) => eventNumberOf(entryAt(event)!),
     hasUnknownMessages: isIncomplete || hasUnidentifiedMessages(hosts, found),
   };
+}
+
+/** Sorts node2 before node10. */
+function byName(hosts: Entries['hosts']): Entries['hosts'] {
+  const key = (name: string): string =>
+    `${name.replace(/\d+/g, (it) => it.padStart(20, '0'))} ${name}`;
+  return new Map([...hosts].sort(([a], [b]) => (key(a) < key(b) ? -1 : 1)));
 }
 
 /** Tries a user's expression on all events at once, within the time limit. */

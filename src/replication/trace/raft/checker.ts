@@ -148,12 +148,14 @@ function unknownName({ servers }: RaftState, event: ServerFields): TraceFault | 
 /** Checks a Raft log that uses sameview's event vocabulary. */
 export function raftVerifier(header: TraceHeader, checker: RaftChecker): TraceVerifier<RaftEvent> {
   // No rule for an excerpt waits for another server, so the order among servers does not matter.
-  if (checker.state.isExcerpt) return orderedVerifier({ servers: header.servers }, checker);
-  const verifier = orderedVerifier(header, checker);
+  const { isExcerpt } = checker.state;
+  const verifier = orderedVerifier(isExcerpt ? { servers: header.servers } : header, checker);
+  // A server may log its new commit index before the "install" that justifies it.
+  const order = new InstallFirst(checker.state, verifier.order);
+  if (isExcerpt) return { ...verifier, order };
   return {
     ...verifier,
-    // A server may log its new commit index before the "install" that justifies it.
-    order: new InstallFirst(checker.state, verifier.order),
+    order,
     hint: (fault) => verifier.hint(fault) + parallelWriteHint(checker.state, fault),
     get unchecked() {
       return [...verifier.unchecked, ...uncheckedSoFar(checker.state)];

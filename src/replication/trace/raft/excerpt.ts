@@ -67,8 +67,7 @@ export function checkInExcerpt(context: RaftContext, event: RaftEvent): TraceFau
       return execute(context, event);
     case 'commit':
     case 'snapshot':
-      server.committed = Math.max(server.committed, event.index);
-      return undefined;
+      return commit(context, event.index);
     case 'install':
       // The server may or may not keep its entries after the snapshot.
       server.log = state.root;
@@ -168,6 +167,31 @@ function removesCommitted({ server }: RaftContext, index: number): TraceFault | 
   return fault('trace.committed-removed', ['index'], message);
 }
 
+/** A server commits the entries that it holds up to an index, unless its log is shorter. */
+function commit({ state, server, line }: RaftContext, index: number): TraceFault | undefined {
+  const held: RaftEntry[] = [];
+  for (let it = server.log.loggedAt(index); it?.committedIn === 0; it = it.loggedAt(it.index - 1))
+    held.push(it);
+  const copyOf = (entry: RaftEntry): RaftEntry => entry.term.copies.get(entry.index)!;
+  const own = held.findLast(
+    (it) => (state.committedCopies.get(it.index) ?? copyOf(it)) !== copyOf(it),
+  );
+  if (own) {
+    const other = state.committedCopies.get(own.index)!;
+    const message =
+      `${server.name} commits its ${showEntry(own)}, but the one from term ${other.term.name} ` +
+      `was committed on line ${other.committedIn}`;
+    return fault('trace.commit-differs', ['index'], message);
+  }
+  for (const entry of held) {
+    entry.committedIn = line;
+    copyOf(entry).committedIn ||= line;
+    state.committedCopies.set(entry.index, copyOf(entry));
+  }
+  server.committed = Math.max(server.committed, index);
+  return undefined;
+}
+
 /** A server executes the entry that it holds, so any line about that entry shows the command. */
 function execute(context: RaftContext, event: RaftEventOf<'execute'>): TraceFault | undefined {
   const { state, server, line } = context;
@@ -183,22 +207,23 @@ function execute(context: RaftContext, event: RaftEventOf<'execute'>): TraceFaul
   if (copy) {
     state.recordValue(state.root, index, copy.value, copy.valueIn);
     state.executedCopies.set(index, copy);
+    state.committedCopies.set(index, copy);
     copy.committedIn ||= line;
   }
   server.committed = Math.max(server.committed, index);
   return server.reach(index, line);
 }
 
-/** Rejects executing an entry if another entry or command has been executed at its index. */
+/** Rejects executing an entry if another entry or command has been committed at its index. */
 function otherEntryFault({ state, server }: RaftContext, copy: RaftEntry): TraceFault | undefined {
   const { index, value } = copy;
   const differs = differentCommandFault(server, state.valueAt(state.root, index), { index, value });
   if (differs) return { ...differs, path: ['index'] };
-  const other = state.executedCopies.get(index);
+  const other = state.committedCopies.get(index);
   if (other === undefined || other === copy) return undefined;
   const message =
     `${server.name} executes its ${showEntry(copy)}, but the one from term ${other.term.name} ` +
-    `was executed on line ${other.committedIn}`;
+    `was committed on line ${other.committedIn}`;
   return fault('trace.commit-differs', ['index'], message);
 }
 

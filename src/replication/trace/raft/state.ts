@@ -32,6 +32,8 @@ export class RaftState {
   committed: RaftEntry;
   /** In an excerpt: for each index, the entry that a server held when it executed that index. */
   readonly executedCopies = new Map<number, RaftEntry>();
+  /** The same for the indexes that a server has committed, whether it has executed them or not. */
+  readonly committedCopies = new Map<number, RaftEntry>();
   readonly #terms = new Map<TermName, RaftTerm>();
   readonly #voters: VoterSets;
   /** The term that committed each range of entries. */

@@ -1,0 +1,136 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { sameview } from '../cli/sameview.js';
+import { sharedFolder, writerIn } from '../folder.js';
+import { draws, law } from '../law.js';
+import * as cluster from '../replication/trace/raft/cluster.js';
+import { everyCommand } from './every-command.js';
+
+const write = writerIn(sharedFolder());
+const HOSTS = ['a', 'b', 'c'];
+
+/** Each step is a host, and what it does: checkpoint, send, or receive the oldest message. */
+const aLog = fc.array(fc.tuple(fc.nat(2), fc.nat(2)), { maxLength: 25 }).map((steps) => {
+  const clocks = HOSTS.map(() => [0, 0, 0]);
+  const sent: { from: number; clock: number[] }[] = [];
+  return [...HOSTS.map((_, p) => [p, 0] as const), ...steps].map(([p, action]) => {
+    const at = action === 2 ? sent.findIndex(({ from }) => from !== p) : -1;
+    const [received] = at < 0 ? [] : sent.splice(at, 1);
+    const clock = clocks[p]!.map((own, q) =>
+      Math.max(own + Number(q === p), received?.clock[q] ?? 0),
+    );
+    clocks[p] = clock;
+    if (action === 1) sent.push({ from: p, clock });
+    const named = Object.fromEntries(clock.flatMap((time, q) => (time ? [[HOSTS[q], time]] : [])));
+    const text = ['checkpoint', 'send', received ? 'receive' : 'compute'][action];
+    return { host: HOSTS[p]!, line: `${HOSTS[p]} ${JSON.stringify(named)} ${text}\n` };
+  });
+});
+
+const textOf = (events: readonly { line: string }[]) => events.map((it) => it.line).join('');
+const anOrder = (names: readonly string[]) =>
+  fc.shuffledSubarray([...names], { minLength: names.length });
+
+law([aLog, anOrder(HOSTS), fc.constantFrom(...HOSTS)], { numRuns: draws(400) })(
+  'one log for each host, in any order, gives the recovery line of the whole log',
+  async (events, order, crashed) => {
+    const recovered = async (files: readonly string[]) => {
+      const { exit, stdout } = await sameview([
+        'recover',
+        ...files,
+        '--log',
+        '--crash',
+        crashed,
+        '--json',
+      ]);
+      const { line, extent } = JSON.parse(stdout);
+      return { exit, extent, kept: line.map((it: { eventsKept: number }) => it.eventsKept) };
+    };
+    const parts = order.map((host) =>
+      write(`${host}.log`, textOf(events.filter((it) => it.host === host))),
+    );
+    expect(await recovered(parts)).toEqual(await recovered([write('whole.log', textOf(events))]));
+  },
+);
+
+const aBug = fc.option(fc.constantFrom(...(Object.keys(cluster.BUGS) as cluster.Bug[])), {
+  nil: undefined,
+});
+
+law([fc.nat(99), aBug, anOrder(cluster.HEADER.servers)], { numRuns: draws(100) })(
+  'one trace for each server gives the verdict of the whole trace in the order of its servers',
+  async (seed, bug, order) => {
+    const events = cluster.simulate(seed, bug);
+    const header = { format: 'sameview/replication-trace', version: 1, ...cluster.HEADER };
+    const file = (name: string, rows: readonly object[]) =>
+      write(`${name}.ndjson`, rows.map((it) => `${JSON.stringify(it)}\n`).join(''));
+    const own = (server: string) => events.filter((it) => it.server === server);
+    const checked = async (files: readonly string[]) => {
+      const { exit, stdout } = await sameview(['replicate', 'trace', ...files, '--json']);
+      const { verdict, diagnostics } = JSON.parse(stdout);
+      return { exit, verdict, code: diagnostics?.[0]?.code };
+    };
+    const whole = file('whole', [
+      { ...header, order: 'servers' },
+      ...cluster.HEADER.servers.flatMap(own),
+    ]);
+    const parts = order.map((server) => file(server, [header, ...own(server)]));
+    expect(await checked(parts)).toEqual(await checked([whole]));
+  },
+);
+
+test('a diagnostic names the file and its own line', async () => {
+  const shop = write('shop.log', 'shop {"shop":1} checkpoint\nshop {"shop":2} send\n');
+  const bank = write('bank.log', 'bank {"bank":1} checkpoint\nbank {"bank":2,"shop":2} receive\n');
+  const late = write('z.log', 'z {"z":1} checkpoint\nz {"z":3} compute\n');
+  const { stderr } = await sameview(['recover', '--log', late, shop, bank, '--crash', 'shop']);
+  expect(stderr).toContain(`${late}:2:`);
+});
+
+test('the verdict on several traces says which order it assumed', async () => {
+  const header = { format: 'sameview/replication-trace', version: 1, ...cluster.HEADER };
+  const files = ['a', 'b'].map((server) => {
+    const rows = [header, { event: 'vote', server, term: 1, candidate: 'a' }];
+    return write(`${server}.ndjson`, rows.map((it) => `${JSON.stringify(it)}\n`).join(''));
+  });
+  expect((await sameview(['replicate', 'trace', ...files])).stdout).toMatch(/^accepted.*servers"/s);
+});
+
+const PARSER = '(?<host>P\\d) (?<event>\\w+) (?<clock>[\\d ]+)';
+
+test.each([
+  [
+    'P0 start [0, 0]\nP1 start [0, 0]\nP0 checkpoint [1, 0]\nP1 checkpoint [0, 1]',
+    [],
+    /^(strongly )?consistent/,
+  ],
+  ['P0 checkpoint 1 0\nP1 checkpoint 2 1', ['--incomplete', '--parser', PARSER], /^inconsistent/],
+  [
+    'P0 checkpoint [3, 1]\nP1 checkpoint [3, 4]',
+    ['--incomplete'],
+    /^inconsistent.*\n.*With --send-first, the cut is consistent/,
+  ],
+  [
+    'P0 checkpoint [3, 1]\nP1 checkpoint [3, 4]',
+    ['--incomplete', '--send-first'],
+    /^consistent.*\n.*Without --send-first/,
+  ],
+])('the cut in %j with %j is %s', async (stdin, options, expected) => {
+  const words = ['recover', 'cut', '-', '--log', ...options, 'P0.1', 'P1.1'];
+  expect((await sameview(words, { stdin })).stdout).toMatch(expected);
+});
+
+test('no command suggests writing to an existing file that was not named as an output', async () => {
+  const precious = write('precious.svg', 'keep me\n');
+  const commands = [...(await everyCommand())].filter(([, { options }]) =>
+    options.some((it) => it.long === '--output'),
+  );
+  expect(commands.length).toBeGreaterThan(10);
+  for (const [name, { registeredArguments }] of commands) {
+    const operands = registeredArguments.map(() => 'x');
+    for (const words of [[precious], ['--outpt', precious], ['-n', '3', '-f', '1', precious]]) {
+      const { stderr } = await sameview([...name.split(' '), ...operands, ...words]);
+      expect(stderr, name).not.toMatch(/(-o|--output) '?\S*precious/);
+    }
+  }
+});
