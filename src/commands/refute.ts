@@ -59,7 +59,7 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
-import { firstOption } from './options/naming.js';
+import { decisionNamesOption, firstOption } from './options/naming.js';
 import { parseWholeNumber } from './options/number.js';
 import { withOptionalPicture } from './options/picture.js';
 import { randomSeed, seedOption } from './options/random.js';
@@ -199,6 +199,7 @@ export const declare: Declare = (command, context, toAction) => {
     problemCommand,
     COUNTEREXAMPLE_FORMATS,
     'write the counterexample to this file, as a diagram or a page (- for standard output)',
+    decisionNamesOption(),
   )
     .addHelpText('after', HELP)
     .on('option:list', () => {

@@ -46,7 +46,7 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
-import { firstOption } from './options/naming.js';
+import { decisionNamesOption, firstOption } from './options/naming.js';
 import { numberBetween } from './options/number.js';
 import { withOptionalPicture } from './options/picture.js';
 import { randomSeed, seedOption } from './options/random.js';
@@ -132,6 +132,7 @@ export const declare: Declare = (command, context, toAction) => {
     problemCommand,
     PICTURE_FORMATS,
     'write a diagram to this file (- for standard output)',
+    decisionNamesOption(),
   )
     .addHelpText('after', HELP)
     .action(

@@ -16,6 +16,7 @@ import { safeSnippet } from './algorithm/describe.js';
 import { describeDecision, type Outcome } from './algorithm/outcome.js';
 import {
   type Counterexample,
+  INTEGRITY,
   nameOfProperty,
   type Validity,
   type Violation,
@@ -50,6 +51,11 @@ export function violationClause(
       const why = whyInvalid(violation, execution, names);
       return `${name(process)} decides ${namedValueText(value, names.values)}, ${why}`;
     }
+    case INTEGRITY:
+      return (
+        `${name(violation.process)} delivers ${namedValueText(violation.value, names.values)}, ` +
+        `although the sender ${name(0)} has input ${valueName(names, execution.inputs[0]!)}`
+      );
     case 'termination': {
       const process = name(violation.process);
       if (violation.deadline !== undefined)
@@ -217,6 +223,7 @@ export function brokenProperty(violation: Violation): string {
 /** The display name of a property. Custom properties are quoted. */
 export function propertyName(property: string): string {
   if (property === 'uniform') return 'uniform agreement';
+  if (property === INTEGRITY) return 'integrity';
   return isStandardProperty(property) ? property : quote(safeSnippet(() => property));
 }
 

@@ -19,6 +19,7 @@ import { modelOf, type NoModel } from './algorithm/setting-model.js';
 import { causesOf } from './counterexample/cause.js';
 import { nullMessageHint } from './counterexample/code-hints.js';
 import { markedTrace } from './counterexample/marked-trace.js';
+import { decisionSuggestions, type OptionSuggestion } from './counterexample/suggestions.js';
 import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
 import { confirmOutcomes } from './plain-runs/confirm.js';
 import { varyingFault } from './plain-runs/varying-fault.js';
@@ -46,6 +47,8 @@ export interface Replayed {
   readonly violations: readonly Violation[];
   /** A result of `decide` that was ignored. */
   readonly uncounted: UncountedAnswer | undefined;
+  /** Other conventions for decisions that would explain a violation. */
+  readonly suggestions?: readonly OptionSuggestion[];
   /** Set if a process decides `null`. */
   readonly decidesNull?: boolean;
   /** The round-by-round trace, if `isTraced` was set. */
@@ -193,6 +196,9 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
       ...causesOf(simulator, problem, { ...outcome, violation }, sent),
       ...nullMessageHint(simulator, { ...outcome, violation }),
     ];
+  const suggestions = violations.flatMap((it) =>
+    decisionSuggestions(simulator, { ...outcome, violation: it }),
+  );
   const names = namesFor(model, { first: setting.first });
   const traced = (): readonly TracedRound[] =>
     violation && sent
@@ -207,6 +213,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
     violations,
     messages,
     ...(outcome.decisions.some((it) => it?.value === null) && { decidesNull: true }),
+    ...(suggestions.length > 0 && { suggestions: [...new Set(suggestions)] }),
     ...(sent && { sent }),
     ...(causes && { causes: causes.map((it) => phraseText(it, names)), causePhrases: causes }),
     ...(coin !== undefined && { coin }),

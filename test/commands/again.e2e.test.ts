@@ -24,6 +24,7 @@ test.each([
   ['floodset', '-n 5 -f 2 -r 1 --agreement 2'],
   ['own-value', '-n 3 -f 1 --values 4 --random --seed 1'],
   ['floodset', '-n 3 -f 1 --validity commit --exhaustive'],
+  ['early-count', '-n 3 -f 1 --problem trb'],
   ['own.mjs', '-n 3 -f 1'],
   ['own.mjs', '-n 3 -f 1 --exhaustive --property "p0 decides\n0"'],
 ])('the Reproduce line of refute %s %s violates the same property', async (name, options) => {
@@ -48,6 +49,8 @@ algorithmFile(
     decide: (own) => { if (agreement > 1) throw new Error('k'); return own; } })`,
 );
 
+algorithmFile(folder, 'named', "decide: (own) => (own ? 'yes' : 'no')");
+
 /** For each option, a command whose result depends on it. The compiler asks for new options. */
 const NEEDS: ForEachOption<string> = {
   n: 'own-value -n 5 -f 1',
@@ -57,6 +60,7 @@ const NEEDS: ForEachOption<string> = {
   forge: 'own-value -n 4 -f 1 --failures byzantine --forge malformed',
   signatures: 'lenient-dolev-strong -n 3 -f 1 --failures byzantine --signatures --validity sender',
   values: 'own-value -n 3 -f 1 --values 4 --agreement 2 --exhaustive',
+  valueNames: 'named.mjs -n 3 -f 1 --value-names no,yes',
   agreement: 'adapts.mjs -n 3 -f 1 --agreement 2',
   validity: 'floodset -n 3 -f 1 --validity commit --exhaustive',
   properties: 'early-floodset -n 4 -f 2 --property uniform',
@@ -104,7 +108,9 @@ test.each([
 function brokenIn(text: string): string | undefined {
   return text
     .split('\n')
-    .findLast((line) => /^ *(agreement|validity|termination|uniform agreement|"p0.*"): /.test(line))
+    .findLast((line) =>
+      /^ *(agreement|validity|integrity|termination|uniform agreement|"p0.*"): /.test(line),
+    )
     ?.trim();
 }
 

@@ -1,7 +1,12 @@
 import { type Command, InvalidArgumentError, type OptionValues } from '@commander-js/extra-typings';
 import { isExternal, programReference } from '../../isolation/load/modules.js';
 import { FORGES, type Forge, isByzantine } from '../../model/failures/adversary.js';
-import { STANDARD_PROPERTIES } from '../../refute/algorithm/property.js';
+import {
+  CONSENSUS,
+  INTEGRITY,
+  nameOfProperty,
+  STANDARD_PROPERTIES,
+} from '../../refute/algorithm/property.js';
 import type { FullSetting } from '../../refute/algorithm/setting.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { usageError } from '../framework/command-error.js';
@@ -170,6 +175,7 @@ export interface SettingOptions
     Omit<AlgorithmModelOptions, 'processes'> {
   readonly coin?: number | undefined;
   readonly assumeStateless?: true | undefined;
+  readonly valueNames?: readonly string[] | undefined;
 }
 
 /**
@@ -183,8 +189,9 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
     failures,
     agreement,
     question,
-    property: properties,
+    property,
     values,
+    valueNames,
     coin,
     assumeStateless,
     forge,
@@ -196,11 +203,16 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
       'add that option, because only Byzantine processes forge messages',
     );
   const { validity, uniform, deadline } = question?.stated ?? {};
+  const properties =
+    question?.name === 'trb'
+      ? [...(property ?? CONSENSUS.properties.map(nameOfProperty)), INTEGRITY]
+      : property;
   return {
     f,
     rounds,
     failures,
     values,
+    valueNames,
     agreement,
     validity,
     uniform,

@@ -54,6 +54,15 @@ export function valueNamesOption() {
   }).argParser(namesOf);
 }
 
+/** `--value-names` in a command that runs an algorithm, where it also applies without a diagram. */
+export function decisionNamesOption() {
+  return option(
+    '--value-names <names>',
+    'names for the values, such as "RETREAT,ATTACK", which the algorithm may also decide',
+    { group: 'problem' },
+  ).argParser(namesOf);
+}
+
 /** Any text can be a name, so only commas separate names. */
 function namesOf(text: string): readonly string[] {
   const names = itemsOf(text, () => true);

@@ -71,10 +71,11 @@ export function withOptionalPicture<
   command: Command<A, O, G>,
   formats: readonly [F, ...F[]],
   description: string,
+  valueNames = valueNamesOption(),
 ): Command<A, O & OptionalPicture<F>, G> {
   return withOptions(command, [
     formatOption(formats) as Option,
-    ...diagramOptions(),
+    ...diagramOptions(valueNames),
     ...styleOptions(),
     option('-o, --output <file>', description, { group: 'output', common: true, path: 'output' }),
   ]);
@@ -94,7 +95,7 @@ export function withExecutionStyle<
   return withOptions(command, styleOptions());
 }
 
-function diagramOptions(): readonly Option[] {
+function diagramOptions(valueNames = valueNamesOption()): readonly Option[] {
   return [
     option('--title <text>', 'title above the diagram ("" for none)', {
       group: 'diagram',
@@ -120,7 +121,7 @@ function diagramOptions(): readonly Option[] {
     themeOption(),
     processNamesOption(),
     firstProcessOption(),
-    valueNamesOption(),
+    valueNames,
   ] as Option[];
 }
 

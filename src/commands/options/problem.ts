@@ -48,11 +48,7 @@ export function withQuestion<A extends unknown[], O extends OptionValues, G exte
     command.setOptionValueWithSource('question', questionIn(command.opts()), 'implied');
   });
   return withOptions(command, [
-    option(
-      '--problem <name>',
-      "the problem to solve (in a broadcast, the processes agree on p0's input)",
-      { group: 'problem', common: ['solve', 'refute'] },
-    ).choices(PROBLEM_NAMES) as Option,
+    problemOption(['refute', 'run'].includes(command.name())),
     validityOption(aboutDefault),
     option('--uniform', 'require agreement among faulty processes too', { group: 'problem' }),
     option(
@@ -61,6 +57,23 @@ export function withQuestion<A extends unknown[], O extends OptionValues, G exte
       { group: 'problem' },
     ).argParser((text) => itemsOf(text).map((round) => parseWholeNumber(round))) as Option,
   ]);
+}
+
+function problemOption(checksIntegrity: boolean): Option {
+  const trb = checksIntegrity ? '; trb, terminating reliable broadcast, adds integrity' : '';
+  const declared = option(
+    '--problem <name>',
+    `the problem to solve (in a broadcast, the processes agree on p0's input${trb})`,
+    { group: 'problem', common: ['solve', 'refute'] },
+  ).choices(checksIntegrity ? [...PROBLEM_NAMES, 'trb'] : PROBLEM_NAMES);
+  const parseChoice = declared.parseArg!;
+  return declared.argParser((text) => {
+    if (text !== 'trb' || checksIntegrity) return parseChoice(text, undefined);
+    throw usageError(
+      'only refute and run check the integrity of terminating reliable broadcast',
+      'use --problem broadcast, whose lower bounds hold for TRB too',
+    );
+  }) as Option;
 }
 
 function validityOption(aboutDefault: string): Option {

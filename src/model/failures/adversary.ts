@@ -38,6 +38,8 @@ export interface AlgorithmModel extends Model {
   readonly statedProblem?: AgreementProblem;
   /** Set for a broadcast, which also allows any decision, such as "SF" for a faulty sender. */
   readonly isBroadcast?: true;
+  /** The strings that count as the values 0, 1, … in decisions. */
+  readonly valueNames?: readonly string[];
   /**
    * What ambiguous results of `decide` have turned out to mean. `booleans`: validity takes `false`
    * and `true` for 0 and 1, and no process may decide a number. `mixed`: both are decided, so they

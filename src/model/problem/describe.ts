@@ -13,7 +13,7 @@ import { consensusValidity } from './question.js';
  * mentions a validity condition unless it is the usual one.
  * @param agreement the k of k-set agreement
  */
-export function problemName(model: AlgorithmModel, agreement = 1): string {
+export function problemName(model: AlgorithmModel, agreement = 1, hasIntegrity = false): string {
   const { values = agreement + 1, problem = model.statedProblem } = model;
   const usual = consensusValidity(isByzantine(model));
   const { validity = usual, uniform } = problem ?? {};
@@ -25,6 +25,7 @@ export function problemName(model: AlgorithmModel, agreement = 1): string {
   const kind = agreement > 1 ? `${agreement}-set agreement` : 'consensus';
   return [
     ...(uniform ? ['uniform'] : []),
+    ...(hasIntegrity ? ['terminating reliable'] : []),
     validity === 'sender' ? 'broadcast' : kind,
     ...(values > agreement + 1 ? [`on ${values} values`] : []),
     ...(validity === 'sender' || validity === usual ? [] : [`(${validity} validity)`]),
@@ -32,16 +33,20 @@ export function problemName(model: AlgorithmModel, agreement = 1): string {
 }
 
 /** A sentence that names the problem with its deadline. */
-export function problemSentence(model: AlgorithmModel, agreement = 1): string {
+export function problemSentence(
+  model: AlgorithmModel,
+  agreement = 1,
+  hasIntegrity = false,
+): string {
   const { deadline } = model.problem ?? model.statedProblem ?? {};
   const when = deadline ? `, with a decision ${deadlineText(deadline)}` : '';
-  return `The problem is ${problemName(model, agreement)}${when}.`;
+  return `The problem is ${problemName(model, agreement, hasIntegrity)}${when}.`;
 }
 
 /** The names of the values in sentences and figures, if the problem has any. */
 export function valueNamesOf(model: AlgorithmModel): readonly string[] | undefined {
   const { validity, uniform } = model.problem ?? model.statedProblem ?? {};
-  return validity === 'commit' && uniform ? ['abort', 'commit'] : undefined;
+  return model.valueNames ?? (validity === 'commit' && uniform ? ['abort', 'commit'] : undefined);
 }
 
 /** The reader's names, with the problem's own value names unless the reader has chosen others. */

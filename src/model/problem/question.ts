@@ -12,11 +12,16 @@ const NAMED_PROBLEMS = {
   'uniform-consensus': { uniform: true },
   broadcast: { validity: 'sender' },
   commit: { validity: 'commit', uniform: true },
+  // Terminating reliable broadcast adds integrity, which only the test of an algorithm checks.
+  trb: { validity: 'sender' },
 } as const satisfies Readonly<Record<string, ProblemChoice>>;
 
 export type ProblemName = keyof typeof NAMED_PROBLEMS;
 
-export const PROBLEM_NAMES = Object.keys(NAMED_PROBLEMS) as readonly ProblemName[];
+/** The problems that every command and file accepts. */
+export const PROBLEM_NAMES = (Object.keys(NAMED_PROBLEMS) as ProblemName[]).filter(
+  (name) => name !== 'trb',
+);
 
 /** The options, or the fields of a file, that a question is made from. */
 export interface QuestionFields extends ProblemChoice {

@@ -5,6 +5,7 @@ import { AlgorithmFaultError, evaluateProperty } from '../algorithm/fault.js';
 import type { Demands } from '../algorithm/property.js';
 import {
   CONSENSUS,
+  INTEGRITY,
   nameOfProperty,
   type OwnProperty,
   type Problem,
@@ -56,6 +57,8 @@ export function problemFor(
   const properties = names
     ? selectedProperties(algorithm, names)
     : ['agreement', 'validity', 'termination'];
+  if (properties.includes(INTEGRITY) && validity !== 'sender')
+    throw new AlgorithmFaultError({ code: 'algorithm.property', name: 'integrity', known: [] });
   const invariants = checksOf(algorithm).filter(({ kind }) => kind === 'always');
   const implied = [uniform ? 'uniform' : [], deadline ? 'termination' : []].flat();
   const asked = [...properties, ...implied.filter((name) => !properties.includes(name))]

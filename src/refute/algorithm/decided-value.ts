@@ -69,15 +69,16 @@ export function decidedValue(answer: unknown, model: AlgorithmModel): Value | un
   }
 }
 
-/** The value that a boolean or, in atomic commit, a word stands for, unless it is other data. */
+/** The value that a boolean or a value's name stands for, unless it is other data. */
 function spelledValue(answer: unknown, model: AlgorithmModel): Value | undefined {
   const isCommit = model.statedProblem?.validity === 'commit';
   if (typeof answer === 'boolean')
     return isCommit || !allowsAnyData(model) ? Number(answer) : undefined;
-  if (!isCommit) return undefined;
   const word = answer instanceof ForeignValue ? answer.word : answer;
-  const value = typeof word === 'string' ? OUTCOMES.indexOf(word.toLowerCase()) : -1;
-  return value < 0 ? undefined : value;
+  if (typeof word !== 'string') return undefined;
+  const named = model.valueNames?.indexOf(word) ?? -1;
+  const value = named < 0 && isCommit ? OUTCOMES.indexOf(word.toLowerCase()) : named;
+  return isValue(value, model) ? value : undefined;
 }
 
 /** A frozen copy that depends only on the content, not on the order of fields or the sign of 0. */

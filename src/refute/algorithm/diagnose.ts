@@ -102,6 +102,7 @@ const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
     '(for a Set, send [...set])',
   'algorithm.decision':
     'decide one of the possible input values, or nothing (undefined or None) if it is too early; ' +
+    'to decide names such as "ATTACK", list them in --value-names; ' +
     'to decide other plain data, use --problem broadcast or a custom --property',
   'algorithm.not-deterministic':
     'remove random numbers, clocks and variables that outlive an execution ' +
@@ -112,6 +113,7 @@ const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
 
 /** @param own the algorithm's custom properties */
 function propertyHint(name: string, own: readonly string[]): string {
+  if (name === 'integrity') return 'for the integrity of a broadcast, use --problem trb';
   const known = [...STANDARD_PROPERTIES, ...own];
   const suggestion = closest(name, known);
   if (suggestion !== undefined) return `did you mean ${quote(suggestion)}?`;

@@ -12,7 +12,19 @@ import type { Outcome } from './outcome.js';
  * Uniform agreement: no two processes decide differently, even if they are faulty. Validity: every
  * decision is allowed by the inputs. Termination: every correct process decides by the last round.
  */
-export type Demand = 'agreement' | 'validity' | 'termination' | 'uniform';
+export type Demand = 'agreement' | 'validity' | 'termination' | 'uniform' | typeof INTEGRITY;
+
+/**
+ * The property that turns a broadcast into terminating reliable broadcast (TRB): a correct process
+ * decides no number other than p0's input, unless p0 is Byzantine. Anything that is not a number
+ * means "the sender is faulty" (SF). Many algorithms have a custom property named `integrity`.
+ */
+export const INTEGRITY = 'trb-integrity';
+
+/** Whether a property compares the decisions with the inputs. */
+export function comparesWithInputs(property: string | OwnProperty): boolean {
+  return property === 'validity' || property === INTEGRITY;
+}
 
 /** A custom property defined by the algorithm. */
 export interface OwnProperty {
@@ -99,6 +111,7 @@ export type Violation =
       /** Whether the decision is not even a possible input. */
       readonly isOutOfRange?: boolean;
     }
+  | { readonly property: typeof INTEGRITY; readonly process: number; readonly value: Value }
   | {
       readonly property: 'termination';
       readonly process: number;
@@ -186,6 +199,14 @@ const VIOLATIONS: Readonly<
     const value = decisions[process]!;
     const note = isOutOfRange(value) && { isOutOfRange: true };
     return { property: 'validity', validity, process, value, ...note };
+  },
+  [INTEGRITY]: ({ inputs, decisions, isCorrect }, problem) => {
+    if (problem.ignoresFaultyInputs && !isCorrect[0]) return undefined;
+    const process = decisions.findIndex((decision, p) => {
+      const value = decision === undefined ? undefined : comparedValue(decision, problem);
+      return isCorrect[p] && typeof value === 'number' && value !== inputs[0];
+    });
+    return process < 0 ? undefined : { property: INTEGRITY, process, value: decisions[process]! };
   },
   termination: ({ decisions, isCorrect }, problem, decided) => {
     const property = 'termination';

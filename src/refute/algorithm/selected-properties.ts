@@ -1,9 +1,10 @@
 import type { Algorithm, Predicate } from './algorithm.js';
-import { type Demand, STANDARD_PROPERTIES } from './property.js';
+import { type Demand, INTEGRITY, STANDARD_PROPERTIES } from './property.js';
 
 /**
  * The properties that these names select. `all` selects every standard and custom property. The
  * name of a standard property also selects a custom property with the same name.
+ * `integrity` selects that of TRB, unless it is a custom property.
  */
 export function selectedProperties(
   algorithm: Algorithm,
@@ -12,6 +13,7 @@ export function selectedProperties(
   const custom = customProperties(algorithm);
   const selected = names.flatMap((name) => {
     if (name === 'all') return [...STANDARD_PROPERTIES, ...custom.keys()];
+    if (name === 'integrity' && !custom.has(name)) return INTEGRITY;
     return [name, ...[...custom].flatMap(([key, { given }]) => (given === name ? key : []))];
   });
   return [...new Set(selected)];
@@ -41,5 +43,5 @@ export function customProperties({
 }
 
 export function isStandardProperty(name: string): name is Demand {
-  return STANDARD_PROPERTIES.some((it) => it === name);
+  return name === INTEGRITY || STANDARD_PROPERTIES.some((it) => it === name);
 }

@@ -21,6 +21,7 @@ import { normalizeModel } from '../../model/variant.js';
 import type { Algorithm } from './algorithm.js';
 import { describe, ReturnedPromise, safeSnippet } from './describe.js';
 import { type AlgorithmFault, AlgorithmFaultError, type Unjudged } from './fault.js';
+import { comparesWithInputs } from './property.js';
 import { isStandardProperty, selectedProperties } from './selected-properties.js';
 
 /** n, f or the number of rounds is out of range. */
@@ -42,6 +43,8 @@ export interface Setting {
   readonly failures?: AlgorithmFailures | undefined;
   /** The number of possible input values. Default: `agreement` + 1, so 0 and 1 for consensus. */
   readonly values?: number | undefined;
+  /** Strings that `decide` may return instead of 0, 1, …, such as `['RETREAT', 'ATTACK']`. */
+  readonly valueNames?: readonly string[] | undefined;
   readonly agreement?: number | undefined;
   /** The common coin in [0, 1), for a randomised algorithm. Default: a fixed set of coins. */
   readonly coin?: number | undefined;
@@ -72,6 +75,9 @@ export function modelOf(
   const selected = selectedProperties(algorithm, setting.properties ?? []);
   const { customProperty = selected.find((name) => !isStandardProperty(name)) } = setting;
   const { statedProblem: stated = problemStatedIn(setting, selected) } = setting;
+  const { valueNames } = setting;
+  // On its own, a custom property gets the strings that its author's algorithm returns.
+  const keepsStrings = selected.length > 0 && !selected.some(comparesWithInputs) && customProperty;
   const model = {
     ...normalizeModel(plain),
     ...(adversary && { adversary }),
@@ -79,6 +85,7 @@ export function modelOf(
     ...(customProperty !== undefined && { customProperty }),
     ...(stated && { statedProblem: stated }),
     ...((setting.isBroadcast || setting.validity === 'sender') && { isBroadcast: true as const }),
+    ...(valueNames && !keepsStrings && { valueNames }),
     ...(setting.reading && { reading: setting.reading }),
   };
   const fault = modelFault(model) ?? deadlineFault(setting.deadline, model.failures);

@@ -25,7 +25,7 @@ export function settingOf(
   asked: Partial<RunSetting>,
   { model, coin }: { readonly model: AlgorithmModel; readonly coin?: number | undefined },
 ): FullSetting {
-  const { n, f, rounds, values = 2, forge, signatures } = model;
+  const { n, f, rounds, values = 2, valueNames, forge, signatures } = model;
   const { properties, agreement = 1, validity, uniform, deadline, assumeStateless } = asked;
   return {
     n,
@@ -35,6 +35,7 @@ export function settingOf(
     forge,
     signatures,
     values,
+    valueNames,
     agreement,
     validity,
     uniform,

@@ -14,6 +14,7 @@ import { AlgorithmFaultError } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import {
   type Counterexample,
+  comparesWithInputs,
   counterexample,
   involvedProcesses,
   narrowedTo,
@@ -205,7 +206,7 @@ function byzantineCauses(
   if (causes.length > 0) return causes;
   if (fix) return [phrase`The property fails because ${deviation(fix)}. Otherwise it would hold.`];
   if (tamperedIn(found.execution).length > 0) return [];
-  const ignored = found.violation.property === 'validity' ? 'input' : 'decision';
+  const ignored = comparesWithInputs(found.violation.property) ? 'input' : 'decision';
   return [`No message is forged or withheld, but a Byzantine process's ${ignored} does not count.`];
 }
 

@@ -1,9 +1,15 @@
-import { forgeriesIn } from '../../model/failures/adversary.js';
+import { type AlgorithmModel, forgeriesIn } from '../../model/failures/adversary.js';
 import type { SentMessage } from '../../model/failures/delivery.js';
-import { allPropose, isFailureFree } from '../../model/failures/omissions.js';
+import { allPropose, faultyIn, isFailureFree } from '../../model/failures/omissions.js';
 import { adversaryOf } from '../adversary/adversaries.js';
+import { isValue } from '../algorithm/decided-value.js';
 import { copyMessage } from '../algorithm/message.js';
-import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';
+import {
+  type Counterexample,
+  counterexample,
+  INTEGRITY,
+  type Problem,
+} from '../algorithm/property.js';
 import type { MessageTerm } from '../messages/term.js';
 import { readMessage, termOf } from '../runtime/message-text.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
@@ -15,13 +21,17 @@ import { runWatched } from '../runtime/simulator/watched.js';
  * - `signature-field`: a forged message has a field such as `signers`, which is no signature.
  * - `empty-signatures`: every signature consists of its signer alone.
  * - `own-message`: nothing fails, and the algorithm works if each process hears from itself.
+ * - `not-a-value`: even without failures, the processes decide other data than the values.
+ * - `sender-faulty`: a process may have meant to deliver "the sender is faulty".
  */
 export type OptionSuggestion =
   | 'signatures'
   | 'sender'
   | 'signature-field'
   | 'empty-signatures'
-  | 'own-message';
+  | 'own-message'
+  | 'not-a-value'
+  | 'sender-faulty';
 
 /** Field names such as `sig`, `signers`, `signer_id` and `senderSig`, but not `signal`. */
 const SIGNATURE_FIELD = /(?:(?<![a-z])s|S)ig(?:s|ners?|natures?|ned)?(?![a-z])/;
@@ -33,6 +43,8 @@ export function suggestionsFor(
   found: Counterexample,
   sent: readonly SentMessage[],
 ): readonly OptionSuggestion[] {
+  const deciding = decisionSuggestions(simulator, found);
+  if (deciding.length > 0) return deciding;
   const signing = signatureSuggestions(simulator, found);
   if (isBroadcast(simulator, problem, found)) return [...signing, 'sender'];
   if ('deadline' in found.violation) return signing;
@@ -41,6 +53,30 @@ export function suggestionsFor(
     sent.length > 0 &&
     needsOwnMessages(simulator, problem, found);
   return isCause ? ['own-message'] : signing;
+}
+
+/** Notices a violation that may only exist because `decide` follows another convention. */
+export function decisionSuggestions(
+  simulator: Simulator,
+  { execution, violation }: Counterexample,
+): readonly OptionSuggestion[] {
+  const model: AlgorithmModel = simulator.model;
+  if (violation.property === 'validity') {
+    const decidesOtherData = (input: number): boolean => {
+      const trial = simulator.observe(allPropose(model.n, input));
+      return trial.kind === 'ran' && trial.decisions.every((it) => isOtherData(it?.value));
+    };
+    return isOtherData(violation.value) && [0, 1].every(decidesOtherData) ? ['not-a-value'] : [];
+  }
+  const isMeant =
+    violation.property === INTEGRITY
+      ? typeof violation.value === 'number' && !isValue(violation.value, model)
+      : violation.property === 'termination' && violation.deadline === undefined;
+  return isMeant && model.isBroadcast && faultyIn(execution).has(0) ? ['sender-faulty'] : [];
+}
+
+function isOtherData(decision: unknown): boolean {
+  return typeof decision === 'string' || typeof decision === 'object';
 }
 
 /** Whether the algorithm works here, and for equal inputs, if each process hears from itself. */

@@ -3,7 +3,7 @@
  * plain data, and starts again with a `reading` in its model if that turns out to be wrong.
  *
  * Where any data may be decided, `false` may mean "the sender is faulty". It stands for 0 if the
- * algorithm never decides a number. Only validity can tell the difference. Under the reading
+ * algorithm never decides a number. Validity can tell the difference. Under the reading
  * `booleans`, deciding a number is a fault, so a proof shows that there is none. A counterexample
  * under that reading is one whatever the booleans mean.
  *
@@ -12,12 +12,14 @@
  */
 
 import type { AlgorithmModel } from '../../model/failures/adversary.js';
+import { allPropose } from '../../model/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { allInputs } from '../adversary/executions/canonical.js';
 import { COINS } from '../algorithm/coin.js';
 import { allowsAnyData, hasDecidedNull } from '../algorithm/decided-value.js';
 import type { Unjudged } from '../algorithm/fault.js';
-import type { Violation } from '../algorithm/property.js';
+import { INTEGRITY, type Violation } from '../algorithm/property.js';
+import { selectedProperties } from '../algorithm/selected-properties.js';
 import type { RunSetting } from '../algorithm/setting.js';
 import { Instances } from '../runtime/instances.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
@@ -40,13 +42,22 @@ export function* nextReading(
   const model: AlgorithmModel = given.model;
   if (model.reading === 'booleans' && rejectsNumber(result)) return 'mixed';
   if (model.reading) return undefined;
-  if (allowsAnyData(model)) return violations.some(isInvalidBoolean) ? 'booleans' : undefined;
+  const failureFree = (job: (simulator: Simulator) => Work<JobResult>): Work<JobResult> =>
+    withInstances(new Instances(given, setting), 'separate', (it) =>
+      job(it.withCoin(() => setting.coin ?? COINS[0])),
+    );
+  if (allowsAnyData(model)) {
+    if (violations.some(isInvalidBoolean)) return 'booleans';
+    // Integrity would take every boolean for SF, and so could never be violated.
+    const selected = selectedProperties(given.algorithm, setting.properties ?? []);
+    if (result.kind === 'faulty' || !selected.includes(INTEGRITY)) return undefined;
+    return (yield* failureFree(kindOfDecisions)).kind === 'booleans' ? 'booleans' : undefined;
+  }
   if (rejectedDecision(result) === 'null') return 'nullable';
   if (!hasDecidedNull(model)) return undefined;
-  const failureFree = yield* withInstances(new Instances(given, setting), 'separate', (it) =>
-    runWithoutFailures(it.withCoin(() => setting.coin ?? COINS[0])),
-  );
-  return rejectedDecision(failureFree) === 'null' ? 'nullable' : undefined;
+  return rejectedDecision(yield* failureFree(runWithoutFailures)) === 'null'
+    ? 'nullable'
+    : undefined;
 }
 
 /** The setting for another job with the same reading. */
@@ -69,6 +80,15 @@ function rejectedDecision(result: JobResult): string | undefined {
 
 function isInvalidBoolean(violation: Violation): boolean {
   return violation.property === 'validity' && typeof violation.value === 'boolean';
+}
+
+/** `booleans` if the processes decide a boolean when nothing fails. */
+function* kindOfDecisions(simulator: Simulator): Work<JobResult> {
+  const trial = simulator.runOnce(allPropose(simulator.model.n, 1));
+  yield simulator.runs;
+  const hasBoolean =
+    trial.kind === 'ran' && trial.decisions.some((it) => typeof it?.value === 'boolean');
+  return { kind: hasBoolean ? 'booleans' : 'ran' };
 }
 
 function* runWithoutFailures(simulator: Simulator): Work<JobResult> {

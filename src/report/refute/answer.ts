@@ -20,6 +20,7 @@ import { renderDecisions } from './decisions.js';
 import { illFormedWords, malformedText, SUGGESTIONS } from './forgeries.js';
 import { judgementData, replayData } from './json.js';
 import {
+  broadcastWords,
   coinNote,
   coinText,
   executionScope,
@@ -180,6 +181,7 @@ function judgementFinding(
     const proof = [
       `${satisfies} in ${executionScope(judgement)}`,
       ...assumed,
+      ...broadcastWords(judgement),
       ...scopeOf(judgement),
       ...effects,
       ...(judgement.malformed ? [malformedText(judgement.malformed, names)] : []),
@@ -220,7 +222,13 @@ export function replayAnswer(
     ...uncountedNote(replayed, from),
     ...illFormedWords(replayed.illFormed ?? [], from),
   ];
-  const notes = [...extraRoundsNote(replayed), ...notesFrom(0), ...readingWords(replayed)];
+  const suggestions = (replayed.suggestions ?? []).map((it) => SUGGESTIONS[it]);
+  const notes = [
+    ...extraRoundsNote(replayed),
+    ...notesFrom(0),
+    ...readingWords(replayed),
+    ...suggestions,
+  ];
   const notation = quotedExecution(outcome.execution, first);
   const where = `in execution ${notation}${coinText(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
@@ -236,7 +244,7 @@ export function replayAnswer(
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
     text: ({ style }) =>
-      renderReplay(replayed, style, names, warnings) +
+      renderReplay(replayed, style, names, [...suggestions, ...warnings]) +
       notesText([...extraRoundsNote(replayed), ...notesFrom(first)]),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,

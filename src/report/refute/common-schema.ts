@@ -1,6 +1,6 @@
 import { headerSchema, modelSchema, problemProperties } from '../../lower-bound/read/schema.js';
 import { ALGORITHM_FAILURES } from '../../model/failures/failure-kinds.js';
-import { VALIDITIES } from '../../refute/algorithm/property.js';
+import { INTEGRITY, VALIDITIES } from '../../refute/algorithm/property.js';
 
 /** Definitions shared by the JSON Schemas for `sameview/refutation` and `sameview/run-result`. */
 export const DIALECT = headerSchema.$schema;
@@ -58,7 +58,7 @@ export const leadingFields = {
         ...texts,
         description:
           'agreement, validity, termination, uniform (agreement among all processes, including ' +
-          'faulty ones), or a custom property of the algorithm.',
+          `faulty ones), ${INTEGRITY}, or a custom property of the algorithm.`,
       },
       agreement: { ...number, description: 'Maximum number of distinct decided values.' },
       validity: { enum: VALIDITIES },
@@ -112,6 +112,7 @@ export const violation = {
       },
       { isOutOfRange: { const: true, description: 'The decision is not a possible input.' } },
     ),
+    object({ property: { const: INTEGRITY }, process: number, value: decided, ...explanation }),
     object(
       { property: { const: 'termination' }, process: number, ...explanation },
       { deadline: number, ignoresEarlyDecisions: { type: 'boolean' } },

@@ -122,6 +122,12 @@ export const SUGGESTIONS: Readonly<Record<OptionSuggestion, string>> = {
     'Each signature has no other field than "signer", so it signs nothing and can be copied onto ' +
     'any value. Put the value inside the signature, as in "sameview new signed-broadcast".',
   'own-message': OWN_MESSAGE,
+  'not-a-value':
+    'Even without failures, the decisions are not input values. Return a number such as 0 or 1 ' +
+    'from decide, or list the strings that stand for them, as in --value-names RETREAT,ATTACK.',
+  'sender-faulty':
+    'To deliver "the sender is faulty", return something other than a number from decide, such ' +
+    'as "SF". None (or undefined) means that the process has not decided.',
 };
 
 /** The options that follow a suggestion, if it needs no change to the code. */

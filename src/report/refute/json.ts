@@ -107,6 +107,7 @@ export function modelData(full: AlgorithmModel): object {
     adversary,
     customProperty: _,
     isBroadcast: _broadcast,
+    valueNames: _names,
     reading: _reading,
     statedProblem: _problem,
     forge: _forge,

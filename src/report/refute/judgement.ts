@@ -1,10 +1,10 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { AlgorithmModel } from '../../model/failures/adversary.js';
+import { type AlgorithmModel, isByzantine } from '../../model/failures/adversary.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { namesFor, problemSentence } from '../../model/problem/describe.js';
 import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import type { Caveats } from '../../refute/adversary/rules.js';
-import { nameOfProperty, type Violation } from '../../refute/algorithm/property.js';
+import { INTEGRITY, nameOfProperty, type Violation } from '../../refute/algorithm/property.js';
 import type { OptionSuggestion } from '../../refute/counterexample/suggestions.js';
 import { brokenProperty, propertyName, violationClause } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
@@ -158,6 +158,7 @@ function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonl
   const heading = [
     `${style.good('proven')}: ${satisfies}${conditionText(assumptions)}`,
     ...problemWords(proven),
+    ...broadcastWords(proven),
     ...warnings,
     `This covers ${executionScope(proven)}`,
     ...assumptionSentences(assumptions),
@@ -181,8 +182,21 @@ export function problemWords(
 ): string[] {
   const { model, problem } = result;
   const { statedProblem }: AlgorithmModel = model;
-  const stated = statedProblem ? [problemSentence(model, problem.agreement)] : [];
+  const stated = statedProblem
+    ? [problemSentence(model, problem.agreement, problem.properties.includes(INTEGRITY))]
+    : [];
   return [...stated, ...readingWords(result)];
+}
+
+/** Says what a proof of a broadcast leaves open, because many courses also require integrity. */
+export function broadcastWords({ model, problem }: Proven): readonly string[] {
+  const mayFail = model.f > 0 && failuresOf(model).blamesProcesses;
+  if (problem.validity !== 'sender' || !problem.properties.includes('validity') || !mayFail)
+    return [];
+  if (isByzantine(model)) return ['It allows any common decision if the sender is Byzantine.'];
+  return problem.properties.includes(INTEGRITY)
+    ? []
+    : ['It allows any common decision if the sender fails; --problem trb also checks integrity.'];
 }
 
 /** The limits of `scopeOf` in a line or two. */

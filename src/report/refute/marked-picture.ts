@@ -35,6 +35,7 @@ const FRAMED: Readonly<Record<Violation['property'], string>> = {
   agreement: 'conflicting decisions',
   uniform: 'conflicting decisions',
   validity: 'invalid decision',
+  'trb-integrity': 'invalid decision',
   termination: 'no decision in time',
   own: 'wrong decision',
 };

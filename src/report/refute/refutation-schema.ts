@@ -40,6 +40,7 @@ const options: ForEachOption<object> = {
   forge: { enum: FORGES },
   signatures: { type: 'boolean' },
   values: number,
+  valueNames: texts,
   agreement: number,
   validity: text,
   uniform: { type: 'boolean' },

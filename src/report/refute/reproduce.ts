@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { type AlgorithmModel, isByzantine } from '../../model/failures/adversary.js';
 import { formatExecution, formatNumbered } from '../../model/notation/notation.js';
 import { type ProblemQuestion, problemOptions } from '../../model/problem/question.js';
-import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
+import { CONSENSUS, INTEGRITY, nameOfProperty } from '../../refute/algorithm/property.js';
 import {
   type ForEachOption,
   type FullSetting,
@@ -23,7 +23,9 @@ export interface Reproduction {
 /** The counterexample, restricted to the property that it violates. */
 export function reproductionOf(asked: Partial<RunSetting>, refuted: Refuted): Reproduction {
   const { execution, violation } = refuted.shrunk.counterexample;
-  const isUsual = String(refuted.problem.properties) === String(CONSENSUS.properties);
+  const others = refuted.problem.properties.filter((name) => name !== INTEGRITY);
+  const isUsual =
+    String(others) === String(CONSENSUS.properties) && violation.property !== INTEGRITY;
   // Without a custom property, decisions that are not input values would be rejected.
   const { customProperty }: AlgorithmModel = refuted.model;
   const names = [isUsual ? [] : nameOfProperty(violation), customProperty ?? []].flat();
@@ -89,10 +91,12 @@ export function runCommand(
 /** Each option as it is typed, or false if it has its default value. */
 function optionWords(
   setting: FullSetting,
-  problem: ProblemQuestion['name'],
+  given: ProblemQuestion['name'],
   shell: UserShell | undefined,
 ): ForEachOption<string | false> {
-  const { f, rounds, failures = 'crash', properties = [], agreement = 1, coin } = setting;
+  const { f, rounds, failures = 'crash', agreement = 1, valueNames, coin } = setting;
+  const problem = setting.properties?.includes(INTEGRITY) ? 'trb' : given;
+  const properties = setting.properties?.filter((name) => name !== INTEGRITY) ?? [];
   const {
     values = agreement + 1,
     assumeStateless = false,
@@ -110,6 +114,7 @@ function optionWords(
     properties: properties.map((name) => `--property ${shellWord(name, shell)}`).join(' '),
     agreement: agreement !== 1 && `--agreement ${agreement}`,
     values: values !== agreement + 1 && `--values ${values}`,
+    valueNames: valueNames !== undefined && `--value-names ${shellWord(valueNames.join(), shell)}`,
     validity: problemOptions({ name: problem, stated: setting }).join(' '),
     // These are among the options of the problem.
     uniform: false,

@@ -2,7 +2,12 @@ import type { Model } from '../../../kernel/model/model.js';
 import type { Work } from '../../../work.js';
 import { isRunning } from '../../adversary/fate.js';
 import type { RoundSnapshot } from '../../algorithm/algorithm.js';
-import { type OwnProperty, type Problem, violationIn } from '../../algorithm/property.js';
+import {
+  comparesWithInputs,
+  type OwnProperty,
+  type Problem,
+  violationIn,
+} from '../../algorithm/property.js';
 import { remoteOf } from '../../algorithm/remote-predicate.js';
 import { COST } from '../../runtime/work-meter.js';
 import { type PackedDecision, unpackDecision } from '../tables/packed-decision.js';
@@ -125,7 +130,8 @@ export class CustomChecker implements PropertyChecker {
 
   #nothingPassed(): PassedCases {
     const read = this.#custom.map(({ holds }) => remoteOf(holds)?.inputsRead);
-    const seesAllInputs = this.problem.properties.includes('validity') || read.includes(undefined);
+    const seesAllInputs =
+      this.problem.properties.some(comparesWithInputs) || read.includes(undefined);
     return new PassedCases(this.model.n, {
       states: this.#checks.length > 0,
       decisionRounds: this.#showsRounds,

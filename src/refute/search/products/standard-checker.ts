@@ -9,8 +9,13 @@ import type { Value } from '../../../kernel/model/execution.js';
 import { MAX_VALUES, type Model } from '../../../kernel/model/model.js';
 import type { Work } from '../../../work.js';
 import { isValue, valueKey } from '../../algorithm/decided-value.js';
-import type { Problem } from '../../algorithm/property.js';
-import { comparedValue } from '../../algorithm/property.js';
+import {
+  comparedValue,
+  comparesWithInputs,
+  type Demand,
+  INTEGRITY,
+  type Problem,
+} from '../../algorithm/property.js';
 import { COST } from '../../runtime/work-meter.js';
 import { type PackedDecision, unpackDecision, withoutRound } from '../tables/packed-decision.js';
 import { Opaque } from '../values/kind.js';
@@ -57,7 +62,9 @@ export class StandardChecker implements PropertyChecker {
   readonly keepsInputs: boolean;
   readonly #isBroadcast: boolean;
   readonly #otherValues = new Map<string, number>();
-  readonly #checks: Readonly<Record<'agreement' | 'uniform' | 'validity' | 'termination', boolean>>;
+  /** The bit set of the values that are numbers, among all that may have been decided so far. */
+  #numbers: number;
+  readonly #checks: Readonly<Record<Demand, boolean>>;
 
   constructor(
     readonly problem: Problem,
@@ -69,6 +76,7 @@ export class StandardChecker implements PropertyChecker {
       uniform: has('uniform'),
       validity: has('validity'),
       termination: has('termination'),
+      [INTEGRITY]: has(INTEGRITY),
     };
     this.keepsInputs = this.#checks.validity && problem.validity === 'commit';
     const all = fullSet(model.values ?? 2);
@@ -77,7 +85,9 @@ export class StandardChecker implements PropertyChecker {
     const restrictive = membersOf(this.#checks.validity && !this.keepsInputs ? all : 0).map(
       (value) => (problem.validity === 'proposed' ? all & ~(1 << value) : 1 << value),
     );
-    this.#isBroadcast = this.#checks.validity && problem.validity === 'sender';
+    this.#numbers = all;
+    this.#isBroadcast =
+      problem.properties.some(comparesWithInputs) && problem.validity === 'sender';
     const inputs = membersOf(all).toReversed();
     this.initialProducts = this.#isBroadcast
       ? inputs.map((senderInput) => ({ inputs, senderInput, tally: 1 << senderInput }))
@@ -167,6 +177,7 @@ export class StandardChecker implements PropertyChecker {
     const [key, others] = [valueKey(value), this.#otherValues];
     if (!others.has(key)) others.set(key, (this.model.values ?? 2) + others.size);
     if (others.get(key)! >= MAX_VALUES) throw new Opaque('too many different decisions');
+    if (typeof value === 'number') this.#numbers |= 1 << others.get(key)!;
     return others.get(key)!;
   }
 
@@ -178,8 +189,15 @@ export class StandardChecker implements PropertyChecker {
       (agreement && sizeOf((tally >> BY_CORRECT) & VALUES) > this.problem.agreement) ||
       (uniform && sizeOf(decided) > this.problem.agreement) ||
       (termination && (tally & UNDECIDED) !== 0) ||
-      (validity && this.#isInvalid(tally))
+      (validity && this.#isInvalid(tally)) ||
+      (this.#checks[INTEGRITY] && this.#lacksIntegrity(tally))
     );
+  }
+
+  /** Whether a correct process decides a number that is not the input of a non-Byzantine p0. */
+  #lacksIntegrity(tally: number): boolean {
+    if (this.problem.ignoresFaultyInputs && (tally & FAILURE) !== 0) return false;
+    return ((tally >> BY_CORRECT) & this.#numbers & ~(tally & VALUES)) !== 0;
   }
 
   /** In a broadcast (`sender` validity), correct processes must decide a correct p0's input. */
