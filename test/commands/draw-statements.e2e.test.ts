@@ -70,6 +70,12 @@ test('only the ≈ whose lemma is missing is a gap, and the figure is called a s
   expect(stdout.match(/<rect class="sv lost"/g)).toHaveLength(1);
 });
 
+test('the levels of a sketch open the part that has the author’s labels', async () => {
+  const lines = ['0000 # Start', '≈ 0000 p0@1 # Muted', '~ 1000 p0@1 # Flipped', '≈ 1111 # Goal'];
+  const { stdout } = await drawn('--levels', file(...lines));
+  for (const label of ['Start', 'Muted', 'Flipped', 'Goal']) expect(stdout).toContain(label);
+});
+
 test('an unfinished file has a result, and no theorem', async () => {
   const { stdout } = await drawn('--levels', file(LEMMAS[0]!, 'α^0 ≈ α_3^0'));
   expect(stdout).toContain('This chain is unfinished');

@@ -9,7 +9,7 @@ import { formatExecution } from '../../model/notation/notation.js';
 import type { Facts } from '../../report/answer.js';
 import { statusNote } from '../../report/chain/status.js';
 import { levelRowFacts } from '../../report/pictures/facts.js';
-import { levelsPicture } from '../../report/pictures/levels-picture.js';
+import { levelsPicture, mostLabelled } from '../../report/pictures/levels-picture.js';
 import {
   type DrawnStatements,
   statementsPicture,
@@ -67,13 +67,14 @@ export function drawLevels(
     names: drawnNames(model, options),
     highlight: highlightedProcess(options, model.n),
   };
-  const { statements } = source;
+  const { statements, ownLabels } = source;
+  const drawn = ownLabels && options.link === undefined ? mostLabelled(whole, ownLabels) : opened;
   const examples = statements ? [statements.theorem ?? [], statements.others].flat() : [];
   assertChainDrawable(model, examples.flatMap((it) => it.steps).length);
   return {
     picture: statements
       ? statementsPicture(whole, statements, { ...options, ...style })
-      : levelsPicture(opened, { ...options, ...style, ...source }),
+      : levelsPicture(drawn, { ...options, ...style, ...source }),
     facts: () => ({
       model,
       links: exactNumber(whole.links),

@@ -98,6 +98,21 @@ export function shownRows({ path }: ProofLevel): readonly ShownRow[] {
   });
 }
 
+/** The maximum number of parts of one level that are searched for labels. */
+const MAX_SEARCHED = 20;
+
+/** The link whose rows show the most of the author's labels. The deepest one wins a tie. */
+export function mostLabelled(level: ProofLevel, labels: ReadonlyMap<string, string>): ProofLevel {
+  if (level.isLink || labels.size === 0) return level.deepest;
+  const labelsOf = ({ deepest }: ProofLevel): number => {
+    const shown = shownRows(deepest).flatMap((row) => row.shown.map((it) => formatExecution(it)));
+    return new Set(shown.filter((it) => labels.has(it))).size;
+  };
+  const parts = Array.from({ length: Math.min(level.size, MAX_SEARCHED) }, (_, i) => level.part(i));
+  const best = parts.reduce((a, b) => (labelsOf(b) > labelsOf(a) ? b : a), level);
+  return best === level ? level.deepest : mostLabelled(best, labels);
+}
+
 /** The witness of a step that is a single link. */
 export function witnessOfRun([first, last]: PartRun): number | undefined {
   return first.index === last.index ? first.witness : undefined;
