@@ -12,7 +12,7 @@ import type { Outcome } from './outcome.js';
  * Uniform agreement: no two processes decide differently, even if they are faulty. Validity: every
  * decision is allowed by the inputs. Termination: every correct process decides by the last round.
  */
-export type Demand = 'agreement' | 'validity' | 'termination' | 'uniform' | typeof INTEGRITY;
+export type Demand = 'agreement' | 'validity' | 'termination' | 'uniform' | 'trb-integrity';
 
 /**
  * The property that turns a broadcast into terminating reliable broadcast (TRB): a correct process
@@ -111,7 +111,7 @@ export type Violation =
       /** Whether the decision is not even a possible input. */
       readonly isOutOfRange?: boolean;
     }
-  | { readonly property: typeof INTEGRITY; readonly process: number; readonly value: Value }
+  | { readonly property: 'trb-integrity'; readonly process: number; readonly value: Value }
   | {
       readonly property: 'termination';
       readonly process: number;
