@@ -1,5 +1,7 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Finding, Report } from '../../report/answer.js';
+import { renderDiagnostic } from '../../report/diagnostic.js';
+import { PLAIN } from '../../report/style.js';
 import { escapeXml } from '../../text/escape.js';
 
 /** The findings as a JUnit test suite, with one test case each. */
@@ -52,8 +54,9 @@ function testCase(command: string, name: string, finding: Finding): readonly str
 
 function resultOf(finding: Finding): string {
   if ('conclusion' in finding) return `<system-out>${escapeXml(finding.conclusion)}</system-out>`;
-  const { code, at, message, hint } = finding.diagnostic;
-  const place = at && `${finding.source}:${at.line}:${at.column}`;
-  const details = [place, hint].flatMap((it) => (it === undefined ? [] : [escapeXml(it)]));
-  return `<failure type="${code}" message="${escapeXml(message)}">${details.join('\n')}</failure>`;
+  const { diagnostic, source } = finding;
+  // GitLab shows only the body, so that repeats the message.
+  const lines = renderDiagnostic(diagnostic, source, PLAIN).split('\n');
+  const attributes = `type="${diagnostic.code}" message="${escapeXml(diagnostic.message)}"`;
+  return `<failure ${attributes}>${lines.map(escapeXml).join('\n')}</failure>`;
 }

@@ -18,9 +18,12 @@ export interface MoodleWorksheet {
 }
 
 /**
- * Finds the columns by their cells and their order, which are the same in every language: the
- * participant comes first, the maximum and a time follow the grade, and the feedback follows the
- * last time (Moodle, mod/assign/gradingtable.php).
+ * Finds the columns by their cells and their order, which are the same in every language. Those in
+ * brackets are optional (Moodle, mod/assign/gradingtable.php):
+ *
+ *     participant, [name, [identity fields]], status, [three dates], [group], [marker],
+ *     grade, maximum, [workflow state], can be changed, [time submitted, [online text]],
+ *     time graded, [feedback], [outcomes]
  */
 export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
   const [header, ...rows] = table.rows;
@@ -35,7 +38,7 @@ export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
     (cells, i) =>
       cells.every(isGrade) &&
       isMaximum(columns[i + 1] ?? []) &&
-      columns.slice(i + 2, i + 4).some((it) => it.every(isTime)),
+      columns.slice(i + 2, i + 5).some((it) => it.every(isTime)),
   );
   if (gradeColumn < 0)
     return rowFault(
@@ -44,19 +47,46 @@ export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
       `${hint}; the grade type must be points, not a scale`,
     );
   const feedback = columns.findLastIndex((cells) => cells.every(isTime)) + 1;
-  // A deadline override adds three date columns before the grade.
-  const dates = columns.slice(Math.max(0, gradeColumn - 3), gradeColumn).flat();
-  const hasDates = dates.every((it) => it === '' || isTime(it));
-  const personal = hasDates ? gradeColumn - 3 : gradeColumn;
+  const status = statusColumn(header.cells, columns.slice(0, gradeColumn));
   // With blind marking there are no names, and the status comes second.
   const students = rows.map((row) => ({
-    name: visible(cellOf(row, personal > 2 ? 1 : 0)),
+    name: visible(cellOf(row, status > 1 ? 1 : 0)),
     participant: participantIn(cellOf(row, 0)),
-    logins: row.cells.slice(2, personal).filter((it) => /^\S+$/.test(it) && /[@\d]/.test(it)),
+    logins: row.cells.slice(2, status).filter((it) => /^\S+$/.test(it) && /[@\d]/.test(it)),
   }));
-  const feedbackColumn = feedback < columns.length ? feedback : undefined;
+  const endsWithOutcomes = areOutcomes(header.cells.at(-1)!, columns.at(-1)!);
+  const end = endsWithOutcomes ? columns.length - 1 : columns.length;
+  const feedbackColumn = feedback < end ? feedback : undefined;
   const maximum = columns[gradeColumn + 1]![0]!;
   return { kind: 'worksheet', table, students, maximum, gradeColumn, feedbackColumn };
+}
+
+type Column = readonly string[];
+
+/**
+ * Finds the status among the columns before the grade. A group or a marker looks like any other
+ * text, so without a familiar header or the dates, it only tells names from repeated statuses.
+ */
+function statusColumn(headers: readonly string[], columns: readonly Column[]): number {
+  const named = columns.findLastIndex((_, i) => /^(?:statu[st]|stato|estado)$/i.test(headers[i]!));
+  if (named > 0) return named;
+  const hasDates = (cells: Column): boolean => cells.every((it) => it === '' || isTime(it));
+  const beforeDates = columns.findIndex((cells, i) => {
+    const next = columns.slice(i + 1, i + 4);
+    const isFilled = !cells.includes('') && next.flat().some(isTime);
+    return isFilled && next.length === 3 && next.every(hasDates);
+  });
+  if (beforeDates > 0) return beforeDates;
+  const [, second = []] = columns;
+  const isBlind = 2 * new Set(second).size <= second.length && second.length > 2;
+  return isBlind ? 1 : columns.findLastIndex((cells) => !hasDates(cells));
+}
+
+/** Each cell of the outcomes starts with the first outcome's name and a colon. */
+function areOutcomes(header: string, cells: Column): boolean {
+  const [label] = /^(?:<div[^>]*>)?[^\d:<][^:<]*: /.exec(cells[0]!) ?? [];
+  const isFeedback = /feedback|[ck]omm?ent/i.test(header);
+  return !isFeedback && label !== undefined && cells.every((it) => it.startsWith(label));
 }
 
 /** The number in `Participant 7` or `Teilnehmer/in7`. */
