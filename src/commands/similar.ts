@@ -13,7 +13,7 @@ import { visible } from '../text/escape.js';
 import { CommandError } from './framework/command-error.js';
 import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import { reportFields } from './framework/result.js';
+import { type ResultOf, reportFields } from './framework/result.js';
 import { type ExecutionArgument, modelFor, parseArguments } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
@@ -34,7 +34,10 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Compare a send omission with a receive omission', "similar '0000 p0!1-p3' '0000 p3?1-p0'"],
 ];
 
-const RESULT = reportFields('similar', 'connected', 'model', 'witnesses');
+const REPORTED = reportFields('similar', 'model', 'witnesses');
+
+/** A recording has `connected` for its model even if f was assumed, as it had in version 1.4. */
+const RESULT: ResultOf = (answer) => ({ ...REPORTED(answer), ...answer.facts?.() });
 
 export const declare: Declare = (command, _, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
@@ -93,6 +96,7 @@ function similar(texts: readonly string[], given: SimilarOptions): Answer {
     text: ({ style }) =>
       `${similarityText(asked, result, style, options.first, [first, second])}${closure}\n\n` +
       renderComparisons(first, second, processes, style, options.first, typed),
+    facts: () => (isDecidable ? { connected: reason === undefined } : {}),
     data: {
       similar: isSimilar,
       ...(isDecidable && !isOpen && { connected: reason === undefined }),

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Facts } from '../report/answer.js';
+import { withInstancesMerged } from './merged-instances.js';
 import type { PipelineResult } from './pipeline.js';
 import type { Scenario } from './scenario.js';
 
@@ -18,7 +19,7 @@ export function differences(
   const known = { ...earlierFacts, ...facts };
   return [
     ...(exit === expected.exit ? [] : [{ message: exitText(exit, expected.exit, stderr) }]),
-    ...Object.entries(expected.result ?? {})
+    ...Object.entries(withInstancesMerged(expected.result ?? {}, known))
       .flatMap(([name, value]) => factDifferences(known[name], value, `/${name}`))
       .map((it) => ({ message: factText(it, numberings) })),
     ...missingTexts('standard output', stdout, expected.stdout).map((it) => ({
