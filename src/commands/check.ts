@@ -1,14 +1,14 @@
 import type { Command } from '@commander-js/extra-typings';
 import type { FormatName } from '../input/format.js';
+import { type SizeRange, sizesIn } from '../model/size-range.js';
 import { type Answer, combineAnswers } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
-import type { SizeRange } from '../report/chain/conclusion.js';
 import { sizesAnswer } from '../report/chain/sizes-answer.js';
 import { openFileOrChain } from './check/chain-argument.js';
 import { checkChainFile } from './check/chain-file.js';
 import type { CheckFile, CheckOptions } from './check/options.js';
 import { CHECK_RESULT } from './check/result.js';
-import { processCountOrRange, rereadable, sizesIn, withSize } from './check/size-range.js';
+import { processCountOrRange, rereadable, withSize } from './check/size-range.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare } from './framework/declaration.js';

@@ -57,6 +57,15 @@ law([part, mistakes, fc.constantFrom(0, 0, 1, 2)], { numRuns: draws(100) })(
   },
 );
 
+law([part, fc.nat(WITNESSES.length - 1)], { numRuns: draws(100) })(
+  'a chain with one false link is told about that link in either direction',
+  async (fields, i) => {
+    const [crashed] = /p\d(?=@)/.exec(EXECUTIONS[i]! + EXECUTIONS[i + 1])!;
+    const { stdout } = await gradeAll(bothWays(EXECUTIONS, WITNESSES.with(i, crashed)), fields);
+    expect(stdout).toMatch(new RegExp(`s0 .*link ${i + 1},.*\\n +s1 .*link ${15 - i},`));
+  },
+);
+
 law([fc.nat(), fc.boolean(), fc.nat(3)], { numRuns: draws(16) })(
   'no exercise gives a renumbered answer a lower grade',
   async (seed, isPartial, spoiled) => {

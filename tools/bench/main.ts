@@ -8,6 +8,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   compare: () => import('./compare.js'),
   explore: () => import('./explore.js'),
   formats: () => import('./formats.js'),
+  grade: () => import('./grade.js'),
   pairs: () => import('./pairs.js'),
   playground: () => import('./playground.js'),
   proof: () => import('./certificates.js'),

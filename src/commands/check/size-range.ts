@@ -2,8 +2,8 @@ import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { GrowingBuffer } from '../../input/bytes.js';
 import { openInput } from '../../input/input.js';
 import { MAX_LINE_BYTES, tooLong } from '../../input/lines.js';
-import { MAX_PROCESSES } from '../../kernel/model/model.js';
-import type { SizeRange } from '../../report/chain/conclusion.js';
+import { parseSizeRange, type SizeRange, sizeRangeFault } from '../../model/size-range.js';
+import { capitalize } from '../../text/capitalize.js';
 import { CommandError } from '../framework/command-error.js';
 import type { InputFile } from '../framework/input.js';
 import type { OrByzantine } from '../options/model.js';
@@ -14,16 +14,11 @@ import type { CheckOptions } from './options.js';
 
 /** Parses a number of processes, or a range of them such as `3..20`. */
 export function processCountOrRange(text: string): number | SizeRange {
-  const [, from, to] = /^(\d+)\.{2,3}(\d+)$/.exec(text)?.map(Number) ?? [];
-  if (from === undefined || to === undefined) return processCount(text);
-  if (from > to) throw new InvalidArgumentError('The range must not end before it starts.');
-  if (from < 1 || to > MAX_PROCESSES)
-    throw new InvalidArgumentError(`The range must be within 1..${MAX_PROCESSES}.`);
-  return { from, to };
-}
-
-export function sizesIn({ from, to }: SizeRange): readonly number[] {
-  return Array.from({ length: to - from + 1 }, (_, i) => from + i);
+  const range = parseSizeRange(text);
+  if (range === undefined) return processCount(text);
+  const fault = sizeRangeFault(range);
+  if (fault) throw new InvalidArgumentError(`${capitalize(fault)}.`);
+  return range;
 }
 
 /** The options for one size. For a chain in text, the size asks nothing of the other fields. */

@@ -2,6 +2,11 @@ import { modelSchema } from '../../lower-bound/read/schema.js';
 import { algorithmSchema, questionProperties } from '../algorithms/test-schema.js';
 import { FEEDBACK_HINTS } from './assignment.js';
 
+const sizes = {
+  anyOf: [{ type: 'integer' }, { type: 'string' }],
+  description: 'The number of processes, or a range such as "3..8" to require a proof for each.',
+} as const;
+
 const part = {
   type: 'object',
   description: 'A chain or an algorithm to submit, and its requirements.',
@@ -21,7 +26,7 @@ const part = {
       description: 'Whether each correct link or passed test earns partial credit.',
     },
     algorithm: algorithmSchema,
-    model: modelSchema,
+    model: { ...modelSchema, properties: { ...modelSchema.properties, n: sizes } },
     ...questionProperties,
     claim: {
       enum: ['bound', 'similar'],
@@ -67,8 +72,8 @@ export const assignmentSchema = {
     hints: {
       enum: FEEDBACK_HINTS,
       description:
-        'Feedback on an invalid chain: the reason (all), only the location (few, the ' +
-        'default), or only the verdict (none).',
+        'Feedback on an invalid chain: the reason (all), only the false or missing link (few, ' +
+        'the default), or only the verdict (none).',
     },
     parts: { type: 'array', items: part, minItems: 1 },
   },

@@ -15,6 +15,7 @@ import {
   hasFault,
   type StudentGrades,
   simpleMarking,
+  startsElsewhere,
 } from './grade.js';
 import { gradeStudent } from './grade-student.js';
 import { onlyChains } from './sheet-assignment.js';
@@ -136,7 +137,7 @@ function wasOnPaper(
  */
 function reviewOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
   const isForOtherSheet = (it: Grade) =>
-    hasFault(it, 'claim.start', 'claim.model', 'submission.other-sheet');
+    startsElsewhere(it) || hasFault(it, 'submission.other-sheet');
   const parts = book.assignment.parts.flatMap(({ name }, i) => {
     const read = book.students.map((it) => it.grades[i]!).filter((it) => it.tally);
     const others = read.filter(isForOtherSheet).length;

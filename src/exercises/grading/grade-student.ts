@@ -12,7 +12,7 @@ import {
 } from '../submissions/skipped-lines.js';
 import type { NamedFile } from '../submissions/submission.js';
 import type { TextPart } from './assignment.js';
-import { type Grade, hasFault, type Marking, simpleMarking } from './grade.js';
+import { type Grade, hasFault, type Marking, simpleMarking, startsElsewhere } from './grade.js';
 import { markAnswer } from './mark-answer.js';
 
 /*
@@ -98,15 +98,17 @@ async function assignParts(
   attempts: readonly Attempt[],
   task: StudentTask,
 ): Promise<readonly Attempt[]> {
-  const all: Attempt[] = [];
-  for (const it of attempts) {
+  const all = attempts.filter((it) => {
     const isNonAnswer =
       NON_ANSWER_FILE.test(it.file.name) || it.text.includes('"sameview/assignment"');
-    if (isNonAnswer && !it.isAnswer && it.file.part === undefined) continue;
-    all.push(
-      it.isAnswer && it.part === undefined ? { ...it, ...(await matchToPart(it, task)) } : it,
-    );
-  }
+    return !isNonAnswer || it.isAnswer || it.file.part !== undefined;
+  });
+  // A chain whose header names another n only gets a part that is still unanswered afterwards.
+  const isUnanswered = ({ name }: TextPart): boolean => all.every((it) => it.part !== name);
+  for (const mayResize of [() => false, isUnanswered])
+    for (const [i, it] of all.entries())
+      if (it.isAnswer && it.part === undefined)
+        all[i] = { ...it, ...(await matchToPart(it, task, mayResize)) };
   return all;
 }
 
@@ -114,17 +116,20 @@ async function assignParts(
  * Matches an unnamed chain to the part that it fits best. A part scores 3 if the chain solves it, 0
  * if it asks for short answers or for another model or first execution, 1 if it asks for another
  * last or intermediate execution, and 2 otherwise. A tie or a best score of 0 matches no part.
+ * @param mayResize whether a part can be solved by a chain whose header names another n
  */
 async function matchToPart(
   attempt: Attempt,
   { parts, reading, statedFirst }: StudentTask,
+  mayResize: (part: TextPart) => boolean,
 ): Promise<Pick<Attempt, 'part' | 'mayBeFragment'>> {
   const scores = await Promise.all(
     parts.map(async (part) => {
       if (!('requirements' in part)) return 0;
       const marking = await markAnswer(attempt, part, reading(), statedFirst);
-      if (marking.status === 'right') return 3;
-      if (hasFault(marking, 'claim.start', 'claim.model')) return 0;
+      if (marking.status === 'right' && !marking.isResized) return 3;
+      if (marking.status === 'right') return mayResize(part) ? 3 : 0;
+      if (startsElsewhere(marking)) return 0;
       return hasFault(marking, 'claim.end', 'claim.execution') ? 1 : 2;
     }),
   );
@@ -248,13 +253,16 @@ async function markingOf(
 ): Promise<Marking> {
   const marking = await markAnswer(attempt, part, reading, task.statedFirst);
   // A `claim.` code means that the chain is not the one asked for. `share` is partial credit.
-  const missesDemand = marking.faults('few')[0]?.code.startsWith('claim.');
+  const missesDemand = marking.isResized || marking.faults('few')[0]?.code.startsWith('claim.');
   if (marking.status !== 'wrong' || !missesDemand || marking.share) return marking;
+  // A proof for one size is an attempt at a range, even if another part asks for that size.
+  if ('sizes' in part) return marking;
   for (const other of task.parts) {
     if (other === part || !('requirements' in other)) continue;
     // Another numbering cannot make the answer right, so it is not tried.
     const assumed = task.reading();
-    if ((await markAnswer(attempt, other, assumed, assumed.first)).status === 'right')
+    const { status, isResized } = await markAnswer(attempt, other, assumed, assumed.first);
+    if (status === 'right' && !isResized)
       return simpleMarking('wrong', 'submission.other-part', `this is an answer to ${other.name}`);
   }
   return marking;

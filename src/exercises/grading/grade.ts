@@ -1,5 +1,6 @@
 import type { Code } from '../../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
+import { mayLackLink } from '../../lower-bound/check/checked-chain.js';
 import type { Hints } from '../../lower-bound/faults/explain-fault.js';
 import type { SeatMatch } from '../class/seating.js';
 import type { Student } from '../class/student.js';
@@ -24,6 +25,10 @@ export interface Marking {
   readonly share?: number;
   /** True if the chain is valid but lacks an endpoint, a link or a witness. */
   readonly isIncomplete?: boolean;
+  /** True if the chain was read with the part's n instead of the one in its header. */
+  readonly isResized?: boolean;
+  /** True if an invalid proof runs from all inputs 1. Its faults then leave out its ends. */
+  readonly isBackwards?: boolean;
   /** The conclusion of a valid chain, sentence by sentence. */
   readonly proven?: readonly string[];
   /** Identical for equivalent answers. Omitted if nothing was filled in. */
@@ -96,6 +101,13 @@ export function hasFault({ faults }: Marking, ...codes: readonly Code[]): boolea
   return faults('few').some((it) => codes.includes(it.code));
 }
 
+/** Whether a chain that is not right has another model or first execution than its part. */
+export function startsElsewhere(marking: Marking): boolean {
+  const { status, isResized, isBackwards } = marking;
+  if (status === 'right') return false;
+  return isResized || isBackwards || hasFault(marking, 'claim.start', 'claim.model');
+}
+
 /** What students read instead of these diagnostics if they get no hints. */
 const VERDICTS: Readonly<Partial<Record<Code, string>>> = {
   'answer.wrong': 'at least one line is wrong',
@@ -108,11 +120,15 @@ const VERDICTS: Readonly<Partial<Record<Code, string>>> = {
  */
 export function diagnosticsFor({ faults }: Grade, hints: FeedbackHints): readonly Diagnostic[] {
   const all = faults(hints === 'all' ? 'all' : 'few');
+  if (hints !== 'none') return all;
   const isSecret = ({ code }: Diagnostic) => code.startsWith('link.') || code in VERDICTS;
+  const shown = all
+    .filter((it) => !isSecret(it))
+    .map((it) => (mayLackLink(it) ? diagnosticOf(it.code, it.at, it.message) : it));
   const code = all.find(isSecret)?.code;
-  if (hints !== 'none' || code === undefined) return all;
+  if (code === undefined) return shown;
   const message = VERDICTS[code] ?? 'at least one link is invalid';
-  return [...all.filter((it) => !isSecret(it)), diagnosticOf(code, undefined, message)];
+  return [...shown, diagnosticOf(code, undefined, message)];
 }
 
 /** All grades of one assignment, by student. */

@@ -52,9 +52,12 @@ export async function judgeReversedAnswer(
 }
 
 /** Gaps are rejected, so an answer is never a sketch. */
-type JudgedAnswer = Exclude<CheckedChain, { readonly status: 'sketch' }>;
+export type JudgedAnswer = Exclude<CheckedChain, { readonly status: 'sketch' }> & {
+  /** True if the chain was read with the required n instead of the one in its header. */
+  readonly isResized?: true;
+};
 
-/** The part chooses the problem, whichever one the chain's header names. */
+/** The part chooses the problem and n, whichever ones the chain's header names. */
 async function checkAnswer(
   bytes: Uint8Array,
   reading: Reading,
@@ -62,7 +65,16 @@ async function checkAnswer(
   all: boolean,
 ): Promise<JudgedAnswer> {
   const options = { requirements, all, gaps: 'reject', problemFrom: 'requirements' } as const;
-  const checked = await checkChain(await openInput([bytes], reading), options);
-  if (checked.status === 'sketch') throw new Error('a gap was not rejected');
-  return checked;
+  const check = async (processes?: number): Promise<JudgedAnswer> => {
+    const checked = await checkChain(await openInput([bytes], reading), { ...options, processes });
+    if (checked.status === 'sketch') throw new Error('a gap was not rejected');
+    return checked;
+  };
+  const n = requirements.model?.n;
+  const asWritten = await check();
+  if (n === undefined || asWritten.model?.n === n) return asWritten;
+  const resized = await check(n);
+  // A chain that is written out for its own n would only get an error on every line.
+  const isWrittenOut = resized.status === 'rejected' && resized.statements?.file === undefined;
+  return isWrittenOut ? asWritten : { ...resized, isResized: true };
 }

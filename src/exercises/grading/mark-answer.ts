@@ -5,6 +5,7 @@ import { type Conventions, markUnderConventions, type OtherConvention } from './
 import { hasFault, type Marking } from './grade.js';
 import { markChain, markReversedChain } from './mark-chain.js';
 import { codeIn, markForm } from './mark-form.js';
+import { markEachSize } from './mark-sizes.js';
 
 /**
  * Marks a written answer under every convention that it may follow.
@@ -17,11 +18,11 @@ export function markAnswer(
   reading: Reading,
   statedFirst: number | undefined,
 ): Promise<Marking> {
-  const conventions =
-    'questions' in part
-      ? formConventions(attempt, part, reading, statedFirst)
-      : chainConventions(attempt, part, reading, statedFirst);
-  return markUnderConventions(conventions, part);
+  if ('questions' in part)
+    return markUnderConventions(formConventions(attempt, part, reading, statedFirst), part);
+  return markEachSize(part, (task) =>
+    markUnderConventions(chainConventions(attempt, task, reading, statedFirst), task),
+  );
 }
 
 function chainConventions(
@@ -57,7 +58,10 @@ function markInEitherDirection(
   // Unless the model has a problem, a chain that runs backwards is rejected for its start.
   const allowsAnyStart = task.requirements.model?.problem !== undefined;
   const backwards = async (forwards: Marking): Promise<Marking | undefined> =>
-    allowsAnyStart || forwards.status === 'open' || hasFault(forwards, 'claim.start')
+    allowsAnyStart ||
+    forwards.status === 'open' ||
+    forwards.isBackwards ||
+    hasFault(forwards, 'claim.start')
       ? markReversedChain(attempt, task, reading)
       : undefined;
   const mark = (): Promise<Marking> => markChain(attempt, task, reading);

@@ -11,7 +11,6 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainSink } from '../../lower-bound/check/chain-sink.js';
 import type { RejectedChain } from '../../lower-bound/check/checked-chain.js';
 import { readChain } from '../../lower-bound/check/library.js';
-import { explainFaults } from '../../lower-bound/faults/explain-fault.js';
 import type { ChainFault, FaultyChain } from '../../lower-bound/faults/faults.js';
 import { plainNotation } from '../../lower-bound/read/markup.js';
 import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
@@ -24,8 +23,14 @@ import { count } from '../../text/count.js';
 import type { Attempt } from '../submissions/attempt.js';
 import { MAX_TEXT_LENGTH } from '../submissions/sections.js';
 import type { ChainTask } from './assignment.js';
+import { chainFeedback } from './chain-feedback.js';
 import { type Marking, simpleMarking } from './grade.js';
-import { type AnswerJudgement, judgeAnswer, judgeReversedAnswer } from './judge-answer.js';
+import {
+  type AnswerJudgement,
+  type JudgedAnswer,
+  judgeAnswer,
+  judgeReversedAnswer,
+} from './judge-answer.js';
 
 /**
  * Grades a chain with the checker. `requirements` are the exercise's requirements, such as the
@@ -102,24 +107,27 @@ async function markJudged(
       tally: { unit: 'links', right: links, of: links },
       proven: provenBy(checked.verdict, reading.first),
       content: contentHash(text),
+      isResized: checked.isResized ?? false,
     };
   }
   return markFaulty(checked, text, task, reading, credit);
 }
 
 async function markFaulty(
-  { faulty, statements }: RejectedChain,
+  checked: RejectedChain & JudgedAnswer,
   text: string,
   { requirements, isPartial, mayLackMinimum }: ChainTask,
   reading: Reading,
   credit: Credit,
 ): Promise<Marking> {
+  const { faulty, statements, isResized = false } = checked;
   const { model, right, links } = faulty;
   const codes = faulty.faults.map(codeOf);
   if (mayLackMinimum && codes.every((it) => it === 'claim.links'))
     return { ...tooShort(requirements), tally: { unit: 'links', right, of: links } };
   // Counting valid links says little about how far statements get.
-  const needsJudgement = isPartial && statements !== undefined && !statements.isOneChain;
+  const needsJudgement =
+    isPartial && statements !== undefined && (isResized || !statements.isOneChain);
   const isOpen = needsJudgement || (!reading.isStrict && isUnreadable(faulty, text));
   const earned =
     isPartial && !isOpen && model && !codes.some((it) => OTHER_TASK.test(it))
@@ -127,7 +135,8 @@ async function markFaulty(
       : undefined;
   return {
     status: isOpen ? 'open' : 'wrong',
-    faults: (hints) => explainFaults(faulty, requirements, hints),
+    ...chainFeedback(checked, requirements),
+    isResized,
     tally: { unit: 'links', right, of: links, ...earned },
     isIncomplete: codes.every((it) => INCOMPLETE.test(it)),
     share: earned && earned.right < earned.of ? earned.right / earned.of : 0,

@@ -18,10 +18,12 @@ import {
 } from '../../model/notation/explain-execution.js';
 import { chainProblem, type ProblemChoice } from '../../model/problem/problem.js';
 import { type ProblemName, statedProblem } from '../../model/problem/question.js';
+import { parseSizeRange, sizeRangeFault, sizesIn } from '../../model/size-range.js';
 import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
 import { en } from '../texts/en.js';
-import type { Assignment, FeedbackHints, Part } from './assignment.js';
+import type { Assignment, ChainTask, FeedbackHints, Part } from './assignment.js';
 import { assignmentSchema } from './assignment-schema.js';
+import { namingSize } from './mark-sizes.js';
 import { readQuestion } from './read-question.js';
 
 interface PartData extends ProblemChoice {
@@ -31,7 +33,7 @@ interface PartData extends ProblemChoice {
   readonly problem?: ProblemName;
   readonly algorithm?: AlgorithmData;
   /** Missing only for an algorithm. */
-  readonly model: Model;
+  readonly model: Omit<Model, 'n'> & { readonly n: number | string };
   readonly claim?: Claim;
   readonly from?: string;
   readonly to?: string;
@@ -108,12 +110,37 @@ function algorithmPartOf(
   return { name, points, isPartial: partial, tests, rules, python };
 }
 
+/** A part with a range of n must be a valid part for each size. */
 function partOf(
   data: PartData,
   first: number | undefined,
   json: Located,
   path: Path,
 ): Part | Invalid {
+  const withSize = (n: number): ChainTask | Invalid =>
+    chainTaskOf({ ...data, model: { ...data.model, n } }, first, json, path);
+  if (typeof data.model.n === 'number') return withSize(data.model.n);
+  const at = json.at([...path, 'model', 'n']);
+  const range = parseSizeRange(data.model.n);
+  if (range === undefined)
+    return invalid('format.schema', at, '"n" must be a number, or a range such as "3..8"');
+  const fault = sizeRangeFault(range);
+  if (fault) return invalid('format.schema', at, fault);
+  const sizes: ChainTask[] = [];
+  for (const n of sizesIn(range)) {
+    const task = withSize(n);
+    if ('kind' in task) return toInvalid(namingSize(task.diagnostic, n));
+    sizes.push(task);
+  }
+  return { ...sizes[0]!, ...(sizes.length > 1 && { sizes }) };
+}
+
+function chainTaskOf(
+  data: PartData & { readonly model: Model },
+  first: number | undefined,
+  json: Located,
+  path: Path,
+): ChainTask | Invalid {
   const { name, points = 1, witnesses, links } = data;
   // Without any requirement, a single execution would be a valid chain.
   const { claim = (data.from ?? data.to ?? links) === undefined ? 'bound' : undefined } = data;

@@ -89,9 +89,13 @@ export async function diagnosticsOf(
   hints: Hints = 'all',
 ): Promise<readonly [Diagnostic, ...Diagnostic[]]> {
   const [first, ...others] = explainFaults(checked.faulty, checked.requirements, hints);
-  const lacksLinks = ['claim.start', 'claim.end', 'claim.gap'].includes(first!.code);
   const hint = (await checked.holdsFromOne())
     ? NUMBER_FROM_ONE
-    : lacksLinks && hints === 'all' && checked.statements?.breakOff();
+    : mayLackLink(first!) && hints === 'all' && checked.statements?.breakOff();
   return [hint ? { ...first!, hint } : first!, ...others];
+}
+
+/** Whether a missing statement may be the cause of an error. */
+export function mayLackLink({ code }: Diagnostic): boolean {
+  return code === 'claim.start' || code === 'claim.end' || code === 'claim.gap';
 }

@@ -13,7 +13,6 @@ import {
   explainNamedRejection,
   explainRejection,
   linkHeadline,
-  linkName,
   SMALLER_LINKS,
 } from './explain-rejection.js';
 import { explainUnreadable } from './explain-unreadable.js';
@@ -78,7 +77,7 @@ function explainInstance(
   return namingInstance({ code: rejected.fault.code, at, ...explanation });
 }
 
-/** A link in a statement has no number, and is called by the author's names. */
+/** A link is called by the author's names. In a statement, it has no number. */
 function nameOfLink(
   {
     rejected,
@@ -87,12 +86,11 @@ function nameOfLink(
   }: Extract<ChainFault, { readonly kind: 'rejected' }>,
   first: number,
 ): string {
-  if (!isStatement) return linkName(rejected, first);
   const ends = [rejected.before, rejected.execution].map((execution, i) => {
     const notation = execution ? briefExecution(execution, first) : 'nothing';
     return names[i] === undefined ? notation : `${names[i]} (${notation})`;
   });
-  return `the link ${ends.join(' ~ ')}`;
+  return `${isStatement ? 'the link' : `link ${rejected.index},`} ${ends.join(' ~ ')}`;
 }
 
 /** Returns the out-of-range process number that caused the fault, if there is one. */

@@ -46,7 +46,7 @@ export function explainNamedRejection(
 }
 
 /** `link 3, 0000 ~ 0000 p0@1-p3`. */
-export function linkName({ index, before, execution }: Rejected, first: number): string {
+function linkName({ index, before, execution }: Rejected, first: number): string {
   return `link ${index}, ${nameOf(before, first)} ~ ${nameOf(execution, first)}`;
 }
 

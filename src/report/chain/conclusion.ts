@@ -21,6 +21,7 @@ import {
   whyForced,
 } from '../../model/problem/describe.js';
 import { type ProblemQuestion, statedProblem } from '../../model/problem/question.js';
+import type { SizeRange } from '../../model/size-range.js';
 import { capitalize } from '../../text/capitalize.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
@@ -37,12 +38,6 @@ export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   readonly question?: ProblemQuestion | undefined;
   readonly statements?: StatementsSummary | undefined;
 };
-
-/** The numbers of processes from `from` to `to`. */
-export interface SizeRange {
-  readonly from: number;
-  readonly to: number;
-}
 
 type ChainEnds = Pick<ProvenChain, 'model' | 'start' | 'end' | 'shard'>;
 

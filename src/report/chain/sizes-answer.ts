@@ -1,10 +1,11 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { ProblemQuestion } from '../../model/problem/question.js';
+import type { SizeRange } from '../../model/size-range.js';
 import { capitalize } from '../../text/capitalize.js';
 import { abbreviated } from '../../text/count.js';
 import { type Answer, combineAnswers, type Screen } from '../answer.js';
 import { verdictHead } from './check-answer.js';
-import { askedModel, byzantineCorollary, impossibility, type SizeRange } from './conclusion.js';
+import { askedModel, byzantineCorollary, impossibility } from './conclusion.js';
 
 /** The fields of `check`'s JSON that say what a file shows for one size. */
 interface SizeReport {
