@@ -59,7 +59,10 @@ export function levelsFigure(levels: ProofLevels, limit = WIDTH, legend = true):
   const needed = Math.max(...parts.flat().map((it) => minWidth(it, style))) + 2 * air;
   const width = Math.max(limit - 2 * MARGIN, needed);
   const frames = rows.map((it, i) => framedRow(it, parts[i]!, style, width));
-  const joined = frames.map((it, i) => stack([frames[i - 1]?.funnel ?? space(0), it], 0, 'left'));
+  // Below a row that wraps, the lines would seem to open the wrong ≈.
+  const wraps = parts.some((it) => it.length > 1);
+  const funnels = frames.map(({ funnel }) => (wraps ? { ...funnel, items: [] } : funnel));
+  const joined = frames.map((it, i) => stack([funnels[i - 1] ?? space(0), it], 0, 'left'));
   const words = (content: string | undefined) => paragraph(content, width, FONT, 'caption');
   const blocks = [
     ...words(lead),

@@ -15,6 +15,7 @@ import {
 import { briefExecution } from '../../model/notation/notation.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { impossibility } from '../chain/conclusion.js';
 import {
   costOf,
   type LevelStep,
@@ -42,9 +43,14 @@ const STATUS_NOTES = {
   unfinished: 'This chain is unfinished, because its ends do not prove the lower bound.',
 } as const;
 
-const CRASH_NOTATION =
-  'A process with @2 crashes in round 2, in which it reaches only those after a colon, or all ' +
-  'but those after a dash.';
+const TOGETHER = 'Over all values of their variables, the stated links form the theorem’s chain.';
+
+/** The forms of a crash. A figure explains those that its statements use. */
+const CRASH_NOTATION: readonly (readonly [form: RegExp, meaning: string])[] = [
+  [/@/, 'The notation p@2 means that p crashes in round 2 before it sends anything.'],
+  [/@\S+:/, 'With a colon, p first reaches the other processes in the list that follows.'],
+  [/@\S+-(?![^{]*\})/, 'With a dash, p first reaches all except the processes that follow.'],
+];
 
 /** The author's proof: the theorem, and then one instance of each statement in the file's order. */
 export function statementsPicture(
@@ -70,13 +76,14 @@ export function statementsPicture(
     };
   };
   const theorem = file.theorem ?? impliedTheorem(whole, first);
-  const hasCrash = [...definitions, theorem, ...others].some((it) => it.text.includes('@'));
+  const texts = [...definitions, theorem, ...others].map((it) => it.text).join(' ');
+  const notation = CRASH_NOTATION.flatMap(([form, meaning]) => (form.test(texts) ? meaning : []));
   const note = STATUS_NOTES[status];
-  const reading = `${linkReading(model)} A ≈ is a chain of links. Each row shows one statement.`;
+  const reading = `${linkReading(model)} A ≈ is a chain of links. Each frame shows an example of one statement.`;
   return {
     kind: 'levels',
     title: `${status === 'sketch' ? 'A sketch of ' : ''}${theorem.text}, statement by statement`,
-    lead: [note, reading, hasCrash && CRASH_NOTATION].filter(Boolean).join(' '),
+    lead: [note, reading, ...notation].filter(Boolean).join(' '),
     definitions: definitions.map(({ text, comment }) =>
       comment ? `${mathematics(text)} (${comment})` : mathematics(text),
     ),
@@ -84,7 +91,7 @@ export function statementsPicture(
       rowOf(theorem, status === 'unfinished' ? 'Result' : 'Theorem', true),
       ...others.map((it, i) => rowOf(it, `Statement ${i + 1}`, false)),
     ],
-    caption: undefined,
+    caption: status === 'proof' ? `${TOGETHER} So ${impossibility(model)}` : undefined,
     messagesNote,
     sketchNote: note,
   };
