@@ -45,7 +45,9 @@ export function tourOf(
   }
   if (!forced || algorithm) return stops;
   const limit = limitStop(whole, names);
-  const general = ' The same works for any f and n ≥ f+2, so consensus needs f+1 rounds.';
+  const general =
+    ' The same works for f crashes and f rounds if n ≥ f+2, which leaves one process to miss a ' +
+    'message and another as the witness. So consensus needs f+1 rounds.';
   return [
     ...stops,
     contradictionStop(whole, forced, theorem + (limit[0] ? general : '')),
@@ -72,8 +74,8 @@ function goalWords(whole: ProofLevel, [first, last]: Forced): Partial<TourStop> 
     ? `It must decide ${first} in the first execution, and ${last} in the second.`
     : `It must decide ${first} if all inputs are ${first}, and ${last} if all are ${last}.`;
   const plan =
-    'We turn one execution into the other in small steps, and show that no step changes the ' +
-    'decision. The map shows how deep that goes. Press Next.';
+    'We turn one execution into the other in small steps, called links. No link changes the ' +
+    'decision, which is a contradiction. The map shows how the steps are nested.';
   const claim = ['Goal', `${supposition(whole.chain.model)} ${ends}`] as const;
   return { title: 'The goal', claim, reason: ['Plan', plan] };
 }
@@ -94,13 +96,13 @@ function linkStop(whole: ProofLevel, names: Names): readonly TourStop[] {
     `${p} ${fails} in the last round, and its message to ${q} is lost. ` +
     `${processName(names, witness)} has the same view (input and received messages) in both ` +
     'executions, so it is the witness.';
-  const next = 'A chain (≈) of such links (~) keeps the decision too. We need one for each input.';
+  const next = 'A chain (≈) of such links (~) keeps the decision too. Each input needs a chain.';
   return [{ kind: 'link', level: level!, title: 'One small step', claim: ['Link', words], next }];
 }
 
 const ENDS =
-  ' In α^i, the first i inputs are done already. The two ends look different to everyone (≠), ' +
-  'but each link between them has a witness.';
+  ' This is a typical step: in α^i, the first i inputs are 1. Its ends look different to ' +
+  'everyone (≠), but each link between them has a witness.';
 
 /** Each level on the way down, and on the way up the links that the lower levels make possible. */
 function recursionStops(whole: ProofLevel, names: Names): readonly TourStop[] {
@@ -143,13 +145,15 @@ function obstacle(level: ProofLevel, inner: ProofLevel | undefined, names: Names
       'silent at once, so that takes a chain too.'
     );
   const used = count(level.faulty.length, 'crash', 'crashes');
-  return `Each of these links has its own witness. We are at the bottom, with ${used} in use.`;
+  const witnesses = new Set(level.ownLinks.map((it) => processName(names, it.witness!)));
+  const who = [...witnesses].join(', and then ');
+  return `The witness is ${who}. We are at the bottom, with ${used} in use.`;
 }
 
 /** What follows the link in the middle of a level that silences a process and restores it. */
 function afterwards(level: ProofLevel, names: Names): string {
   const silent = processName(names, level.part(1).spent[0]!);
-  const restored = `${silent} is then restored, by following the chain that silenced it backwards.`;
+  const restored = `The lemma also holds after this change, so its reversed chain restores ${silent}.`;
   const sender = processName(names, level.path[2]?.faulty[0] ?? 0);
   return 'to' in level.action
     ? `${restored} That frees its crash for the next message, until ${sender} is silent.`
@@ -193,9 +197,9 @@ function limitStop(whole: ProofLevel, names: Names): readonly TourStop[] {
   const why =
     `We would have to silence ${q}. But ${crashed} ${plural(f, 'has', 'have')} crashed in both ` +
     'executions, and no further crash is allowed. Each round costs the proof one crash, and ' +
-    `FloodSet does solve consensus in ${f + 1} rounds.`;
+    `the FloodSet algorithm does solve consensus in ${f + 1} rounds.`;
   const title = `Why the proof stops at ${count(f, 'round')}`;
-  const words = `${change} ${leak} So no witness is left.`;
+  const words = `${change} ${leak} No witness is left, so the lemma’s base case fails.`;
   const claim = [`With ${f + 1} rounds, this link breaks`, words] as const;
   return [{ kind: 'limit', level, title, claim, reason: ['Why', why] }];
 }

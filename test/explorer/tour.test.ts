@@ -77,10 +77,20 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
       for (let i = 0; i < it.size; i++) expect(judged(it.part(i)).noticing).toHaveLength(1);
     },
   ],
-  [/have crashed \(here (.*?)\)/, (who, it) => expect(crashed(it.first)).toEqual(processesIn(who))],
+  [
+    /before round k \(here (.*?)\)/,
+    (who, it) => expect(crashed(it.first)).toEqual(processesIn(who)),
+  ],
+  [
+    /The witness is ([^.]*)/,
+    (who, it) => {
+      expect(judged(it.part(0)).witnesses).toContain(processesIn(who)[0]);
+      expect(judged(it.part(it.size - 1)).witnesses).toContain(processesIn(who).at(-1));
+    },
+  ],
   [/with (\d) crash/, (count, it) => expect(crashed(it.last)).toHaveLength(Number(count))],
   [
-    /(p\d) is then restored/,
+    /chain restores (p\d)/,
     (p, it) => {
       expect(crashed(it.last)).toContain(processesIn(p)[0]);
       expect(crashed(it.parent!.last)).not.toContain(processesIn(p)[0]);

@@ -51,7 +51,7 @@ export class Explainer {
       for (const name of term.names) if (/^[a-z][a-z -]+$/.test(name)) this.#add(name, term);
     // Try the longest names first, so that `recovery line` is not matched as `line`.
     const names = [...this.#terms.keys()].sort((a, b) => b.length - a.length);
-    this.#pattern = new RegExp(`\\b(${names.join('|')})\\b`, 'gi');
+    this.#pattern = new RegExp(`\\b(${names.join('|')})\\b(?!-\\d)`, 'gi');
   }
 
   #add(name: string, term: Term): void {

@@ -31,7 +31,7 @@ export function claimName(level: ProofLevel, names: Names): string {
   if (!levelPlan(level, names) || !('round' in action)) return 'Claim';
   if ('to' in action) return `Induction step, by the lemma for k=${action.round + 1}`;
   const isBase = action.round === chain.model.rounds;
-  return `Lemma for k=${action.round}${isBase ? ' (base case)' : ''}`;
+  return `Lemma for round k=${action.round}${isBase ? ' (base case)' : ''}`;
 }
 
 /** What a ≈ claims. */
@@ -61,9 +61,9 @@ export function lemmaText(level: ProofLevel, names: Names): string | undefined {
   const p = processName(names, action.process);
   const who = crashed.length === 0 ? 'none' : `only ${processNames(crashed, names)}`;
   return (
-    `If fewer than k processes have crashed (here ${who}), another one (here ${p}) can crash ` +
-    'and be silent from round k without changing the decision.' +
-    (action.round < chain.model.rounds ? ` This rests on the lemma for k=${action.round + 1}.` : '')
+    `If fewer than k processes have crashed before round k (here ${who}), another one ` +
+    `(here ${p}) can crash and be silent from round k without changing the decision.` +
+    (action.round < chain.model.rounds ? ' The induction runs backwards from the last round.' : '')
   );
 }
 

@@ -114,7 +114,7 @@ function noticeText(group: readonly Informed[], isOnly: boolean, names: Names): 
     names,
   );
   const be = (one: string, many: string): string => plural(group.length, one, many);
-  const them = be('it', 'them');
+  const them = be(subject, 'them');
   const verb = since === 0 ? be('knows', 'know') : be('notices', 'notice');
   const who = `${isOnly ? 'Only ' : ''}${subject} ${verb} it, but`;
   const unheard = `${who} no process hears ${them}${since === 0 ? '' : ' afterwards'}:`;
