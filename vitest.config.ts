@@ -1,4 +1,5 @@
 import { configDefaults, defineConfig } from 'vitest/config';
+import { parseCLI } from 'vitest/node';
 import { SkippedTests } from './test/skipped-tests.js';
 import { SlowFilesFirst } from './test/slow-files-first.js';
 
@@ -20,6 +21,10 @@ const OPTIMISE_LESS = process.version.startsWith('v20.')
   ? ['--no-turbo-inlining', '--interrupt-budget=1500000']
   : [];
 
+/** Whoever names a test file is working on it, and expects a new row of its tables to run. */
+const NAMES_FILES =
+  parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true }).filter.length > 0;
+
 const FULL_SUITE_HINT = {
   onTestRunEnd: () => console.log('This was the quick suite. `npm run test:all` runs all tests.'),
 };
@@ -28,7 +33,10 @@ export default defineConfig(({ mode }) => ({
   test: {
     experimental: { viteModuleRunner: !NATIVE.includes(mode), nodeLoader: false },
     include: ['test/**/*.test.ts'],
-    exclude: [...configDefaults.exclude, ...(mode === 'quick' ? ['**/*.{e2e,slow}.test.ts'] : [])],
+    exclude: [
+      ...configDefaults.exclude,
+      ...(mode === 'quick' && !NAMES_FILES ? ['**/*.{e2e,slow}.test.ts'] : []),
+    ],
     setupFiles: 'test/seed.ts',
     // These limits only catch hangs. Tests that talk to Python can take a minute on a busy machine.
     testTimeout: 300_000,
@@ -53,6 +61,7 @@ export default defineConfig(({ mode }) => ({
     env: {
       NODE_EXTRA_CA_CERTS: '',
       SUITE: mode,
+      EVERY_ROW: process.env['EVERY_ROW'] ?? String(NAMES_FILES),
       ...(mode === 'quick' && { SEED: process.env['SEED'] ?? '1' }),
       ...(mode === 'docs' && { UPDATE_DOCS: '1' }),
     },

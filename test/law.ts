@@ -13,6 +13,11 @@ export const IN_CI = process.env['CI'] === 'true' && !IS_QUICK;
 /** Whether this is the full suite before a release, which also tries every generated case. */
 export const IS_THOROUGH = process.env['THOROUGH'] === 'true' && !IS_QUICK;
 
+/** Whether the command line names test files. All their examples then run, even the slow ones. */
+const EVERY_ROW = process.env['EVERY_ROW'] === 'true';
+
+const OMITS_SLOW = IS_QUICK && !EVERY_ROW;
+
 /** A sample has one case in this many. The seed selects them, so each commit tries others. */
 const ONE_IN = IS_QUICK ? 16 : 4;
 
@@ -24,7 +29,7 @@ export function draws(count: number): number {
 const ignore = (): void => undefined;
 
 /** A test that takes about a quarter of a second or more, which the quick suite leaves out. */
-export const slowTest: SlowTest = IS_QUICK ? Object.assign(ignore, { each: () => ignore }) : test;
+export const slowTest: SlowTest = OMITS_SLOW ? Object.assign(ignore, { each: () => ignore }) : test;
 
 interface SlowTest extends Pick<typeof test, 'each'> {
   (title: string, run: TestFunction, timeout?: number): void;
@@ -34,7 +39,7 @@ interface SlowTest extends Pick<typeof test, 'each'> {
 export function slowCases<const Cases extends readonly unknown[]>(
   ...cases: Cases
 ): readonly Cases[number][] {
-  return IS_QUICK ? [] : cases;
+  return OMITS_SLOW ? [] : cases;
 }
 
 /** A test that needs a POSIX system: its shell, its signals, special files or file names. */
@@ -52,9 +57,9 @@ export function sampled<Case>(cases: readonly Case[]): readonly Case[] {
   return cases.filter((_, i) => i % ONE_IN === first);
 }
 
-/** A long list of examples. CI tries all of them, and other runs a sample. */
+/** A long list of examples. Outside CI, only a sample runs, unless the file is named. */
 export function tried<Case>(cases: readonly Case[]): readonly Case[] {
-  return IN_CI ? cases : sampled(cases);
+  return IN_CI || EVERY_ROW ? cases : sampled(cases);
 }
 
 /** A sample of the seeds from 0 to `count` − 1. */

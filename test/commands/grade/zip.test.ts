@@ -1,9 +1,9 @@
 import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { zipEntries } from '../../../src/commands/grade/zip.js';
-import { law, slowTest } from '../../law.js';
+import { law } from '../../law.js';
 
 const anyName = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 30 });
 const anyFiles = fc.dictionary(anyName, fc.uint8Array({ maxLength: 300 }), { maxKeys: 8 });
@@ -68,13 +68,15 @@ test('the Unicode Path extra field overrides an entry’s file name', () => {
   expect(unpacked(zipSync({ _: [new Uint8Array(), { extra }] }))[0]![0]).toBe('王');
 });
 
-slowTest('an archive of 10,000 files unpacks in under 10 seconds', () => {
-  const files = Array.from({ length: 10_000 }, (_, i) => [`s${i}/a.chain`, new Uint8Array(9)]);
-  const archive = zipSync(Object.fromEntries(files), { level: 0 });
-  const before = performance.now();
-  expect(unpacked(archive)).toHaveLength(files.length);
-  // Reading it again for each file takes minutes.
-  expect(performance.now() - before).toBeLessThan(10_000);
+test('the work of unpacking an archive grows linearly with its number of files', () => {
+  const readsFor = (length: number): number => {
+    const files = Array.from({ length }, (_, i) => [`s${i}/a.chain`, new Uint8Array(9)]);
+    const archive = Buffer.from(zipSync(Object.fromEntries(files), { level: 0 }));
+    const read = vi.spyOn(archive, 'readUInt32LE');
+    expect(zipEntries(archive).map((it) => it.unpack())).toHaveLength(length);
+    return read.mock.calls.length;
+  };
+  expect(readsFor(200) / readsFor(20)).toBeLessThanOrEqual(10);
 });
 
 /** An archive with one file, as a server writes it that does not know sizes beforehand. */
