@@ -95,7 +95,7 @@ export const COMMANDS: readonly CommandEntry[] = [
   {
     name: 'new',
     group: 'Test algorithms',
-    summary: 'write a starter algorithm, chain, assignment, run or Paxos story',
+    summary: 'write a starter file, or record a result with "new scenario"',
     produces: 'always',
     load: () => import('./new.js'),
   },

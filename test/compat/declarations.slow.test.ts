@@ -6,7 +6,7 @@ import { formatRecord, parseRecord } from '../../tools/api/record.js';
 import { surfaceOf } from '../../tools/api/surface.js';
 import { ROOT } from '../folder.js';
 
-/** Where two releases conflict. docs/reference/compatibility.md must explain each entry. */
+/** Where two releases conflict. CHANGELOG.md must have an upgrade step for each entry. */
 const CONFLICTS = [
   // A method until 1.3.0, and a string in 1.4.0.
   'failureModelOf().chain is no longer =crashes',

@@ -20,6 +20,12 @@ test('the architecture page gives the source of every entry point', () => {
   expect(rows.map(([, ...cells]) => cells)).toEqual(sources);
 });
 
+test('the core files on the architecture page are the checker and files that it imports', () => {
+  const checker = readFileSync(`${ROOT}src/kernel/chain/checker.ts`, 'utf8');
+  const names = Array.from(page.matchAll(/^\d\. \[`kernel\/\w+\/(\S+)\.ts`/gm), (it) => it[1]);
+  expect(names.filter((it) => !checker.includes(`/${it}.js'`))).toEqual(['checker']);
+});
+
 test('the architecture page has a table row for every module', () => {
   const modules = [...page.matchAll(/^\| `([a-z-]+)(?:\/|\.ts)` +\| [A-Z]/gm)].map(
     ([, module]) => module,

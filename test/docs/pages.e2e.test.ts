@@ -56,8 +56,16 @@ test('the README’s one-line example of solve does what it says', async () => {
   expect((await sameview(solve!)).stdout).toContain(`broadcast needs exactly ${rounds} rounds`);
 });
 
-test('the README has at most 140 lines', () => {
-  expect(textOf('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(140);
+const wordsIn = (page: string): number => textOf(page).match(/\S+/g)!.length;
+
+test('the README has at most 1,000 words, in lines of at most 100 characters', () => {
+  expect(wordsIn('README.md')).toBeLessThanOrEqual(1000);
+  expect(textOf('README.md').match(/^.{101,}$/gmu)).toBeNull();
+});
+
+test('the manual has fewer than 53,000 words', () => {
+  const pages = PAGES.filter((page) => page.startsWith('docs/') && !page.startsWith('docs/api'));
+  expect(pages.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThan(53_000);
 });
 
 test('no page names a release by its commit', () => {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { Explainer, parseGlossary } from '../../../src/explorer/views/glossary.js';
 
-const SOURCE = 'docs/explanation/glossary.md';
+const SOURCE = 'docs/reference/glossary.md';
 const groups = parseGlossary(readFileSync(SOURCE, 'utf8'));
 const terms = groups.flatMap((group) => group.terms);
 

@@ -1,4 +1,4 @@
-import source from '../../../../docs/explanation/glossary.md';
+import source from '../../../../docs/reference/glossary.md';
 import { once } from '../../../collections/lazy.js';
 import { Explainer, parseGlossary, type Term } from '../../views/glossary.js';
 import { h, label } from '../dom.js';
