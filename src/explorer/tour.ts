@@ -96,12 +96,12 @@ function linkStop(whole: ProofLevel, names: Names): readonly TourStop[] {
     `${p} ${fails} in the last round, and its message to ${q} is lost. ` +
     `${processName(names, witness)} has the same view (input and received messages) in both ` +
     'executions, so it is the witness.';
-  const next = 'A chain (≈) of such links (~) keeps the decision too. Each input needs a chain.';
+  const next = 'A chain (≈) of such links (~) keeps the decision too. It can change an input.';
   return [{ kind: 'link', level: level!, title: 'One small step', claim: ['Link', words], next }];
 }
 
 const ENDS =
-  ' This is a typical step: in α^i, the first i inputs are 1. Its ends look different to ' +
+  ' This is a typical step: in α^i, the first i inputs are 1. These executions look different to ' +
   'everyone (≠), but each link between them has a witness.';
 
 /** Each level on the way down, and on the way up the links that the lower levels make possible. */
@@ -147,7 +147,7 @@ function obstacle(level: ProofLevel, inner: ProofLevel | undefined, names: Names
   const used = count(level.faulty.length, 'crash', 'crashes');
   const witnesses = new Set(level.ownLinks.map((it) => processName(names, it.witness!)));
   const who = [...witnesses].join(', and then ');
-  return `The witness is ${who}. We are at the bottom, with ${used} in use.`;
+  return `Link by link, the witness is ${who}. We are at the bottom, with ${used} in use.`;
 }
 
 /** What follows the link in the middle of a level that silences a process and restores it. */
@@ -199,7 +199,7 @@ function limitStop(whole: ProofLevel, names: Names): readonly TourStop[] {
     'executions, and no further crash is allowed. Each round costs the proof one crash, and ' +
     `the FloodSet algorithm does solve consensus in ${f + 1} rounds.`;
   const title = `Why the proof stops at ${count(f, 'round')}`;
-  const words = `${change} ${leak} No witness is left, so the lemma’s base case fails.`;
+  const words = `${change} ${leak} No witness is left, so the base case fails.`;
   const claim = [`With ${f + 1} rounds, this link breaks`, words] as const;
   return [{ kind: 'limit', level, title, claim, reason: ['Why', why] }];
 }

@@ -82,7 +82,7 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
     (who, it) => expect(crashed(it.first)).toEqual(processesIn(who)),
   ],
   [
-    /The witness is ([^.]*)/,
+    /link, the witness is ([^.]*)/,
     (who, it) => {
       expect(judged(it.part(0)).witnesses).toContain(processesIn(who)[0]);
       expect(judged(it.part(it.size - 1)).witnesses).toContain(processesIn(who).at(-1));

@@ -63,7 +63,7 @@ export function lemmaText(level: ProofLevel, names: Names): string | undefined {
   return (
     `If fewer than k processes have crashed before round k (here ${who}), another one ` +
     `(here ${p}) can crash and be silent from round k without changing the decision.` +
-    (action.round < chain.model.rounds ? ' The induction runs backwards from the last round.' : '')
+    (action.round < chain.model.rounds ? ' We prove this backwards from the last round.' : '')
   );
 }
 

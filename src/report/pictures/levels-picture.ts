@@ -72,10 +72,11 @@ export function levelsPicture(link: ProofLevel, given: LevelsOptions): ProofLeve
 }
 
 /** Which messages are drawn. A highlighted view consists of messages from all processes. */
-export function messagesOf({
-  highlight,
-  messages = highlight === undefined ? undefined : 'all',
-}: LevelsOptions): Pick<LevelsOptions, 'messages'> & Pick<ProofLevels, 'messagesNote'> {
+export function messagesOf(
+  { highlight, messages: chosen }: LevelsOptions,
+  usual?: LevelsOptions['messages'],
+): Pick<LevelsOptions, 'messages'> & Pick<ProofLevels, 'messagesNote'> {
+  const messages = chosen ?? (highlight === undefined ? usual : 'all');
   return { messages, messagesNote: MESSAGES_NOTES[messages ?? 'row'] };
 }
 

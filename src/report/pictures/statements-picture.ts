@@ -61,7 +61,8 @@ export function statementsPicture(
   const { status, definitions, others, first } = file;
   const { names = DEFAULT_NAMES } = given;
   const { model } = whole.chain;
-  const { messages, messagesNote } = messagesOf(given);
+  // An execution may appear in several statements, and should look the same in each.
+  const { messages, messagesNote } = messagesOf(given, 'silenced');
   const rowOf = (example: StatementExample, title: string, isTheorem: boolean): LevelRow => {
     const { steps, comment } = example;
     const decisions = isTheorem && given.decisions;

@@ -127,7 +127,7 @@ function changeText(
 
 /** What a link changes, if a few words can say that. */
 export function briefChanges(reason: LinkReason, model: Model, names: Names): string | undefined {
-  if (reason.isSame) return 'the same execution';
+  if (reason.isSame) return 'the same messages arrive';
   const unseen = reason.unseen.map(({ from, to, isLost }) => {
     const [sender, receiver] = [from, to].map((it) => processName(names, it));
     return `${sender}→${receiver} ${isLost ? 'lost' : 'restored'}, but ${receiver} has crashed`;

@@ -9,7 +9,7 @@ export class TourControls {
   readonly #back = button('← Back', 'Back (←)', () => this.move(-1));
   readonly #next = button('Next →', 'Next (→)', () => this.move(1));
   readonly #place = h('span', { class: 'place' });
-  /** A narrow window has no room for the map, which counts the crashes too. */
+  /** A narrow window has no room for the map, which shows the depth and the crashes too. */
   readonly #cost = h('span', { class: 'cost minor' });
   readonly elements = [
     h('span', { class: 'group moves' }, this.#back, this.#next),
@@ -30,7 +30,7 @@ export class TourControls {
     set(this.#back, 'aria-disabled', String(stop === 0));
     set(this.#next, 'aria-disabled', String(near === tour.length - 1));
     fill(this.#place, `${stop === undefined ? 'near ' : ''}${near + 1} of ${tour.length}`);
-    fill(this.#cost, `(${failureCount(level.last)})`);
+    fill(this.#cost, `depth ${level.path.length}`, h('br', {}), failureCount(level.last));
   }
 
   move(by: -1 | 1): void {
