@@ -74,6 +74,10 @@ export function readExecution(
   }
   const { pattern } = syntax;
   const model = { ...setting.model, n: setting.model.n ?? inputsIn(pattern, setting.model) };
+  if ((model.n ?? 0) > MAX_PROCESSES) {
+    const message = `${model.n} inputs, but the limit is ${MAX_PROCESSES} processes`;
+    return invalid('execution.inputs-length', typedPosition(line, pattern.at), message);
+  }
   const found = resolvePattern(pattern, model, first);
   if (found.kind === 'fault') return faulty(found.fault, found.at, model);
   if (found.kind === 'no-execution') return found;

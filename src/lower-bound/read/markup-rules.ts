@@ -54,14 +54,12 @@ function accents(): readonly Rule[] {
 const SHAPE = 'tt|rm|bf|it|sf';
 const FONT_NAME = `text(?:${SHAPE})?|math(?:${SHAPE}|bb|frak|cal|rel)|mbox|boldsymbol|bm`;
 const FONT = String.raw`\\(?:${FONT_NAME})`;
+const WITHOUT_FONT = rule(String.raw`${FONT}\{([^\{\}]*)\}`, content);
 const DEF = String.raw`(?:\\[a-z]+ )?def\.?|\\triangle|\\Delta`;
 const KIND = 'Lemma|Claim|Theorem|Proposition|Corollary|Definition|Observation|Fact';
 
 /** The title at the start of a line, such as `Lemma 1:`. */
-export const TITLE = new RegExp(
-  String.raw`^\s*(?:${KIND})\b[\s\d.]*(?:\([^()]*\)\s*)?[:.](?!=)`,
-  'gi',
-);
+const TITLE = new RegExp(String.raw`^\s*(?:${KIND})\b[\s\d.]*(?:\([^()]*\)\s*)?[:.](?!=)`, 'gi');
 
 const FOR = clauseSign('for');
 const SUM = String.raw`${INDEX_TERM}(?:\s*[+\-]\s*${INDEX_TERM})*`;
@@ -71,6 +69,7 @@ const COMPARISON = `(?:${(['≤', '≥', '≠', '<', '>'] as const).map(clauseSi
 const RELATION = String.raw`${SUM}\s*${COMPARISON}|[a-oq-z]\s*${clauseSign('=')}`;
 const CONDITION = String.raw`(?:[a-z]\s*,\s*)*(?:${RELATION})`;
 
+export const TITLE_NOTE = 'the title of a statement was skipped';
 const TABLE_NOTE = 'a Markdown table was read row by row';
 
 /** The rules apply in this order, because a list item or a table cell may contain LaTeX. */
@@ -85,9 +84,11 @@ export const MARKUP: readonly { readonly message: string; readonly rules: readon
         String.raw`\\math(?:cal|scr)\s*(\{[A-Z]\}|[A-Z](?![a-z]))`,
         (letter) => SCRIPT_LETTERS[letter.replace('{', '').charCodeAt(0) - 'A'.charCodeAt(0)]!,
       ),
-      rule(String.raw`${FONT}\{([^\{\}]*)\}`, content),
+      WITHOUT_FONT,
       rule(String.raw`${FONT}(?![a-z])\s*(${NAME_LETTER})`, content),
       ...accents(),
+      // A font may enclose an accent, as well as the other way round.
+      WITHOUT_FONT,
       [/\\(?:left|right|[bB]igg?[lr]?)(?![a-z])/g, () => ''],
       rule(String.raw`\\(?:stackrel|overset)\{\s*(?:${DEF})\s*\}\s*(?:\{=\}|=)`, () => ':='),
       rule(String.raw`(?<![\w^\}])\{(${NAME_LETTER})\}`, content),
@@ -118,7 +119,7 @@ export const MARKUP: readonly { readonly message: string; readonly rules: readon
     rules: [[/^\s*(?:[-*+•◦‣·]|\(?(?:\d{1,3}|[a-z])\)|\d{1,3}[.:])(?:\s+|(?=[~≈]))/g, blank]],
   },
   {
-    message: 'the title of a statement was skipped',
+    message: TITLE_NOTE,
     rules: [[TITLE, blank]],
   },
   {

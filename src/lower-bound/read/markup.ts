@@ -4,10 +4,10 @@ import type { Reading } from '../../input/reading.js';
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
 import { NAME_LETTER, SCRIPT_LETTERS, withPlainScripts } from '../../model/notation/letters.js';
 import { normalizeLine } from '../../text/lookalike.js';
-import { MARKUP, PROCESS, SIMILAR } from './markup-rules.js';
+import { MARKUP, PROCESS, SIMILAR, TITLE_NOTE } from './markup-rules.js';
 
 /** Reports that text at an offset in the line was reinterpreted. */
-type Note = (offset: number, message: string) => void;
+type Note = (offset: number, message: string, found?: string) => void;
 
 /**
  * Turns a chain line that is written in LaTeX or Typst, as a list item or as a table row into plain
@@ -31,6 +31,16 @@ export function plainLine(line: TextLine, reading: Reading): TextLine | undefine
   return plain && { ...plain, comment: line.comment, wraps: line.wraps, typedAt };
 }
 
+/** The title that was removed from a line, such as `Lemma 1` for `\textbf{Lemma 1:}`. */
+export function titleOf(line: TextLine): string | undefined {
+  if (line.typedAt === undefined) return undefined;
+  let title: string | undefined;
+  withoutMarkup(line.typedAt(line.indent).typed, (_, message, found) => {
+    if (message === TITLE_NOTE) title = found?.trim().slice(0, -1);
+  });
+  return title;
+}
+
 function withoutMarkup(text: string, note: Note): EditedText {
   let plain = withPlainScripts(new EditedText(text)).replace(
     NAME_OR_OTHER,
@@ -41,7 +51,7 @@ function withoutMarkup(text: string, note: Note): EditedText {
   for (const { message, rules } of MARKUP)
     for (const [pattern, write] of rules)
       plain = plain.replace(pattern, ([found, group = ''], offset) => {
-        note(offset, message);
+        note(offset, message, found);
         return write(group, found);
       });
   return plain;
@@ -67,7 +77,8 @@ const EXECUTION = new RegExp(String.raw`^(?:[\d…]|${NAME_LETTER})`, 'u');
 const RHO_INDEX = String.raw`_?(?:\{[^\{\}]*\}|[\w₀-₉]+)`;
 const RHO_AS_NAME =
   `(?<!${FAILURE_SIGN}(?:(?!${SIMILAR})[^=∼]){0,99})ρ(?!${RHO_INDEX}${FAILURE_SIGN})` +
-  String.raw`(?!(?<=[~≈∼_\{\|]\s?ρ)${RHO_INDEX}[\s\|\}$]+(?:\d|${NAME_LETTER}))`;
+  String.raw`(?!(?<=[~≈∼_\{\|]\s?ρ)${RHO_INDEX}[\s\|\}$]+` +
+  String.raw`(?:\x60|\\(?:text|math)[a-z]*\{)?(?:\d|${NAME_LETTER}))`;
 
 /** The first group is part of a name. A prime is no quotation mark, unless it closes one. */
 const NAME_OR_OTHER = new RegExp(

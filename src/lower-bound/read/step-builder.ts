@@ -90,22 +90,29 @@ export class StepBuilder {
     family: FamilyEllipsis,
     end: ParsedTerm,
     variables: IndexValues | undefined,
-  ): ReadStep[] {
-    this.#ignoreWitness(end, variables);
-    const stepAfter = (links: number): ReadStep => {
+  ): (ReadStep | Unreadable)[] {
+    const { length } = family;
+    // A witness before the ellipsis is that of the first link, and one after it that of the last.
+    const before = this.#ellipsisTerm!.witness;
+    const last = { ...end, witness: end.witness ?? (length === 1 ? before : undefined) };
+    if (length === 1 && before?.text !== last.witness?.text)
+      this.#ignoreWitness(this.#ellipsisTerm!, variables);
+    const stepAfter = (links: number): ReadStep | Unreadable => {
       const pattern = family.member(links);
       const between = {
         ...this.#ellipsisTerm!,
         value: { kind: 'pattern', pattern } as const,
+        witness: links === 1 ? before : undefined,
         comment: undefined,
       };
       const execution = this.#execution(pattern, between, variables) as Execution;
-      const term = links === family.length ? end : between;
+      const term = links === length ? last : between;
       const text = new StepText(term, execution, this.definitions, variables);
       const label = this.labels.labelOf(text);
-      return this.append(stepTo(text, { sign: links === 0 ? '=' : '…', label }));
+      const witness = links === 0 ? undefined : this.#witness(text);
+      if (typeof witness === 'object') return this.unreadable(witness);
+      return this.append(stepTo(text, { sign: links === 0 ? '=' : '…', witness, label }));
     };
-    const { length } = family;
     return length === 0 ? [stepAfter(0)] : Array.from({ length }, (_, i) => stepAfter(i + 1));
   }
 
@@ -180,11 +187,12 @@ export class StepBuilder {
     const at = positionIn(term, term.signAt, variables);
     if (this.count === 0 || term.sign === '=') return looseEllipsis(at);
     if (!this.#ellipsisAt || term.sign === '≈') this.#ellipsisTerm = term;
+    else this.#ignoreWitness(term, variables);
     this.#ellipsisAt ??= at;
-    return this.#ignoreWitness(term, variables);
+    return undefined;
   }
 
-  /** No witness can be checked next to an ellipsis, because one of its executions is missing. */
+  /** No witness can be checked next to a gap, because one of its executions is missing. */
   #ignoreWitness(term: ParsedTerm, variables: IndexValues | undefined): undefined {
     if (term.witness === undefined) return;
     const at = positionIn(term, term.signAt + 1, variables);
@@ -193,6 +201,7 @@ export class StepBuilder {
 
   #link(text: StepText): ReadStep | Unreadable {
     const { term, variables } = text;
+    if (this.#ellipsisAt) this.#ignoreWitness(this.#ellipsisTerm!, variables);
     const witness = this.#ellipsisAt ? this.#ignoreWitness(term, variables) : this.#witness(text);
     if (typeof witness === 'object') return witness;
     const sign = this.#ellipsisAt ? '…' : (term.sign as '~' | '≈' | undefined);

@@ -1,5 +1,4 @@
 import type { Position } from '../../input/diagnostic.js';
-import { typedSpan } from '../../input/lines.js';
 import type { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
@@ -11,7 +10,7 @@ import type { Work } from '../../work.js';
 import { compare } from '../link/comparison.js';
 import { linkReason } from '../link/link-reason.js';
 import { LabelReader } from '../read/labels.js';
-import { TITLE } from '../read/markup-rules.js';
+import { titleOf } from '../read/markup.js';
 import type { ReadStep } from '../read/step.js';
 import { StepBuilder } from '../read/step-builder.js';
 import { exampleAt, type FileInstances } from './file-instances.js';
@@ -131,12 +130,10 @@ export function wordsOf({ terms, patterns, clauses, comments }: ChainStatement):
     if (sign === undefined) return i === 0 ? execution : '';
     return ` ${sign}${process ? `p${process}` : ''} ${execution}`;
   });
-  const { line } = terms[0]!;
-  const [title] = typedSpan(line, line.indent).typed.match(TITLE) ?? [];
   const comment = comments.map((it) => it.trim()).join(' ');
   return {
     line: placeOf(terms[0]!).line,
-    title: title?.trim().slice(0, -1),
+    title: titleOf(terms[0]!.line),
     text: [steps.join(''), ...clauses.map((it) => it.text.trim())].join(' '),
     comment: comment.trim() || undefined,
   };

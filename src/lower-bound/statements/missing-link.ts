@@ -1,6 +1,7 @@
 import { variablesText } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { type Definitions, indicesOf } from '../../model/notation/definitions.js';
 import {
@@ -134,6 +135,7 @@ function namedExecutions(
     it.kind === 'name' && !definitions.isOwn(it) ? textbookFamily(it) : [],
   );
   const families = [...definitions.all.map((it) => it.name), ...textbook];
+  const packed = new PackedExecution(model);
   let room = MAX_MEMBER_SIZE;
   for (const start of new Map(families.map((it) => [formatName(it), it])).values()) {
     const pattern = { start, failures: [], variables: variablesOf(indicesOf(start)), at: 0 };
@@ -141,6 +143,8 @@ function namedExecutions(
       room -=
         model.n * (1 + executions[0]!.crashes.length + (executions[0]!.omissions?.length ?? 0));
       if (room < 0) break;
+      // A family that no statement uses may have members outside the model.
+      if (packed.load(executions[0]!)) continue;
       add(executions[0]!, formatPattern(pattern, { ...modelValues(model), ...values }));
     }
   }

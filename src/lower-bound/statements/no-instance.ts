@@ -20,7 +20,7 @@ import { type ChainStatement, placeOf, tooManyAssignments } from './read-stateme
 
 /** Explains the latest search for assignments, which has found none. */
 export function noInstance(
-  { terms, variables }: ChainStatement,
+  { terms, variables, clauses }: ChainStatement,
   definitions: Definitions,
 ): Invalid {
   const { model, assignments } = definitions;
@@ -34,12 +34,18 @@ export function noInstance(
     const limit = `${variable} could take infinitely many values, so it stops at ${cap}`;
     return invalid('format.syntax', at, message, `${limit}; give it an upper bound in a clause`);
   }
-  if (!term || !instance)
-    return invalid('format.syntax', at, message, 'no values satisfy its clause');
+  const hasWitness = terms.some((it) => it.witness?.variables.length);
+  if (!term || !instance) {
+    const needs = [
+      clauses.length > 0 && 'satisfy its clause',
+      hasWitness && 'give a witness in the model',
+    ];
+    const hint = `no values ${needs.filter(Boolean).join(' and ') || 'satisfy its clause'}`;
+    return invalid('format.syntax', at, message, hint);
+  }
   const cause = causeOf(instance, definitions);
   if (pattern!.variables.length === 0)
     return invalid('format.syntax', typedPosition(term.line, instance.at), message, cause);
-  const hasWitness = terms.some((it) => it.witness?.variables.length);
   const parts = hasWitness ? 'executions or witnesses' : 'executions';
   const hint =
     `for all values of ${variables.join(', ')}, one of its ${parts} is outside the model; ` +

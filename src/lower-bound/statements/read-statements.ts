@@ -5,7 +5,12 @@ import { read } from '../../input/reader.js';
 import { TextReader } from '../../input/text-reader.js';
 import { MAX_ASSIGNMENTS } from '../../model/notation/assignments.js';
 import type { ClauseCondition } from '../../model/notation/clause.js';
-import { type Definition, type Definitions, indicesOf } from '../../model/notation/definitions.js';
+import {
+  type Definition,
+  type Definitions,
+  indicesOf,
+  isTextbookName,
+} from '../../model/notation/definitions.js';
 import { variablesOf } from '../../model/notation/index-expression.js';
 import { executionOf } from '../../model/notation/instantiate.js';
 import { asPattern } from '../../model/notation/parse.js';
@@ -18,7 +23,7 @@ import {
 import { isSame } from '../../model/notation/same-execution.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
-import { TITLE } from '../read/markup-rules.js';
+import { titleOf } from '../read/markup.js';
 import type { SuppliedModel } from '../read/model-line.js';
 import type { ChainHeader, Unreadable } from '../read/step.js';
 import { looseEllipsis } from '../read/step-builder.js';
@@ -142,7 +147,7 @@ class StatementReader implements ChainBody<StatementText> {
   /** Whether a line continues the last statement, repeats its last execution, or does neither. */
   #relationOf([first, second]: readonly ParsedTerm[]): 'continues' | 'repeats' | 'new' {
     const terms = this.#open.at(-1)?.terms;
-    if (terms === undefined || first!.isLeading) return 'new';
+    if (terms === undefined || leadsStatement(first!, this.#open.at(-1)!)) return 'new';
     const last = terms.at(-1);
     const [next, previous] = [first, last].map((it) => it && patternOf(it));
     if (last === undefined || first!.sign || !next || !previous) return 'continues';
@@ -226,7 +231,7 @@ class StatementReader implements ChainBody<StatementText> {
   #hasNoMeaning(definition: Definition): boolean {
     const { definitions } = this;
     const { name } = definition;
-    return definitions.isOwn(name) ? !definitions.overlap(definition) : !definitions.has(name);
+    return definitions.isOwn(name) ? !definitions.overlap(definition) : !isTextbookName(name);
   }
 
   #add(definition: Definition, bodyTerm: ParsedTerm): Invalid | undefined {
@@ -267,12 +272,26 @@ function statementOf(
   const conditions = clauses.flatMap(({ value }) =>
     value.kind === 'clause' ? value.conditions : [],
   );
-  const above = [previous?.terms.at(-1), previous?.clauses.at(-1)];
-  const line = terms[0]?.line;
-  const isDirectlyBelow =
-    above.some((it) => it && it.line.number + (it.line.wraps ?? 0) + 1 === line?.number) &&
-    typedSpan(line!, line!.indent).typed.search(TITLE) < 0;
+  const isDirectlyBelow = terms[0] !== undefined && followsDirectly(terms[0], previous);
   return { ...written, patterns, variables, conditions, inherited: [], isDirectlyBelow };
+}
+
+function followsDirectly({ line }: ParsedTerm, previous: WrittenStatement | undefined): boolean {
+  const above = [previous?.terms.at(-1), previous?.clauses.at(-1)];
+  return (
+    above.some((it) => it && it.line.number + (it.line.wraps ?? 0) + 1 === line.number) &&
+    titleOf(line) === undefined
+  );
+}
+
+/** A clause on a line of its own ends the statement above it, unless it starts a sentence. */
+function leadsStatement(first: ParsedTerm, above: WrittenStatement): boolean {
+  const { isLeading, sign, line, text, textAt } = first;
+  if (isLeading || sign !== 'for') return isLeading === true;
+  if (above.terms.length === 0) return false;
+  const isCapitalised = /^[^#%]*\bFor /.test(typedSpan(line, textAt).typed);
+  const goesOn = text.endsWith(',') && !followsDirectly(first, above);
+  return isCapitalised || goesOn || titleOf(line) !== undefined;
 }
 
 /** The execution of a term as a pattern. An ellipsis and a clause have none. */

@@ -85,6 +85,13 @@ function continuesList(list: readonly IndexSum[], separator: string, next: Index
   return isNewVariable && /(?:,|and)$/.test(separator);
 }
 
+/** The range of a single term. After `n, …, 2`, the term 1 shows that this list counts down. */
+function endingWith(earlier: ClauseRange[], term: IndexSum): ClauseRange {
+  const last = earlier.at(-1);
+  const isBelow = last?.hasOneTerm && constantDifference(term.sum, last.to.sum) === -1;
+  return { from: term, to: isBelow ? earlier.pop()!.from : term };
+}
+
 /** Parses one clause, with a single call to `clause`. @throws PatternFault */
 class ClauseParser {
   readonly #conditions: ClauseCondition[] = [];
@@ -160,7 +167,7 @@ class ClauseParser {
     do {
       const from = this.#sum();
       const sign = this.#take(TO);
-      if (sign === undefined) ranges.push({ from, to: from });
+      if (sign === undefined) ranges.push(endingWith(ranges, from));
       else if (/^(?:\.\.|to)$/.test(sign)) ranges.push({ from, to: this.#sum(), hasOneTerm: true });
       else ranges.push(this.#rangeAfter(ranges, from));
     } while (this.#take(NEXT_VALUE));

@@ -79,7 +79,15 @@ export class Definitions implements PatternContext {
 
   /** Whether a name belongs to a family, even if that has no member with its indices. */
   has(name: NamePattern): boolean {
-    return isTextbookName(name) || this.isOwn(name);
+    return isTextbookName(name) || this.#families.has(this.#familyFor(name));
+  }
+
+  /** Version 1.5 read 𝒞 as C, so either stands for the other if only one is defined. */
+  #familyFor(name: NamePattern): string {
+    const own = familyOf(name);
+    if (this.#families.has(own) || isTextbookName(name)) return own;
+    const plain = own.normalize('NFKC');
+    return [...this.#families.keys()].find((it) => it.normalize('NFKC') === plain) ?? own;
   }
 
   isOwn(name: NamePattern): boolean {
@@ -148,9 +156,11 @@ export class Definitions implements PatternContext {
    * @throws LimitReached
    */
   regionOf(name: NamePattern, visible = this.all.length): Region {
-    const family = (this.#families.get(familyOf(name)) ?? []).filter((it) => it.order < visible);
+    const family = (this.#families.get(this.#familyFor(name)) ?? []).filter(
+      (it) => it.order < visible,
+    );
     if (family.length === 0) return textbookRegion(name);
-    const key = `${familyOf(name)} ${family.length}`;
+    const key = `${this.#familyFor(name)} ${family.length}`;
     if (!this.#regions.has(key)) {
       const parts = family.flatMap((it) => it.region());
       this.assignments.charge(REGION_COST * parts.length);
@@ -170,7 +180,7 @@ export class Definitions implements PatternContext {
   /** @param visible the number of definitions that the name can see */
   #member(visible: number, name: NamePattern, values: IndexValues, at: number): PatternInstance {
     const { model } = this;
-    const family = this.#families.get(familyOf(name)) ?? [];
+    const family = this.#families.get(this.#familyFor(name)) ?? [];
     const isOwn = family.length > 0 && family[0]!.order < visible;
     const indices = valuesOf(name, values);
     for (const definition of family) {

@@ -56,8 +56,19 @@ function patternOf(
   return { start, failures, variables: variablesOf(indicesByPart({ start, failures }).flat()), at };
 }
 
-function isJustBefore(term: IndexRange | undefined, next: IndexSum): boolean {
-  return term !== undefined && !term.to && constantDifference(next.sum, term.from.sum) === 1;
+/**
+ * The range of an ellipsis. The consecutive terms before it give its direction, and are taken out
+ * of `earlier`, because the range may end before them.
+ */
+function rangeAfter(earlier: IndexRange[], last: IndexSum, end: IndexSum): IndexRange {
+  const stepTo = (next: IndexSum): number | undefined => {
+    const term = earlier.at(-1);
+    return term && !term.to ? constantDifference(next.sum, term.from.sum) : undefined;
+  };
+  const step = stepTo(last) === -1 ? -1 : 1;
+  let first = last;
+  while (stepTo(first) === step) first = earlier.pop()!.from;
+  return step === 1 ? { from: first, to: end } : { from: end, to: first };
 }
 
 const sticky = (source: string): RegExp => new RegExp(source, 'uy');
@@ -150,12 +161,10 @@ class PatternParser {
     const isSet = this.#take(/\\?\{ */y) !== undefined;
     const listed: IndexRange[] = [];
     do {
-      let from = this.#process();
+      const from = this.#process();
       const sign = this.#takeRange();
-      // The consecutive terms before an ellipsis belong to its range, which may end before them.
-      while (sign && sign.trim() !== '..' && isJustBefore(listed.at(-1), from))
-        from = listed.pop()!.from;
-      listed.push({ from, to: sign ? this.#process() : undefined });
+      const to = sign ? this.#process() : undefined;
+      listed.push(to && sign?.trim() !== '..' ? rangeAfter(listed, from, to) : { from, to });
     } while (this.#take(/, */y));
     if (isSet && !this.#take(/ *\\?\}/y)) throw this.#fault('a comma or a closing brace');
     return listed;

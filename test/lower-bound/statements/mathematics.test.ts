@@ -87,3 +87,41 @@ test('figures set accented and calligraphic names as mathematics', async () => {
   expect(stdout).toContain(tex`$\bar{\rho}_{2}$`);
   expect(stdout).toContain(tex`$\mathcal{E}_{2}$`);
 });
+
+/** This is false for j=2, and only for that value. */
+const FALSE = 'α_j^i ~ α_0^i';
+
+test.each([
+  `${FALSE}\nFor all j < 2,\nβ_j^i ~ β_{j+1}^i`,
+  `${FALSE}\n\nfor j < 2,\nβ_j^i ~ β_{j+1}^i`,
+  `${FALSE}\nLemma 2: for j < 2\nβ_j^i ~ β_{j+1}^i`,
+  `${FALSE}\n\\textbf{Lemma 2:} α_0^i ~ α_j^i for j < 2`,
+  `${FALSE}\n- Lemma 2: α_0^i ~ α_j^i for j < 2`,
+  `${FALSE} for j = n-1, …, 1, 0`,
+  'α_0^i ~p_i … ~ α_{n-1}^i',
+  'α_0^0 ~ … ~p1 α_2^0',
+  'α_0^0 ~p2 … ~ α_1^0',
+])('the false link in %j is found', async (text) => {
+  expect(await outcomeOf(text)).toMatch(/^rejected link\./);
+});
+
+test.each([
+  `${FALSE}\nfor j < 2`,
+  `For j < 2,\n${FALSE}`,
+  '000 p0@1-p2,p1,…,p1 = 000 p0@1',
+  '000 p0@1-p_{n-1},p_{n-2},…,p_{n-j} = α_j^0 for j > 0',
+  '\\mathcal{C}_k := α_k^0\nC_k ~ C_{k+1}',
+  '\\mathbf{\\hat{C}}_k := α_k^0\nĈ_0 ~ Ĉ_1',
+  '000\n\\sim_{ρ_1} \\texttt{000 ρ0@1-ρ2}',
+])('%j holds', async (text) => {
+  expect(await outcomeOf(text)).toMatch(/^unfinished/);
+});
+
+test('the witnesses next to an ellipsis are those of its first and last link', async () => {
+  const options = { requirements: { witnesses: true }, gaps: 'reject' } as const;
+  expect(await outcomeOf('α_0^0 ~p1 … ~p2 α_2^0', options)).toMatch(/^unfinished/);
+});
+
+test('a name with far too many processes gets the limit', async () => {
+  expect((await sameview('view α_1^0 -n 1000000')).stderr).toContain('the limit is 1000');
+});

@@ -52,7 +52,8 @@ class ProofGrammar implements TextGrammar<ProofResult> {
   }
 
   model(line: ModelLine): Diagnostic | undefined {
-    const other = Object.keys(FIXED).find((key) => (line.word(key) ?? FIXED[key]) !== FIXED[key]);
+    const stated = (key: string): string | undefined => line.word(key)?.replace(/^false$/i, '0');
+    const other = Object.keys(FIXED).find((key) => (stated(key) ?? FIXED[key]) !== FIXED[key]);
     if (other) {
       const message = `a proof with lemmas does not support ${other}=${line.word(other)}`;
       return diagnosticOf('format.schema', line.at(other), message, 'remove it, or write a chain');
