@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sameview as inMemory } from '../../src/cli/index.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
 import { draws, law } from '../law.js';
@@ -94,6 +95,57 @@ test('the verdict on several traces says which order it assumed', async () => {
     return write(`${server}.ndjson`, rows.map((it) => `${JSON.stringify(it)}\n`).join(''));
   });
   expect((await sameview(['replicate', 'trace', ...files])).stdout).toMatch(/^accepted.*servers"/s);
+});
+
+test.each(['a', 'z'])('the end of %s.log takes no line from the next file', async (name) => {
+  const cut = write(`${name}.log`, 'a {"a":1}\nsend\na {"a":2}\n');
+  const other = write('b.log', 'b {"a":1,"b":1}\nreceive\n');
+  const { stdout } = await sameview(['recover', '--log', cut, other, '--crash', 'a']);
+  expect(stdout).toContain('2 of 2 processes');
+});
+
+test('a file without events is refused', async () => {
+  const files = [write('a.log', 'a {"a":1} send\na {"a":2} send\n'), write('b.log', 'started\n')];
+  const { stderr } = await sameview(['recover', '--log', ...files, '--crash', 'a']);
+  expect(stderr).toContain('b.log:1:1: log.no-event');
+});
+
+test('each trace may be cut off, and remarks and figures name its own lines', async () => {
+  const header = { format: 'sameview/replication-trace', version: 1, ...cluster.HEADER };
+  const files = ['a', 'b'].map((server) => {
+    const rows = [header, { event: 'vote', server, term: 1, candidate: 'a' }];
+    const text = rows.map((it) => `${JSON.stringify(it)}\n`).join('');
+    return write(`${server}.ndjson`, `${text}stopping\n{"event":"vo`);
+  });
+  const { stdout } = await sameview(['replicate', 'trace', ...files]);
+  expect(stdout).toContain(`line 3 of ${files[0]} and 1 more line`);
+  for (const file of files) expect(stdout).toContain(`line 4 of ${file}, which is cut off`);
+  expect((await sameview(['replicate', 'trace', ...files, '--slots'])).stdout).toMatch(/Line 2 of/);
+});
+
+test('logs may be numbered like checkpoints, and a new figure is no log', async () => {
+  const files = { 'log.0': 'a {"a":1} checkpoint\n', 'log.1': 'b {"b":1} checkpoint\n' };
+  expect((await inMemory('recover cut --log log.0 log.1 a.1 b.1', { files })).exit).toBe(0);
+  expect((await inMemory('recover --log log.0 x.svg', { files })).stderr).toContain('-o x.svg');
+});
+
+test('the example for a missing argument writes to no file that exists', async () => {
+  let tried = 0;
+  for (const [name, { registeredArguments, options }] of await everyCommand()) {
+    if (!registeredArguments[0]?.required) continue;
+    const flags = options.flatMap((it) =>
+      /^(?:write|save)/.test(it.description) ? [it.long, it.short] : [],
+    );
+    const outputs = async (files = {}) => {
+      const words = (await inMemory(name, { files })).stderr.split(/\s+/);
+      return words.filter((_, i) => i > 0 && flags.includes(words[i - 1]));
+    };
+    for (const output of await outputs()) {
+      expect(await outputs({ [output]: 'keep me' }), name).not.toContain(output);
+      tried++;
+    }
+  }
+  expect(tried).toBeGreaterThan(0);
 });
 
 const PARSER = '(?<host>P\\d) (?<event>\\w+) (?<clock>[\\d ]+)';

@@ -4,11 +4,13 @@ import { LINE_FEED } from '../../input/lines.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import { usageError } from './command-error.js';
+import { commandLine } from './command-line.js';
 import type { Context } from './context.js';
+import { exists } from './files.js';
 import type { InputFile } from './input.js';
 
 /** A line of the joint text, such as `line 7` or `lines 7 and 9`, or else a quoted string. */
-const LINE_OR_QUOTE = /"(?:[^"\\]|\\.)*"|\blines? (\d+(?:(?:, | and )\d+)*)/g;
+const LINE_OR_QUOTE = /"(?:[^"\\]|\\.)*"|\b(line)s? ((?<=s )\d+(?:(?:, | and )\d+)*|\d+)/gi;
 
 /**
  * The logs of several hosts, read as one text. They are sorted by name, so that the order of the
@@ -28,6 +30,11 @@ export class JoinedLogs {
 
   get isSeveral(): boolean {
     return this.#files.length > 1;
+  }
+
+  /** For several files, the number of lines before each. It grows while they are read. */
+  get fileStarts(): readonly number[] | undefined {
+    return this.isSeveral ? this.#offsets : undefined;
   }
 
   /** What a verdict calls all the files together. */
@@ -73,9 +80,9 @@ export class JoinedLogs {
    */
   withFiles(words: string): string {
     if (this.#offsets.length === 0) return words;
-    return words.replace(LINE_OR_QUOTE, (whole, numbers?: string) => {
+    return words.replace(LINE_OR_QUOTE, (whole, line?: string, numbers?: string) => {
       const places = numbers?.split(/\D+/).map((it) => this.place({ line: +it, column: 1 }));
-      return places ? list(places.map((it) => `line ${it.line} of ${it.source}`)) : whole;
+      return places ? list(places.map((it) => `${line} ${it.line} of ${it.source}`)) : whole;
     });
   }
 
@@ -86,4 +93,17 @@ export class JoinedLogs {
     const words = { message: this.withFiles(message), ...(hint && { hint: this.withFiles(hint) }) };
     return [{ ...diagnostic, ...words, at: at && (place as Position) }, source];
   }
+}
+
+/** @throws CommandError if the last of several paths is a figure that does not exist yet */
+export async function assertNoOutputAmong(
+  paths: readonly string[],
+  context: Context,
+): Promise<void> {
+  const last = paths.at(-1)!;
+  const isFigure = paths.length > 1 && /\.(?:svg|tex|png|pdf|dot)$/i.test(last);
+  if (!isFigure || (await exists(context.files, last))) return;
+  const argv = context.argv.toSpliced(context.argv.lastIndexOf(last), 0, '-o');
+  const hint = `did you mean "${commandLine({ argv, shell: context.shell })}"?`;
+  throw usageError(`there is no log ${visible(last)}`, hint);
 }

@@ -28,7 +28,7 @@ export async function overwritesOther(
 }
 
 /** A name for an output in a hint: `domino.svg`, or `domino-2.svg` if that exists, and so on. */
-export async function unusedName(files: Files, name: string): Promise<string> {
+async function unusedName(files: Files, name: string): Promise<string> {
   const extension = extname(name);
   const stem = name.slice(0, name.length - extension.length);
   let unused = name;
@@ -36,8 +36,8 @@ export async function unusedName(files: Files, name: string): Promise<string> {
   return unused;
 }
 
-/** One of sameview's own example commands, with a new name for the file after each `-o`. */
+/** One of sameview's own example commands, with a new name for each output that exists. */
 export async function withUnusedOutputs(files: Files, line: string): Promise<string> {
-  const parts = line.split(/(?<= -o )([\w.-]+\.\w+)/);
+  const parts = line.split(/(?<= (?:-o|--feedback|--split|--result) )(\w[\w./-]*\w)/);
   return (await Promise.all(parts.map((it, i) => (i % 2 ? unusedName(files, it) : it)))).join('');
 }

@@ -113,7 +113,9 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
         const { line, extent } = findings.recovery;
         const differs = other && (other.extent !== extent || String(other.line) !== String(line));
         const answer = lineAnswer(findings, read.source, options);
-        return withOrder(answer, options, differs && 'the recovery line is another one');
+        const isFigure = !['text', 'json'].includes(formatOf(FORMATS, options));
+        const otherwise = differs && 'the recovery line is different';
+        return withOrder(answer, { ...options, isFigure }, otherwise);
       }),
     );
 };

@@ -10,7 +10,7 @@ import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { exists } from '../framework/files.js';
 import { type InputFile, openFor } from '../framework/input.js';
-import { JoinedLogs } from '../framework/joined-input.js';
+import { assertNoOutputAmong, JoinedLogs } from '../framework/joined-input.js';
 import { pathArgument } from '../framework/option.js';
 import { type LogFileOptions, logOptions, withLogOptions } from '../options/log.js';
 
@@ -29,8 +29,12 @@ export async function logsAndCheckpoints(
   [path, ...words]: readonly [string, ...string[]],
   source: LogFileOptions,
 ): Promise<readonly [paths: readonly string[], checkpoints: readonly string[]]> {
+  // `bank.1` is a checkpoint even if such a file exists, but `log.1` after `log.0` is a log.
+  const stemOf = (word: string): string | undefined => /^([^./]+)\.\d+$/.exec(word)?.[1];
+  const mayBeLog = (word: string): boolean =>
+    word !== path && [undefined, stemOf(path)].includes(stemOf(word));
   const isLog = async (word: string): Promise<boolean> =>
-    logOptions(source) !== undefined && !/^[^./]+\.\d+$/.test(word) && exists(files, word);
+    logOptions(source) !== undefined && mayBeLog(word) && exists(files, word);
   let count = 0;
   while (count + 1 < words.length && (await isLog(words[count]!))) count++;
   return [[path, ...words.slice(0, count)], words.slice(count)];
@@ -47,6 +51,7 @@ export async function readRunFiles(
   paths: readonly string[],
   source: LogFileOptions,
 ): Promise<SourcedRun> {
+  await assertNoOutputAmong(paths, context);
   const isLog = logOptions(source) !== undefined;
   if (paths.length > 1 && !isLog)
     throw usageError('a run is one file', 'add --log if these are the logs of its hosts');
@@ -67,7 +72,7 @@ export async function readNamedRun(
   const logs = new JoinedLogs(files);
   const { name, input } = await logs.open(context);
   const options = logOptions(source);
-  const result = await readRun(input, options && { ...options, sortsHosts: logs.isSeveral });
+  const result = await readRun(input, options && { ...options, fileStarts: logs.fileStarts });
   const mayBeLog = input.format === undefined && options === undefined;
   if (result.kind === 'invalid') {
     const fault = withOptionHint(result.diagnostic, mayBeLog, source);

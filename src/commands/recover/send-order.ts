@@ -8,7 +8,7 @@ import type { LogFileOptions } from '../options/log.js';
  */
 export function withOrder(
   answer: Answer,
-  { sendFirst }: LogFileOptions,
+  { sendFirst, isFigure }: LogFileOptions & { readonly isFigure?: boolean },
   otherwise: string | false | undefined,
 ): Answer {
   if (!otherwise) return answer;
@@ -18,11 +18,12 @@ export function withOrder(
     `${option} --send-first, ${otherwise}.`;
   const qualified = (it: Finding): Finding =>
     'conclusion' in it
-      ? { ...it, conclusion: `${it.conclusion}. ${words}` }
+      ? { ...it, conclusion: `${it.conclusion.replace(/\.$/, '')}. ${words}` }
       : { ...it, diagnostic: { ...it.diagnostic, hint: words } };
   return {
     ...answer,
     text: (screen) => String(answer.text!(screen)).replace('\n', `\n${words}\n`),
+    ...(isFigure && { error: () => `note: ${words}\n` }),
     data: { ...answer.data, dependsOnSendFirst: true },
     findings: answer.findings!.map(qualified),
   };

@@ -15,7 +15,7 @@ import type { Context } from '../framework/context.js';
 import type { Declare, OutputForm } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { type InputFile, openFile } from '../framework/input.js';
-import { JoinedLogs } from '../framework/joined-input.js';
+import { assertNoOutputAmong, JoinedLogs } from '../framework/joined-input.js';
 import { option, pathArgument } from '../framework/option.js';
 import { otherCommand } from '../framework/other-command.js';
 import { DIAGNOSTICS, type ResultOf, reportOf, selected } from '../framework/result.js';
@@ -104,6 +104,7 @@ async function checkTraceFiles(
   paths: readonly string[],
   { reporter, header, parser, excerpt, ...picture }: TraceOptions,
 ) {
+  await assertNoOutputAmong(paths, context);
   const files: InputFile[] = [];
   for (const path of paths) files.push(await openFile(context, path));
   const logs = new JoinedLogs(files);
@@ -113,7 +114,7 @@ async function checkTraceFiles(
     header: await headerIn(context, header),
     parser,
     excerpt,
-    isMerged: logs.isSeveral,
+    fileStarts: logs.fileStarts,
     excerptAdvice: 'add --excerpt',
     missingHeaderAdvice: MISSING_HEADER_ADVICE,
     mayReadAhead: path !== '-' && (await context.files.status(path)).kind === 'file',
@@ -126,7 +127,8 @@ async function checkTraceFiles(
     if (trace.kind === 'invalid')
       throw new CommandError(...logs.located(trace.diagnostic, file.name));
     const data = answerFor(trace.verdict, logs, file.name).data!;
-    return { ...drawTrace(trace, file.name, picture), data, form: picture };
+    if (logs.isSeveral) await context.note(`${SEVERAL_LOGS}\n`);
+    return { ...drawTrace(trace, logs, picture), data, form: picture };
   }
   const verdict = other ? toInvalid(other) : await verifyTrace(file.input, settings);
   return { ...answerFor(verdict, logs, file.name), form: { reporter } };
@@ -159,7 +161,7 @@ function collectParser(source: string, before: readonly string[] = []): readonly
 const MAX_SLIDES = 30;
 
 /** Draws the events up to the first violation. Throws CommandError. */
-function drawTrace(trace: RecordedTrace, title: string, options: TraceOptions): Answer {
+function drawTrace(trace: RecordedTrace, logs: JoinedLogs, options: TraceOptions): Answer {
   const outcome = trace.verdict.kind === 'accepted' ? 'holds' : 'fails';
   const names = namingOf(options) ?? DEFAULT_NAMES;
   if (options.slots || trace.raft) {
@@ -168,14 +170,15 @@ function drawTrace(trace: RecordedTrace, title: string, options: TraceOptions): 
       options.format === 'beamer'
         ? changingSteps(history).slice(-MAX_SLIDES)
         : [history.steps.length - 1];
-    return { outcome, ...slotsAnswer(history, shown, options) };
+    const steps = history.steps.map((it) => ({ ...it, words: logs.withFiles(it.words) }));
+    return { outcome, ...slotsAnswer({ ...history, steps }, shown, options) };
   }
   const hint = 'draw only the first lines of the log, or use --slots';
   const caption =
     trace.wrong &&
     `The diagram ends before this invalid event: ${traceEventText(trace.wrong, names)}.`;
   const processes = trace.run.names.map((it) => loggedName(it, names));
-  const account = { title, caption, names: { ...names, processes } };
+  const account = { title: logs.name, caption, names: { ...names, processes } };
   const figure = messageFigure(trace.recording, account, options, hint);
   return { outcome, picture: () => figure };
 }

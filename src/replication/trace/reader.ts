@@ -53,8 +53,8 @@ export interface TraceSettings {
   readonly parser?: readonly string[] | undefined;
   /** Like the header's field of that name. */
   readonly excerpt?: true | undefined;
-  /** Whether the text is several servers' logs in a row, which implies `"order":"servers"`. */
-  readonly isMerged?: boolean;
+  /** For several logs in a row: the lines before each. This implies `"order":"servers"`. */
+  readonly fileStarts?: readonly number[] | undefined;
   /** How a hint says to declare an excerpt, if not in the header. */
   readonly excerptAdvice?: string;
   /** Extra advice to append to the hint if the log has no header. */
@@ -110,9 +110,11 @@ export class TraceReader implements Reader<ReadTrace> {
     this.skipped,
     (text, line) => this.#mistakes?.starts.text(text, line),
   );
-  readonly #lines = new LineSplitter<ReadTrace>((bytes, start, end, line) =>
-    this.#records.line(bytes.subarray(start, end), line),
-  );
+  readonly #lines = new LineSplitter<ReadTrace>((bytes, start, end, line) => {
+    // Each file may end in a record that is cut off.
+    if (this.settings.fileStarts?.includes(line - 1)) this.#records.end();
+    return this.#records.line(bytes.subarray(start, end), line);
+  });
 
   constructor(
     readonly settings: TraceSettings,
@@ -171,7 +173,7 @@ export class TraceReader implements Reader<ReadTrace> {
     const mayBeEtcd =
       !this.#hasEvents && (!header || (header.protocol === 'raft' && !header.mapping));
     const isEtcd = mayBeEtcd && etcdEventIn(record.value);
-    if (isEtcd && !header && this.settings.isMerged)
+    if (isEtcd && !header && this.settings.fileStarts)
       return invalid('format.syntax', { line: record.line, column: 1 }, NO_SERVERS, SERVERS_HINT);
     if (isEtcd) this.#beginEtcd();
     else if (mayBeEtcd && (this.#firstRecordError || isLoggerLine(record.value)))
@@ -225,12 +227,12 @@ export class TraceReader implements Reader<ReadTrace> {
   }
 
   #begin(given: TraceHeader): void {
-    const { parser, excerpt, isMerged } = this.settings;
+    const { parser, excerpt, fileStarts } = this.settings;
     const header = {
       ...given,
       ...(parser && { mapping: { ...given.mapping, parser } }),
       ...(excerpt && { excerpt }),
-      ...(isMerged && { order: 'servers' as const }),
+      ...(fileStarts && { order: 'servers' as const }),
     };
     this.header = header;
     this.#records.use(header.mapping);

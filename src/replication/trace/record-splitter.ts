@@ -104,8 +104,11 @@ export class RecordSplitter<Result> {
 
   /** Skips an unfinished last object, and returns its syntax error. */
   end(): Invalid | undefined {
-    this.skipped.cutOff = this.#open?.at.line;
-    return this.#open && notJson(this.#open);
+    const open = this.#open;
+    if (open === undefined) return undefined;
+    this.#open = undefined;
+    this.skipped.cutOff.push(open.at.line);
+    return notJson(open);
   }
 
   #skip(text: string, line: number): undefined {

@@ -16,8 +16,8 @@ export class SkippedLines {
   count = 0;
   /** The plain-text lines that no parser matches. */
   readonly text = { count: 0, first: 0 };
-  /** The line on which the last object starts, if that object is truncated. */
-  cutOff: number | undefined;
+  /** For each file whose last object is truncated, the line on which that object starts. */
+  readonly cutOff: number[] = [];
   /** The first unquoted command that ends at a key which could also be part of it. */
   cutCommand: { readonly line: number; readonly key: string } | undefined;
   /** The first few distinct event names on skipped lines. */
@@ -42,7 +42,7 @@ export class SkippedLines {
     const { cutCommand } = this;
     return [
       ...(count > 0 ? [`Skipped as plain text: line ${first}${more}.`] : []),
-      ...(this.cutOff ? [`Skipped line ${this.cutOff}, which is cut off.`] : []),
+      ...this.cutOff.map((line) => `Skipped line ${line}, which is cut off.`),
       ...(cutCommand
         ? [
             `The command on line ${cutCommand.line} was read only up to ` +

@@ -77,7 +77,8 @@ export function entriesOf(logText: string, span: Span, layout: Layout): Entries 
   const hosts = new Map<string, Entry<Clock | PositionalClock>[]>();
   const ignored: Span[] = [];
   let at = span.start;
-  for (const event of layout.events(logText, span)) {
+  for (const event of eventsByFile(logText, span, layout)) {
+    if ('kind' in event) return event;
     ignored.push({ start: at, end: event.start });
     at = event.end;
     const entry = parseEntry(event, logText);
@@ -94,6 +95,16 @@ export function entriesOf(logText: string, span: Span, layout: Layout): Entries 
   if ('kind' in named) return named;
   for (const entries of named.values()) entries.sort((a, b) => eventNumberOf(a) - eventNumberOf(b));
   return { kind: 'entries', hosts: named, ignored };
+}
+
+/** A file in another layout must not pass for a few ignored lines, so it is an error. */
+function* eventsByFile(logText: string, span: Span, layout: Layout): Generator<RawEvent | Invalid> {
+  if (span.files === undefined) return yield* layout.events(logText, span);
+  for (const file of span.files) {
+    const events = [...layout.events(logText, file)];
+    const isUnread = events.length === 0 && /\S/.test(logText.slice(file.start, file.end));
+    yield* isUnread ? [noEventsError(logText, file)] : events;
+  }
 }
 
 function noEventsError(logText: string, { start }: Span): Invalid {

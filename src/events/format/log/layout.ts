@@ -8,6 +8,8 @@ import { timed } from '../time-limit.js';
 export interface Span {
   readonly start: number;
   readonly end: number;
+  /** Its parts, if it covers several files. */
+  readonly files?: readonly Span[];
 }
 
 /** An unparsed log event: its span, its raw parts, and the position of its clock. */

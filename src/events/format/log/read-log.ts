@@ -61,8 +61,11 @@ export interface LogOptions extends EventOptions {
    * external if its sender has no events at all. By default such a log is rejected.
    */
   readonly isIncomplete?: boolean | undefined;
-  /** Whether hosts become processes in the order of their names, as for one log per host. */
-  readonly sortsHosts?: boolean | undefined;
+  /**
+   * If the text is several files in a row: the number of lines before each. No event then spans two
+   * files, and hosts become processes in the order of their names.
+   */
+  readonly fileStarts?: readonly number[] | undefined;
 }
 
 /**
@@ -99,13 +102,29 @@ function readText(log: LogText, options: LogOptions): RunResult {
   const header = uploadHeader(logText);
   if (header && 'kind' in header) return header;
   const separator = options.separator ?? header?.separator;
-  const span = chooseExecution(logText, header?.start ?? 0, separator, options.execution);
-  if ('kind' in span) return span;
+  const chosen = chooseExecution(logText, header?.start ?? 0, separator, options.execution);
+  if ('kind' in chosen) return chosen;
+  const { fileStarts } = options;
+  const span = { ...chosen, ...(fileStarts && { files: filesIn(log, chosen, fileStarts) }) };
   const layout = options.parser ? layoutOf(options.parser, 'the given expression') : header?.layout;
   if (layout === undefined)
     return chooseReading(logText, span, (entries, tried) => runOf(entries, log, tried, options));
   const entries = entriesOf(logText, span, layout);
   return entries.kind === 'entries' ? runOf(entries, log, layout, options) : entries;
+}
+
+/** Splits a span wherever a line comes from another file than the line before it. */
+function filesIn(log: LogText, { start, end }: Span, fileStarts: readonly number[]): Span[] {
+  const starts: number[] = [];
+  let previous: number | undefined;
+  let { line } = positionIn(log.text, start);
+  for (let at = start; at < end; at = log.text.indexOf('\n', at) + 1 || end) {
+    const place = log.inFile({ line: line++, column: 1 });
+    const file = fileStarts.findLastIndex((before) => before < place.line);
+    if (file !== previous) starts.push(at);
+    previous = file;
+  }
+  return starts.map((at, i) => ({ start: at, end: starts[i + 1] ?? end }));
 }
 
 /** Checks the clocks, infers the messages and builds the run, with notes on how it was read. */
@@ -114,7 +133,7 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   const { isIncomplete = false } = options;
   const gap = clockGap(entries.hosts, logText, isIncomplete);
   if (gap) return withIgnoredEvent(gap, entries.ignored, text);
-  const logged = options.sortsHosts ? byName(entries.hosts) : entries.hosts;
+  const logged = options.fileStarts ? byName(entries.hosts) : entries.hosts;
   const hosts = isIncomplete ? withMissingEvents(logged) : logged;
   const found = messagesOf(hosts, logText, isIncomplete);
   if (found.kind === 'invalid') return withIgnoredEvent(found, entries.ignored, text);
