@@ -39,6 +39,7 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
+import { decisionNamesOption } from './options/naming.js';
 import { numberBetween } from './options/number.js';
 import { outputOption } from './options/output.js';
 import { withRequiredProblem } from './options/problem.js';
@@ -102,6 +103,7 @@ export const declare: Declare = (command, context, toAction) => {
       }),
     )
     .addOption(coinOption('0.5'))
+    .addOption(decisionNamesOption())
     .addOption(
       option(
         '--crash <processes>',

@@ -40,7 +40,7 @@ import {
   roundsOption,
   valuesOption,
 } from './options/model.js';
-import { firstOption } from './options/naming.js';
+import { decisionNamesOption, firstOption } from './options/naming.js';
 import { parseWholeNumber } from './options/number.js';
 import { withPicture } from './options/picture.js';
 import { reporterOption } from './reporters/report.js';
@@ -93,7 +93,7 @@ export const declare: Declare = (command, context, toAction) => {
         .argParser(parseWholeNumber)
         .default(MAX_CONFIGURATIONS),
     );
-  withPicture(withLimits(withLanguages(baseCommand)), PICTURE_FORMATS)
+  withPicture(withLimits(withLanguages(baseCommand)), PICTURE_FORMATS, decisionNamesOption())
     .addOption(reporterOption())
     .addHelpText('after', HELP)
     .action(

@@ -145,6 +145,7 @@ test.each([
   [WORDS, "'SF'", '--problem trb', /^refuted.*the decisions are not input values/s],
   [WORDS, "'SF'", `--problem trb ${NAMES}`, /^proven/],
   [WORDS, "'RETREAT'", `--problem trb ${NAMES}`, /delivers RETREAT, although .* input ATTACK/],
+  [WORDS, "'RETREAT'", '--problem trb --property integrity', /Integrity says nothing here/],
   [WORDS, "'RETREAT'", '', /algorithm\.decision.*--value-names/s],
   ['own', '0', '--problem trb --failures byzantine --property integrity', /^proven/],
 ])('delivering %s or else %s with "%s" gives %s', async (value, otherwise, options, expected) => {

@@ -59,7 +59,7 @@ export function decisionNamesOption() {
   return option(
     '--value-names <names>',
     'names for the values, such as "RETREAT,ATTACK", which the algorithm may also decide',
-    { group: 'problem' },
+    { group: 'problem', notFor: ['file', 'windows', 'proofPage'] },
   ).argParser(namesOf);
 }
 

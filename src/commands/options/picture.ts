@@ -47,10 +47,14 @@ export function withPicture<
   O extends OptionValues,
   G extends OptionValues,
   const F extends string,
->(command: Command<A, O, G>, formats: readonly [F, ...F[]]): Command<A, O & PictureOutput<F>, G> {
+>(
+  command: Command<A, O, G>,
+  formats: readonly [F, ...F[]],
+  valueNames = valueNamesOption(),
+): Command<A, O & PictureOutput<F>, G> {
   return withOptions(command, [
     formatOption(formats) as Option,
-    ...diagramOptions(),
+    ...diagramOptions(valueNames),
     outputOption() as Option,
   ]);
 }

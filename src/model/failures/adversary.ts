@@ -43,9 +43,10 @@ export interface AlgorithmModel extends Model {
   /**
    * What ambiguous results of `decide` have turned out to mean. `booleans`: validity takes `false`
    * and `true` for 0 and 1, and no process may decide a number. `mixed`: both are decided, so they
-   * differ. `nullable`: `null` means no decision, even with Byzantine failures.
+   * differ. `nullable`: `null` means no decision, even with Byzantine failures. `valueless`: the
+   * processes decide no value when nothing fails, so integrity takes that for a faulty sender.
    */
-  readonly reading?: 'booleans' | 'mixed' | 'nullable' | undefined;
+  readonly reading?: 'booleans' | 'mixed' | 'nullable' | 'valueless' | undefined;
   /** With Byzantine failures: the messages that are tried. Default: `well-formed`. */
   readonly forge?: Forge;
   /** With Byzantine failures: whether a record with a field `signer` is a signature. */

@@ -42,22 +42,41 @@ export function* nextReading(
   const model: AlgorithmModel = given.model;
   if (model.reading === 'booleans' && rejectsNumber(result)) return 'mixed';
   if (model.reading) return undefined;
-  const failureFree = (job: (simulator: Simulator) => Work<JobResult>): Work<JobResult> =>
-    withInstances(new Instances(given, setting), 'separate', (it) =>
-      job(it.withCoin(() => setting.coin ?? COINS[0])),
-    );
   if (allowsAnyData(model)) {
     if (violations.some(isInvalidBoolean)) return 'booleans';
-    // Integrity would take every boolean for SF, and so could never be violated.
-    const selected = selectedProperties(given.algorithm, setting.properties ?? []);
-    if (result.kind === 'faulty' || !selected.includes(INTEGRITY)) return undefined;
-    return (yield* failureFree(kindOfDecisions)).kind === 'booleans' ? 'booleans' : undefined;
+    return result.kind === 'faulty'
+      ? undefined
+      : yield* integrityReading(given, setting, violations);
   }
   if (rejectedDecision(result) === 'null') return 'nullable';
   if (!hasDecidedNull(model)) return undefined;
-  return rejectedDecision(yield* failureFree(runWithoutFailures)) === 'null'
+  return rejectedDecision(yield* runSeparately(given, setting, runWithoutFailures)) === 'null'
     ? 'nullable'
     : undefined;
+}
+
+/** Integrity takes everything but a number for SF, so without numbers it is never violated. */
+function* integrityReading(
+  given: Simulator,
+  setting: RunSetting,
+  violations: readonly Violation[],
+): Work<AlgorithmModel['reading']> {
+  const selected = selectedProperties(given.algorithm, setting.properties ?? []);
+  if (!selected.includes(INTEGRITY)) return undefined;
+  const { kind } = yield* runSeparately(given, setting, kindOfDecisions);
+  return kind === 'booleans' || (kind === 'valueless' && violations.length === 0)
+    ? kind
+    : undefined;
+}
+
+function runSeparately(
+  given: Simulator,
+  setting: RunSetting,
+  job: (simulator: Simulator) => Work<JobResult>,
+): Work<JobResult> {
+  return withInstances(new Instances(given, setting), 'separate', (it) =>
+    job(it.withCoin(() => setting.coin ?? COINS[0])),
+  );
 }
 
 /** The setting for another job with the same reading. */
@@ -82,13 +101,14 @@ function isInvalidBoolean(violation: Violation): boolean {
   return violation.property === 'validity' && typeof violation.value === 'boolean';
 }
 
-/** `booleans` if the processes decide a boolean when nothing fails. */
+/** Whether the processes decide booleans when nothing fails, or else no number at all. */
 function* kindOfDecisions(simulator: Simulator): Work<JobResult> {
   const trial = simulator.runOnce(allPropose(simulator.model.n, 1));
   yield simulator.runs;
-  const hasBoolean =
-    trial.kind === 'ran' && trial.decisions.some((it) => typeof it?.value === 'boolean');
-  return { kind: hasBoolean ? 'booleans' : 'ran' };
+  if (trial.kind !== 'ran') return { kind: 'ran' };
+  const types = trial.decisions.map((it) => typeof it?.value);
+  if (types.includes('boolean')) return { kind: 'booleans' };
+  return { kind: types.includes('number') ? 'ran' : 'valueless' };
 }
 
 function* runWithoutFailures(simulator: Simulator): Work<JobResult> {

@@ -14,6 +14,11 @@ export function readingWords({
   return [
     ...(reading === 'booleans' ? [BOOLEANS] : []),
     ...(reading === 'mixed' ? [MIXED] : []),
+    ...(reading === 'valueless' ? [VALUELESS] : []),
     ...(decidesNull ? [NULL] : []),
   ];
 }
+
+const VALUELESS =
+  'Integrity says nothing here, because even the decisions without failures count as "the sender ' +
+  'is faulty". Return 0 or 1 from decide, or list their names in --value-names.';
