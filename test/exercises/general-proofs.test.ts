@@ -63,6 +63,11 @@ test('a chain that is written out for one size earns nothing for a range', async
   expect((await grade(spoiled, [partFor('3..8', { partial: true })])).totals).toEqual([null]);
 });
 
+test('a chain of names is told about its false link, and not about its header', async () => {
+  const answer = 'sameview/chain 1\nn=4 f=1\nα^0\n~ α^0 p0@1-p1,p2\n';
+  expect((await grade(answer, [partFor('3..5', { links: 1 })])).feedback).toContain('n=3: link 1');
+});
+
 test('the ends of a part are read for each size', async () => {
   const part = partFor('3..5', { from: '0^n', to: 'α^{n-1}' });
   expect((await grade(proof(4), [part])).feedback).toContain('for each n from 3 to 5');
@@ -71,6 +76,7 @@ test('the ends of a part are read for each size', async () => {
 test.each([
   ['3..5', { from: '000' }, /n=4: /],
   ['3..5', { to: 'α^4' }, /n=3: /],
+  ['2..4', {}, /there is no chain for n=2/],
   ['5..3', {}, /must not end before it starts/],
   ['3..99999999', {}, /must be within/],
   ['3-5', {}, /a range such as "3..8"/],

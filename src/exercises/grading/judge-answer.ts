@@ -74,7 +74,16 @@ async function checkAnswer(
   const asWritten = await check();
   if (n === undefined || asWritten.model?.n === n) return asWritten;
   const resized = await check(n);
-  // A chain that is written out for its own n would only get an error on every line.
-  const isWrittenOut = resized.status === 'rejected' && resized.statements?.file === undefined;
-  return isWrittenOut ? asWritten : { ...resized, isResized: true };
+  const isUnfit = resized.model?.n !== n || isWrittenOut(resized);
+  return isUnfit ? asWritten : { ...resized, isResized: true };
+}
+
+/** A chain that is written out for another n has executions that do not exist for this one. */
+function isWrittenOut(checked: JudgedAnswer): boolean {
+  if (checked.status !== 'rejected' || checked.statements?.file) return false;
+  return checked.faulty.faults.some((it) =>
+    it.kind === 'rejected'
+      ? it.rejected.fault.code.startsWith('execution.')
+      : it.kind === 'unreadable',
+  );
 }

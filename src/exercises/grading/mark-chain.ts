@@ -126,8 +126,7 @@ async function markFaulty(
   if (mayLackMinimum && codes.every((it) => it === 'claim.links'))
     return { ...tooShort(requirements), tally: { unit: 'links', right, of: links } };
   // Counting valid links says little about how far statements get.
-  const needsJudgement =
-    isPartial && statements !== undefined && (isResized || !statements.isOneChain);
+  const needsJudgement = isPartial && (isResized || statements?.isOneChain === false);
   const isOpen = needsJudgement || (!reading.isStrict && isUnreadable(faulty, text));
   const earned =
     isPartial && !isOpen && model && !codes.some((it) => OTHER_TASK.test(it))

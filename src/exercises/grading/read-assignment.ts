@@ -9,6 +9,7 @@ import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { notProvable } from '../../lower-bound/generate/provable.js';
 import { readExecution } from '../../lower-bound/read/execution.js';
 import { exampleFor } from '../../lower-bound/read/syntax-hint.js';
 import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
@@ -130,6 +131,9 @@ function partOf(
   for (const n of sizesIn(range)) {
     const task = withSize(n);
     if ('kind' in task) return toInvalid(namingSize(task.diagnostic, n));
+    const { claim, model } = task.requirements;
+    const impossible = claim === 'bound' && !model?.problem && notProvable({ ...data.model, n });
+    if (impossible) return invalid('format.schema', at, impossible.message, 'narrow the range');
     sizes.push(task);
   }
   return { ...sizes[0]!, ...(sizes.length > 1 && { sizes }) };
