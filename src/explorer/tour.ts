@@ -4,6 +4,7 @@ import { type Comparison, compare } from '../lower-bound/link/comparison.js';
 import { linkReason } from '../lower-bound/link/link-reason.js';
 import { changeSentences } from '../lower-bound/link/reason-sentences.js';
 import { supposition } from '../report/pictures/chain-decisions.js';
+import { capitalize } from '../text/capitalize.js';
 import { count, plural } from '../text/count.js';
 import { processNames } from '../text/list.js';
 import { type Names, processName } from '../text/names.js';
@@ -13,7 +14,7 @@ import { withAnotherRound } from './views/spread.js';
 
 /* The stops through which Next and Back lead. They are derived from the proof, for any n and f. */
 
-export type Paragraph = readonly [heading: string, words: string];
+type Paragraph = readonly [heading: string, words: string];
 
 /** A level to look at. Without a title, claim or reason, it has those that the level has anyway. */
 export interface TourStop {
@@ -154,10 +155,9 @@ function obstacle(level: ProofLevel, inner: ProofLevel | undefined, names: Names
 function afterwards(level: ProofLevel, names: Names): string {
   const silent = processName(names, level.part(1).spent[0]!);
   const restored = `The lemma also holds after this change, so its reversed chain restores ${silent}.`;
-  const sender = processName(names, level.path[2]?.faulty[0] ?? 0);
-  return 'to' in level.action
-    ? `${restored} That frees its crash for the next message, until ${sender} is silent.`
-    : `${restored} The same works for every other input.`;
+  if (!('to' in level.action)) return `${restored} The same works for every other input.`;
+  const sender = processName(names, level.action.process);
+  return `${restored} That frees its crash for the next message, until ${sender} is silent.`;
 }
 
 function contradictionStop(level: ProofLevel, [first, last]: Forced, theorem: string): TourStop {
@@ -183,7 +183,7 @@ export function informerOf(link: ProofLevel): number | undefined {
 /** A link that breaks in one more round, and in both of whose executions all crashes are in use. */
 function limitStop(whole: ProofLevel, names: Names): readonly TourStop[] {
   const { f, rounds, problem, failures = 'crash' } = whole.chain.model;
-  if (rounds !== f || failures !== 'crash' || problem || whole.isLink) return [];
+  if (f === 0 || rounds !== f || failures !== 'crash' || problem || whole.isLink) return [];
   const level = [...whole.deepest.parent!.ownLinks.slice(0, 3), ...firstLinks(whole)].find(
     (it) =>
       [it.first.crashes, it.last.crashes, it.faulty].every(({ length }) => length === f) &&
@@ -198,8 +198,9 @@ function limitStop(whole: ProofLevel, names: Names): readonly TourStop[] {
     `We would have to silence ${q}. But ${crashed} ${plural(f, 'has', 'have')} crashed in both ` +
     'executions, and no further crash is allowed. Each round costs the proof one crash, and ' +
     `the FloodSet algorithm does solve consensus in ${f + 1} rounds.`;
+  const isLemma = levelPlan(whole.deepest.parent!, names) !== undefined;
   const title = `Why the proof stops at ${count(f, 'round')}`;
-  const words = `${change} ${leak} No witness is left, so the base case fails.`;
+  const words = `${change} ${leak} No witness is left${isLemma ? ', so the base case fails' : ''}.`;
   const claim = [`With ${f + 1} rounds, this link breaks`, words] as const;
   return [{ kind: 'limit', level, title, claim, reason: ['Why', why] }];
 }
@@ -217,7 +218,7 @@ function ownStops(subject: GivenChain, whole: ProofLevel, names: Names): readonl
       kind: 'part',
       level: whole.link(BigInt(link)),
       title,
-      claim: ['Statement', claim + (values && ` Shown for ${values}.`)],
+      claim: ['Statement', `${claim} This is one link of it${values && `, for ${values}`}:`],
     }),
   );
   const parts = Array.from(
@@ -229,10 +230,10 @@ function ownStops(subject: GivenChain, whole: ProofLevel, names: Names): readonl
   if (verdict.kind === 'rejected')
     return [...stops, { kind: 'verdict', level: whole.link(whole.to), title }];
   const forced = verdict.isProof ? contradictionAt(whole, names) : undefined;
-  const words = verdict.words.join(' ');
+  const words = capitalize(verdict.words.join(' '));
   const heading = verdict.kind === 'sketch' ? 'Sketch' : verdict.isProof ? 'Proof' : 'Unfinished';
   const last: TourStop = forced
-    ? contradictionStop(whole, forced, words)
+    ? contradictionStop(whole, forced, verdict.words.slice(1).join(' '))
     : { kind: 'verdict', level: whole, reason: [heading, words] };
   return [...stops, { ...last, title }];
 }

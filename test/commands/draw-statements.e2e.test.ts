@@ -76,6 +76,11 @@ test('the levels of a sketch open the part that has the author’s labels', asyn
   for (const label of ['Start', 'Muted', 'Flipped', 'Goal']) expect(stdout).toContain(label);
 });
 
+test('statements are drawn even if their chain has no link', async () => {
+  const lemma = file('A_j := 0000 p0@1:p_0..p_{j-1}', 'A_j ~ A_{j+1}');
+  expect((await drawn('--levels', lemma)).stdout).toContain('Statement 1');
+});
+
 test('an unfinished file has a result, and no theorem', async () => {
   const { stdout } = await drawn('--levels', file(LEMMAS[0]!, 'α^0 ≈ α_3^0'));
   expect(stdout).toContain('This chain is unfinished');

@@ -70,7 +70,16 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
     },
   ],
   [/look different to everyone()/, (_, it) => expect(judged(it).witnesses).toEqual([])],
-  [/(p\d) would tell/, (_, it) => expect(judged(it).witnesses).toEqual([])],
+  [
+    /(p\d) would tell/,
+    (p, it) => {
+      expect(judged(it).witnesses).toEqual([]);
+      const hidden = it.part(1);
+      const silenced = crashed(hidden.first).filter((q) => !crashed(it.first).includes(q));
+      expect(silenced).toEqual(processesIn(p));
+      expect(judged(hidden).witnesses).not.toEqual([]);
+    },
+  ],
   [
     /a receiver cannot tell anyone()/,
     (_, it) => {
@@ -154,7 +163,8 @@ test.each([
   [generated({ n: 5, f: 3, rounds: 2 }), 'contradiction'],
   [generated({ n: 4, f: 1, rounds: 0 }), 'contradiction'],
   [generated({ n: 3, f: 2, rounds: 2, failures: 'message-loss' }), 'contradiction'],
-  [generated({ n: 5, f: 2, rounds: 2 }, 'short'), /contradiction|limit/],
+  [generated({ n: 5, f: 2, rounds: 2 }, 'short'), 'limit'],
+  [generated({ n: 3, f: 0, rounds: 0 }), 'contradiction'],
 ])('a tour leaves out the stops that do not apply (%#)', (subject, last) => {
   expect(stopsOf(subject).at(-1)!.kind).toMatch(last);
 });
@@ -169,7 +179,9 @@ test('a level off the tour is nearest to the stop of the same depth', () => {
 test('the tour of a file visits a link of each statement, and ends with its verdict', async () => {
   const tour = stopsOf(await written(readFileSync('examples/slides/two-crashes.chain', 'utf8')));
   expect(tour[1]).toMatchObject({ title: 'Line 9', kind: 'part' });
-  expect(tour[1]!.claim![1]).toMatch(/^D_\{k,j\}\^m ~ .*In the last round.* Shown for k=\d/);
+  expect(tour[1]!.claim![1]).toMatch(
+    /^D_\{k,j\}\^m ~ .*In the last round.* one link of it, for k=\d/,
+  );
   expect(tour[1]!.level.action).toMatchObject({ round: 2 });
   expect(tour.at(-1)).toMatchObject({ kind: 'contradiction', title: 'The verdict' });
 });

@@ -6,6 +6,8 @@ import { afterAll, beforeEach, expect, test } from 'vitest';
 import { findScenarios } from '../../src/cli/commands/scenarios/find.js';
 import { shellHost } from '../../src/cli/node-host.js';
 import { contextOf } from '../../src/commands/framework/respond.js';
+import { packText } from '../../src/editor/packed-text.js';
+import { hashesOf } from '../../src/explorer/html.js';
 import type { ProgramInput } from '../../src/playground/program.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { launchBrowser } from '../browser.js';
@@ -34,7 +36,7 @@ test.each(found.map((it) => [it.name, it] as const))(
     const here = await pipeline(commands, folder);
     // A page does not suggest the command that fills a gap.
     const stdout = here.stdout.replace(/\. To find links to paste here[^"\n]*/, '');
-    const expected = { ...here, stdout: withPlaygroundWorker(stdout) };
+    const expected = { ...here, stdout: withPlaygroundEditor(withPlaygroundWorker(stdout)) };
     expect(await program!.evaluate((run, it) => run(it), input)).toMatchObject(expected);
   },
 );
@@ -47,6 +49,15 @@ function withPlaygroundWorker(output: string): string {
     script('worker'),
     () => script('program').exec(readFileSync(new URL(PAGE), 'utf8'))![0],
   );
+}
+
+/** Its editor is the playground's own script, which the page stores after that script's hash. */
+function withPlaygroundEditor(output: string): string {
+  const [, hash, packed] = /id="editor">(\S+) (.*?)<\/script>/s.exec(output) ?? [];
+  if (hash === undefined) return output;
+  const page = readFileSync(new URL(PAGE), 'utf8');
+  const own = /<\/script>\s*<script>(.*?)<\/script>/s.exec(page)![1]!;
+  return output.replace(packed!, () => packText(own)).replaceAll(hash, hashesOf(own));
 }
 
 async function programIn(its: Browser) {
@@ -64,6 +75,7 @@ function startProgram(texts: readonly (readonly [path: string, bytes: string])[]
   const { program: script, ...assets } = Object.fromEntries(
     [...document.querySelectorAll('script[id]')].map((it) => [it.id, it.textContent]),
   );
+  assets['editor'] = document.querySelector('script:not([id]):last-of-type')!.textContent;
   const worker = new Worker(URL.createObjectURL(new Blob([script!])));
   const files = texts.map(([path, text]) => [
     path,

@@ -58,7 +58,7 @@ export function drawLevels(
     });
   const whole = new ProofLevel(chain);
   const { link = 1n } = options;
-  if (link < 1n || link > whole.links)
+  if (!source.statements && (link < 1n || link > whole.links))
     throw usageError(
       `there is no link ${link}, because the chain has ${groupedCount(whole.links, 'link')}`,
     );

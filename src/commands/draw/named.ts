@@ -140,12 +140,17 @@ export function withAskedNames(
   if (definitions === undefined) return excerpt;
   const { from, to } = selectionOf(options) ?? {};
   const blanks = placesIn(options.blankExecutions ?? '').flatMap((it) => it.split('..'));
+  const labels = new Set(excerpt.steps.map((it) => it.name));
   const asked = [from, to, ...blanks].flatMap((place) => {
     const pattern = typeof place === 'string' ? knownPattern(place, definitions) : undefined;
     if (pattern?.start.kind !== 'name') return [];
     const name = formatPattern(pattern, modelValues(definitions.model));
-    if (excerpt.steps.some((it) => it.name === name)) return [];
-    return { name, isWanted: isAt(place!, definitions) };
+    // A step that has this very name keeps it, and its equals keep theirs.
+    const own = [formatPattern(pattern), name].find((it) => labels.has(it));
+    const isWanted: ReturnType<typeof isAt> = own
+      ? (it) => it.label === own
+      : isAt(place!, definitions);
+    return { name: own ?? name, isWanted };
   });
   const steps = excerpt.steps.map((step, i) => {
     const found = asked.find((it) => it.isWanted({ ...step, label: step.name }));

@@ -5,7 +5,7 @@ import { moved } from './plane.js';
 /* Cuts a tall figure into strips, between which a page can end. */
 
 /** Marks a block as a further row of its figure, so that a page may end above it. */
-export function furtherRow(block: Block): Block {
+function furtherRow(block: Block): Block {
   return { ...block, items: [{ ...group(block.items), startsRow: true }] };
 }
 

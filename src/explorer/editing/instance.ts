@@ -39,9 +39,10 @@ export async function instanceAt(
   if (!before || ends.some((it) => executionFault(model, it.execution))) return undefined;
   const comparison = compare(model, before.execution, after!.execution);
   const decisions = before.execution.inputs.map(() => '?');
+  const link = comparison.witnesses.length > 0 ? ' ~ ' : ' ≁ ';
   const names = ends
     .map((it) => it.names[0] ?? '…')
-    .join(after!.relation === 'link' ? ' ~ ' : ' ≈ ');
+    .join(after!.relation === 'link' ? link : ' ≈ ');
   return {
     board: { comparison, names: { first: text.definitions.first }, marks: 'step', decisions },
     fact: [`Line ${line}`, names],

@@ -159,24 +159,26 @@ function sketchPart(
   return { verdict, from: 0, total, gaps, filled: filledSpans(checked), shown: onPage(steps) };
 }
 
-/** For each statement, the middle one of the links that it gives to the chain with filled gaps. */
+/** For each statement, a middle link that it gives, and if possible one that changes an input. */
 function statementLinks(
   checked: ChainContents,
   steps: readonly KeptStep[],
 ): NonNullable<GivenChain['statements']> {
   const spans = filledSpans(checked);
+  const inputsOf = ({ execution }: KeptStep): string => execution.inputs.join();
   return (checked.statements?.file?.lists ?? [])
     .slice(0, MAX_STATEMENTS)
     .flatMap(({ statement }) => {
       const { line, title = `Line ${line}`, text, comment } = wordsOf(statement);
       const last = placeOf(statement.terms.at(-1)!).line;
       const own = steps.filter(({ at, index }) => index > 0 && line <= at.line && at.line <= last);
-      const step = own[own.length >> 1];
+      const flips = own.filter((it) => inputsOf(it) !== inputsOf(steps[it.index - 1] ?? it));
+      const step = flips[flips.length >> 1] ?? own[own.length >> 1];
       if (step === undefined) return [];
       const gap = checked.gaps.findLastIndex((it) => it.index <= step.index);
       const added = gap < 0 ? 0n : BigInt(spans[gap]![1]) - BigInt(checked.gaps[gap]!.index);
       const values = list(Object.entries(step.at.variables ?? {}).map((it) => it.join('=')));
-      const claim = comment ? `${text} (${comment}).` : `${text}.`;
+      const claim = comment ? `${text} (${comment.replace(/\.$/, '')}).` : `${text}.`;
       return { title, claim, values, link: String(BigInt(step.index) + added) };
     });
 }

@@ -46,7 +46,7 @@ export async function readAndCheck(
   return { ...checked, check, first: input.reading.first };
 }
 
-function invalidHeader(error: Invalid): StepFindings {
+export function invalidHeader(error: Invalid): StepFindings {
   const faults = new FaultList();
   faults.add(unreadableFault(error), 0);
   return { faults, links: 0, right: 0 };

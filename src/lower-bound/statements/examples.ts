@@ -54,7 +54,7 @@ const CANDIDATES = 12;
  * gap. A single step that its neighbouring instances continue is shown with all of them.
  * @param gaps the positions of the gaps in the file's chain
  */
-export function exampleOf(
+function exampleOf(
   own: InstanceList,
   { builder, text }: Pick<FileInstances, 'builder' | 'text'>,
   gaps: readonly Position[] = [],

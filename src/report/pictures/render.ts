@@ -155,7 +155,7 @@ function pagedTikz(
   const options = { scale, standalone, within, theme };
   const pages = pagesOf(rows, height);
   if (pages.length === 1) return tikz(figure, options);
-  const advice = standalone ? '' : ', so put it outside a figure environment';
+  const advice = standalone ? '' : ', so put it outside a figure environment, or lower --scale';
   note?.(`this figure continues over ${pages.length} pages${advice}`);
   return tikzPictures(standalone ? pages : rows, options);
 }

@@ -38,8 +38,8 @@ test.each(['010', '200', '000 p0@1-p1', '000 p0@1-', '000 p1@1-p2', '000 p0@2-p2
 test('a family lists its members in the order of the chain', async () => {
   const members = async (text: string) =>
     (await sameview(['draw', text, '-n', '3'])).stdout.match(/[αβ]_\d\^\d/g);
-  expect(await members('alpha_j^1')).toEqual(['α_1^1', 'α_2^1']);
-  expect(await members('\\beta_{j}^{0}')).toEqual(['β_2^0', 'β_1^0']);
+  expect(await members('alpha_j^1')).toEqual(['α_0^1', 'α_1^1', 'α_2^1']);
+  expect(await members('\\beta_{j}^{0}')).toEqual(['β_2^0', 'β_1^0', 'β_0^0']);
   expect(textbookNameIn('my_job.chain')).toBe(undefined);
 });
 

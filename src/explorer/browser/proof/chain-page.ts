@@ -242,9 +242,10 @@ export class ChainPage implements Mode, ChainContext {
 
   #showHeader(shown: ShownLink, panel: Panel): void {
     const { level, process, names, stop } = shown;
-    const title = stop?.title ?? titleOf(level, names);
+    const title =
+      stop?.title ?? (level.links === 0n ? 'The only execution' : titleOf(level, names));
     const heading = /^[a-z]{2}/.test(title) ? capitalize(title) : title;
-    fill(this.#linkTitle, label(level.links === 0n ? 'The only execution' : heading));
+    fill(this.#linkTitle, label(heading));
     fill(this.#claim, claimOf(shown));
     fill(this.#reason, reasonOf(shown));
     fill(this.#linkNumber, level.links === 1n ? `Link ${positionText(level.to)}` : undefined);

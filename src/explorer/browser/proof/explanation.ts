@@ -17,7 +17,8 @@ const GAP = 'The file leaves this as a gap, which sameview filled.';
 /** What a ≈ claims, or what changes in a link. */
 export function claimOf(shown: ShownLink): Child {
   const { level, names, fault, stop } = shown;
-  if (stop?.claim && !fault) return paragraph(...stop.claim);
+  if (stop?.claim && !fault)
+    return [paragraph(...stop.claim), stop.kind === 'part' ? label(` ${linkSentence(shown)}`) : []];
   if (level.isLink) return label(linkSentence(shown));
   if (fault) return fault;
   return paragraph(claimName(level, names), lemmaText(level, names) ?? claimText(level, names));
@@ -27,8 +28,8 @@ export function claimOf(shown: ShownLink): Child {
 export function reasonOf(shown: ShownLink): Child {
   const { level, names, fault, stop, status } = shown;
   if (fault) return level.isLink ? [propagation(shown), ' ', faultText(fault)] : undefined;
-  if (level.links === 0n) return undefined;
   if (stop?.reason) return paragraph(...stop.reason);
+  if (level.links === 0n) return undefined;
   const gap = status === 'gap' ? h('span', { class: 'filled' }, ` ${GAP}`) : undefined;
   if (level.isLink) return [paragraph('Why', propagation(shown)), ' ', conclusionOf(shown), gap];
   return [paragraph('Why', proofText(level, shown, names)), gap];

@@ -81,7 +81,9 @@ export class LinkView implements Panel {
     set(this.#pair, 'data-single', before.index === after.index ? 'true' : undefined);
     for (const [i, step] of [before, after].entries()) {
       // The tour does not introduce the textbook's names for executions with a crash.
-      const name = (link.stop ? link.level.nameOf(step.execution) : step.name) ?? SIDES[i]!;
+      const name =
+        (link.stop && link.stop.kind !== 'part' ? link.level.nameOf(step.execution) : step.name) ??
+        SIDES[i]!;
       fill(this.#captions[i]!, captionOf({ ...step, name }, names), forcedText(link.forced[i]));
     }
     this.#showRelation();
