@@ -28,6 +28,11 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Combine both results', 'merge 1.json 2.json'],
 ];
 
+const HELP = `
+Exit codes: 0 accepted, 1 the chain is invalid, 2 the results are damaged or do
+not belong together, 3 a shard is missing or incomplete.
+`;
+
 export const declare: Declare = (command, context, toAction) => {
   withExamples(command, EXAMPLES)
     .description(
@@ -45,6 +50,7 @@ export const declare: Declare = (command, context, toAction) => {
         common: true,
       }),
     )
+    .addHelpText('after', HELP)
     .action(
       toAction(CHECK_RESULT, async (paths, { missing = false, claim, why }) => {
         const files = (await Promise.all(paths.map((it) => resultsIn(context.files, it)))).flat();
