@@ -154,7 +154,7 @@ function obstacle(level: ProofLevel, inner: ProofLevel | undefined, names: Names
 /** What follows the link in the middle of a level that silences a process and restores it. */
 function afterwards(level: ProofLevel, names: Names): string {
   const silent = processName(names, level.part(1).spent[0]!);
-  const restored = `The lemma also holds after this change, so its reversed chain restores ${silent}.`;
+  const restored = `The lemma holds here too, and its chain read backwards restores ${silent}.`;
   if (!('to' in level.action)) return `${restored} The same works for every other input.`;
   const sender = processName(names, level.action.process);
   return `${restored} That frees its crash for the next message, until ${sender} is silent.`;

@@ -104,7 +104,7 @@ test.each(['a', 'z'])('the end of %s.log takes no line from the next file', asyn
   expect(stdout).toContain('2 of 2 processes');
 });
 
-test('a file without events is refused', async () => {
+test('a file without events is an error', async () => {
   const files = [write('a.log', 'a {"a":1} send\na {"a":2} send\n'), write('b.log', 'started\n')];
   const { stderr } = await sameview(['recover', '--log', ...files, '--crash', 'a']);
   expect(stderr).toContain('b.log:1:1: log.no-event');
@@ -172,7 +172,7 @@ test.each([
   expect((await sameview(words, { stdin })).stdout).toMatch(expected);
 });
 
-test('no command suggests writing to an existing file that was not named as an output', async () => {
+test('no hint writes to an existing file that was not named as an output', async () => {
   const precious = write('precious.svg', 'keep me\n');
   const commands = [...(await everyCommand())].filter(([, { options }]) =>
     options.some((it) => it.long === '--output'),

@@ -80,7 +80,7 @@ test.each([
   ['5..3', {}, /must not end before it starts/],
   ['3..99999999', {}, /must be within/],
   ['3-5', {}, /a range such as "3..8"/],
-])('an assignment with n=%s and %j is refused', async (n, fields, message) => {
+])('an assignment with n=%s and %j is an error', async (n, fields, message) => {
   const { exit, stderr } = await grade(proof(4), [partFor(n, fields)]);
   expect([exit, stderr]).toEqual([2, expect.stringMatching(message)]);
 });

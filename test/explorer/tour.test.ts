@@ -99,7 +99,7 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   ],
   [/with (\d) crash/, (count, it) => expect(crashed(it.last)).toHaveLength(Number(count))],
   [
-    /chain restores (p\d)/,
+    /backwards restores (p\d)/,
     (p, it) => {
       expect(crashed(it.last)).toContain(processesIn(p)[0]);
       expect(crashed(it.parent!.last)).not.toContain(processesIn(p)[0]);

@@ -449,7 +449,7 @@ test('the board shows a statement’s false instance, or else one at the cursor'
   await visit.page.getByRole('group', { name: 'Insert a sign' }).getByText('~').click();
   await visit.page.keyboard.type(' C_{k+1}');
   await hasStatus(visit, 'Rejected');
-  await expect.poll(() => visit.text('.builder dd')).toBe('C_0 ~ C_1');
+  await expect.poll(() => visit.text('.builder dd')).toBe('C_0 ≁ C_1');
   await visit.page.keyboard.type(' ~~~ ?');
   await expect.poll(() => visit.page.locator('.builder .board').isVisible()).toBe(false);
 });

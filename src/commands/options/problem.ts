@@ -60,10 +60,10 @@ export function withQuestion<A extends unknown[], O extends OptionValues, G exte
 }
 
 function problemOption(checksIntegrity: boolean): Option {
-  const trb = checksIntegrity ? '; trb, terminating reliable broadcast, adds integrity' : '';
+  const trb = checksIntegrity ? '; trb adds integrity' : '';
   const declared = option(
     '--problem <name>',
-    `the problem to solve (in a broadcast, the processes agree on p0's input${trb})`,
+    `the problem to solve (a broadcast delivers p0's input${trb})`,
     { group: 'problem', common: ['solve', 'refute'] },
   ).choices(checksIntegrity ? [...PROBLEM_NAMES, 'trb'] : PROBLEM_NAMES);
   const parseChoice = declared.parseArg!;

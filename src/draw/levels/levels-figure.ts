@@ -78,10 +78,14 @@ export function levelsFigure(levels: ProofLevels, limit = WIDTH, legend = true):
 /** The diagrams share a page's height. A figure that needs several pages anyway has more room. */
 function styleFor({ rows }: ProofLevels, width: number): LevelStyle {
   const share = DIAGRAMS_HEIGHT / (rows.length * rows[0]!.cells[0]!.diagram.rows.length);
-  const isTight = width >= WIDTH && share < ROW && rows.length <= MAX_ROWS_PER_PAGE;
-  const row = isTight ? Math.max(PAGE.metrics.row, share) : ROW;
-  const metrics = { ...PAGE.metrics, row, crowdedRow: row };
-  return isTight ? { ...PAGE, metrics } : { ...PAGE, metrics, air: AIR, round: [26, 56] };
+  const withRow = (row: number): LevelStyle => ({
+    ...PAGE,
+    metrics: { ...PAGE.metrics, row, crowdedRow: row },
+  });
+  const roomy: LevelStyle = { ...withRow(ROW), air: AIR, round: [26, 56] };
+  if (width < WIDTH || rows.length > MAX_ROWS_PER_PAGE) return roomy;
+  const wraps = rows.some((it) => minWidth(it.cells, roomy) > width - 2 * (MARGIN + AIR));
+  return share < ROW || wraps ? withRow(Math.max(PAGE.metrics.row, Math.min(ROW, share))) : roomy;
 }
 
 /** A row in its frame, and the space below it with the lines to the next frame. */

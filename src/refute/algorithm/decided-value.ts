@@ -74,6 +74,7 @@ function spelledValue(answer: unknown, model: AlgorithmModel): Value | undefined
   const isCommit = model.statedProblem?.validity === 'commit';
   if (typeof answer === 'boolean')
     return isCommit || !allowsAnyData(model) ? Number(answer) : undefined;
+  if (!isCommit && !model.valueNames) return undefined;
   const word = answer instanceof ForeignValue ? answer.word : answer;
   if (typeof word !== 'string') return undefined;
   const named = model.valueNames?.indexOf(word) ?? -1;

@@ -32,7 +32,7 @@ const MAX_STEPS = 4;
 const MESSAGES_NOTES = {
   all: undefined,
   silenced: SILENCED_NOTE,
-  row: 'delivered messages are hidden, unless their sender is being silenced',
+  row: 'only lost messages and senders being silenced are shown',
 } as const;
 
 export interface LevelsOptions extends PictureOptions, DecisionOptions {

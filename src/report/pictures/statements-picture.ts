@@ -83,11 +83,13 @@ export function statementsPicture(
   const isRenumbered = firstName !== processName({ first }, 0);
   const renumbering = `The statements count from p${first}, which the diagrams call ${firstName}.`;
   const note = STATUS_NOTES[status];
-  const reading = `${linkReading(model)} A ≈ is a chain of links. Each frame shows an example of one statement.`;
+  const reading = 'A ≈ is a chain of links. Each frame shows an example of one statement.';
   return {
     kind: 'levels',
     title: `${status === 'sketch' ? 'A sketch of ' : ''}${theorem.text}, statement by statement`,
-    lead: [note, reading, ...notation, isRenumbered && renumbering].filter(Boolean).join(' '),
+    lead: [note, linkReading(model), reading, ...notation, isRenumbered && renumbering]
+      .filter(Boolean)
+      .join(' '),
     definitions: definitions.map(({ text, comment }) =>
       comment ? `${mathematics(text)} (${comment})` : mathematics(text),
     ),

@@ -155,10 +155,12 @@ function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonl
   const { algorithm, problem, assumptions, malformed } = proven;
   const { warnings = [], why, waiver, reproduceMalformed } = extras;
   const satisfies = `${algorithm} satisfies ${propertyNames(problem)}`;
+  const [name, ...readings] = problemWords(proven);
+  const question = [name ?? [], broadcastWords(proven)].flat();
   const heading = [
     `${style.good('proven')}: ${satisfies}${conditionText(assumptions)}`,
-    ...problemWords(proven),
-    ...broadcastWords(proven),
+    ...(question.length > 0 ? [question.join(' ')] : []),
+    ...readings,
     ...warnings,
     `This covers ${executionScope(proven)}`,
     ...assumptionSentences(assumptions),

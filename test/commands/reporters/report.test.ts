@@ -40,7 +40,7 @@ test('JUnit has a test case for each finding', () => {
   const [failure] = elements(bad!);
   expect(failure?.attributes['type']).toBe('link.no-witness');
   expect(failure?.attributes['message']).toContain('nobody: a<b>&"%,:');
-  expect(failure?.text).toMatch(/:4:2\ntwo lines$/);
+  expect(failure?.text).toMatch(/:4:2: link\.no-witness: nobody: a<b>.*hint: two\s+lines$/s);
 });
 
 test('JUnit gives findings with one name different names', () => {

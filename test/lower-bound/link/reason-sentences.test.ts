@@ -98,9 +98,9 @@ describe('the sentence that says which processes notice a change, and why others
     [
       '0000 p3@3 p0@3',
       '0000 p3@3 p0@2-p3',
-      'Only p3 notices it, but no process hears it afterwards: it crashes in round 3.',
+      'Only p3 notices it, but no process hears p3 afterwards: it crashes in round 3.',
     ],
-    ['0000 p0@1', '1000 p0@1', 'Only p0 knows it, but no process hears it: it crashes in round 1.'],
+    ['0000 p0@1', '1000 p0@1', 'Only p0 knows it, but no process hears p0: it crashes in round 1.'],
     ['0000', '1000', 'p0 tells p1–p3 about it in round 1.'],
     ['0000', '0000', ''],
     ['0000', '0000 p0@2-p3', 'p3 notices it in round 2. p3 tells p1 and p2 about it in round 3.'],

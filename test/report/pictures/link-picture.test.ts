@@ -53,6 +53,8 @@ function namedIn(sentence: string, diagrams: readonly Diagram[]): readonly strin
     new RegExp(`^${pattern.replaceAll('P', names).replaceAll('R', '(\\d+)')}`).exec(sentence);
   const [, owner] = read('P has input') ?? [];
   if (owner !== undefined) return [`input ${owner.trim()}`];
+  // Messages to a crashed process are not drawn, which is why the caption names them.
+  if (/ sent, but p\d+ has crashed\.$/.test(sentence)) return [];
   const [, sender, round, receivers] = read('P’s round-R messages? to P') ?? [];
   if (receivers !== undefined)
     return processesIn(receivers).map((p) => `message ${sender}→${p}@${round}`);

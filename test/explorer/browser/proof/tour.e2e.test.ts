@@ -68,7 +68,7 @@ test('a part leaves the tour, and Next continues from the nearest stop', async (
   await visit.page.waitForURL(/#stop=3$/);
 });
 
-test('the address of the former switch to f+1 rounds opens the last stop', async () => {
+test('the URL of the former switch to f+1 rounds opens the last stop', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #link=46&extra-round');
   expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 47', '≁p3']);
   expect(await visit.text('.dead-end')).toBe('silence p0 from round 3: no crash left');
