@@ -110,6 +110,12 @@ test('a file without events is an error', async () => {
   expect(stderr).toContain('b.log:1:1: log.no-event');
 });
 
+test('an empty log among several gets a note', async () => {
+  const files = { a: 'a {"a":1} checkpoint\n', b: '' };
+  const { stderr } = await inMemory('recover --log a b --crash a', { files });
+  expect(stderr.match(/.*is empty/g)).toEqual(['b: note: this log is empty']);
+});
+
 test('each trace may be cut off, and remarks and figures name its own lines', async () => {
   const header = { format: 'sameview/replication-trace', version: 1, ...cluster.HEADER };
   const files = ['a', 'b'].map((server) => {

@@ -1,3 +1,4 @@
+import { leadingSpaces } from '../../input/bytes.js';
 import type { Diagnostic, Position } from '../../input/diagnostic.js';
 import { openInput } from '../../input/input.js';
 import { LINE_FEED } from '../../input/lines.js';
@@ -47,6 +48,9 @@ export class JoinedLogs {
     const [first] = this.#files as [InputFile];
     const unusable = this.#files.find((it) => it.input.fault);
     if (unusable || !this.isSeveral) return unusable ?? first;
+    for (const file of this.#files)
+      if (leadingSpaces(file.input.head) === file.input.head.length)
+        await context.note(`${visible(file.name)}: note: this log is empty\n`);
     const input = await openInput(this.#bytes(), context.reading(this.name));
     return { ...first, name: this.name, input };
   }

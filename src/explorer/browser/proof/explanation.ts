@@ -31,7 +31,8 @@ export function reasonOf(shown: ShownLink): Child {
   if (stop?.reason) return paragraph(...stop.reason);
   if (level.links === 0n) return undefined;
   const gap = status === 'gap' ? h('span', { class: 'filled' }, ` ${GAP}`) : undefined;
-  if (level.isLink) return [paragraph('Why', propagation(shown)), ' ', conclusionOf(shown), gap];
+  const why = shown.reason.informed.length > 0 ? propagation(shown) : 'No process can notice this.';
+  if (level.isLink) return [paragraph('Why', why), ' ', conclusionOf(shown), gap];
   return [paragraph('Why', proofText(level, shown, names)), gap];
 }
 
