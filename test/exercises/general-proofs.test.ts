@@ -77,6 +77,7 @@ test.each([
   ['3..5', { from: '000' }, /n=4: /],
   ['3..5', { to: 'α^4' }, /n=3: /],
   ['2..4', {}, /there is no chain for n=2/],
+  ['2..4', { problem: 'consensus' }, /there is no chain for n=2/],
   ['5..3', {}, /must not end before it starts/],
   ['3..99999999', {}, /must be within/],
   ['3-5', {}, /a range such as "3..8"/],

@@ -131,12 +131,18 @@ function partOf(
   for (const n of sizesIn(range)) {
     const task = withSize(n);
     if ('kind' in task) return toInvalid(namingSize(task.diagnostic, n));
-    const { claim, model } = task.requirements;
-    const impossible = claim === 'bound' && !model?.problem && notProvable({ ...data.model, n });
+    const impossible = asksForConsensusBound(task) && notProvable({ ...data.model, n });
     if (impossible) return invalid('format.schema', at, impossible.message, 'narrow the range');
     sizes.push(task);
   }
   return { ...sizes[0]!, ...(sizes.length > 1 && { sizes }) };
+}
+
+/** Other problems may have a proof in a model where consensus has none. */
+function asksForConsensusBound({ requirements: { claim, model } }: ChainTask): boolean {
+  const { validity, uniform, deadline } = model?.problem ?? {};
+  const isConsensus = validity !== 'commit' && validity !== 'sender' && !uniform && !deadline;
+  return claim === 'bound' && isConsensus;
 }
 
 function chainTaskOf(
