@@ -9,6 +9,7 @@ import {
   checkInstances,
   findPath,
   linksSuffice,
+  type PathChain,
   type PathRequest,
 } from '../statements/find-path.js';
 import { breakOffText } from '../statements/missing-link.js';
@@ -58,14 +59,15 @@ export function* checkStatements(
     : yield* onlyPath(file, request, check);
   const isFinal = choice.check === check || check.parts.kept === undefined;
   const final: Attempt = isFinal ? choice : yield* attempt(choice.chain!, check);
-  const { stated, hasArbitraryEnds = false } = choice;
+  const { stated, path } = choice;
   const ends = wantedEnds(model, requirements);
   const statements: StatementsSummary = {
     file,
     values: once(() => file.lists.map((it) => valuesOf(it, text.definitions))),
     isOneChain: inOrder !== undefined && file.lists.length === 1 && text.definitions.size === 0,
     isPath: inOrder === undefined || choice.chain !== inOrder,
-    hasArbitraryEnds,
+    hasArbitraryEnds: path?.hasArbitraryEnds ?? false,
+    hasUndecided: path?.hasUndecided ?? false,
     breakOff: once(() => stated && ends && breakOffText(file, stated.graph, ends, model)),
   };
   return { ...final, statements, connector };
@@ -76,13 +78,14 @@ const NONE: StatementsSummary = {
   isOneChain: false,
   isPath: false,
   hasArbitraryEnds: false,
+  hasUndecided: false,
   breakOff: () => undefined,
 };
 
 interface Choice extends Attempt {
   /** Set if the graph was needed, and has all the stated links. */
   readonly stated?: StatedLinks | undefined;
-  readonly hasArbitraryEnds?: boolean;
+  readonly path?: PathChain;
 }
 
 function* attempt(chain: StatedChain, check: StepCheck): Work<Attempt> {
@@ -97,7 +100,7 @@ function* onlyPath(file: FileInstances, request: PathRequest, check: StepCheck):
   if (path === undefined)
     return { check, findings: stated, stated: isComplete ? stated : undefined };
   path.addNotes();
-  return { ...(yield* attempt(path, check)), stated, hasArbitraryEnds: path.hasArbitraryEnds };
+  return { ...(yield* attempt(path, check)), stated, path };
 }
 
 /** A path replaces the instances in order if it alone meets the requirements or is a proof. */
@@ -116,7 +119,7 @@ function* betterOf(
   const other = path && (yield* attempt(path, trial()));
   if (!other || rankOf(other) <= rank) return { ...inOrder, stated };
   path.addNotes();
-  return { ...other, stated, hasArbitraryEnds: path.hasArbitraryEnds };
+  return { ...other, stated, path };
 }
 
 const REJECTED = 0;

@@ -47,6 +47,8 @@ export interface StatementsSummary {
   readonly isPath: boolean;
   /** Whether the path only joins the ends of the last statement, for want of better ones. */
   readonly hasArbitraryEnds: boolean;
+  /** Whether a ≈ that the path does not need could be neither proven nor refuted. */
+  readonly hasUndecided: boolean;
   /** How far the stated links lead and which link is missing there, if they break off. */
   readonly breakOff: () => string | undefined;
 }

@@ -77,6 +77,7 @@ const EXECUTION = new RegExp(String.raw`^(?:[\d…]|${NAME_LETTER})`, 'u');
 const RHO_INDEX = String.raw`_?(?:\{[^\{\}]*\}|[\w₀-₉]+)`;
 const RHO_AS_NAME =
   `(?<!${FAILURE_SIGN}(?:(?!${SIMILAR})[^=∼]){0,99})ρ(?!${RHO_INDEX}${FAILURE_SIGN})` +
+  String.raw`(?!(?<=(?:^|\s)[~≈∼]ρ)\d+\s*$)` +
   String.raw`(?!(?<=[~≈∼_\{\|]\s?ρ)${RHO_INDEX}[\s\|\}$]+` +
   String.raw`(?:\x60|\\(?:text|math)[a-z]*\{)?(?:\d|${NAME_LETTER}))`;
 

@@ -1,7 +1,7 @@
 import type { Invalid } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
 import type { Definitions } from '../../model/notation/definitions.js';
-import { indicesOf } from '../../model/notation/definitions.js';
+import { indicesOf, isTextbookName } from '../../model/notation/definitions.js';
 import { formatName } from '../../model/notation/pattern.js';
 import { LimitReached, type Work } from '../../work.js';
 import { LinkTest } from '../link/link-test.js';
@@ -51,6 +51,7 @@ export function* instancesOf(text: StatementText, reading: Reading): Work<FileIn
   }
   noteCaps(lists, reading);
   noteRoundIndex(text, reading);
+  noteOtherFont(text, reading);
   const linked = new Set<ParsedTerm>();
   for (const list of lists)
     for (const term of yield* linkedEllipses(list, definitions, reading, room)) linked.add(term);
@@ -89,6 +90,16 @@ function noteRoundIndex({ runs, definitions }: StatementText, reading: Reading):
   const at = terms.map(placeOf).find((it) => it.line === found.line)!;
   const meaning = `${formatName(found.name)} is only defined for r=${rounds}`;
   reading.note(at, `r is the number of rounds, so ${meaning}; for any round, use another letter`);
+}
+
+function noteOtherFont({ runs, definitions }: StatementText, reading: Reading): void {
+  for (const { terms, patterns } of runs.flat())
+    for (const [i, pattern] of patterns.entries()) {
+      const name = pattern?.start;
+      if (name?.kind !== 'name' || isTextbookName(name) || definitions.isOwn(name)) continue;
+      const message = `${name.letter} is only defined in another font, and was read as that name`;
+      reading.note(placeOf(terms[i]!), message);
+    }
 }
 
 /** The ellipses of a statement that run over linked members in all its instances. */

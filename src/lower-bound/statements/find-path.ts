@@ -27,6 +27,8 @@ export interface PathRequest {
 export interface PathChain extends StatedChain {
   /** Whether the ends are only those of the last statement, for want of better ones. */
   readonly hasArbitraryEnds: boolean;
+  /** Whether a ≈ of the file could be neither proven nor refuted. */
+  readonly hasUndecided: boolean;
   /** Records the notes that apply if this is the file's chain. */
   readonly addNotes: () => void;
 }
@@ -72,8 +74,9 @@ export function* findPath(
   const candidates = endsToTry(graph, model, requirements, own);
   const ends = candidates.find((it) => areConnected(it, gaps.components));
   const path = ends && (yield* pathBetween(ends, graph, gaps, request));
+  const hasUndecided = gaps.undecided.length > 0;
   if (path === undefined) {
-    const fault = unreachedEnd(request, definitions.first);
+    const fault = unreachedEnd(request, definitions.first, hasUndecided);
     faults.add({ kind: 'demand', at: placeOf(last.statement.terms.at(-1)!), fault }, 0);
     return undefined;
   }
@@ -82,6 +85,7 @@ export function* findPath(
     size: path.edges.length + 1,
     steps: ({ labels }) => pathSteps(path, labels !== 'none'),
     hasArbitraryEnds: ends !== candidates[0] && !requirements.from && !requirements.to,
+    hasUndecided,
     addNotes() {
       if (unused)
         reading.note(unused.gap.at, 'this ≈ cannot be decided, but the chain does not need it');
@@ -118,12 +122,17 @@ function* pathBetween(
   return best('gap', 'undecided');
 }
 
-function unreachedEnd({ connector, requirements }: PathRequest, first: number): RequirementFault {
+function unreachedEnd(
+  { connector, requirements }: PathRequest,
+  first: number,
+  hasUndecided: boolean,
+): RequirementFault {
   const { model } = connector;
   const { from, to } = requirements;
   const [start, end] = [from, to].map((it) => it && briefExecution(it, first));
   const ends = [start && ` from ${start}`, end && ` to ${end}`].filter(Boolean).join('');
-  const message = `every statement holds, but together they ${
+  const all = hasUndecided ? 'no statement was found to be false' : 'every statement holds';
+  const message = `${all}, but together they ${
     ends ? `give no chain${ends}` : 'do not prove the lower bound'
   }`;
   const [found, wanted] = [from ?? milestone(model, 0), to ?? milestone(model, model.n)];

@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { faultyIn } from '../../model/failures/omissions.js';
-import { type Definitions, indicesOf } from '../../model/notation/definitions.js';
+import { type Definitions, indicesOf, isTextbookName } from '../../model/notation/definitions.js';
 import {
   IndexSum,
   type IndexValues,
@@ -132,7 +132,7 @@ function namedExecutions(
   for (const text of graph.nodes) add(text.execution, text.name);
   const used = lists.flatMap((it) => it.statement.patterns.flatMap((own) => own?.start ?? []));
   const textbook = used.flatMap((it) =>
-    it.kind === 'name' && !definitions.isOwn(it) ? textbookFamily(it) : [],
+    it.kind === 'name' && isTextbookName(it) && !definitions.isOwn(it) ? textbookFamily(it) : [],
   );
   const families = [...definitions.all.map((it) => it.name), ...textbook];
   const packed = new PackedExecution(model);

@@ -97,7 +97,7 @@ export function descendingList(
       const endsEarly = intersection([others, ascending(plus(to.sum, 2), from.sum)], known);
       const second = plus(from.sum, 1);
       const anySize = ascending(Math.max(known['n']!, 3), { n: 1 });
-      const hasTwo = [others, anySize, ascending(second, subject.sum, second, to.sum)];
+      const hasTwo = [others, anySize, ascending(1, second, subject.sum, second, to.sum)];
       return !isEmpty(substituted(endsEarly, known)) && isEmpty(intersection(hasTwo, known));
     });
     if (descending === undefined) return undefined;

@@ -48,8 +48,9 @@ export interface ChainStatement {
   /** In the order in which they first occur. */
   readonly variables: readonly string[];
   readonly clauses: readonly ParsedTerm[];
-  /** Those of its own clauses, and those that it gets from a clause further down in its run. */
+  /** Those of its own clauses, and those of other lines that lack the condition's variables. */
   readonly conditions: readonly ClauseCondition[];
+  /** Those that it gets from a clause further down in its run. */
   readonly inherited: readonly ClauseCondition[];
   /**
    * Whether it follows the previous statement of its run without a blank line, comment or title.
@@ -100,6 +101,8 @@ class StatementReader implements ChainBody<StatementText> {
   #open: WrittenStatement[] = [];
   /** The comment lines since the last line with terms. */
   #comments: string[] = [];
+  /** A clause on a line of its own, whose statement depends on the line below it. */
+  #detached: readonly ParsedTerm[] | undefined;
   /** For each letter, the length of the longest sequence of definitions that leads to it. */
   readonly #depths = new Map<string, number>();
 
@@ -116,7 +119,21 @@ class StatementReader implements ChainBody<StatementText> {
       terms.push(term);
     }
     if (terms.length === 0) return undefined;
-    const relation = this.#relationOf(terms);
+    const fault = this.#placeDetached(terms[0]);
+    if (fault || !isDetachedClause(terms, this.#open.at(-1))) return fault ?? this.#addLine(terms);
+    this.#detached = terms;
+    return undefined;
+  }
+
+  /** A clause that is apart from the statement above it belongs to one directly below it. */
+  #placeDetached(next: ParsedTerm | undefined): Invalid | undefined {
+    const clause = this.#detached;
+    this.#detached = undefined;
+    const leads = next && !next.sign && followsDirectly(next, clause?.slice(-1) ?? []);
+    return clause && this.#addLine(clause, leads ? 'new' : undefined);
+  }
+
+  #addLine(terms: readonly ParsedTerm[], relation = this.#relationOf(terms)): Invalid | undefined {
     const fault = relation === 'new' ? this.#close() : undefined;
     if (relation !== 'continues') this.#open.push({ terms: [], clauses: [], comments: [] });
     const statement = this.#open.at(-1)!;
@@ -133,7 +150,7 @@ class StatementReader implements ChainBody<StatementText> {
 
   end(end: Position): StatementText | Invalid {
     const { definitions } = this;
-    const fault = this.#close();
+    const fault = this.#placeDetached(undefined) ?? this.#close();
     if (fault) return fault;
     // Unlike a definition, a statement may use the definitions below it.
     const unknown = this.#runs
@@ -176,9 +193,7 @@ class StatementReader implements ChainBody<StatementText> {
   #close(): Invalid | undefined {
     const run = this.#open;
     this.#open = [];
-    const terms = run.flatMap((it) => it.terms);
-    const clauses = run.flatMap((it) => it.clauses);
-    const comments = run.flatMap((it) => it.comments);
+    const { terms, clauses, comments } = merged(run);
     if (terms.length === 0) return clauses[0] && error(clauses[0], 'this clause has no statement');
     const ellipsis = [terms[0]!, terms.at(-1)!].find((it) => it.value.kind === 'ellipsis');
     if (ellipsis) return looseEllipsis(placeOf(ellipsis));
@@ -193,11 +208,9 @@ class StatementReader implements ChainBody<StatementText> {
       if (fault) return fault;
     }
     const definition = terms.length === 2 ? this.definitions.all[before] : undefined;
-    const lines = run.map((it, i) => statementOf(it, run[i - 1]));
-    // A lone execution belongs to the lines around it, and so does a clause about their variables.
-    const isWhole =
-      run.length === 1 || lines.some((it) => it.terms.length < 2 || strayVariable(it));
-    this.#runs.push(isWhole ? [{ ...whole, definition }] : lines);
+    const lines = withoutLoneLines(run).map((it, i, all) => statementOf(it, all[i - 1]));
+    const separate = lines.length > 1 ? withPlacedConditions(lines) : undefined;
+    this.#runs.push(separate ?? [{ ...whole, definition }]);
     return undefined;
   }
 
@@ -272,15 +285,69 @@ function statementOf(
   const conditions = clauses.flatMap(({ value }) =>
     value.kind === 'clause' ? value.conditions : [],
   );
-  const isDirectlyBelow = terms[0] !== undefined && followsDirectly(terms[0], previous);
+  const isDirectlyBelow = terms[0] !== undefined && followsDirectly(terms[0], endsOf(previous));
   return { ...written, patterns, variables, conditions, inherited: [], isDirectlyBelow };
 }
 
-function followsDirectly({ line }: ParsedTerm, previous: WrittenStatement | undefined): boolean {
-  const above = [previous?.terms.at(-1), previous?.clauses.at(-1)];
+function merged(parts: readonly WrittenStatement[]): WrittenStatement {
+  return {
+    terms: parts.flatMap((it) => it.terms),
+    clauses: parts.flatMap((it) => it.clauses),
+    comments: parts.flatMap((it) => it.comments),
+  };
+}
+
+/** A line with a single execution claims nothing, so it becomes part of its neighbour. */
+function withoutLoneLines(run: readonly WrittenStatement[]): readonly WrittenStatement[] {
+  const groups: WrittenStatement[][] = [];
+  for (const line of run) {
+    const last = groups.at(-1);
+    const isLone = line.terms.length < 2 || last?.every((it) => it.terms.length < 2);
+    if (last && isLone) last.push(line);
+    else groups.push([line]);
+  }
+  return groups.map(merged);
+}
+
+/**
+ * Gives each condition to the nearest line that has its variables, preferably one above it.
+ * Returns undefined if a condition relates several lines, which makes them one statement.
+ */
+function withPlacedConditions(
+  lines: readonly ChainStatement[],
+): readonly ChainStatement[] | undefined {
+  const placed = lines.map((it) => ({ ...it, conditions: [] as ClauseCondition[] }));
+  for (const [i, { conditions }] of lines.entries())
+    for (const condition of conditions) {
+      const fits = (line: ChainStatement): boolean =>
+        condition.variables.every((it) => line.variables.includes(it));
+      const owner = placed.findLast((it, j) => j <= i && fits(it)) ?? placed.find(fits);
+      if (owner === undefined) return undefined;
+      owner.conditions.push(condition);
+    }
+  return placed;
+}
+
+function endsOf(statement: WrittenStatement | undefined): readonly ParsedTerm[] {
+  return statement ? [...statement.terms.slice(-1), ...statement.clauses.slice(-1)] : [];
+}
+
+function followsDirectly({ line }: ParsedTerm, above: readonly ParsedTerm[]): boolean {
   return (
-    above.some((it) => it && it.line.number + (it.line.wraps ?? 0) + 1 === line.number) &&
+    above.some((it) => it.line.number + (it.line.wraps ?? 0) + 1 === line.number) &&
     titleOf(line) === undefined
+  );
+}
+
+/** Whether a line is only a clause, below a blank line or comment, that does not end a sentence. */
+function isDetachedClause(
+  terms: readonly ParsedTerm[],
+  above: WrittenStatement | undefined,
+): boolean {
+  return (
+    terms.every((it) => it.value.kind === 'clause' && !it.text.endsWith('.')) &&
+    Boolean(above?.terms.length) &&
+    !followsDirectly(terms[0]!, endsOf(above))
   );
 }
 
@@ -290,7 +357,7 @@ function leadsStatement(first: ParsedTerm, above: WrittenStatement): boolean {
   if (isLeading || sign !== 'for') return isLeading === true;
   if (above.terms.length === 0) return false;
   const isCapitalised = /^[^#%]*\bFor /.test(typedSpan(line, textAt).typed);
-  const goesOn = text.endsWith(',') && !followsDirectly(first, above);
+  const goesOn = text.endsWith(',') && !followsDirectly(first, endsOf(above));
   return isCapitalised || goesOn || titleOf(line) !== undefined;
 }
 

@@ -36,8 +36,8 @@ export function* instancesOfRun(
       covered ?? (yield* instancesWithin(room, statement, definitions));
     if ('kind' in own) return own;
     lines.push(own);
-    if (hasClause) clause = own;
-    if (!statement.isDirectlyBelow || !(hasClause || covered)) clause = undefined;
+    if (hasClause || statement.conditions.length > 0) clause = own;
+    if (!statement.isDirectlyBelow || !(clause === own || covered)) clause = undefined;
   }
   return joined(lines.reverse());
 }
@@ -50,7 +50,8 @@ function* coveredBy(
   room: InstanceRoom,
 ): Work<InstanceList | undefined> {
   const { variables } = statement;
-  const inherited = clause.statement.conditions.flatMap((it) => restricted(it, variables, clause));
+  const conditions = [...clause.statement.conditions, ...clause.statement.inherited];
+  const inherited = conditions.flatMap((it) => restricted(it, variables, clause));
   const covered = { ...statement, inherited };
   const left = { ...room };
   const found = yield* instancesWithin(left, covered, definitions);

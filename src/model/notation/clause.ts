@@ -1,6 +1,7 @@
 import { INDEX_TERM, IndexSum, type IndexValues, variablesOf } from './index-expression.js';
+import { addEllipsis, addTerm, type ListedRange, stepTo } from './index-list.js';
 import { PatternFault } from './parse-pattern.js';
-import { ascending, constantDifference, EVERYWHERE, plus, type Region } from './region.js';
+import { ascending, EVERYWHERE, plus, type Region } from './region.js';
 import { type ClauseSign, clauseSign, ELLIPSIS } from './signs.js';
 
 /** One requirement of a `for` clause, such as `i < n`. */
@@ -13,18 +14,10 @@ export interface ClauseCondition {
   readonly whyNot?: (values: IndexValues) => string;
   readonly region: Region;
   /** Its lists with one leading term, which are taken to count up. */
-  readonly lists: readonly (ClauseRange & { readonly subject: IndexSum })[];
+  readonly lists: readonly Readonly<Record<'subject' | 'from' | 'to', IndexSum>>[];
   /** The variables that it bounds from below, and from above. */
   readonly lower: readonly string[];
   readonly upper: readonly string[];
-}
-
-/** The values from `from` up to `to`. */
-interface ClauseRange {
-  readonly from: IndexSum;
-  readonly to: IndexSum;
-  /** Whether the text leaves open in which direction it counts. */
-  readonly hasOneTerm?: boolean;
 }
 
 /** Where a clause starts in a line. */
@@ -83,13 +76,6 @@ function continuesList(list: readonly IndexSum[], separator: string, next: Index
   const isNewVariable =
     next.variables[0] === next.text && list.every((it) => it.text !== next.text);
   return isNewVariable && /(?:,|and)$/.test(separator);
-}
-
-/** The range of a single term. After `n, …, 2`, the term 1 shows that this list counts down. */
-function endingWith(earlier: ClauseRange[], term: IndexSum): ClauseRange {
-  const last = earlier.at(-1);
-  const isBelow = last?.hasOneTerm && constantDifference(term.sum, last.to.sum) === -1;
-  return { from: term, to: isBelow ? earlier.pop()!.from : term };
 }
 
 /** Parses one clause, with a single call to `clause`. @throws PatternFault */
@@ -163,14 +149,10 @@ class ClauseParser {
   /** Parses the values after `=` or `∈`, as in `0, 1` or `{1, …, n}`. */
   #list(subjects: readonly IndexSum[]): true {
     const hasBraces = this.#take(OPEN) !== undefined;
-    const ranges: ClauseRange[] = [];
-    do {
-      const from = this.#sum();
-      const sign = this.#take(TO);
-      if (sign === undefined) ranges.push(endingWith(ranges, from));
-      else if (/^(?:\.\.|to)$/.test(sign)) ranges.push({ from, to: this.#sum(), hasOneTerm: true });
-      else ranges.push(this.#rangeAfter(ranges, from));
-    } while (this.#take(NEXT_VALUE));
+    const listed: ListedRange[] = [];
+    do this.#addItem(listed);
+    while (this.#take(NEXT_VALUE));
+    const ranges = listed.map(({ from, to = from, hasOneTerm }) => ({ from, to, hasOneTerm }));
     if (hasBraces && !this.#take(CLOSE)) throw this.#fault('a closing brace');
     for (const subject of subjects) {
       this.#requireVariable([subject]);
@@ -189,26 +171,19 @@ class ClauseParser {
     return true;
   }
 
-  /**
-   * Parses the end of a list with an ellipsis. The terms before `last` give its direction, and are
-   * taken out of `earlier` because they belong to it. `0, 2, …, n` must not be read as a range.
-   */
-  #rangeAfter(earlier: ClauseRange[], last: IndexSum): ClauseRange {
-    const stepTo = (term: IndexSum): number | undefined => {
-      const { from, to } = earlier.at(-1) ?? {};
-      return from && from === to ? constantDifference(term.sum, from.sum) : undefined;
-    };
-    const step = stepTo(last);
-    if (step !== undefined && Math.abs(step) !== 1)
+  /** Parses a value or a range of a list. `0, 2, …, n` must not be read as a range. */
+  #addItem(list: ListedRange[]): void {
+    const from = this.#sum();
+    const sign = this.#take(TO);
+    if (sign === undefined) addTerm(list, from);
+    else if (/^(?:\.\.|to)$/.test(sign)) list.push({ from, to: this.#sum(), hasOneTerm: true });
+    else if (Math.abs(stepTo(list, from) ?? 1) === 1) addEllipsis(list, from, this.#sum());
+    else
       throw new PatternFault(
-        last.at + 1,
+        from.at + 1,
         'a list that goes up or down in steps of one',
         CLAUSE_HINT,
       );
-    let first = last;
-    while (step !== undefined && stepTo(first) === step) first = earlier.pop()!.from;
-    const end = this.#sum();
-    return step === -1 ? { from: end, to: first } : { from: first, to: end, hasOneTerm: !step };
   }
 
   #requireVariable(indices: readonly IndexSum[]): void {

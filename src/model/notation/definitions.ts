@@ -60,8 +60,8 @@ const REGION_COST = 200;
 export class Definitions implements PatternContext {
   readonly assignments: Assignments = new Assignments(this);
   readonly #families = new Map<string, OrderedDefinition[]>();
-  /** The members of each family, by the number of its definitions that are visible. */
-  readonly #regions = new Map<string, Region>();
+  /** The members of each family, by the order of its last definition that is visible. */
+  readonly #regions = new Map<number, Region>();
   /** The author's definitions, in their order. */
   readonly all: Definition[] = [];
   #remembered = 0;
@@ -79,15 +79,18 @@ export class Definitions implements PatternContext {
 
   /** Whether a name belongs to a family, even if that has no member with its indices. */
   has(name: NamePattern): boolean {
-    return isTextbookName(name) || this.#families.has(this.#familyFor(name));
+    return isTextbookName(name) || this.#familyFor(name, this.size) !== undefined;
   }
 
-  /** Version 1.5 read 𝒞 as C, so either stands for the other if only one is defined. */
-  #familyFor(name: NamePattern): string {
-    const own = familyOf(name);
-    if (this.#families.has(own) || isTextbookName(name)) return own;
-    const plain = own.normalize('NFKC');
-    return [...this.#families.keys()].find((it) => it.normalize('NFKC') === plain) ?? own;
+  /** The family that a name means. 𝒞 and C stand for each other if only one is defined so far. */
+  #familyFor(name: NamePattern, visible: number): readonly OrderedDefinition[] | undefined {
+    const own = this.#families.get(familyOf(name));
+    if (own && own[0]!.order < visible) return own;
+    if (isTextbookName(name)) return undefined;
+    const plain = familyOf(name).normalize('NFKC');
+    return [...this.#families].find(
+      ([key, [first]]) => first!.order < visible && key.normalize('NFKC') === plain,
+    )?.[1];
   }
 
   isOwn(name: NamePattern): boolean {
@@ -156,13 +159,15 @@ export class Definitions implements PatternContext {
    * @throws LimitReached
    */
   regionOf(name: NamePattern, visible = this.all.length): Region {
-    const family = (this.#families.get(this.#familyFor(name)) ?? []).filter(
-      (it) => it.order < visible,
-    );
-    if (family.length === 0) return textbookRegion(name);
-    const key = `${this.#familyFor(name)} ${family.length}`;
+    const family = this.#familyFor(name, visible)?.filter((it) => it.order < visible);
+    if (family === undefined) return textbookRegion(name);
+    const key = family.at(-1)!.order;
     if (!this.#regions.has(key)) {
-      const parts = family.flatMap((it) => it.region());
+      // A definition that builds on its own family has just asked for the region before it.
+      const last = family.at(-1)!.region();
+      const earlier = family.slice(0, -1);
+      const before = this.#regions.get(earlier.at(-1)?.order ?? -1);
+      const parts = [...(before ?? earlier.flatMap((it) => it.region())), ...last];
       this.assignments.charge(REGION_COST * parts.length);
       const known = modelValues(this.model);
       this.#regions.set(
@@ -180,8 +185,8 @@ export class Definitions implements PatternContext {
   /** @param visible the number of definitions that the name can see */
   #member(visible: number, name: NamePattern, values: IndexValues, at: number): PatternInstance {
     const { model } = this;
-    const family = this.#families.get(this.#familyFor(name)) ?? [];
-    const isOwn = family.length > 0 && family[0]!.order < visible;
+    const family = this.#familyFor(name, visible) ?? [];
+    const isOwn = family.length > 0;
     const indices = valuesOf(name, values);
     for (const definition of family) {
       const found = definition.order < visible && this.#memberOf(definition, indices);
@@ -199,7 +204,7 @@ export class Definitions implements PatternContext {
             family.filter((it) => it.order < visible),
             indices,
           )
-        : `the textbook has no such execution for n=${model.n}`;
+        : `its indices are out of range for n=${model.n}`;
     return found ?? { kind: 'missing', at, why, cause };
   }
 

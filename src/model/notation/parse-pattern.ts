@@ -1,6 +1,7 @@
 import { EditedText } from '../../input/edited-text.js';
 import { FAILURE_SIGN } from '../failures/omissions.js';
 import { INDEX, INDEX_TERM, IndexSum, variablesOf } from './index-expression.js';
+import { addEllipsis, addTerm, type ListedRange, numberOf } from './index-list.js';
 import { NAME_LETTER, plainLetter, withPlainScripts } from './letters.js';
 import {
   type ExecutionPattern,
@@ -9,7 +10,6 @@ import {
   indicesByPart,
   type NamePattern,
 } from './pattern.js';
-import { constantDifference } from './region.js';
 import { ELLIPSIS } from './signs.js';
 import { parseTextbookName } from './textbook-name.js';
 
@@ -56,19 +56,10 @@ function patternOf(
   return { start, failures, variables: variablesOf(indicesByPart({ start, failures }).flat()), at };
 }
 
-/**
- * The range of an ellipsis. The consecutive terms before it give its direction, and are taken out
- * of `earlier`, because the range may end before them.
- */
-function rangeAfter(earlier: IndexRange[], last: IndexSum, end: IndexSum): IndexRange {
-  const stepTo = (next: IndexSum): number | undefined => {
-    const term = earlier.at(-1);
-    return term && !term.to ? constantDifference(next.sum, term.from.sum) : undefined;
-  };
-  const step = stepTo(last) === -1 ? -1 : 1;
-  let first = last;
-  while (stepTo(first) === step) first = earlier.pop()!.from;
-  return step === 1 ? { from: first, to: end } : { from: end, to: first };
+/** `p_j,…,p_1` counts down, because the first process cannot be the end of a range upwards. */
+function downToFirst({ from, to, hasOneTerm }: ListedRange): IndexRange {
+  const countsDown = hasOneTerm && numberOf(from) === undefined && (numberOf(to!) ?? 2) < 2;
+  return countsDown ? { from: to!, to: from } : { from, to };
 }
 
 const sticky = (source: string): RegExp => new RegExp(source, 'uy');
@@ -159,15 +150,16 @@ class PatternParser {
 
   #list(): readonly IndexRange[] {
     const isSet = this.#take(/\\?\{ */y) !== undefined;
-    const listed: IndexRange[] = [];
+    const listed: ListedRange[] = [];
     do {
       const from = this.#process();
       const sign = this.#takeRange();
-      const to = sign ? this.#process() : undefined;
-      listed.push(to && sign?.trim() !== '..' ? rangeAfter(listed, from, to) : { from, to });
+      if (sign === undefined) addTerm(listed, from);
+      else if (sign.trim() === '..') listed.push({ from, to: this.#process() });
+      else addEllipsis(listed, from, this.#process());
     } while (this.#take(/, */y));
     if (isSet && !this.#take(/ *\\?\}/y)) throw this.#fault('a comma or a closing brace');
-    return listed;
+    return listed.map(downToFirst);
   }
 
   /** Returns the sign of a range, if one follows. */

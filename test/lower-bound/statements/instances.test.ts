@@ -76,7 +76,9 @@ const condition = fc.constantFrom('i', 'j').chain((name) => {
       [`${name} = ${a.text}, ${a.plus(1).text}, …, ${b.text}`, (v, x, y) => within(x, v, y)],
       [`${name} = ${a.text}, ${a.plus(-1).text}, …, ${b.text}`, (v, x, y) => within(y, v, x)],
     ];
-    const [text, holds] = forms[kind]!;
+    // A list that starts downwards but always ends at or above its start is the union of its parts.
+    const [rise, later] = [0, 1].map((it) => b.at(it, it) - a.at(it, it));
+    const [text, holds] = forms[kind === 6 && rise === later && rise! >= 0 ? 5 : kind]!;
     return { text, at: (i, j) => holds(name === 'i' ? i : j, a.at(i, j), b.at(i, j)) };
   });
 });
