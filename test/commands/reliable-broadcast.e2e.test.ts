@@ -168,6 +168,61 @@ test('a custom property keeps the name integrity, and the strings that were deci
   expect(stdout).toMatch(/^proven: mine satisfies "integrity"/);
 });
 
+test.each(['', '--property validity', '--property all', '--problem trb'])(
+  'a custom property gets the decided names with the options "%s"',
+  async (options) => {
+    const own = `properties: {
+      retreats: (it) => !it.decisions.includes('ATTACK'),
+      words: (it) => it.decisions.every((d) => typeof d !== 'number') }`;
+    const file = relay(WORDS, "'SF'", own);
+    const problem = options.includes('trb') ? '' : '--problem broadcast';
+    const verdict = async (property: string) => {
+      const selected = `${problem} --property ${property} ${options}`;
+      const line = `refute '${file}' -n 3 -f 1 ${NAMES} ${selected}`;
+      return (await sameview(line.trim().replace(/ +/g, ' '))).stdout.split('\n')[0];
+    };
+    expect(await verdict('retreats')).toContain('violates "retreats"');
+    if (!options.includes('all')) expect(await verdict('words')).toMatch(/^proven/);
+  },
+);
+
+test('next to a custom property, integrity still takes names for values', async () => {
+  const file = relay(WORDS, "'RETREAT'", 'properties: { any: () => true }');
+  const { stdout } = await sameview(
+    `refute '${file}' -n 3 -f 1 --problem trb --property any ${NAMES}`,
+  );
+  expect(stdout).toMatch(/^refuted.*violates integrity/);
+});
+
+test.for(['enum.Enum', 'str, enum.Enum'])(
+  'a member of Python’s %s is a value, and stays a member for a custom property',
+  async (bases, context) => {
+    tool('Python', context);
+    const code = `import enum
+class Order(${bases}):
+    BACK = "RETREAT"
+    FORTH = "ATTACK"
+class Process:
+    def __init__(self, p, n, f, value):
+        self.value = value
+    def send(self, round, to):
+        return None
+    def receive(self, round, inbox):
+        pass
+    def decide(self):
+        return Order.FORTH if self.value else Order.BACK
+def rounds(n, f):
+    return 1
+def members(outcome):
+    return all(isinstance(it, Order) for it in outcome.decisions)
+properties = {"members": members}
+`;
+    const options = `-n 3 -f 0 -r 1 --property members --property validity ${NAMES}`.split(' ');
+    const { stdout, stderr } = await sameview(['refute', write('orders.py', code), ...options]);
+    expect(stdout + stderr).toMatch(/^proven/);
+  },
+);
+
 test.each(['solve', 'generate', 'check', 'explore'])('%s points to broadcast', async (command) => {
   expect(await sameview(`${command} -n 3 -f 1 --problem trb`)).toMatchObject({
     exit: 2,

@@ -71,6 +71,7 @@ export function problemFor(
     ...defaults,
     ...(validity && { validity }),
     ...(model.reading === 'booleans' && { reading: model.reading }),
+    ...(model.valueNames && { valueNames: model.valueNames.slice(0, model.values ?? 2) }),
     ...(forging && !allowsAnyData(model) && { values: model.values ?? 2 }),
     ...(deadline && { deadline, ignoresEarlyDecisions: !algorithm.early }),
     agreement,

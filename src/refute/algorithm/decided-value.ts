@@ -5,6 +5,7 @@ import { writeData } from './data-text.js';
 import { describe, ForeignValue, safeSnippet } from './describe.js';
 import { copyMessage, NotPlainData } from './message.js';
 import { InvalidDecisionError } from './misbehaviour.js';
+import { namedValue } from './property.js';
 
 /*
  * In a broadcast or with a custom property, a decision may be any data that a message may be. It
@@ -60,9 +61,10 @@ export function decidedValue(answer: unknown, model: AlgorithmModel): Value | un
   const spelled = spelledValue(answer, model);
   if (spelled !== undefined) return spelled;
   if (!allowsAnyData(model) && model.adversary !== 'byzantine') return undefined;
-  const source = answer instanceof ForeignValue ? answer.source : undefined;
+  const { source, word } = answer instanceof ForeignValue ? answer : {};
+  const foreign = { $text: source, ...(model.valueNames?.includes(word!) && { $word: word }) };
   try {
-    return normalized(copyMessage(source === undefined ? answer : { $text: source })) as Value;
+    return normalized(copyMessage(source === undefined ? answer : foreign)) as Value;
   } catch (error) {
     if (error instanceof NotPlainData) return undefined;
     throw error;
@@ -74,11 +76,11 @@ function spelledValue(answer: unknown, model: AlgorithmModel): Value | undefined
   const isCommit = model.statedProblem?.validity === 'commit';
   if (typeof answer === 'boolean')
     return isCommit || !allowsAnyData(model) ? Number(answer) : undefined;
-  if (!isCommit && !model.valueNames) return undefined;
   const word = answer instanceof ForeignValue ? answer.word : answer;
   if (typeof word !== 'string') return undefined;
-  const named = model.valueNames?.indexOf(word) ?? -1;
-  const value = named < 0 && isCommit ? OUTCOMES.indexOf(word.toLowerCase()) : named;
+  // A custom property gets the names, so the standard ones use `comparedValue` next to it.
+  const named = model.customProperty === undefined ? namedValue(word, model.valueNames) : undefined;
+  const value = named ?? (isCommit ? OUTCOMES.indexOf(word.toLowerCase()) : undefined);
   return isValue(value, model) ? value : undefined;
 }
 

@@ -70,6 +70,8 @@ export interface Problem {
   readonly values?: number;
   /** Set if validity takes `false` and `true` for 0 and 1. */
   readonly reading?: 'booleans';
+  /** Decisions that the standard properties take for 0, 1 and so on. */
+  readonly valueNames?: readonly string[];
   /** @deprecated No search reads this any more. */
   readonly within?: RoundInvariant['holdsAfter'];
 }
@@ -174,9 +176,9 @@ const VIOLATIONS: Readonly<
     (summary: Summary, problem: Problem, decided: Outcome['decisions']) => Violation | undefined
   >
 > = {
-  agreement: (summary, { agreement }) =>
-    disagreement(summary, 'agreement', agreement, (p) => summary.isCorrect[p]!),
-  uniform: (summary, { agreement }) => disagreement(summary, 'uniform', agreement, () => true),
+  agreement: (summary, problem) =>
+    disagreement(summary, 'agreement', problem, (p) => summary.isCorrect[p]!),
+  uniform: (summary, problem) => disagreement(summary, 'uniform', problem, () => true),
   validity: (summary, problem) => {
     const { validity, ignoresFaultyInputs, values } = problem;
     const { inputs, decisions, isCorrect, isMessageLost = false } = summary;
@@ -224,17 +226,18 @@ const VIOLATIONS: Readonly<
 function disagreement(
   { decisions }: Summary,
   property: 'agreement' | 'uniform',
-  maxValues: number,
+  problem: Problem,
   counts: (process: number) => boolean,
 ): Violation | undefined {
   const deciding = new Map<Value | string, number>();
-  for (const [p, value] of decisions.entries()) {
-    if (value === undefined || !counts(p)) continue;
+  for (const [p, decision] of decisions.entries()) {
+    if (decision === undefined || !counts(p)) continue;
+    const value = comparedValue(decision, problem);
     const key = typeof value === 'number' ? value : writeData(value);
     if (!deciding.has(key)) deciding.set(key, p);
   }
-  if (deciding.size <= maxValues) return undefined;
-  return { property, processes: [...deciding.values()].slice(0, maxValues + 1) };
+  if (deciding.size <= problem.agreement) return undefined;
+  return { property, processes: [...deciding.values()].slice(0, problem.agreement + 1) };
 }
 
 function customViolation(summary: Summary, { name, holds }: OwnProperty): Violation | undefined {
@@ -266,7 +269,21 @@ export function involvedProcesses(violation: Violation): readonly number[] {
   return 'process' in violation ? [violation.process] : violation.processes;
 }
 
-/** A decision as validity sees it. */
-export function comparedValue(value: Value, { reading }: Partial<AlgorithmModel>): Value {
-  return reading === 'booleans' && typeof value === 'boolean' ? Number(value) : value;
+/** A decision as the standard properties see it. */
+export function comparedValue(
+  value: Value,
+  { reading, valueNames }: Partial<AlgorithmModel>,
+): Value {
+  if (typeof value === 'number') return value;
+  if (typeof value === 'boolean') return reading === 'booleans' ? Number(value) : value;
+  return namedValue(value, valueNames) ?? value;
+}
+
+/** The value whose name a decision is, as a string or as the value of an enum member. */
+export function namedValue(
+  decision: unknown,
+  names: readonly string[] | undefined,
+): Value | undefined {
+  const index = names?.indexOf(Object(decision).$word ?? decision) ?? -1;
+  return index < 0 ? undefined : index;
 }

@@ -21,7 +21,6 @@ import { normalizeModel } from '../../model/variant.js';
 import type { Algorithm } from './algorithm.js';
 import { describe, ReturnedPromise, safeSnippet } from './describe.js';
 import { type AlgorithmFault, AlgorithmFaultError, type Unjudged } from './fault.js';
-import { comparesWithInputs } from './property.js';
 import { isStandardProperty, selectedProperties } from './selected-properties.js';
 
 /** n, f or the number of rounds is out of range. */
@@ -76,8 +75,6 @@ export function modelOf(
   const { customProperty = selected.find((name) => !isStandardProperty(name)) } = setting;
   const { statedProblem: stated = problemStatedIn(setting, selected) } = setting;
   const { valueNames } = setting;
-  // On its own, a custom property gets the strings that its author's algorithm returns.
-  const keepsStrings = selected.length > 0 && !selected.some(comparesWithInputs) && customProperty;
   const model = {
     ...normalizeModel(plain),
     ...(adversary && { adversary }),
@@ -85,7 +82,7 @@ export function modelOf(
     ...(customProperty !== undefined && { customProperty }),
     ...(stated && { statedProblem: stated }),
     ...((setting.isBroadcast || setting.validity === 'sender') && { isBroadcast: true as const }),
-    ...(valueNames && !keepsStrings && { valueNames }),
+    ...(valueNames && { valueNames }),
     ...(setting.reading && { reading: setting.reading }),
   };
   const fault = modelFault(model) ?? deadlineFault(setting.deadline, model.failures);

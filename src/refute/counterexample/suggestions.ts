@@ -8,6 +8,7 @@ import {
   type Counterexample,
   counterexample,
   INTEGRITY,
+  namedValue,
   type Problem,
 } from '../algorithm/property.js';
 import type { MessageTerm } from '../messages/term.js';
@@ -62,6 +63,9 @@ export function decisionSuggestions(
 ): readonly OptionSuggestion[] {
   const model: AlgorithmModel = simulator.model;
   if (violation.property === 'validity') {
+    const isOtherData = (decision: unknown): boolean =>
+      ['string', 'object'].includes(typeof decision) &&
+      namedValue(decision, model.valueNames) === undefined;
     const decidesOtherData = (input: number): boolean => {
       const trial = simulator.observe(allPropose(model.n, input));
       return trial.kind === 'ran' && trial.decisions.every((it) => isOtherData(it?.value));
@@ -73,10 +77,6 @@ export function decisionSuggestions(
       ? typeof violation.value === 'number' && !isValue(violation.value, model)
       : violation.property === 'termination' && violation.deadline === undefined;
   return isMeant && model.isBroadcast && faultyIn(execution).has(0) ? ['sender-faulty'] : [];
-}
-
-function isOtherData(decision: unknown): boolean {
-  return typeof decision === 'string' || typeof decision === 'object';
 }
 
 /** Whether the algorithm works here, and for equal inputs, if each process hears from itself. */

@@ -18,7 +18,7 @@ import { allInputs } from '../adversary/executions/canonical.js';
 import { COINS } from '../algorithm/coin.js';
 import { allowsAnyData, hasDecidedNull } from '../algorithm/decided-value.js';
 import type { Unjudged } from '../algorithm/fault.js';
-import { INTEGRITY, type Violation } from '../algorithm/property.js';
+import { INTEGRITY, namedValue, type Violation } from '../algorithm/property.js';
 import { selectedProperties } from '../algorithm/selected-properties.js';
 import type { RunSetting } from '../algorithm/setting.js';
 import { Instances } from '../runtime/instances.js';
@@ -106,7 +106,10 @@ function* kindOfDecisions(simulator: Simulator): Work<JobResult> {
   const trial = simulator.runOnce(allPropose(simulator.model.n, 1));
   yield simulator.runs;
   if (trial.kind !== 'ran') return { kind: 'ran' };
-  const types = trial.decisions.map((it) => typeof it?.value);
+  const { valueNames }: AlgorithmModel = simulator.model;
+  const types = trial.decisions.map(
+    (it) => typeof (namedValue(it?.value, valueNames) ?? it?.value),
+  );
   if (types.includes('boolean')) return { kind: 'booleans' };
   return { kind: types.includes('number') ? 'ran' : 'valueless' };
 }
