@@ -192,3 +192,41 @@ test('no hint writes to an existing file that was not named as an output', async
     }
   }
 });
+
+test.each([
+  (host: string, clock: string, text: string) => `${host} ${clock} ${text}`,
+  (host: string, clock: string, text: string) => `${host} ${text} ${clock}`,
+  (host: string, clock: string, text: string) => `${host} ${text} ${clock} done`,
+])('a clock of zeros with names is the initial state in layout %#', async (line) => {
+  const stdin = [
+    line('a', '{"a":0,"b":0}', 'checkpoint'),
+    'metrics flushed {"dropped":0} today',
+    line('a', '{"a":1,"b":0}', 'send'),
+    line('a', '{"a":2,"b":0}', 'checkpoint'),
+    line('b', '{"a":1,"b":1}', 'recv'),
+    line('b', '{"a":1,"b":2}', 'checkpoint'),
+  ].join('\n');
+  const { stdout, stderr } = await sameview('recover cut - --log a.1 b.1', { stdin });
+  expect(stdout, stderr).toMatch(/^inconsistent/);
+});
+
+test('the headers of several traces may differ in layout, but not in content', async () => {
+  const header = { format: 'sameview/replication-trace', version: 1, ...cluster.HEADER };
+  const vote = (server: string) =>
+    JSON.stringify({ event: 'vote', server, term: 1, candidate: 'a' });
+  const checked = (other: string) =>
+    inMemory('replicate trace a b', {
+      files: { a: `${JSON.stringify(header)}\n${vote('a')}\n`, b: `${other}\n${vote('b')}\n` },
+    });
+  expect((await checked(JSON.stringify(header).replaceAll(',', ', '))).exit).toBe(0);
+  const { stdout, stderr } = await checked(JSON.stringify({ ...header, servers: ['a', 'b'] }));
+  expect(stdout + stderr).toContain('b:1:1: format.schema: this header differs');
+});
+
+test.each(['assignment', 'domino', 'paxos', 'recover domino', 'replicate paxos'])(
+  'the starter that "%s" suggests has an unused name',
+  async (line) => {
+    const files = { 'homework.json': 'keep', 'domino.run': 'keep', 'story.json': 'keep' };
+    expect((await inMemory(line, { files })).stderr).toMatch(/sameview new \w+ -o \w+-2\./);
+  },
+);

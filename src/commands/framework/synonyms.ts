@@ -3,6 +3,8 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { CATALOGUE } from '../../refute/bundled/catalogue.js';
 import { closest } from '../../text/closest.js';
+import type { Files } from './files.js';
+import { withUnusedOutputs } from './overwrite.js';
 
 /** For each command, the words that people try instead. */
 const COMMANDS: Readonly<Record<string, string>> = {
@@ -55,13 +57,16 @@ const OPTIONS: Readonly<Record<string, string>> = {
 };
 
 /** The intended command line, if an unknown command is a synonym, a subject or an algorithm. */
-export function suggestCommand(
+export async function suggestCommand(
   name: string,
   rest: readonly string[],
-): readonly string[] | undefined {
+  files: Files,
+): Promise<readonly string[] | undefined> {
   if (isBundled(name)) return ['refute', name, ...rest];
   const [command] = synonymsOf(COMMANDS, name);
-  return command ? [...command.split(' '), ...rest] : synonymsOf(SUBJECTS, name)[0]?.split(' ');
+  if (command) return [...command.split(' '), ...rest];
+  const [example] = synonymsOf(SUBJECTS, name);
+  return example ? (await withUnusedOutputs(files, example)).split(' ') : undefined;
 }
 
 export function isBundled(name: string): boolean {

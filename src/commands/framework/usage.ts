@@ -25,7 +25,7 @@ export async function explainFailure(
     ? await otherFileError(command, context)
     : undefined;
   const guess =
-    other ?? withStarterHint(error, context) ?? (await splitExecution(command, context));
+    other ?? (await withStarterHint(error, context)) ?? (await splitExecution(command, context));
   return (
     guess ?? (error instanceof CommandError ? error : usageDiagnostic(command, error, context))
   );
@@ -38,15 +38,16 @@ const STARTERS: Readonly<Record<string, string>> = {
 };
 
 /** A bare word such as "domino" in place of a file asks for a sample. */
-function withStarterHint(
+async function withStarterHint(
   error: Error,
-  { argv: [name = '', word = ''] }: Context,
-): CommandError | undefined {
+  { argv: [name = '', word = ''], files }: Context,
+): Promise<CommandError | undefined> {
   if (!(error instanceof CommandError) || !Object.hasOwn(STARTERS, name)) return undefined;
   const { diagnostic, source } = error;
   const isBareWord = /^[a-z]+$/.test(word) && diagnostic.message.includes(` ${word}:`);
   if (diagnostic.code !== 'file.unreadable' || diagnostic.hint || !isBareWord) return undefined;
-  const hint = `to start from a sample, run: sameview new ${STARTERS[name]}`;
+  const starter = await withUnusedOutputs(files, STARTERS[name]!);
+  const hint = `to start from a sample, run: sameview new ${starter}`;
   return new CommandError({ ...diagnostic, hint }, source);
 }
 
@@ -87,7 +88,7 @@ export async function unknownCommand(
   const names = parent.commands.map((it) => it.name());
   const closestSpelling = closest(name, names);
   const suggested =
-    (parent.parent ? undefined : suggestCommand(name, rest)) ??
+    (parent.parent ? undefined : await suggestCommand(name, rest, context.files)) ??
     (closestSpelling && [...pathOf(parent).split(' ').slice(1), closestSpelling, ...rest]);
   const hint =
     (await didYouMean([suggested || undefined], context)) ??

@@ -100,7 +100,9 @@ export class TraceReader implements Reader<ReadTrace> {
   #eventReader: EventReader | undefined;
   /** Used to skip repeated headers, because each of several concatenated files may have one. */
   #headerText: string | undefined;
+  #headerJson: string | undefined;
   #hasEvents = false;
+  #isExcerpt = false;
   /** The error in a header that the caller supplied. */
   readonly #headerError: Invalid | undefined;
   /** The error in the first record, which is dropped if the log turns out to be an etcd trace. */
@@ -129,6 +131,8 @@ export class TraceReader implements Reader<ReadTrace> {
     const ended = this.#headerError ?? this.#lines.write(chunk);
     // Lines still queued for the parser precede the line that ended reading, so they go first.
     const result = this.#records.flush() ?? ended;
+    // In an excerpt, the events that are held back do not depend on the unreadable line.
+    if (result && this.#isExcerpt && !this.halt) this.#stopAt(this.verifier!.order.end());
     // Once an event has broken a rule, nothing after it changes the verdict.
     return (
       result && (this.halt ? this.#verdict(this.halt, false) : (this.#firstRecordError ?? result))
@@ -169,6 +173,8 @@ export class TraceReader implements Reader<ReadTrace> {
   /** Handles one record. Here and in the methods that it calls, undefined means "keep reading". */
   #take(record: LogRecord): ReadTrace | undefined {
     if (record.text === this.#headerText) return void this.#mistakes?.starts.banner(record.line);
+    if (this.settings.fileStarts && this.#headerText && isHeader(record.value))
+      return this.#compareHeader(record);
     const { header } = this;
     const mayBeEtcd =
       !this.#hasEvents && (!header || (header.protocol === 'raft' && !header.mapping));
@@ -179,6 +185,12 @@ export class TraceReader implements Reader<ReadTrace> {
     else if (mayBeEtcd && (this.#firstRecordError || isLoggerLine(record.value)))
       return this.#skipWhileAwaitingEtcd(record);
     return this.#read(record);
+  }
+
+  /** Skips the header of a later file, unless it differs in more than its layout. */
+  #compareHeader({ value, line }: LogRecord): Invalid | undefined {
+    if (JSON.stringify(value) === this.#headerJson) return void this.#mistakes?.starts.banner(line);
+    return invalid('format.schema', { line, column: 1 }, OTHER_HEADER, OTHER_HEADER_HINT);
   }
 
   #read(record: LogRecord): ReadTrace | undefined {
@@ -222,6 +234,7 @@ export class TraceReader implements Reader<ReadTrace> {
       return { kind: 'broken', diagnostic: { ...wrong, hint: TRACE_RULES[wrong.code] } };
     if (wrong) return toInvalid(wrong);
     this.#headerText = text;
+    this.#headerJson = JSON.stringify(value);
     this.#begin(withExactIntegers(text, value as TraceHeader));
     return undefined;
   }
@@ -242,7 +255,8 @@ export class TraceReader implements Reader<ReadTrace> {
       const checker = new RaftChecker(header, this.history);
       this.verifier = raftVerifier(header, checker);
       this.#commits = new FallingCommit();
-      if (checker.state.isExcerpt) return;
+      this.#isExcerpt = checker.state.isExcerpt;
+      if (this.#isExcerpt) return;
       this.#mistakes = new UsageMistakes(checker.state);
       this.#lateStart = new LateStart(checker.state, this.history && new RaftHistory());
     } else {
@@ -318,6 +332,13 @@ export class TraceReader implements Reader<ReadTrace> {
   get #excerptAdvice(): string {
     return this.settings.excerptAdvice ?? 'add "excerpt":true to the header';
   }
+}
+
+const OTHER_HEADER = 'this header differs from that of another log';
+const OTHER_HEADER_HINT = 'give every log the same header, with its lists in the same order';
+
+function isHeader(value: unknown): boolean {
+  return Object(value).format === 'sameview/replication-trace';
 }
 
 const NO_SERVERS = 'several etcd traces need a header that lists the servers';

@@ -211,3 +211,10 @@ test('a Paxos trace is not silently checked as a whole under --excerpt', async (
   const promise = { event: 'promise', server: 'a', ballot: 1 };
   expect((await run('--excerpt', [promise], { servers: ['a'] })).exit).toBe(2);
 });
+
+test('a violation after a commit is found although a later line is malformed', async () => {
+  const events = [append('a', 40), commit('a', 40), lead('b', 9), lead('c', 9), { event: 'what' }];
+  expect(await check([...events, commit('a', 40)], { ...HEADER, excerpt: true })).toMatchObject({
+    diagnostic: { code: 'trace.two-leaders' },
+  });
+});

@@ -121,12 +121,14 @@ function clockOfPairs(text: string): Clock | undefined {
 export function isClockOf(text: string, host: string): boolean {
   const clock = parseClock(text);
   if (!(clock instanceof Map)) return clock !== undefined;
-  return clock.has(hostIn(clock, host)) || isInitial(clock, text);
+  return clock.has(hostIn(clock, host)) || isInitial(clock, text, host);
 }
 
-/** Whether a clock with names is all zeros. Empty brackets are more likely no clock at all. */
-export function isInitial(clock: Clock, written: string): boolean {
-  return clock.size === 0 && written.includes('0');
+/** Whether a clock with names is all zeros, and names the host. `{"dropped":0}` is no clock. */
+export function isInitial(clock: Clock, written: string, host: string): boolean {
+  if (clock.size > 0) return false;
+  const names = parseClock(written.replace(/\b0+(?=[\s,;)}\]]|$)/g, '1'));
+  return names instanceof Map && names.has(hostIn(names, host));
 }
 
 /** Strips `[bank]` or `bank:` to the host name, unless the clock uses that exact spelling. */

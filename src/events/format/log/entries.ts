@@ -125,7 +125,7 @@ function parseEntry(
   if (clock === undefined)
     return reject(`expected a vector clock such as {"a":1,"b":2}, found ${quote(written)}`);
   const host = hostIn(clock, name);
-  if (clock instanceof Map && !clock.has(host) && !isInitial(clock, written))
+  if (clock instanceof Map && !clock.has(host) && !isInitial(clock, written, name))
     return reject(`${host}'s clock has no entry for ${host}, or its entry is 0`);
   return { host, clock, text, start };
 }

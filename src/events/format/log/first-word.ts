@@ -44,7 +44,8 @@ const ANY_CLOCK = new RegExp(CLOCK_PATTERNS.join('|'), 'g');
 function* eventsIn(pattern: RegExp, logText: string, span: Span): Generator<RawEvent> {
   for (const { 0: line, index: start, groups } of matchesIn(pattern, logText, span)) {
     const { host, rest } = groups as { readonly host: string; readonly rest: string };
-    const found = clocksIn(rest).findLast(([clock]) => isClockOf(clock, host));
+    const isOwn = ([clock]: RegExpExecArray): boolean => isClockOf(clock, host);
+    const found = clocksIn(rest).findLast(isOwn) ?? clocksIn(rest, true).findLast(isOwn);
     if (found === undefined) continue;
     const { 0: clock, index } = found;
     const text = `${rest.slice(0, index).trim()} ${rest.slice(index + clock.length).trim()}`.trim();
@@ -53,11 +54,14 @@ function* eventsIn(pattern: RegExp, logText: string, span: Span): Generator<RawE
   }
 }
 
-/** A single number in brackets is more likely to be part of the text than a clock. */
-function clocksIn(line: string): readonly RegExpExecArray[] {
+/**
+ * A single number in brackets is more likely to be part of the text than a clock.
+ * @param withZeros whether to include clocks with names in which every entry is 0
+ */
+function clocksIn(line: string, withZeros = false): readonly RegExpExecArray[] {
   return [...line.matchAll(ANY_CLOCK)].filter(([text]) => {
     const clock = parseClock(text) ?? [];
-    return 'size' in clock ? clock.size > 0 : clock.length > 1;
+    return 'size' in clock ? withZeros || clock.size > 0 : clock.length > 1;
   });
 }
 
