@@ -58,7 +58,7 @@ test('a chain that is written out for one size earns nothing for a range', async
   const chain = (await graded({}, 'generate -n 3 -f 1')).stdout;
   const { totals, feedback } = await grade(chain, [partFor('3..8')]);
   expect(totals).toEqual([0]);
-  expect(feedback).toContain('this chain is for n=3, but n=4 is required');
+  expect(feedback).toContain('n=4 is required, because the proof must hold for each n from 3 to 8');
   const spoiled = chain.replace('~p2', '~p1');
   expect((await grade(spoiled, [partFor('3..8', { partial: true })])).totals).toEqual([null]);
 });
@@ -66,6 +66,11 @@ test('a chain that is written out for one size earns nothing for a range', async
 test('a chain of names is told about its false link, and not about its header', async () => {
   const answer = 'sameview/chain 1\nn=4 f=1\nα^0\n~ α^0 p0@1-p1,p2\n';
   expect((await grade(answer, [partFor('3..5', { links: 1 })])).feedback).toContain('n=3: link 1');
+});
+
+test('a statement that fits only one size is named, and not the header', async () => {
+  const answer = proof(4, LEMMAS.with(2, 'F_{k,4} ~ G_{k,4}'));
+  expect((await grade(answer, [partFor('3..5')])).feedback).toContain('no instance with n=3');
 });
 
 test('the ends of a part are read for each size', async () => {
@@ -78,6 +83,8 @@ test.each([
   ['3..5', { to: 'α^4' }, /n=3: /],
   ['2..4', {}, /there is no chain for n=2/],
   ['2..4', { problem: 'consensus' }, /there is no chain for n=2/],
+  ['2..4', { from: '0^n', to: '1^n' }, /there is no chain for n=2/],
+  ['3..5', { claim: 'bound', to: '1^3 0^{n-3}' }, /n=4: .* does not prove the bound/],
   ['5..3', {}, /must not end before it starts/],
   ['3..99999999', {}, /must be within/],
   ['3-5', {}, /a range such as "3..8"/],

@@ -59,3 +59,21 @@ test.each([
     ]);
   }
 });
+
+test('earlier comments with a common label are no outcomes, in any language', () => {
+  const rows = [
+    Array(8).fill('列'),
+    ...[1, 2].map((id) => [
+      `Participant ${id}`,
+      `S ${id}`,
+      'Submitted',
+      '5',
+      '10',
+      'Yes',
+      TIME,
+      'Total: 5',
+    ]),
+  ].map((cells, i) => ({ line: i + 1, cells }));
+  const sheet = moodleWorksheet({ rows, separator: ',' } as unknown as SavedTable);
+  expect(sheet).toMatchObject({ feedbackColumn: 7 });
+});

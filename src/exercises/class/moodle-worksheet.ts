@@ -54,7 +54,11 @@ export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
     participant: participantIn(cellOf(row, 0)),
     logins: row.cells.slice(2, status).filter((it) => /^\S+$/.test(it) && /[@\d]/.test(it)),
   }));
-  const endsWithOutcomes = areOutcomes(header.cells.at(-1)!, columns.at(-1)!);
+  const endsWithOutcomes = areOutcomes(
+    header.cells.at(-1)!,
+    columns.at(-1)!,
+    columns[gradeColumn]!,
+  );
   const end = endsWithOutcomes ? columns.length - 1 : columns.length;
   const feedbackColumn = feedback < end ? feedback : undefined;
   const maximum = columns[gradeColumn + 1]![0]!;
@@ -82,11 +86,15 @@ function statusColumn(headers: readonly string[], columns: readonly Column[]): n
   return isBlind ? 1 : columns.findLastIndex((cells) => !hasDates(cells));
 }
 
-/** Each cell of the outcomes starts with the first outcome's name and a colon. */
-function areOutcomes(header: string, cells: Column): boolean {
-  const [label] = /^(?:<div[^>]*>)?[^\d:<][^:<]*: /.exec(cells[0]!) ?? [];
-  const isFeedback = /feedback|[ck]omm?ent/i.test(header);
-  return !isFeedback && label !== undefined && cells.every((it) => it.startsWith(label));
+/**
+ * Each cell of the outcomes starts with the first outcome's name and a colon. Comments from an
+ * earlier grading may do that too, but then every row also has a grade.
+ */
+function areOutcomes(header: string, cells: Column, grades: Column): boolean {
+  const [label, markup] = /^(<div[^>]*>)?[^\d:<][^:<]*: /.exec(cells[0]!) ?? [];
+  if (label === undefined || !cells.every((it) => it.startsWith(label))) return false;
+  if (/feedback|[ck]omm?ent/i.test(header)) return false;
+  return /outcome/i.test(header + markup) || grades.some((it) => pointsIn(it) === undefined);
 }
 
 /** The number in `Participant 7` or `Teilnehmer/in7`. */

@@ -80,7 +80,7 @@ async function checkAnswer(
 
 /** A chain that is written out for another n has executions that do not exist for this one. */
 function isWrittenOut(checked: JudgedAnswer): boolean {
-  if (checked.status !== 'rejected' || checked.statements?.file) return false;
+  if (checked.status !== 'rejected' || checked.statements) return false;
   return checked.faulty.faults.some((it) =>
     it.kind === 'rejected'
       ? it.rejected.fault.code.startsWith('execution.')

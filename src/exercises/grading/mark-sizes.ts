@@ -15,30 +15,32 @@ export async function markEachSize(
     const marking = await mark(part);
     return marking.isResized ? withSizeNamed(marking, part) : marking;
   }
+  const range = `for each n from ${sizeOf(part)} to ${sizeOf(sizes.at(-1)!)}`;
   let content: Marking['content'];
   for (const task of sizes) {
     const marking = await mark(task);
     if (marking.status !== 'right') {
       // The valid links for one size do not say how much of a general proof is right.
       const status = isPartial ? 'open' : marking.status;
-      return { ...withSizeNamed(marking, task), status, isResized: false };
+      return { ...withSizeNamed(marking, task, range), status, isResized: false };
     }
     content = marking.content;
   }
-  const proven = [`a valid chain for each n from ${sizeOf(part)} to ${sizeOf(sizes.at(-1)!)}.`];
-  return { status: 'right', faults: () => [], proven, content };
+  return { status: 'right', faults: () => [], proven: [`a valid chain ${range}.`], content };
 }
 
-/** Says for which n an error occurs, unless the error is that the model is another one. */
-export function namingSize(diagnostic: Diagnostic, n: number): Diagnostic {
-  return diagnostic.code === 'claim.model'
-    ? diagnostic
-    : { ...diagnostic, message: `n=${n}: ${diagnostic.message}` };
+/** Says for which n an error occurs, or why that n is required if the chain is for another. */
+export function namingSize(diagnostic: Diagnostic, n: number, range?: string): Diagnostic {
+  const { code, message } = diagnostic;
+  if (code !== 'claim.model') return { ...diagnostic, message: `n=${n}: ${message}` };
+  return range && message.includes(` n=${n} `)
+    ? { ...diagnostic, message: `${message}, because the proof must hold ${range}` }
+    : diagnostic;
 }
 
-function withSizeNamed(marking: Marking, task: ChainTask): Marking {
-  const n = sizeOf(task);
-  return { ...marking, faults: (hints) => marking.faults(hints).map((it) => namingSize(it, n)) };
+function withSizeNamed(marking: Marking, task: ChainTask, range?: string): Marking {
+  const named = (it: Diagnostic): Diagnostic => namingSize(it, sizeOf(task), range);
+  return { ...marking, faults: (hints) => marking.faults(hints).map(named) };
 }
 
 function sizeOf({ requirements }: ChainTask): number {

@@ -12,7 +12,8 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { notProvable } from '../../lower-bound/generate/provable.js';
 import { readExecution } from '../../lower-bound/read/execution.js';
 import { exampleFor } from '../../lower-bound/read/syntax-hint.js';
-import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
+import { type ChainRequirements, claimOf } from '../../lower-bound/requirements/requirements.js';
+import { allPropose } from '../../model/failures/omissions.js';
 import {
   explainExecutionFault,
   explainModelFault,
@@ -131,18 +132,24 @@ function partOf(
   for (const n of sizesIn(range)) {
     const task = withSize(n);
     if ('kind' in task) return toInvalid(namingSize(task.diagnostic, n));
-    const impossible = asksForConsensusBound(task) && notProvable({ ...data.model, n });
-    if (impossible) return invalid('format.schema', at, impossible.message, 'narrow the range');
+    const impossible = whyImpossible(task, { ...data.model, n });
+    if (impossible) return invalid('format.schema', at, impossible, 'narrow the range');
     sizes.push(task);
   }
   return { ...sizes[0]!, ...(sizes.length > 1 && { sizes }) };
 }
 
-/** Other problems may have a proof in a model where consensus has none. */
-function asksForConsensusBound({ requirements: { claim, model } }: ChainTask): boolean {
-  const { validity, uniform, deadline } = model?.problem ?? {};
-  const isConsensus = validity !== 'commit' && validity !== 'sender' && !uniform && !deadline;
-  return claim === 'bound' && isConsensus;
+/** Why no answer can pass a part. Other problems may have a proof where consensus has none. */
+function whyImpossible({ requirements }: ChainTask, model: Model): string | undefined {
+  const { problem } = requirements.model ?? {};
+  const { validity, uniform, deadline } = problem ?? {};
+  if (validity === 'commit' || validity === 'sender' || uniform || deadline) return undefined;
+  const { claim, from = allPropose(model.n, 0), to = allPropose(model.n, 1) } = requirements;
+  const isBound = claimOf({ ...model, ...(problem && { problem }) }, from, to) === 'bound';
+  if (claim === 'bound' && !isBound)
+    return `n=${model.n}: a chain between "from" and "to" does not prove the bound`;
+  const hasEnds = requirements.from && requirements.to;
+  return isBound && (claim === 'bound' || hasEnds) ? notProvable(model)?.message : undefined;
 }
 
 function chainTaskOf(
