@@ -77,7 +77,7 @@ test('a note gives the size of text that is too small, and a width that is enoug
 });
 
 test.each([
-  ['draw -n 3 -f 1 --scale 0.5', 'has 3.5 pt; use a larger --scale'],
+  ['draw -n 3 -f 1 --scale 0.5', 'has 3.5 pt, because of --scale 0.5'],
   [`draw ${'0'.repeat(60)}`, 'too tall for a page'],
 ])('%s cannot be legible on a page, and says so', async (line, words) => {
   expect((await measured(line)).stderr).toContain(words);

@@ -101,8 +101,8 @@ test('by default, fewer messages are drawn, and the legend says so', async () =>
   const chosen = await levels('-n 4 -f 2 --format tikz');
   const all = await levels('-n 4 -f 2 --format tikz --messages all');
   expect(arrowheads(chosen)).toBeLessThan(arrowheads(all) / 2);
-  expect(chosen).toContain('only lost messages');
-  expect(all).not.toContain('are shown');
+  expect(chosen).toContain('all other messages');
+  expect(all).not.toContain('all other messages');
 });
 
 test.each([

@@ -118,3 +118,24 @@ test('a strip marks the line of each witness, unless that is the question', asyn
   expect(fourth).not.toBe(first);
   expect(await bands('--blank-witnesses')).toEqual([]);
 });
+
+test('a theorem that is written backwards has its own decisions at its ends', async () => {
+  const [theorem] = await rowsOf(file(...LEMMAS, STEP, 'α^n ≈ α^0'));
+  expect(theorem!.words).toContain('the decision 1 in the first execution and 0 in the last');
+});
+
+test('the levels of a labelled sketch have none of the textbook’s names', async () => {
+  const sketch = file(
+    '0000 # Start',
+    '≈ 0000 p0@1 # Muted',
+    '~ 1000 p0@1 # Flipped',
+    '≈ 1000 # Back',
+  );
+  const { stdout } = await drawn('--levels', sketch);
+  expect(stdout).toContain('# Muted: silence p0 from round 1');
+  expect(stdout).not.toMatch(/[αβ]/);
+});
+
+test('a link without its second execution is not taken for a file', async () => {
+  expect((await drawn("'α^0 ~'", PROOF)).stderr).toContain('expected an execution on each side');
+});

@@ -78,8 +78,8 @@ export function drawLevels(
     facts: () => ({
       model,
       links: exactNumber(whole.links),
-      levels: opened.path.map((it) => [it.first, it.last].map((end) => formatExecution(end))),
-      rows: levelRowFacts(opened),
+      levels: drawn.path.map((it) => [it.first, it.last].map((end) => formatExecution(end))),
+      rows: levelRowFacts(drawn),
       ...(statements && { statements: examples.map(({ line, values }) => ({ line, values })) }),
     }),
   };

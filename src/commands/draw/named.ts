@@ -186,11 +186,15 @@ export function assertNames(texts: readonly string[]): void {
         'a ≈ stands for many links, so it cannot be drawn as one',
         `use --strip "${ends[0]}..${ends.at(-1)}", perhaps with --ends`,
       );
-    if (
-      stepsIn(text).some((it) => parseLeniently(it.text, { model: {} }).syntax.kind === 'invalid')
-    )
+    const steps = stepsIn(text);
+    const wrong = steps.find(
+      (it) => parseLeniently(it.text, { model: {} }).syntax.kind === 'invalid',
+    );
+    if (wrong)
       throw usageError(
-        'cannot draw several files',
+        steps.length > 1
+          ? `expected an execution on each side of ~, found ${quote(wrong.text)}`
+          : 'cannot draw several files',
         'pass one file, perhaps followed by names such as "A_{2,j}" or a link such as "A_1 ~ B_1"',
       );
   }

@@ -34,13 +34,20 @@ export function levelAction(level: ProofLevel, names: Names): string {
       return `change ${processName(names, action.process)}’s input`;
     case 'silence':
     case 'restore':
-      return (!level.isLink && own) || actionTitle(action, names);
+      // The title of a filled gap has the textbook's names, which an author with others lacks.
+      return (!level.isLink && !hasOwnNames(level) && own) || actionTitle(action, names);
     case 'drop':
     case 'resend':
       return actionTitle(action, names);
     case 'other':
       return own || (level.isLink ? 'change nothing' : `links ${level.from + 1n} to ${level.to}`);
   }
+}
+
+function hasOwnNames(level: ProofLevel): boolean {
+  return [level.first, level.last].some(
+    (it) => ![undefined, textbookNameOf(it)].includes(level.nameOf(it)),
+  );
 }
 
 /** How a ≈ is proved from its parts. Undefined if it does not follow the textbook. */
@@ -61,9 +68,10 @@ export function levelPlan(level: ProofLevel, names: Names): string | undefined {
     case 'drop':
     case 'resend': {
       const q = processName(names, action.to);
+      const verb = action.kind === 'drop' ? 'lose' : 'deliver';
       return (
         `${q} would tell the others in round ${action.round + 1}. So silence ${q} with one more ` +
-        `crash, change the message, and restore ${q}, which frees that crash for the next message.`
+        `crash, ${verb} the message, and restore ${q}, which frees that crash for the next message.`
       );
     }
   }
@@ -83,7 +91,7 @@ function silencePlan(
     ? `Round ${round} is the last, so a receiver cannot tell anyone. Each message to a ` +
         'running process takes one link.'
     : `First silence ${p} from round ${round + 1}. Then lose its round-${round} messages one ` +
-        'by one, which only moves that crash earlier.';
+        `by one. That is still one crash, now in round ${round}.`;
 }
 
 /** Whether a ≈ has the parts that the textbook gives to its action. */
@@ -139,7 +147,7 @@ export function crashPerRound(link: ProofLevel, names: Names): string | undefine
 
 /** The decisions that validity forces at the two ends, if they contradict each other. */
 export function contradictionAt(
-  { chain: { model }, first, last }: ProofLevel,
+  { chain: { model }, first, last }: Pick<ProofLevel, 'chain' | 'first' | 'last'>,
   names: Names,
 ): readonly [first: string, last: string] | undefined {
   const [a, b] = [forcedValue(model, first), forcedValue(model, last)];

@@ -6,7 +6,6 @@ import {
   type PictureOptions,
   stripCell,
 } from '../../draw/model/picture.js';
-import { SILENCED_NOTE } from '../../draw/model/silenced.js';
 import { unfold } from '../../events/unfold.js';
 import type { Execution, Model } from '../../kernel/index.js';
 import type { ProofLevel } from '../../lower-bound/levels/level.js';
@@ -28,12 +27,7 @@ import { chainDecisions, type DecisionOptions, supposition } from './chain-decis
 /** A row with more parts than this joins some of them into one ≈. */
 const MAX_STEPS = 4;
 
-/** The legend's note for each choice of messages. `row` is the default. */
-const MESSAGES_NOTES = {
-  all: undefined,
-  silenced: SILENCED_NOTE,
-  row: 'only lost messages and senders being silenced are shown',
-} as const;
+const UNDRAWN_NOTE = 'all other messages arrive, but are not drawn';
 
 export interface LevelsOptions extends PictureOptions, DecisionOptions {
   readonly isSketch?: boolean;
@@ -64,7 +58,7 @@ export function levelsPicture(link: ProofLevel, given: LevelsOptions): ProofLeve
     rows,
     lead:
       `${isSketch ? `${FILLED_SKETCH_CAPTION} ` : ''}${linkReading(whole.chain.model)} ` +
-      'A ≈ is a chain of links, and each level opens the marked ≈ of the level above.',
+      'A ≈ is a chain of links, and each level opens the shaded ≈ of the level above.',
     caption,
     messagesNote,
     sketchNote: isSketch ? FILLED_SKETCH_CAPTION : undefined,
@@ -77,7 +71,7 @@ export function messagesOf(
   usual?: LevelsOptions['messages'],
 ): Pick<LevelsOptions, 'messages'> & Pick<ProofLevels, 'messagesNote'> {
   const messages = chosen ?? (highlight === undefined ? usual : 'all');
-  return { messages, messagesNote: MESSAGES_NOTES[messages ?? 'row'] };
+  return { messages, messagesNote: messages === 'all' ? undefined : UNDRAWN_NOTE };
 }
 
 export function costOf(row: readonly Execution[]): string {
@@ -130,7 +124,10 @@ export function linkReading(model: Model): string {
 }
 
 /** The proof by contradiction, if validity forces different decisions at the ends. */
-export function theoremText(whole: ProofLevel, names: Names): string | undefined {
+export function theoremText(
+  whole: Parameters<typeof contradictionAt>[0],
+  names: Names,
+): string | undefined {
   const forced = contradictionAt(whole, names);
   return (
     forced &&

@@ -147,7 +147,7 @@ function renderFigure(layOut: LayOut, rendering: Rendering): string {
 
 /** In a document, LaTeX chooses between which rows of a tall figure its pages end. */
 function pagedTikz(
-  { figure, rows, scale }: FittedFigure,
+  { figure, rows, scale, textSize }: FittedFigure,
   height: number,
   { width, standalone, theme, note }: Rendering,
 ): string {
@@ -155,14 +155,17 @@ function pagedTikz(
   const options = { scale, standalone, within, theme };
   const pages = pagesOf(rows, height);
   if (pages.length === 1) return tikz(figure, options);
-  const advice = standalone ? '' : ', so put it outside a figure environment, or lower --scale';
+  const shrink = isAtLeast(textSize, LEGIBLE_TEXT)
+    ? '; a lower --scale gives smaller text instead'
+    : '';
+  const advice = standalone ? '' : `, so put it outside a figure environment${shrink}`;
   note?.(`this figure continues over ${pages.length} pages${advice}`);
   return tikzPictures(standalone ? pages : rows, options);
 }
 
 function smallTextNote({ figure, scale, textSize }: FittedFigure, room: FigureRoom): string {
   const size = `the smallest text in this figure has ${Math.floor(10 * textSize) / 10} pt`;
-  if (room.scale < 1) return `${size}; use a larger --scale`;
+  if (room.scale < 1) return `${size}, because of --scale ${room.scale}`;
   if (!isAtLeast(figure.width * scale, room.width))
     return `${size}, because it is too tall for a page; use fewer processes, or --format svg`;
   const needed = Math.ceil((room.width * UNIT * LEGIBLE_TEXT) / textSize);

@@ -43,7 +43,9 @@ const STATUS_NOTES = {
   unfinished: 'This chain is unfinished, because its ends do not prove the lower bound.',
 } as const;
 
-const TOGETHER = 'Over all values of their variables, the stated links form the theorem’s chain.';
+const TOGETHER =
+  'Each statement holds for all values for which its executions exist, and the stated links form ' +
+  'the theorem’s chain.';
 
 /** The forms of a crash. A figure explains those that its statements use. */
 const CRASH_NOTATION: readonly (readonly [form: RegExp, meaning: string])[] = [
@@ -66,7 +68,8 @@ export function statementsPicture(
   const rowOf = (example: StatementExample, title: string, isTheorem: boolean): LevelRow => {
     const { steps, comment } = example;
     const decisions = isTheorem && given.decisions;
-    const why = decisions === false ? undefined : theoremText(whole, names);
+    const ends = { chain: whole.chain, first: steps[0]!.execution, last: steps.at(-1)!.execution };
+    const why = decisions === false ? undefined : theoremText(ends, names);
     const values = valuesText(example);
     const sentence = comment && (/[.!?]$/.test(comment) ? comment : `${comment}.`);
     return {

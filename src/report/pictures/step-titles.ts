@@ -137,13 +137,15 @@ export function briefChanges(reason: LinkReason, model: Model, names: Names): st
 }
 
 /** A title is only as wide as a small diagram, so it has no room for a caption's sentences. */
-function briefChange(change: LinkChange, { rounds }: Model, names: Names): string {
+function briefChange(change: LinkChange, model: Model, names: Names): string {
+  const { rounds, failures = 'crash' } = model;
   const name = processName(names, change.process);
   switch (change.kind) {
     case 'input':
       return `${name} has input ${valueName(names, change.after)}`;
     case 'fault':
-      return `${name} is ${change.isFaulty ? 'faulty' : 'correct'}`;
+      if (!change.isFaulty) return `${name} is correct`;
+      return failures === 'crash' ? `${name} crashes after sending` : `${name} is faulty`;
     case 'crash':
       return change.after
         ? `${name} crashes in round ${change.after.round}`
