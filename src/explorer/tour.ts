@@ -8,7 +8,7 @@ import { capitalize } from '../text/capitalize.js';
 import { count, plural } from '../text/count.js';
 import { processNames } from '../text/list.js';
 import { type Names, processName } from '../text/names.js';
-import type { ChainSubject, GivenChain } from './subject/subject.js';
+import { type ChainSubject, type GivenChain, MAX_OWN_STOPS } from './subject/subject.js';
 import { claimText } from './views/level-reasons.js';
 import { withAnotherRound } from './views/spread.js';
 
@@ -27,8 +27,8 @@ export interface TourStop {
   readonly next?: string | undefined;
 }
 
-/** The maximum number of parts that a tour visits, and of links that are searched for a stop. */
-const [MAX_PARTS, MAX_SEARCHED] = [20, 100];
+/** The maximum number of links that are searched for a stop. */
+const MAX_SEARCHED = 100;
 
 export function tourOf(
   subject: ChainSubject,
@@ -76,7 +76,8 @@ function goalWords(whole: ProofLevel, [first, last]: Forced): Partial<TourStop> 
     : `It must decide ${first} if all inputs are ${first}, and ${last} if all are ${last}.`;
   const plan =
     'We turn one execution into the other in small steps, called links. No link changes the ' +
-    'decision, which is a contradiction. The map shows how the steps are nested.';
+    `decision, so the second execution would decide ${first} too. The map shows how the steps ` +
+    'are nested.';
   const claim = ['Goal', `${supposition(whole.chain.model)} ${ends}`] as const;
   return { title: 'The goal', claim, reason: ['Plan', plan] };
 }
@@ -92,12 +93,12 @@ function linkStop(whole: ProofLevel, names: Names): readonly TourStop[] {
   if (witness === undefined || !('to' in level!.action)) return [];
   const { crashes } = level!.last;
   const [p, q] = [level!.action.process, level!.action.to].map((it) => processName(names, it));
-  const fails = crashes.length > 0 ? 'crashes' : 'fails';
+  const fails = crashes.length > 0 ? 'crashes partway through' : 'fails in';
   const words =
-    `${p} ${fails} in the last round, and its message to ${q} is lost. ` +
+    `${p} ${fails} the last round, and only its message to ${q} is lost. ` +
     `${processName(names, witness)} has the same view (input and received messages) in both ` +
     'executions, so it is the witness.';
-  const next = 'A chain (≈) of such links (~) keeps the decision too. It can change an input.';
+  const next = 'A chain (≈) of links (~) keeps the decision too. We need one for each input.';
   return [{ kind: 'link', level: level!, title: 'One small step', claim: ['Link', words], next }];
 }
 
@@ -125,9 +126,10 @@ function recursionStops(whole: ProofLevel, names: Names): readonly TourStop[] {
       linkReason(compare(link.chain.model, link.first, link.last)),
       names,
     );
-    const words = `${change.join(' ')} ${processName(names, link.witness!)} has the same view.`;
-    const claim = [`We return to “${levelAction(level, names)}”`, words] as const;
-    return [{ kind: 'up', level: link, claim, next: afterwards(level, names) }];
+    const [silent, witness] = [link.spent[0]!, link.witness!].map((it) => processName(names, it));
+    const words = [`The lemma has silenced ${silent}.`, ...change, `${witness} has the same view.`];
+    const claim = [`We return to “${levelAction(level, names)}”`, words.join(' ')] as const;
+    return [{ kind: 'up', level: link, claim, next: afterwards(level, silent!, names) }];
   });
   return [...down, ...up];
 }
@@ -148,13 +150,18 @@ function obstacle(level: ProofLevel, inner: ProofLevel | undefined, names: Names
   const used = count(level.faulty.length, 'crash', 'crashes');
   const witnesses = new Set(level.ownLinks.map((it) => processName(names, it.witness!)));
   const who = [...witnesses].join(', and then ');
-  return `Link by link, the witness is ${who}. We are at the bottom, with ${used} in use.`;
+  return (
+    `Link by link, the witness is ${who}. The diagrams show only the two ends. ` +
+    `The recursion stops here, with ${used} in use.`
+  );
 }
 
 /** What follows the link in the middle of a level that silences a process and restores it. */
-function afterwards(level: ProofLevel, names: Names): string {
-  const silent = processName(names, level.part(1).spent[0]!);
-  const restored = `The lemma holds here too, and its chain read backwards restores ${silent}.`;
+function afterwards(level: ProofLevel, silent: string, names: Names): string {
+  const changed = 'to' in level.action ? 'the message already lost' : 'the new input';
+  const restored =
+    `The lemma also silences ${silent} with ${changed}. Links are symmetric, so ` +
+    `following that chain backwards restores ${silent} and keeps the change.`;
   if (!('to' in level.action)) return `${restored} The same works for every other input.`;
   const sender = processName(names, level.action.process);
   return `${restored} That frees its crash for the next message, until ${sender} is silent.`;
@@ -195,12 +202,11 @@ function limitStop(whole: ProofLevel, names: Names): readonly TourStop[] {
   const leak = `Only ${q} notices, but now it tells the others in round ${f + 1}.`;
   const crashed = f > 4 ? `${f} processes` : processNames(level.faulty.toSorted(), names);
   const why =
-    `We would have to silence ${q}. But ${crashed} ${plural(f, 'has', 'have')} crashed in both ` +
-    'executions, and no further crash is allowed. Each round costs the proof one crash, and ' +
-    `the FloodSet algorithm does solve consensus in ${f + 1} rounds.`;
-  const isLemma = levelPlan(whole.deepest.parent!, names) !== undefined;
+    `Round ${f} is no longer the last, so we would have to silence ${q}. But ${crashed} ` +
+    `${plural(f, 'has', 'have')} crashed in both executions, and no further crash is allowed. ` +
+    `Each round costs the proof one crash. Indeed, ${f + 1} rounds are enough for consensus.`;
   const title = `Why the proof stops at ${count(f, 'round')}`;
-  const words = `${change} ${leak} No witness is left${isLemma ? ', so the base case fails' : ''}.`;
+  const words = `${change} ${leak} No witness is left.`;
   const claim = [`With ${f + 1} rounds, this link breaks`, words] as const;
   return [{ kind: 'limit', level, title, claim, reason: ['Why', why] }];
 }
@@ -214,18 +220,20 @@ function firstLinks(level: ProofLevel): readonly ProofLevel[] {
 function ownStops(subject: GivenChain, whole: ProofLevel, names: Names): readonly TourStop[] {
   const { verdict, statements = [] } = subject;
   const stated = statements.map(
-    ({ link, title, claim, values }): TourStop => ({
+    ({ link, title, claim }): TourStop => ({
       kind: 'part',
       level: whole.link(BigInt(link)),
       title,
-      claim: ['Statement', `${claim} This is one link of it${values && `, for ${values}`}:`],
+      claim: ['Statement', claim],
     }),
   );
   const parts = Array.from(
-    { length: Math.min(whole.size, MAX_PARTS) },
+    { length: Math.min(whole.size, MAX_OWN_STOPS + 1) },
     (_, i): TourStop => ({ kind: 'part', level: whole.part(i) }),
   );
   const stops = stated.length > 0 ? stated : parts;
+  if (stops.length > MAX_OWN_STOPS)
+    stops.push({ ...stops.splice(-2)[0]!, next: 'The tour skips the rest, which the map shows.' });
   const title = 'The verdict';
   if (verdict.kind === 'rejected')
     return [...stops, { kind: 'verdict', level: whole.link(whole.to), title }];

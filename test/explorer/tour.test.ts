@@ -54,7 +54,7 @@ type Check = (match: string, level: ProofLevel, following: ProofLevel) => void;
 /** Every kind of sentence about who notices or who has crashed, with what makes it true. */
 const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/(p\d) has the same view/, (p, it) => expect(judged(it).witnesses).toContain(processesIn(p)[0])],
-  [/(p\d) crashes in the last/, (p, it) => expect(crashed(it.last)).toEqual(processesIn(p))],
+  [/(p\d) crashes partway/, (p, it) => expect(crashed(it.last)).toEqual(processesIn(p))],
   [/every running process would()/, (_, __, inner) => expect(judged(inner).witnesses).toEqual([])],
   [
     /(p\d) would notice a lost/,
@@ -86,9 +86,17 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
       for (let i = 0; i < it.size; i++) expect(judged(it.part(i)).noticing).toHaveLength(1);
     },
   ],
+  [/crashed so far: (.*?)\)/, (who, it) => expect(crashed(it.first)).toEqual(processesIn(who))],
   [
-    /before round k \(here (.*?)\)/,
-    (who, it) => expect(crashed(it.first)).toEqual(processesIn(who)),
+    /lemma has silenced (p\d)/,
+    (p, it) => {
+      const before = crashed(it.parent!.first);
+      expect(crashed(it.first).filter((q) => !before.includes(q))).toEqual(processesIn(p));
+    },
+  ],
+  [
+    /only its message to (p\d) is lost/,
+    (p, it) => expect(judged(it).noticing).toEqual(processesIn(p)),
   ],
   [
     /link, the witness is ([^.]*)/,
@@ -206,4 +214,19 @@ test('the lemma is not stated for more than f rounds', async () => {
   };
   expect(await lemma(2)).toContain('If fewer than k processes');
   expect(await lemma(3)).toBeUndefined();
+});
+
+test('a file’s tour shows a link that changes something, and says in which direction', async () => {
+  const tour = stopsOf(await written(readFileSync('examples/slides/two-crashes.chain', 'utf8')));
+  expect(judged(tour[2]!.level).noticing).toHaveLength(1);
+  const claimFor = async (text: string) =>
+    stopsOf(await written(`n=3 f=1\n${text}\nα_2^i ~ β_2^i\nβ_j^i ~ β_{j+1}^i\n`))[1]!.claim![1];
+  expect(await claimFor('α_j^i ~ α_{j+1}^i')).toMatch(/j=\d( and i=\d)?:$/);
+  expect(await claimFor('α_{j+1}^i ~ α_j^i')).toContain('taken from right to left');
+});
+
+test.each([40, 41])('the tour of a file with %d parts says if it skips any', async (n) => {
+  const steps = Array.from({ length: n }, (_, i) => `≈ α^${i + 1}\n`).join('');
+  const parts = stopsOf(await written(`n=${n} f=1\nα^0\n${steps}`)).slice(1, -1);
+  expect([parts.length, parts.at(-1)!.next?.includes('skips') ?? false]).toEqual([40, n > 40]);
 });

@@ -23,28 +23,30 @@ export interface ShownInstance {
 /** A step of the statement at a position. If that has variables, it is the false instance. */
 export async function instanceAt(
   source: string,
-  { requirements = {}, first = 0 }: ChainOptions,
+  options: ChainOptions,
   at: Position,
 ): Promise<ShownInstance | undefined> {
-  const input = await openInput(source, new Reading(false, first));
+  const { requirements = {} } = options;
+  const input = await openInput(source, new Reading(false, options.first));
   const { text } = await readStatements(input, suppliedModel({ requirements }));
   if (text.kind === 'invalid') return undefined;
   const work = stepShownFor(text, input.reading, at);
   let result = work.next();
   for (const end = performance.now() + MAX_TIME; !result.done; result = work.next())
     if (performance.now() > end) return undefined;
-  const { model } = text.definitions;
+  const { model, first } = text.definitions;
   const { ends = [], line, values } = result.value ?? {};
   const [before, after = before] = ends;
   if (!before || ends.some((it) => executionFault(model, it.execution))) return undefined;
   const comparison = compare(model, before.execution, after!.execution);
   const decisions = before.execution.inputs.map(() => '?');
-  const link = comparison.witnesses.length > 0 ? ' ~ ' : ' ≁ ';
-  const names = ends
-    .map((it) => it.names[0] ?? '…')
-    .join(after!.relation === 'link' ? link : ' ≈ ');
+  const { relation, witness } = after!;
+  const holds = comparison.witnesses.some((it) => it === (witness ?? it));
+  const link = `${holds ? '~' : '≁'}${witness === undefined ? '' : `p${witness + first}`}`;
+  const sign = relation === 'link' ? link : relation === 'false equation' ? '≠' : '≈';
+  const names = ends.map((it) => it.names[0] ?? '…').join(` ${sign} `);
   return {
-    board: { comparison, names: { first: text.definitions.first }, marks: 'step', decisions },
+    board: { comparison, names: { first }, viewer: witness, marks: 'step', decisions },
     fact: [`Line ${line}`, names],
     words: values && statementLines(values)[0],
   };

@@ -15,20 +15,16 @@ import { explainLinkFault, isLinkFault } from '../../lower-bound/faults/explain-
 import { isUnparsed } from '../../lower-bound/faults/faults.js';
 import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
 import { type ChainRequirements, claimOf } from '../../lower-bound/requirements/requirements.js';
-import { wordsOf } from '../../lower-bound/statements/examples.js';
-import { placeOf } from '../../lower-bound/statements/read-statements.js';
+import { linkOf } from '../../lower-bound/statements/examples.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
 import { sketchConclusion } from '../../report/chain/sketch.js';
 import { ownNamesOf } from '../../report/pictures/step-titles.js';
 import { list } from '../../text/list.js';
-import { type GivenChain, refused, type SubjectResult } from './subject.js';
+import { type GivenChain, MAX_OWN_STOPS, refused, type SubjectResult } from './subject.js';
 
 /** The maximum number of executions on a page, and their maximum total length in characters. */
 const [MAX_KEPT, MAX_CHARACTERS] = [20_000, 6_000_000];
-
-/** The maximum number of statements that the tour visits. */
-const MAX_STATEMENTS = 40;
 
 /**
  * Builds the data that a page embeds (its subject) to show a user-written chain, which is checked
@@ -72,7 +68,8 @@ export async function givenChainSubject(
   const model = checked.model!;
   const ownNames = ownNamesOf(kept.steps);
   const named = Object.keys(ownNames).length > 0 && { ownNames };
-  const statements = checked.status === 'rejected' ? [] : statementLinks(checked, kept.steps);
+  const statements =
+    checked.status === 'rejected' ? [] : statementLinks(checked, kept.steps, model);
   const stated = statements.length > 0 && { statements };
   return {
     kind: 'subject',
@@ -159,27 +156,24 @@ function sketchPart(
   return { verdict, from: 0, total, gaps, filled: filledSpans(checked), shown: onPage(steps) };
 }
 
-/** For each statement, a middle link that it gives, and if possible one that changes an input. */
+/** A link of each statement. One more than the tour visits shows that it skips some. */
 function statementLinks(
   checked: ChainContents,
   steps: readonly KeptStep[],
+  model: Model,
 ): NonNullable<GivenChain['statements']> {
   const spans = filledSpans(checked);
-  const inputsOf = ({ execution }: KeptStep): string => execution.inputs.join();
-  return (checked.statements?.file?.lists ?? [])
-    .slice(0, MAX_STATEMENTS)
-    .flatMap(({ statement }) => {
-      const { line, title = `Line ${line}`, text, comment } = wordsOf(statement);
-      const last = placeOf(statement.terms.at(-1)!).line;
-      const own = steps.filter(({ at, index }) => index > 0 && line <= at.line && at.line <= last);
-      const flips = own.filter((it) => inputsOf(it) !== inputsOf(steps[it.index - 1] ?? it));
-      const step = flips[flips.length >> 1] ?? own[own.length >> 1];
-      if (step === undefined) return [];
+  const lists = checked.statements?.file?.lists.slice(0, MAX_OWN_STOPS + 1) ?? [];
+  return lists
+    .flatMap((it) => linkOf(it, steps, model) ?? [])
+    .map(({ line, title = `Line ${line}`, text, comment, step, isBackwards }) => {
       const gap = checked.gaps.findLastIndex((it) => it.index <= step.index);
       const added = gap < 0 ? 0n : BigInt(spans[gap]![1]) - BigInt(checked.gaps[gap]!.index);
       const values = list(Object.entries(step.at.variables ?? {}).map((it) => it.join('=')));
-      const claim = comment ? `${text} (${comment.replace(/\.$/, '')}).` : `${text}.`;
-      return { title, claim, values, link: String(BigInt(step.index) + added) };
+      const claim =
+        `${text}${comment ? ` (${comment.replace(/\.$/, '')})` : ''}. This is one link of it` +
+        `${values && `, for ${values}`}${isBackwards ? ', taken from right to left' : ''}:`;
+      return { title, claim, link: String(BigInt(step.index) + added) };
     });
 }
 

@@ -18,6 +18,9 @@ export type PageSubject = ChainSubject | AnnotatedRun | RingSubject;
 
 export type ChainSubject = GeneratedChain | GivenChain;
 
+/** The maximum number of a file's statements or parts that its tour visits. */
+export const MAX_OWN_STOPS = 40;
+
 /** A chain that the page generates itself, computing each part on demand. */
 export interface GeneratedChain {
   readonly kind: 'generated';
@@ -69,7 +72,7 @@ export interface GivenChain {
   /** The numbers of the executions at both ends of each gap, once all gaps are filled. */
   readonly filled?: readonly (readonly [from: string, to: string])[];
   /** For each statement that the chain uses: its text and comment, and one of its links. */
-  readonly statements?: readonly Readonly<Record<'title' | 'claim' | 'values' | 'link', string>>[];
+  readonly statements?: readonly Readonly<Record<'title' | 'claim' | 'link', string>>[];
   /** A proof with lemmas has no `executions`, because the page expands it on demand. */
   readonly lemmas?: {
     readonly proof: Proof<number>;

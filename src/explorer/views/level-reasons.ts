@@ -29,9 +29,8 @@ export function actionOf(level: ProofLevel, names: Names): string {
 export function claimName(level: ProofLevel, names: Names): string {
   const { action, chain } = level;
   if (!levelPlan(level, names) || !('round' in action)) return 'Claim';
-  if ('to' in action) return `Induction step, by the lemma for k=${action.round + 1}`;
-  const isBase = action.round === chain.model.rounds;
-  return `Lemma for round k=${action.round}${isBase ? ' (base case)' : ''}`;
+  if ('to' in action) return `Induction step, assuming the lemma for k=${action.round + 1}`;
+  return action.round === chain.model.rounds ? 'Lemma (base case)' : 'Lemma';
 }
 
 /** What a ≈ claims. */
@@ -58,12 +57,12 @@ export function lemmaText(level: ProofLevel, names: Names): string | undefined {
   if (action.kind !== 'silence' || !levelPlan(level, names)) return undefined;
   // The lemma needs a crash for each round, so it is false with more than f rounds.
   if (crashed.length >= action.round || chain.model.rounds > chain.model.f) return undefined;
-  const p = processName(names, action.process);
-  const who = crashed.length === 0 ? 'none' : `only ${processNames(crashed, names)}`;
+  const who = crashed.length === 0 ? 'none' : processNames(crashed, names);
   return (
-    `If fewer than k processes have crashed before round k (here ${who}), another one ` +
-    `(here ${p}) can crash and be silent from round k without changing the decision.` +
-    (action.round < chain.model.rounds ? ' We prove this backwards from the last round.' : '')
+    'If fewer than k processes have crashed before round k, we can silence another from ' +
+    'round k without changing the decision. The condition leaves a crash for each remaining ' +
+    `round. Here k=${action.round} (crashed so far: ${who}).` +
+    (action.round < chain.model.rounds ? ' Assume the lemma for k+1.' : '')
   );
 }
 

@@ -3,16 +3,19 @@ import type { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
+import { modelValues } from '../../model/notation/index-expression.js';
 import { formatPattern } from '../../model/notation/pattern.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { list } from '../../text/list.js';
 import type { Work } from '../../work.js';
+import type { KeptStep } from '../check/kept-steps.js';
 import { compare } from '../link/comparison.js';
 import { linkReason } from '../link/link-reason.js';
 import { LabelReader } from '../read/labels.js';
 import { titleOf } from '../read/markup.js';
 import type { ReadStep } from '../read/step.js';
 import { StepBuilder } from '../read/step-builder.js';
+import { locateIn } from '../read/step-text.js';
 import { exampleAt, type FileInstances } from './file-instances.js';
 import { type InstanceList, type StatementInstance, stepsOf } from './instances.js';
 import { type ChainStatement, placeOf, type StatementText } from './read-statements.js';
@@ -40,7 +43,7 @@ export interface ExampleStep {
   /** What the statement calls the execution. There are several names if it equates them. */
   readonly names: readonly string[];
   /** Undefined for the first step. A `gap` is a ≈ that the file's chain needs but lacks. */
-  readonly relation: 'link' | 'chain' | 'gap' | undefined;
+  readonly relation: 'link' | 'chain' | 'gap' | 'false equation' | undefined;
   readonly witness: number | undefined;
   /** The position of its sign, unless the file does not state it. */
   readonly at?: Position;
@@ -110,14 +113,75 @@ export function* stepShownFor(
     : steps.findIndex(
         (_, i) => i > 0 && visibleChanges(steps.slice(i - 1, i + 1), definitions.model),
       );
-  const ends = steps.slice(Math.max(0, index - 1)).slice(0, 2);
+  const equation = wanted && equationAt(wanted, at, definitions.model);
+  const ends = equation ?? steps.slice(Math.max(0, index - 1)).slice(0, 2);
   return { line, ends, values: found.list && valuesOf(found.list, definitions) };
+}
+
+/** Both sides of the = at a position. A false equation gives no step, so they are not read. */
+function equationAt(
+  { statement: { terms, patterns }, executions, variables }: StatementInstance,
+  { line, column }: Position,
+  model: Model,
+): readonly ExampleStep[] | undefined {
+  const signs = terms.map((it) => locateIn(it, [], undefined));
+  const right = signs.findIndex((it) => it.line === line && it.column === column);
+  if (terms[right]?.sign !== '=' || !executions[right - 1] || !executions[right]) return undefined;
+  return [right - 1, right].map((i) => ({
+    execution: executions[i]!,
+    names: [formatPattern(patterns[i]!, { ...modelValues(model), ...variables })],
+    relation: i === right ? 'false equation' : undefined,
+    witness: undefined,
+  }));
 }
 
 interface ShownStep {
   readonly line: number;
   readonly ends: readonly ExampleStep[];
   readonly values: StatementValues | undefined;
+}
+
+/** A link of the file's chain that a statement gives. */
+export interface StatementLink extends StatementWords {
+  /** The step that the link leads to. */
+  readonly step: KeptStep;
+  /** Whether the chain takes the link from right to left. */
+  readonly isBackwards: boolean;
+}
+
+/**
+ * The most telling of a statement's links near their middle, if the chain uses any. It changes an
+ * input if possible, or else something visible, and preferably in the statement's direction.
+ */
+export function linkOf(
+  { statement, instances }: InstanceList,
+  steps: readonly KeptStep[],
+  model: Model,
+): StatementLink | undefined {
+  const words = wordsOf(statement);
+  const last = placeOf(statement.terms.at(-1)!).line;
+  const own = steps.filter(
+    ({ at, index }) => index > 0 && words.line <= at.line && at.line <= last,
+  );
+  const flips = own.filter(
+    (it) => String(it.execution.inputs) !== String(steps[it.index - 1]!.execution.inputs),
+  );
+  const all = flips.length > 0 ? flips : own;
+  const links = all
+    .slice(Math.max(0, (all.length - CANDIDATES) >> 1))
+    .slice(0, CANDIDATES)
+    .map((step) => {
+      const before = steps[step.index - 1]!;
+      const written =
+        instances.find((it) => valuesKey(it) === valuesKey(step.at))?.executions ?? [];
+      const [from, to] = [before, step].map(({ execution }) =>
+        written.findIndex((it) => it && isSame(it, execution, model.rounds)),
+      );
+      const isBackwards = 0 <= to! && to! < from!;
+      const rank = 2 * visibleChanges([before, step], model) + Number(!isBackwards);
+      return { ...words, step, isBackwards, rank };
+    });
+  return links.sort((a, b) => b.rank - a.rank)[0];
 }
 
 /** The text of a statement or definition, without any markup. */
@@ -178,7 +242,7 @@ function nearestToMiddle(instances: readonly StatementInstance[]): readonly Stat
     .map((it) => it.instance);
 }
 
-function visibleChanges(steps: readonly ExampleStep[], model: Model): number {
+function visibleChanges(steps: readonly Pick<ExampleStep, 'execution'>[], model: Model): number {
   if (steps.some((it) => executionFault(model, it.execution))) return 0;
   return steps.filter(
     ({ execution }, i) =>

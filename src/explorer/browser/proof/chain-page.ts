@@ -144,7 +144,10 @@ export class ChainPage implements Mode, ChainContext {
     const { link, level: path, stop, ...view } = parseFragment(this.addressBar.read());
     const level = link === undefined ? path && whole.descend(path) : whole.link(link);
     const place = level ? { level, stop: undefined } : this.#position;
-    this.#show({ ...(stop === undefined ? place : this.#atStop(stop)), ...view });
+    // The URL of the former switch to f+1 rounds, on a page whose tour has no stop for that.
+    if (stop === Infinity && this.#tour.at(-1)!.kind !== 'limit')
+      this.#show({ ...place, ...view, tab: 'who-knows' });
+    else this.#show({ ...(stop === undefined ? place : this.#atStop(stop)), ...view });
   }
 
   /** The position of a stop, or of the last one if there are fewer. */
@@ -253,7 +256,8 @@ export class ChainPage implements Mode, ChainContext {
     const forced = stop?.kind === 'contradiction' ? contradictionAt(level, names) : undefined;
     fill(this.#ending, forced && contradiction(linkCount(level.links), ...forced));
     this.#viewer.selectedIndex = process === undefined ? 0 : process + 1;
-    this.#viewer.options[0]!.text = level.isLink ? 'the witness' : 'no process';
+    const witness = stop?.kind === 'limit' ? 'the former witness' : 'the witness';
+    this.#viewer.options[0]!.text = level.isLink ? witness : 'no process';
     this.#menu.value = panel.name;
     set(
       this.#viewerLabel,

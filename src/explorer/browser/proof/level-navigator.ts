@@ -33,6 +33,7 @@ export class LevelNavigator {
     this.#inner = level.isLink ? undefined : (!stop && left) || level.deeper;
     this.#level = level;
     const hadFocus = this.parts.contains(document.activeElement);
+    set(this.parts, 'data-descends', stop?.kind === 'down' && !this.#inner?.isLink);
     set(this.parts, 'hidden', level.isLink || stop?.kind === 'contradiction');
     if (this.#inner) this.#showParts(this.#inner);
     if (hadFocus)
