@@ -28,6 +28,8 @@ import type { ParsedTerm } from './terms.js';
 
 export const NO_MODEL = 'the chain has no model';
 
+const FORMULA_END = /^\s*(?:\$\$?|\\\]|\\end\{[^{}]*\})\s*$/;
+
 /** Makes something of the lines below the model: the steps of a plain chain, or statements. */
 export interface ChainBody<Result> {
   readonly definitions: Definitions;
@@ -39,6 +41,8 @@ export interface ChainBody<Result> {
   /** Takes the terms of a line, or the reason why it has none. A result stops the reading. */
   add(line: Iterable<ParsedTerm> | Unreadable): Result | Invalid | undefined;
   comment?(text: string): void;
+  /** Takes the number of a line that only closes a displayed formula, as `\]` does. */
+  closeFormula?(line: number): void;
   end(end: Position): Result | Invalid;
 }
 
@@ -106,6 +110,7 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
 
   line(line: TextLine): Result | Invalid | undefined {
     const body = this.#bodyAt(line.number);
+    if (FORMULA_END.test(line.text)) body.closeFormula?.(line.number);
     return body.add(this.#parseLeniently(line, body));
   }
 

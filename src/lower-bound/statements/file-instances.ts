@@ -23,8 +23,9 @@ import {
   wholeRoom,
 } from './instances.js';
 import { descendingList, processZero } from './no-instance.js';
-import { type ChainStatement, placeOf, type StatementText } from './read-statements.js';
+import { placeOf, type StatementText } from './read-statements.js';
 import { instancesOfRun } from './runs.js';
+import type { ChainStatement } from './statement.js';
 
 /** What a file's statements stand for. */
 export interface FileInstances {

@@ -14,7 +14,8 @@ import {
   substituted,
 } from '../../model/notation/region.js';
 import { LimitReached } from '../../work.js';
-import { type ChainStatement, placeOf, tooManyAssignments } from './read-statements.js';
+import { placeOf, tooManyAssignments } from './read-statements.js';
+import type { ChainStatement } from './statement.js';
 
 /* Errors for statements that would otherwise lose all their instances, or most of them. */
 

@@ -1,6 +1,6 @@
 import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
 import type { Input } from '../../input/input.js';
-import { typedPosition, typedSpan } from '../../input/lines.js';
+import { typedPosition } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
 import { TextReader } from '../../input/text-reader.js';
 import { MAX_ASSIGNMENTS } from '../../model/notation/assignments.js';
@@ -13,7 +13,6 @@ import {
 } from '../../model/notation/definitions.js';
 import { variablesOf } from '../../model/notation/index-expression.js';
 import { executionOf } from '../../model/notation/instantiate.js';
-import { asPattern } from '../../model/notation/parse.js';
 import {
   type ExecutionPattern,
   formatName,
@@ -23,13 +22,23 @@ import {
 import { isSame } from '../../model/notation/same-execution.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
-import { titleOf } from '../read/markup.js';
 import type { SuppliedModel } from '../read/model-line.js';
 import type { ChainHeader, Unreadable } from '../read/step.js';
 import { looseEllipsis } from '../read/step-builder.js';
 import { undefinedName } from '../read/syntax-hint.js';
 import type { ParsedTerm } from '../read/terms.js';
 import { type ChainBody, ChainGrammar } from '../read/text.js';
+import {
+  type ChainStatement,
+  followsDirectly,
+  leadsStatement,
+  merged,
+  patternOf,
+  separateStatements,
+  statementOf,
+  strayVariable,
+  type WrittenStatement,
+} from './statement.js';
 
 /** The maximum number of steps in a file with statements. They are all kept in memory. */
 const MAX_STATEMENT_STEPS = 10_000;
@@ -39,28 +48,6 @@ const MAX_DEPTH = 500;
 
 /** The maximum number of comment lines that are kept for one statement. */
 const MAX_COMMENT_LINES = 20;
-
-/** One chain of ~, ≈ and =, which stands for each assignment of its variables. */
-export interface ChainStatement {
-  readonly terms: readonly ParsedTerm[];
-  /** The execution of each term. An ellipsis has none. */
-  readonly patterns: readonly (ExecutionPattern | undefined)[];
-  /** In the order in which they first occur. */
-  readonly variables: readonly string[];
-  readonly clauses: readonly ParsedTerm[];
-  /** Those of its own clauses, and those of other lines that lack the condition's variables. */
-  readonly conditions: readonly ClauseCondition[];
-  /** Those that it gets from a clause further down in its run. */
-  readonly inherited: readonly ClauseCondition[];
-  /**
-   * Whether it follows the previous statement of its run without a blank line, comment or title.
-   */
-  readonly isDirectlyBelow: boolean;
-  /** The comment lines between it and the previous statement, and those at its lines' ends. */
-  readonly comments: readonly string[];
-  /** Set if it only defines a name, and claims nothing. */
-  readonly definition?: Definition | undefined;
-}
 
 /** A text that has a definition or a variable, before any of its statements is checked. */
 export interface StatementText {
@@ -84,12 +71,6 @@ export async function readStatements(
   return { header: grammar.body!.header, text };
 }
 
-interface WrittenStatement {
-  readonly terms: ParsedTerm[];
-  readonly clauses: ParsedTerm[];
-  readonly comments: string[];
-}
-
 /** Groups the lines of a text into statements, and records its definitions. */
 class StatementReader implements ChainBody<StatementText> {
   readonly mayStandAlone = true;
@@ -101,8 +82,10 @@ class StatementReader implements ChainBody<StatementText> {
   #open: WrittenStatement[] = [];
   /** The comment lines since the last line with terms. */
   #comments: string[] = [];
-  /** A clause on a line of its own, whose statement depends on the line below it. */
-  #detached: readonly ParsedTerm[] | undefined;
+  /** Clauses on lines of their own, whose statement depends on the line below them. */
+  #detached: readonly ParsedTerm[] = [];
+  /** The last of the lines that close the formula of the latest terms. */
+  #formulaEnd = 0;
   /** For each letter, the length of the longest sequence of definitions that leads to it. */
   readonly #depths = new Map<string, number>();
 
@@ -119,18 +102,39 @@ class StatementReader implements ChainBody<StatementText> {
       terms.push(term);
     }
     if (terms.length === 0) return undefined;
-    const fault = this.#placeDetached(terms[0]);
-    if (fault || !isDetachedClause(terms, this.#open.at(-1))) return fault ?? this.#addLine(terms);
-    this.#detached = terms;
-    return undefined;
+    const isDetached = this.#isDetached(terms);
+    const { number, wraps = 0 } = terms.at(-1)!.line;
+    this.#formulaEnd = number + wraps;
+    if (!isDetached) return this.#placeDetached(terms) ?? this.#addLine(terms);
+    const isBelow = followsDirectly(terms[0]!, this.#detached);
+    const fault = isBelow ? undefined : this.#placeDetached([]);
+    this.#detached = [...this.#detached, ...terms];
+    return fault;
   }
 
-  /** A clause that is apart from the statement above it belongs to one directly below it. */
-  #placeDetached(next: ParsedTerm | undefined): Invalid | undefined {
-    const clause = this.#detached;
-    this.#detached = undefined;
-    const leads = next && !next.sign && followsDirectly(next, clause?.slice(-1) ?? []);
-    return clause && this.#addLine(clause, leads ? 'new' : undefined);
+  closeFormula(line: number): void {
+    if (line === this.#formulaEnd + 1) this.#formulaEnd = line;
+  }
+
+  /** Whether a line is a clause that is apart from the statement above, and ends no sentence. */
+  #isDetached(terms: readonly ParsedTerm[]): boolean {
+    const isApart = this.#detached.length > 0 || terms[0]!.line.number > this.#formulaEnd + 1;
+    const isClause = terms.every((it) => it.value.kind === 'clause' && !it.text.endsWith('.'));
+    return isClause && isApart && Boolean(this.#open.at(-1)?.terms.length);
+  }
+
+  /** Such a clause belongs to a statement directly below it, unless that lacks its variables. */
+  #placeDetached(next: readonly ParsedTerm[]): Invalid | undefined {
+    const clauses = this.#detached;
+    if (clauses.length === 0) return undefined;
+    this.#detached = [];
+    const isAbove = next[0] !== undefined && !next[0].sign && followsDirectly(next[0], clauses);
+    const fits = (terms: readonly ParsedTerm[]): boolean =>
+      !strayVariable(
+        statementOf({ terms: [...terms], clauses: [...clauses], comments: [] }, undefined),
+      );
+    const leads = isAbove && (fits(next) || !fits(this.#open.at(-1)!.terms));
+    return this.#addLine(clauses, leads ? 'new' : undefined);
   }
 
   #addLine(terms: readonly ParsedTerm[], relation = this.#relationOf(terms)): Invalid | undefined {
@@ -150,7 +154,7 @@ class StatementReader implements ChainBody<StatementText> {
 
   end(end: Position): StatementText | Invalid {
     const { definitions } = this;
-    const fault = this.#placeDetached(undefined) ?? this.#close();
+    const fault = this.#placeDetached([]) ?? this.#close();
     if (fault) return fault;
     // Unlike a definition, a statement may use the definitions below it.
     const unknown = this.#runs
@@ -208,9 +212,7 @@ class StatementReader implements ChainBody<StatementText> {
       if (fault) return fault;
     }
     const definition = terms.length === 2 ? this.definitions.all[before] : undefined;
-    const lines = withoutLoneLines(run).map((it, i, all) => statementOf(it, all[i - 1]));
-    const separate = lines.length > 1 ? withPlacedConditions(lines) : undefined;
-    this.#runs.push(separate ?? [{ ...whole, definition }]);
+    this.#runs.push(separateStatements(run) ?? [{ ...whole, definition }]);
     return undefined;
   }
 
@@ -273,101 +275,6 @@ class StatementReader implements ChainBody<StatementText> {
   }
 }
 
-function statementOf(
-  written: WrittenStatement,
-  previous: WrittenStatement | undefined,
-): ChainStatement {
-  const { terms, clauses } = written;
-  const patterns = terms.map(patternOf);
-  const variables = variablesOf(
-    terms.flatMap((it, i) => [it.witness ?? [], patterns[i] ?? []].flat()),
-  );
-  const conditions = clauses.flatMap(({ value }) =>
-    value.kind === 'clause' ? value.conditions : [],
-  );
-  const isDirectlyBelow = terms[0] !== undefined && followsDirectly(terms[0], endsOf(previous));
-  return { ...written, patterns, variables, conditions, inherited: [], isDirectlyBelow };
-}
-
-function merged(parts: readonly WrittenStatement[]): WrittenStatement {
-  return {
-    terms: parts.flatMap((it) => it.terms),
-    clauses: parts.flatMap((it) => it.clauses),
-    comments: parts.flatMap((it) => it.comments),
-  };
-}
-
-/** A line with a single execution claims nothing, so it becomes part of its neighbour. */
-function withoutLoneLines(run: readonly WrittenStatement[]): readonly WrittenStatement[] {
-  const groups: WrittenStatement[][] = [];
-  for (const line of run) {
-    const last = groups.at(-1);
-    const isLone = line.terms.length < 2 || last?.every((it) => it.terms.length < 2);
-    if (last && isLone) last.push(line);
-    else groups.push([line]);
-  }
-  return groups.map(merged);
-}
-
-/**
- * Gives each condition to the nearest line that has its variables, preferably one above it.
- * Returns undefined if a condition relates several lines, which makes them one statement.
- */
-function withPlacedConditions(
-  lines: readonly ChainStatement[],
-): readonly ChainStatement[] | undefined {
-  const placed = lines.map((it) => ({ ...it, conditions: [] as ClauseCondition[] }));
-  for (const [i, { conditions }] of lines.entries())
-    for (const condition of conditions) {
-      const fits = (line: ChainStatement): boolean =>
-        condition.variables.every((it) => line.variables.includes(it));
-      const owner = placed.findLast((it, j) => j <= i && fits(it)) ?? placed.find(fits);
-      if (owner === undefined) return undefined;
-      owner.conditions.push(condition);
-    }
-  return placed;
-}
-
-function endsOf(statement: WrittenStatement | undefined): readonly ParsedTerm[] {
-  return statement ? [...statement.terms.slice(-1), ...statement.clauses.slice(-1)] : [];
-}
-
-function followsDirectly({ line }: ParsedTerm, above: readonly ParsedTerm[]): boolean {
-  return (
-    above.some((it) => it.line.number + (it.line.wraps ?? 0) + 1 === line.number) &&
-    titleOf(line) === undefined
-  );
-}
-
-/** Whether a line is only a clause, below a blank line or comment, that does not end a sentence. */
-function isDetachedClause(
-  terms: readonly ParsedTerm[],
-  above: WrittenStatement | undefined,
-): boolean {
-  return (
-    terms.every((it) => it.value.kind === 'clause' && !it.text.endsWith('.')) &&
-    Boolean(above?.terms.length) &&
-    !followsDirectly(terms[0]!, endsOf(above))
-  );
-}
-
-/** A clause on a line of its own ends the statement above it, unless it starts a sentence. */
-function leadsStatement(first: ParsedTerm, above: WrittenStatement): boolean {
-  const { isLeading, sign, line, text, textAt } = first;
-  if (isLeading || sign !== 'for') return isLeading === true;
-  if (above.terms.length === 0) return false;
-  const isCapitalised = /^[^#%]*\bFor /.test(typedSpan(line, textAt).typed);
-  const goesOn = text.endsWith(',') && !followsDirectly(first, endsOf(above));
-  return isCapitalised || goesOn || titleOf(line) !== undefined;
-}
-
-/** The execution of a term as a pattern. An ellipsis and a clause have none. */
-function patternOf({ value, text, textAt }: ParsedTerm): ExecutionPattern | undefined {
-  return value.kind === 'ellipsis' || value.kind === 'clause'
-    ? undefined
-    : asPattern(value, text, textAt);
-}
-
 /** Whether a pattern is plain notation, or a name with no variable but i. */
 function mayBeInTurn({ start, failures, variables }: ExecutionPattern): boolean {
   return start.kind !== 'inputs' && failures.length === 0 && variables.every((it) => it === 'i');
@@ -392,17 +299,6 @@ function definitionOf(
   const own = variablesOf(indicesOf(name));
   const applying = conditions.filter((it) => it.variables.every((letter) => own.includes(letter)));
   return { name, body, conditions: applying, line: placeOf(head).line };
-}
-
-/** A condition on a variable that the statement does not have is probably mistyped. */
-function strayVariable({ clauses, variables }: ChainStatement): Invalid | undefined {
-  for (const { value, line } of clauses)
-    for (const condition of value.kind === 'clause' ? value.conditions : []) {
-      const stray = condition.variables.find((it) => !variables.includes(it));
-      const message = `the variable ${stray} does not occur in this statement`;
-      if (stray) return invalid('format.syntax', typedPosition(line, condition.at), message);
-    }
-  return undefined;
 }
 
 export function placeOf({ line, textAt }: ParsedTerm): Position {

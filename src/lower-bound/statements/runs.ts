@@ -11,7 +11,7 @@ import {
   instancesWithin,
   MAX_EXECUTIONS,
 } from './instances.js';
-import type { ChainStatement } from './read-statements.js';
+import type { ChainStatement } from './statement.js';
 
 /*
  * A run is a sequence of lines that each repeat the last execution of the line above. Each line is

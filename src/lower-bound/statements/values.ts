@@ -3,7 +3,8 @@ import { type IndexValues, modelValues } from '../../model/notation/index-expres
 import { causeOf, instantiate } from '../../model/notation/instantiate.js';
 import { formatPattern } from '../../model/notation/pattern.js';
 import { constraintsOf, type InstanceList } from './instances.js';
-import { type ChainStatement, placeOf } from './read-statements.js';
+import { placeOf } from './read-statements.js';
+import type { ChainStatement } from './statement.js';
 
 /** How a statement was read: the values of its variables, and why it has no others. */
 export interface StatementValues {

@@ -141,8 +141,11 @@ export class Definitions implements PatternContext {
     const family = this.#families.get(familyOf(name));
     if (family === undefined) return undefined;
     const variables = variablesOf(indicesOf(name));
-    // The body of `C_k = C_{k+1}` says nothing about whether C_k has a meaning.
-    const patterns = body.variables.every((it) => variables.includes(it)) ? [body] : [];
+    // The body of `C_k = C_{k+1}` says nothing about whether C_k has a meaning. A body without
+    // variables tells no members apart, and must not hide them all if it does not exist.
+    const narrows =
+      body.variables.length > 0 && body.variables.every((it) => variables.includes(it));
+    const patterns = narrows ? [body] : [];
     const isUsable = body.start.kind !== 'name' || this.has(body.start);
     const constraints = { variables, conditions, patterns: isUsable ? patterns : [] };
     for (const own of this.assignments.of(constraints)) {

@@ -37,15 +37,10 @@ export function stepTo(list: readonly ListedRange[], next: IndexSum): number | u
   return term && !term.to ? difference(next, term.from) : undefined;
 }
 
-/** The number that a term is, unless it has a letter. */
-export function numberOf({ sum }: IndexSum): number | undefined {
-  return constantDifference(sum, {});
-}
-
 /** A range from a number to a letter, such as `1, …, k`, is meant to count up too. */
 function isAscending(from: IndexSum, to: IndexSum): boolean {
   const length = difference(to, from);
-  return length === undefined ? numberOf(from) !== undefined : length >= 0;
+  return length === undefined ? constantDifference(from.sum, {}) !== undefined : length >= 0;
 }
 
 function difference(a: IndexSum, b: IndexSum): number | undefined {

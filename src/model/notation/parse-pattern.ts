@@ -1,7 +1,7 @@
 import { EditedText } from '../../input/edited-text.js';
 import { FAILURE_SIGN } from '../failures/omissions.js';
 import { INDEX, INDEX_TERM, IndexSum, variablesOf } from './index-expression.js';
-import { addEllipsis, addTerm, type ListedRange, numberOf } from './index-list.js';
+import { addEllipsis, addTerm, type ListedRange } from './index-list.js';
 import { NAME_LETTER, plainLetter, withPlainScripts } from './letters.js';
 import {
   type ExecutionPattern,
@@ -10,6 +10,7 @@ import {
   indicesByPart,
   type NamePattern,
 } from './pattern.js';
+import { constantDifference, plus } from './region.js';
 import { ELLIPSIS } from './signs.js';
 import { parseTextbookName } from './textbook-name.js';
 
@@ -56,10 +57,15 @@ function patternOf(
   return { start, failures, variables: variablesOf(indicesByPart({ start, failures }).flat()), at };
 }
 
-/** `p_j,…,p_1` counts down, because the first process cannot be the end of a range upwards. */
-function downToFirst({ from, to, hasOneTerm }: ListedRange): IndexRange {
-  const countsDown = hasOneTerm && numberOf(from) === undefined && (numberOf(to!) ?? 2) < 2;
-  return countsDown ? { from: to!, to: from } : { from, to };
+/** `p_j,…,p_1` and `p_{n-1},…,p_{n-j}` count down, because they have no room upwards. */
+function withDirection({ from, to, hasOneTerm }: ListedRange): IndexRange {
+  if (!hasOneTerm) return { from, to };
+  const { 1: constant = 0, ...letters } = plus(to!.sum, from.sum, -1);
+  const factors = Object.values(letters);
+  const canRise = factors.some((it) => it > 0) || constant > (factors.length > 0 ? 1 : -1);
+  const startsAtLast =
+    letters['n'] === -1 && [0, -1].includes(constantDifference(from.sum, { n: 1 })!);
+  return canRise && !startsAtLast ? { from, to } : { from: to!, to: from };
 }
 
 const sticky = (source: string): RegExp => new RegExp(source, 'uy');
@@ -159,7 +165,7 @@ class PatternParser {
       else addEllipsis(listed, from, this.#process());
     } while (this.#take(/, */y));
     if (isSet && !this.#take(/ *\\?\}/y)) throw this.#fault('a comma or a closing brace');
-    return listed.map(downToFirst);
+    return listed.map(withDirection);
   }
 
   /** Returns the sign of a range, if one follows. */

@@ -16,6 +16,7 @@ const below = fc.constantFrom(
   '\\forall k \\le 1\nα_k^0 ~ α_{k+1}^0',
   '\\[ \\forall k \\le 1 \\]\nβ_k^0 ~ β_{k+1}^0',
   'for k ≤ 1\nβ_k^0 ~ β_{k+1}^0',
+  'for k ≤ 1\nfor i < 2\nβ_k^i ~ β_{k+1}^i',
 );
 const apart = fc.constantFrom('\n\n', '\n# Lemma 2\n', '\n\n# Lemma 2\n');
 
@@ -26,12 +27,14 @@ law([fc.constantFrom('', ' for k ≥ 1'), apart, below], { numRuns: draws(100) }
   },
 );
 
-test.each([`${FALSE}\n\nfor k < 2`, `${FALSE}\n\nfor all k < 2.\nβ_k^0 ~ β_{k+1}^0`])(
-  'the clause in %j ends the statement above it',
-  async (text) => {
-    expect(await outcomeOf(text)).toMatch(/^unfinished/);
-  },
-);
+test.each([
+  `${FALSE}\n\nfor k < 2`,
+  `$$\n${FALSE}\n$$\nfor $k < 2$\nβ_k^0 ~ β_{k+1}^0`,
+  `${FALSE}\n# Only some.\nfor k < 2\nα_2^i ~ β_2^i`,
+  `${FALSE}\n\nfor all k < 2.\nβ_k^0 ~ β_{k+1}^0`,
+])('the clause in %j ends the statement above it', async (text) => {
+  expect(await outcomeOf(text)).toMatch(/^unfinished/);
+});
 
 test('a condition on another line’s variable narrows that line, and joins no lines', async () => {
   const lines = ['α_j^k ≈ α_2^k', 'α_2^k ≈ α^k', 'α^k ≈ α^{k-1}'];
@@ -94,4 +97,19 @@ test('a verdict does not say that an undecided statement holds', async () => {
   expect((await sameview('check - --to α^n', { stdin })).stdout).toContain(
     'no statement was found',
   );
+});
+
+test.each([
+  ['p_{n-1},…,p_{n-j} = 0^n p0@1-p_{n-j}..p_{n-1} for 0 ≤ j < n', 4],
+  ['p_{n-1},…,p_j = 0^n p0@1-p_j..p_{n-1} for 1 ≤ j < n', 3],
+  ['p3,…,p2 = 0^n p0@1-p2,p3', 1],
+  ['p_j,…,p_{n-1} = 0^n p0@1-p_j..p_{n-1} for 1 ≤ j ≤ n', 4],
+  ['p_j,…,p_3 = 0^n p0@1-p_j..p_3 for 1 ≤ j ≤ n', 4],
+])('an ellipsis has the direction that it can have in %s', async (rest, instances) => {
+  expect(await instancesIn(`n=4 f=1\nC := 0^n\n0^n p0@1-${rest}`)).toEqual([instances]);
+});
+
+test('an equation whose right side does not exist is not taken for a definition', async () => {
+  const text = 'A := 000\nA = 111 p0@1-p_1..p_n\nA ~ A p0@1-p1';
+  expect(await outcomeOf(text)).toMatch(/^rejected .* on line 3: .*there is no p3/);
 });
