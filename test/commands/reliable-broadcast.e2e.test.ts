@@ -186,6 +186,26 @@ test.each(['', '--property validity', '--property all', '--problem trb'])(
   },
 );
 
+test.each(['', '--failures byzantine --property validity'])(
+  'a check gets the decided names with "%s"',
+  async (options) => {
+    const fileFor = (holds: string) =>
+      algorithmFile(
+        folder,
+        'least',
+        `rounds: () => 1, init: (p, n, f, input) => input,
+      receive: (own, round, inbox) => Math.min(own, ...inbox.map((it) => it.message)),
+      decide: (own) => ${WORDS}, checks: [{ kind: 'always', name: 'mine', holds: ${holds} }]`,
+      );
+    const run = async (command: string, holds: string) =>
+      sameview(`${command} '${fileFor(holds)}' -n 3 -f 0 ${NAMES} ${options}`.trim());
+    const { stdout } = await run('refute', "(it) => !it.decisions.includes('ATTACK')");
+    expect(stdout).toMatch(/^refuted.*"mine"/);
+    expect((await run('refute', '(it) => !it.decisions.includes(1)')).stdout).toMatch(/^proven/);
+    if (!options) expect((await run('valence', '() => true')).stdout).toMatch(/1-valent +111/);
+  },
+);
+
 test('next to a custom property, integrity still takes names for values', async () => {
   const file = relay(WORDS, "'RETREAT'", 'properties: { any: () => true }');
   const { stdout } = await sameview(

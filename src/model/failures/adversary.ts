@@ -40,6 +40,8 @@ export interface AlgorithmModel extends Model {
   readonly isBroadcast?: true;
   /** The strings that count as the values 0, 1, … in decisions. */
   readonly valueNames?: readonly string[];
+  /** Set if a custom property or a check sees those strings, so that they are not converted. */
+  readonly keepsNames?: true;
   /**
    * What ambiguous results of `decide` have turned out to mean. `booleans`: validity takes `false`
    * and `true` for 0 and 1, and no process may decide a number. `mixed`: both are decided, so they

@@ -60,9 +60,10 @@ export function decidedValue(answer: unknown, model: AlgorithmModel): Value | un
   if (isValue(answer, model)) return Math.abs(answer);
   const spelled = spelledValue(answer, model);
   if (spelled !== undefined) return spelled;
-  if (!allowsAnyData(model) && model.adversary !== 'byzantine') return undefined;
   const { source, word } = answer instanceof ForeignValue ? answer : {};
-  const foreign = { $text: source, ...(model.valueNames?.includes(word!) && { $word: word }) };
+  const isName = isValue(namedValue(word ?? answer, model.valueNames), model);
+  if (!isName && !allowsAnyData(model) && model.adversary !== 'byzantine') return undefined;
+  const foreign = { $text: source, ...(isName && { $word: word }) };
   try {
     return normalized(copyMessage(source === undefined ? answer : foreign)) as Value;
   } catch (error) {
@@ -78,8 +79,8 @@ function spelledValue(answer: unknown, model: AlgorithmModel): Value | undefined
     return isCommit || !allowsAnyData(model) ? Number(answer) : undefined;
   const word = answer instanceof ForeignValue ? answer.word : answer;
   if (typeof word !== 'string') return undefined;
-  // A custom property gets the names, so the standard ones use `comparedValue` next to it.
-  const named = model.customProperty === undefined ? namedValue(word, model.valueNames) : undefined;
+  // Where names are kept, the standard properties convert them in `comparedValue`.
+  const named = model.keepsNames ? undefined : namedValue(word, model.valueNames);
   const value = named ?? (isCommit ? OUTCOMES.indexOf(word.toLowerCase()) : undefined);
   return isValue(value, model) ? value : undefined;
 }

@@ -190,7 +190,7 @@ const VIOLATIONS: Readonly<
     // Only a broadcast leaves faulty processes free to decide anything.
     const isBound = (p: number): boolean => validity !== 'sender' || isCorrect[p]!;
     const isOutOfRange = (value: Value): boolean =>
-      values !== undefined && !isWithin(value, 0, values - 1);
+      values !== undefined && !isWithin(comparedValue(value, problem), 0, values - 1);
     const process = decisions.findIndex(
       (value, p) =>
         value !== undefined &&

@@ -74,7 +74,7 @@ export function modelOf(
   const selected = selectedProperties(algorithm, setting.properties ?? []);
   const { customProperty = selected.find((name) => !isStandardProperty(name)) } = setting;
   const { statedProblem: stated = problemStatedIn(setting, selected) } = setting;
-  const { valueNames } = setting;
+  const hasOwnPredicate = customProperty !== undefined || Boolean(algorithm.checks);
   const model = {
     ...normalizeModel(plain),
     ...(adversary && { adversary }),
@@ -82,7 +82,7 @@ export function modelOf(
     ...(customProperty !== undefined && { customProperty }),
     ...(stated && { statedProblem: stated }),
     ...((setting.isBroadcast || setting.validity === 'sender') && { isBroadcast: true as const }),
-    ...(valueNames && { valueNames }),
+    ...nameFields(setting, hasOwnPredicate),
     ...(setting.reading && { reading: setting.reading }),
   };
   const fault = modelFault(model) ?? deadlineFault(setting.deadline, model.failures);
@@ -144,4 +144,11 @@ function ownRounds(algorithm: Algorithm, n: number, f: number): number | Algorit
       error instanceof ReturnedPromise ? error.message : `an exception: ${describe(error)}`;
     return { code: 'algorithm.rounds', found };
   }
+}
+
+function nameFields(
+  { valueNames }: Setting,
+  hasOwnPredicate: boolean,
+): Pick<AlgorithmModel, 'valueNames' | 'keepsNames'> {
+  return valueNames ? { valueNames, ...(hasOwnPredicate && { keepsNames: true }) } : {};
 }

@@ -100,8 +100,10 @@ export function* valenceInSteps(
   recorder?: Recorder,
 ): Work<ValenceResult> {
   const adaptedAlgorithm = adapted(algorithm, request);
-  const model = modelOf(adaptedAlgorithm, request);
-  if ('kind' in model) return model;
+  const found = modelOf(adaptedAlgorithm, request);
+  if ('kind' in found) return found;
+  // Valences are sets of values, and no check sees the decisions here.
+  const { keepsNames: _, ...model } = found;
   const { forging, validate } = adversaryOf(model);
   if (forging) return { kind: 'no-valences', model, because: 'byzantine' };
   const { execution } = request;

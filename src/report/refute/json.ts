@@ -108,6 +108,7 @@ export function modelData(full: AlgorithmModel): object {
     customProperty: _,
     isBroadcast: _broadcast,
     valueNames: _names,
+    keepsNames: _keeps,
     reading: _reading,
     statedProblem: _problem,
     forge: _forge,

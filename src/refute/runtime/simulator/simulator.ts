@@ -25,6 +25,7 @@ import {
 import { mutableCopy, NotPlainData, sameData } from '../../algorithm/message.js';
 import { InboxChanged, InvalidDecisionError } from '../../algorithm/misbehaviour.js';
 import type { Decision, Outcome } from '../../algorithm/outcome.js';
+import { comparedValue } from '../../algorithm/property.js';
 import { FabricatedSignature } from '../../messages/signatures.js';
 import { type PlainProgram, wrappedProgram } from '../plain-program.js';
 import { Recorder } from '../recorder.js';
@@ -353,7 +354,7 @@ export class Simulator {
       if (value === undefined) continue;
       // If nothing is forged, an impossible decision is a mistake in the code.
       const mayBeData = allowsAnyData(this.model) || this.#byzantine.size > 0;
-      if (!mayBeData && !isValue(value, this.model))
+      if (!mayBeData && !isValue(comparedValue(value, this.model), this.model))
         throw new InvalidDecisionError(describe(answer));
       decisions[p] = { value, round };
     }
