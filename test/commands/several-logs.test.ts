@@ -219,6 +219,8 @@ test('the headers of several traces may differ in layout, but not in content', a
       files: { a: `${JSON.stringify(header)}\n${vote('a')}\n`, b: `${other}\n${vote('b')}\n` },
     });
   expect((await checked(JSON.stringify(header).replaceAll(',', ', '))).exit).toBe(0);
+  const reordered = Object.fromEntries(Object.entries(header).reverse());
+  expect((await checked(JSON.stringify(reordered))).exit).toBe(0);
   const { stdout, stderr } = await checked(JSON.stringify({ ...header, servers: ['a', 'b'] }));
   expect(stdout + stderr).toContain('b:1:1: format.schema: this header differs');
 });
@@ -230,3 +232,15 @@ test.each(['assignment', 'domino', 'paxos', 'recover domino', 'replicate paxos']
     expect((await inMemory(line, { files })).stderr).toMatch(/sameview new \w+ -o \w+-2\./);
   },
 );
+
+test('zeros after a host’s first event are text, and a host’s name may end in 0', async () => {
+  const stdin = [
+    'n-0 takes a checkpoint at [{n-0,0},{n-1,0}] now',
+    'n-0 sends at [{n-0,1}] now',
+    'n-0 has [{n-0,0},{n-1,0}] pending',
+    'n-1 receives at [{n-0,1},{n-1,1}] now',
+    'n-1 takes a checkpoint at [{n-0,1},{n-1,2}] now',
+  ].join('\n');
+  const { stdout, stderr } = await sameview('recover cut - --log n-0.1 n-1.1', { stdin });
+  expect(stdout, stderr).toMatch(/^inconsistent/);
+});

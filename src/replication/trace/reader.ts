@@ -189,7 +189,7 @@ export class TraceReader implements Reader<ReadTrace> {
 
   /** Skips the header of a later file, unless it differs in more than its layout. */
   #compareHeader({ value, line }: LogRecord): Invalid | undefined {
-    if (JSON.stringify(value) === this.#headerJson) return void this.#mistakes?.starts.banner(line);
+    if (sortedJson(value) === this.#headerJson) return void this.#mistakes?.starts.banner(line);
     return invalid('format.schema', { line, column: 1 }, OTHER_HEADER, OTHER_HEADER_HINT);
   }
 
@@ -234,7 +234,7 @@ export class TraceReader implements Reader<ReadTrace> {
       return { kind: 'broken', diagnostic: { ...wrong, hint: TRACE_RULES[wrong.code] } };
     if (wrong) return toInvalid(wrong);
     this.#headerText = text;
-    this.#headerJson = JSON.stringify(value);
+    this.#headerJson = sortedJson(value);
     this.#begin(withExactIntegers(text, value as TraceHeader));
     return undefined;
   }
@@ -339,6 +339,12 @@ const OTHER_HEADER_HINT = 'give every log the same header, with its lists in the
 
 function isHeader(value: unknown): boolean {
   return Object(value).format === 'sameview/replication-trace';
+}
+
+function sortedJson(value: unknown): string {
+  return JSON.stringify(value, (_, it) =>
+    it?.constructor === Object ? Object.fromEntries(Object.entries(it).sort()) : it,
+  );
 }
 
 const NO_SERVERS = 'several etcd traces need a header that lists the servers';

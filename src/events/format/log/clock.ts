@@ -53,6 +53,12 @@ export type PositionalClock = readonly number[];
  * Typographic quotation marks count as plain ones. Returns undefined for everything else.
  */
 export function parseClock(text: string): Clock | PositionalClock | undefined {
+  const clock = clockWithZeros(text);
+  if (clock instanceof Map) for (const [host, count] of clock) if (count === 0) clock.delete(host);
+  return clock;
+}
+
+function clockWithZeros(text: string): Clock | PositionalClock | undefined {
   const plain = text.replaceAll(/[“”„‟]/g, '"');
   return bareClock(plain) ?? bareClock(plain.replace(TYPED, '$1$2'));
 }
@@ -71,7 +77,7 @@ function clockInJson(text: string): Clock | undefined {
   const clock = new Map<string, number>();
   for (const [host, count] of Object.entries(value)) {
     if (!isCount(count)) return undefined;
-    if (count > 0) clock.set(host, count);
+    clock.set(host, count);
   }
   return clock;
 }
@@ -112,7 +118,7 @@ function clockOfPairs(text: string): Clock | undefined {
   for (const { groups } of text.matchAll(pair)) {
     const { a, b, c, count } = groups!;
     if (!isCount(Number(count))) return undefined;
-    if (Number(count) > 0) clock.set((a ?? b ?? c)!, Number(count));
+    clock.set((a ?? b ?? c)!, Number(count));
   }
   return clock;
 }
@@ -127,7 +133,7 @@ export function isClockOf(text: string, host: string): boolean {
 /** Whether a clock with names is all zeros, and names the host. `{"dropped":0}` is no clock. */
 export function isInitial(clock: Clock, written: string, host: string): boolean {
   if (clock.size > 0) return false;
-  const names = parseClock(written.replace(/\b0+(?=[\s,;)}\]]|$)/g, '1'));
+  const names = clockWithZeros(written);
   return names instanceof Map && names.has(hostIn(names, host));
 }
 

@@ -42,11 +42,15 @@ const CLOCK_PATTERNS = [...CLOCKS, String.raw`<[\d, ]+>`];
 const ANY_CLOCK = new RegExp(CLOCK_PATTERNS.join('|'), 'g');
 
 function* eventsIn(pattern: RegExp, logText: string, span: Span): Generator<RawEvent> {
+  const started = new Set<string>();
   for (const { 0: line, index: start, groups } of matchesIn(pattern, logText, span)) {
     const { host, rest } = groups as { readonly host: string; readonly rest: string };
     const isOwn = ([clock]: RegExpExecArray): boolean => isClockOf(clock, host);
-    const found = clocksIn(rest).findLast(isOwn) ?? clocksIn(rest, true).findLast(isOwn);
+    // Only a host's first event can have a clock of zeros. Later zeros are part of the text.
+    const found =
+      clocksIn(rest).findLast(isOwn) ?? clocksIn(rest, !started.has(host)).findLast(isOwn);
     if (found === undefined) continue;
+    started.add(host);
     const { 0: clock, index } = found;
     const text = `${rest.slice(0, index).trim()} ${rest.slice(index + clock.length).trim()}`.trim();
     const end = start + line.length;
