@@ -73,6 +73,15 @@ test('a statement that fits only one size is named, and not the header', async (
   expect((await grade(answer, [partFor('3..5')])).feedback).toContain('no instance with n=3');
 });
 
+test.each([{ from: '1^n', to: '0^n' }, { from: '1^n' }, { to: '0^n' }])(
+  'a range may ask for the bound backwards, with %j',
+  async (ends) => {
+    const chain = (await graded({}, 'generate -n 3 -f 1 --between 111 000')).stdout;
+    const { feedback } = await grade(chain, [partFor('3..4', { claim: 'bound', ...ends })]);
+    expect(feedback).toContain('n=4 is required');
+  },
+);
+
 test('the ends of a part are read for each size', async () => {
   const part = partFor('3..5', { from: '0^n', to: 'α^{n-1}' });
   expect((await grade(proof(4), [part])).feedback).toContain('for each n from 3 to 5');

@@ -144,12 +144,18 @@ function whyImpossible({ requirements }: ChainTask, model: Model): string | unde
   const { problem } = requirements.model ?? {};
   const { validity, uniform, deadline } = problem ?? {};
   if (validity === 'commit' || validity === 'sender' || uniform || deadline) return undefined;
-  const { claim, from = allPropose(model.n, 0), to = allPropose(model.n, 1) } = requirements;
-  const isBound = claimOf({ ...model, ...(problem && { problem }) }, from, to) === 'bound';
+  const { claim, from, to } = requirements;
+  const unanimous = [0, 1].map((value) => allPropose(model.n, value));
+  const full = { ...model, ...(problem && { problem }) };
+  // A proof may run in either direction.
+  const isBound = (from ? [from] : unanimous).some((a) =>
+    (to ? [to] : unanimous).some((b) =>
+      [claimOf(full, a, b), claimOf(full, b, a)].includes('bound'),
+    ),
+  );
   if (claim === 'bound' && !isBound)
     return `n=${model.n}: a chain between "from" and "to" does not prove the bound`;
-  const hasEnds = requirements.from && requirements.to;
-  return isBound && (claim === 'bound' || hasEnds) ? notProvable(model)?.message : undefined;
+  return isBound && (claim === 'bound' || (from && to)) ? notProvable(model)?.message : undefined;
 }
 
 function chainTaskOf(
