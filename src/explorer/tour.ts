@@ -48,7 +48,7 @@ export function tourOf(
   const limit = limitStop(whole, names);
   const general =
     ' The same works for f crashes and f rounds if n ≥ f+2, which leaves one process to miss a ' +
-    'message and another as the witness. So consensus needs f+1 rounds.';
+    'message and another as the witness. So consensus needs at least f+1 rounds.';
   return [
     ...stops,
     contradictionStop(whole, forced, theorem + (limit[0] ? general : '')),
@@ -75,9 +75,9 @@ function goalWords(whole: ProofLevel, [first, last]: Forced): Partial<TourStop> 
     ? `It must decide ${first} in the first execution, and ${last} in the second.`
     : `It must decide ${first} if all inputs are ${first}, and ${last} if all are ${last}.`;
   const plan =
-    'We turn one execution into the other in small steps, called links. No link changes the ' +
-    `decision, so the second execution would decide ${first} too. The map shows how the steps ` +
-    'are nested.';
+    'We turn the first execution into the second in small steps, called links. No link ' +
+    `changes the decision, so the second execution would decide ${first} too. The map shows how ` +
+    'the steps are nested.';
   const claim = ['Goal', `${supposition(whole.chain.model)} ${ends}`] as const;
   return { title: 'The goal', claim, reason: ['Plan', plan] };
 }
@@ -98,13 +98,15 @@ function linkStop(whole: ProofLevel, names: Names): readonly TourStop[] {
     `${p} ${fails} the last round, and only its message to ${q} is lost. ` +
     `${processName(names, witness)} has the same view (input and received messages) in both ` +
     'executions, so it is the witness.';
-  const next = 'A chain (≈) of links (~) keeps the decision too. We need one for each input.';
+  const next =
+    'A chain (≈) of links (~) keeps the decision too. ' +
+    'We change the inputs one by one, each with such a chain.';
   return [{ kind: 'link', level: level!, title: 'One small step', claim: ['Link', words], next }];
 }
 
 const ENDS =
   ' This is a typical step: in α^i, the first i inputs are 1. These executions look different to ' +
-  'everyone (≠), but each link between them has a witness.';
+  'everyone (≠), so it takes a chain of links.';
 
 /** Each level on the way down, and on the way up the links that the lower levels make possible. */
 function recursionStops(whole: ProofLevel, names: Names): readonly TourStop[] {
@@ -127,7 +129,7 @@ function recursionStops(whole: ProofLevel, names: Names): readonly TourStop[] {
       names,
     );
     const [silent, witness] = [link.spent[0]!, link.witness!].map((it) => processName(names, it));
-    const words = [`The lemma has silenced ${silent}.`, ...change, `${witness} has the same view.`];
+    const words = [`The lemma made ${silent} silent.`, ...change, `${witness} has the same view.`];
     const claim = [`We return to “${levelAction(level, names)}”`, words.join(' ')] as const;
     return [{ kind: 'up', level: link, claim, next: afterwards(level, silent!, names) }];
   });
@@ -145,7 +147,7 @@ function obstacle(level: ProofLevel, inner: ProofLevel | undefined, names: Names
   if (action && 'process' in action)
     return (
       `But every running process would notice if ${processName(names, action.process)} fell ` +
-      'silent at once, so that takes a chain too.'
+      'silent in one step, so that takes a chain too.'
     );
   const used = count(level.faulty.length, 'crash', 'crashes');
   const witnesses = new Set(level.ownLinks.map((it) => processName(names, it.witness!)));

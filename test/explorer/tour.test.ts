@@ -88,7 +88,7 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   ],
   [/crashed so far: (.*?)\)/, (who, it) => expect(crashed(it.first)).toEqual(processesIn(who))],
   [
-    /lemma has silenced (p\d)/,
+    /lemma made (p\d) silent/,
     (p, it) => {
       const before = crashed(it.parent!.first);
       expect(crashed(it.first).filter((q) => !before.includes(q))).toEqual(processesIn(p));

@@ -74,14 +74,17 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
     slot: slotWidth(solved, size) + (isCompactChain ? 2 : 0),
   };
   const isEnlarged = picture.hasRoomToDraw === true && size === 'compact';
-  const natural = new RowLayout(shape, isEnlarged ? TO_DRAW_IN : METRICS[size]);
-  const tight = isCompactChain ? { ...shape, slot: shape.slot - 2 * OVERHANG } : shape;
   const { rows = [], columns = [] } = cells[0]?.diagram ?? {};
+  // An ellipsis between two inputs needs as much room as an input.
+  const spaced = (it: Metrics): Metrics =>
+    rows.some(({ dots }) => dots) ? { ...it, row: Math.max(it.row, 4 * it.pill) } : it;
+  const natural = new RowLayout(shape, spaced(isEnlarged ? TO_DRAW_IN : METRICS[size]));
+  const tight = isCompactChain ? { ...shape, slot: shape.slot - 2 * OVERHANG } : shape;
   const isPair = size === 'full' && cells.length === 2 && columns[0]?.kind === 'round';
   const squeezed = SQUEEZED[size]
     .filter((it) => (rows.length - 1) * it.row <= MAX_SLOPE * it.roundMin)
     .filter(() => isPair || (isCompactChain && !isEnlarged))
-    .map((it) => new RowLayout(tight, it));
+    .map((it) => new RowLayout(tight, spaced(it)));
   const unwrapped = [natural, ...(isPair || columns.length === 1 ? squeezed : [])].find((layout) =>
     stages.every((stage) => layout.capacity(stage) === stage.length),
   );

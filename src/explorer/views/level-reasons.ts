@@ -58,11 +58,13 @@ export function lemmaText(level: ProofLevel, names: Names): string | undefined {
   // The lemma needs a crash for each round, so it is false with more than f rounds.
   if (crashed.length >= action.round || chain.model.rounds > chain.model.f) return undefined;
   const who = crashed.length === 0 ? 'none' : processNames(crashed, names);
+  const remark =
+    action.round === 1 && chain.model.rounds > 1
+      ? 'We prove this by induction, backwards from the last round.'
+      : 'The condition leaves a crash for each remaining round.';
   return (
-    'If fewer than k processes have crashed before round k, we can silence another from ' +
-    'round k without changing the decision. The condition leaves a crash for each remaining ' +
-    `round. Here k=${action.round} (crashed so far: ${who}).` +
-    (action.round < chain.model.rounds ? ' Assume the lemma for k+1.' : '')
+    'If fewer than k processes have crashed before round k, we can silence one more from round k ' +
+    `without changing the decision. ${remark} Here k=${action.round} (crashed so far: ${who}).`
   );
 }
 

@@ -132,7 +132,7 @@ export function theoremText(
   return (
     forced &&
     `${supposition(whole.chain.model)} Validity forces the decision ${forced[0]} in the first ` +
-      `execution and ${forced[1]} in the last. But a chain (≈) of indistinguishable executions ` +
+      `execution and ${forced[1]} in the last. But a chain (≈) of links between them ` +
       'makes them decide the same value, which is a contradiction.'
   );
 }
