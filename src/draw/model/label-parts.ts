@@ -1,5 +1,5 @@
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
-import { SCRIPT_LETTERS } from '../../model/notation/letters.js';
+import { SCRIPT_LETTERS } from '../../model/notation/math-alphabets.js';
 import { visible } from '../../text/escape.js';
 import { ACCENTS, LOWERED, SIGNS, withoutCommands } from './math-characters.js';
 

@@ -1,4 +1,4 @@
-import { SCRIPT_LETTERS } from '../../model/notation/letters.js';
+import { SCRIPT_LETTERS } from '../../model/notation/math-alphabets.js';
 
 /* The closed list of TeX commands that labels may contain. Each stands for one character. */
 

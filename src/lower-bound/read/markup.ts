@@ -2,7 +2,8 @@ import { EditedText } from '../../input/edited-text.js';
 import { type TextLine, textLine, typedPosition, typedSpan } from '../../input/lines.js';
 import type { Reading } from '../../input/reading.js';
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
-import { NAME_LETTER, SCRIPT_LETTERS, withPlainScripts } from '../../model/notation/letters.js';
+import { NAME_LETTER, withPlainScripts } from '../../model/notation/letters.js';
+import { SCRIPT_LETTERS } from '../../model/notation/math-alphabets.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { MARKUP, PROCESS, SIMILAR, TITLE_NOTE } from './markup-rules.js';
 

@@ -1,4 +1,5 @@
 import type { EditedText } from '../../input/edited-text.js';
+import { SCRIPT_LETTERS, SUBSCRIPTS, SUPERSCRIPTS } from './math-alphabets.js';
 
 /* The letters of names, and the Unicode subscripts and superscripts of their indices. */
 
@@ -7,9 +8,6 @@ const GREEK_WORDS = (
   'alpha beta gamma delta epsilon zeta eta theta iota kappa lambda mu nu xi omicron pi rho - ' +
   'sigma tau upsilon phi chi psi omega'
 ).split(' ');
-
-/** The letters of `\mathcal`, from A to Z. Unicode has some of them in another block. */
-export const SCRIPT_LETTERS: readonly string[] = [...'𝒜ℬ𝒞𝒟ℰℱ𝒢ℋℐ𝒥𝒦ℒℳ𝒩𝒪𝒫𝒬ℛ𝒮𝒯𝒰𝒱𝒲𝒳𝒴𝒵'];
 
 const GREEK: ReadonlyMap<string, string> = new Map(
   GREEK_WORDS.flatMap((word, i): [string, string][] =>
@@ -37,10 +35,6 @@ export function plainLetter(typed: string): string {
   const plain = SCRIPT_LETTERS.includes(letter) ? letter : letter.normalize('NFKD');
   return (GREEK.get(letter.replace(/^\\?(?:var)?/, '')) ?? plain) + accent;
 }
-
-/** The characters of Unicode subscripts and superscripts, for use in a character class. */
-export const SUBSCRIPTS = '₀-₋ₐₑₕᵢⱼₖₗₘₙₒᵣₛₜᵤᵥₓ';
-export const SUPERSCRIPTS = '⁰¹²³⁴-⁻ᵃᵇᶜᵈᵉᶠᵍʰⁱʲᵏˡᵐⁿᵒʳˢᵗᵘᵛʷˣʸᶻ';
 
 const SCRIPT = new RegExp(`([${SUBSCRIPTS}]+(?:,[${SUBSCRIPTS}]+)*)|[${SUPERSCRIPTS}]+`, 'gu');
 
