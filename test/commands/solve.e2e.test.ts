@@ -171,7 +171,7 @@ test('the figure of a shortest chain shows each execution once, with all its cha
       ?.sort()
       .join(''),
   ).toBe('123456');
-  expect(stdout).toMatch(/5: p0 is faulty;.*correct/s);
+  expect(stdout).toMatch(/5: p0 crashes after.*sending; p1 is correct/s);
 });
 
 test.each([...KNOWN_ALGORITHMS])('the source of %s has no side effects', async (name) => {

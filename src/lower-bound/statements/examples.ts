@@ -8,7 +8,6 @@ import { formatPattern } from '../../model/notation/pattern.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { list } from '../../text/list.js';
 import type { Work } from '../../work.js';
-import type { KeptStep } from '../check/kept-steps.js';
 import { compare } from '../link/comparison.js';
 import { linkReason } from '../link/link-reason.js';
 import { LabelReader } from '../read/labels.js';
@@ -142,10 +141,13 @@ interface ShownStep {
   readonly values: StatementValues | undefined;
 }
 
+/** An execution of the file's chain, with its number there and its position in the text. */
+type PlacedStep = Pick<ReadStep, 'execution' | 'at'> & { readonly index: number };
+
 /** A link of the file's chain that a statement gives. */
 export interface StatementLink extends StatementWords {
   /** The step that the link leads to. */
-  readonly step: KeptStep;
+  readonly step: PlacedStep;
   /** Whether the chain takes the link from right to left. */
   readonly isBackwards: boolean;
 }
@@ -156,7 +158,7 @@ export interface StatementLink extends StatementWords {
  */
 export function linkOf(
   { statement, instances }: InstanceList,
-  steps: readonly KeptStep[],
+  steps: readonly PlacedStep[],
   model: Model,
 ): StatementLink | undefined {
   const words = wordsOf(statement);

@@ -5,7 +5,7 @@ import { writeData } from './data-text.js';
 import { describe, ForeignValue, safeSnippet } from './describe.js';
 import { copyMessage, NotPlainData } from './message.js';
 import { InvalidDecisionError } from './misbehaviour.js';
-import { namedValue } from './property.js';
+import { namedValue } from './named-value.js';
 
 /*
  * In a broadcast or with a custom property, a decision may be any data that a message may be. It
@@ -60,10 +60,10 @@ export function decidedValue(answer: unknown, model: AlgorithmModel): Value | un
   if (isValue(answer, model)) return Math.abs(answer);
   const spelled = spelledValue(answer, model);
   if (spelled !== undefined) return spelled;
-  const { source, word } = answer instanceof ForeignValue ? answer : {};
-  const isName = isValue(namedValue(word ?? answer, model.valueNames), model);
+  const isName = model.keepsNames && isValue(namedValue(wordOf(answer), model.valueNames), model);
   if (!isName && !allowsAnyData(model) && model.adversary !== 'byzantine') return undefined;
-  const foreign = { $text: source, ...(isName && { $word: word }) };
+  const source = answer instanceof ForeignValue ? answer.source : undefined;
+  const foreign = { $text: source, ...(isName && { $word: wordOf(answer) }) };
   try {
     return normalized(copyMessage(source === undefined ? answer : foreign)) as Value;
   } catch (error) {
@@ -77,12 +77,18 @@ function spelledValue(answer: unknown, model: AlgorithmModel): Value | undefined
   const isCommit = model.statedProblem?.validity === 'commit';
   if (typeof answer === 'boolean')
     return isCommit || !allowsAnyData(model) ? Number(answer) : undefined;
-  const word = answer instanceof ForeignValue ? answer.word : answer;
-  if (typeof word !== 'string') return undefined;
+  const word = isCommit || model.valueNames ? wordOf(answer) : undefined;
+  if (word === undefined) return undefined;
   // Where names are kept, the standard properties convert them in `comparedValue`.
   const named = model.keepsNames ? undefined : namedValue(word, model.valueNames);
   const value = named ?? (isCommit ? OUTCOMES.indexOf(word.toLowerCase()) : undefined);
   return isValue(value, model) ? value : undefined;
+}
+
+/** A string, or the value of an enum member if that is one. */
+function wordOf(answer: unknown): string | undefined {
+  if (typeof answer === 'string') return answer;
+  return answer instanceof ForeignValue ? answer.word : undefined;
 }
 
 /** A frozen copy that depends only on the content, not on the order of fields or the sign of 0. */

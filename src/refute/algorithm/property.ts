@@ -5,6 +5,7 @@ import { faultyIn, isFault } from '../../model/failures/omissions.js';
 import { allows, type Validity } from '../../model/problem/problem.js';
 import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
 import { writeData } from './data-text.js';
+import { namedValue } from './named-value.js';
 import type { Outcome } from './outcome.js';
 
 /**
@@ -277,13 +278,4 @@ export function comparedValue(
   if (typeof value === 'number') return value;
   if (typeof value === 'boolean') return reading === 'booleans' ? Number(value) : value;
   return namedValue(value, valueNames) ?? value;
-}
-
-/** The value whose name a decision is, as a string or as the value of an enum member. */
-export function namedValue(
-  decision: unknown,
-  names: readonly string[] | undefined,
-): Value | undefined {
-  const index = names?.indexOf(Object(decision).$word ?? decision) ?? -1;
-  return index < 0 ? undefined : index;
 }

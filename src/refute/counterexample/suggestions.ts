@@ -4,11 +4,11 @@ import { allPropose, faultyIn, isFailureFree } from '../../model/failures/omissi
 import { adversaryOf } from '../adversary/adversaries.js';
 import { isValue } from '../algorithm/decided-value.js';
 import { copyMessage } from '../algorithm/message.js';
+import { namedValue } from '../algorithm/named-value.js';
 import {
   type Counterexample,
   counterexample,
   INTEGRITY,
-  namedValue,
   type Problem,
 } from '../algorithm/property.js';
 import type { MessageTerm } from '../messages/term.js';

@@ -117,6 +117,8 @@ law([execution, execution, fc.array(condition, { maxLength: 2 })], { numRuns: dr
     // The clause bounds both variables, so an instance that does not exist is an error.
     const asked = solutions(conditions);
     expect(asked.length, text).toBeGreaterThan(expected.length);
+    // In `i ≤ j ≤ i`, the variables only bound each other, so the enumeration has no end.
+    if (asked.flat().includes(VALUES.at(-1)!)) return;
     expect(found, text).toMatchObject(summaryOf(asked));
   },
   60_000,
