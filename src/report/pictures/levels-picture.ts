@@ -6,6 +6,7 @@ import {
   type PictureOptions,
   stripCell,
 } from '../../draw/model/picture.js';
+import { SILENCED_NOTE } from '../../draw/model/silenced.js';
 import { unfold } from '../../events/unfold.js';
 import type { Execution, Model } from '../../kernel/index.js';
 import type { ProofLevel } from '../../lower-bound/levels/level.js';
@@ -71,7 +72,8 @@ export function messagesOf(
   usual?: LevelsOptions['messages'],
 ): Pick<LevelsOptions, 'messages'> & Pick<ProofLevels, 'messagesNote'> {
   const messages = chosen ?? (highlight === undefined ? usual : 'all');
-  return { messages, messagesNote: messages === 'all' ? undefined : UNDRAWN_NOTE };
+  const note = chosen === 'silenced' ? SILENCED_NOTE : UNDRAWN_NOTE;
+  return { messages, messagesNote: messages === 'all' ? undefined : note };
 }
 
 export function costOf(row: readonly Execution[]): string {
