@@ -62,7 +62,9 @@ function withDirection({ from, to, hasOneTerm }: ListedRange): IndexRange {
   if (!hasOneTerm) return { from, to };
   const { 1: constant = 0, ...letters } = plus(to!.sum, from.sum, -1);
   const factors = Object.values(letters);
-  const canRise = factors.some((it) => it > 0) || constant > (factors.length > 0 ? 1 : -1);
+  // `p_{k+1},…,p_2` has room upwards, because p2 is never the first process.
+  const room = Math.max(constant, constantDifference(to!.sum, {}) ?? 0);
+  const canRise = factors.some((it) => it > 0) || (factors.length > 0 ? room > 1 : constant >= 0);
   const startsAtLast =
     letters['n'] === -1 && [0, -1].includes(constantDifference(from.sum, { n: 1 })!);
   return canRise && !startsAtLast ? { from, to } : { from: to!, to: from };

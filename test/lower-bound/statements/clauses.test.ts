@@ -102,6 +102,7 @@ test('a verdict does not say that an undecided statement holds', async () => {
 test.each([
   ['p_{n-1},…,p_{n-j} = 0^n p0@1-p_{n-j}..p_{n-1} for 0 ≤ j < n', 4],
   ['p_{n-1},…,p_j = 0^n p0@1-p_j..p_{n-1} for 1 ≤ j < n', 3],
+  ['p_{j+1},…,p_2 = 0^n p0@1-p_{j+1}..p_2 for 0 ≤ j ≤ 2', 3],
   ['p3,…,p2 = 0^n p0@1-p2,p3', 1],
   ['p_j,…,p_{n-1} = 0^n p0@1-p_j..p_{n-1} for 1 ≤ j ≤ n', 4],
   ['p_j,…,p_3 = 0^n p0@1-p_j..p_3 for 1 ≤ j ≤ n', 4],
