@@ -28,6 +28,8 @@ export class EditedText {
 
   /** Replaces every match of a global pattern. `write` gets the match and its original offset. */
   replace(pattern: RegExp, write: (match: RegExpExecArray, offset: number) => string): EditedText {
+    // `matchAll` copies the pattern, which costs more than this search. Most lines have no match.
+    if (this.text.search(pattern) < 0) return this;
     const edits: TextEdit[] = [];
     let text = '';
     let end = 0;
