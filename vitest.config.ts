@@ -2,16 +2,17 @@ import { configDefaults, defineConfig } from 'vitest/config';
 import { parseCLI } from 'vitest/node';
 import { SkippedTests } from './test/skipped-tests.js';
 import { SlowFilesFirst } from './test/slow-files-first.js';
+import { SlowestFiles } from './test/slowest-files.js';
+import { WAIT } from './test/wait.js';
 
-const HOOKS = JSON.stringify(new URL('test/typescript-hooks.mjs', import.meta.url));
-const REGISTER = encodeURIComponent(`import { register } from 'node:module'; register(${HOOKS});`);
+const REGISTER = new URL('tools/typescript/register.js', import.meta.url);
 
 /*
  * In these modes Node itself imports the code. That is faster, because Vite turns each use of an
- * import into a call. Watching, coverage and mutants need Vite. `quick` is `npm test`, `native` is
- * `npm run test:all`, and `docs` rewrites the transcripts in the documentation.
+ * import into a call. Watching, coverage and mutants need Vite. Three modes are the suites,
+ * and `docs` rewrites the transcripts in the documentation.
  */
-const NATIVE = ['quick', 'native', 'docs'];
+const NATIVE = ['quick', 'ci', 'thorough', 'docs'];
 
 /*
  * Unit tests run a lot of code briefly, so Node 20 would spend a third of their time optimising
@@ -21,13 +22,17 @@ const OPTIMISE_LESS = process.version.startsWith('v20.')
   ? ['--no-turbo-inlining', '--interrupt-budget=1500000']
   : [];
 
-/** Whoever names a test file is working on it, and expects a new row of its tables to run. */
+/** Whoever names a test file is working on it, and expects its slow tests to run too. */
 const NAMES_FILES =
   parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true }).filter.length > 0;
 
-const FULL_SUITE_HINT = {
-  onTestRunEnd: () => console.log('This was the quick suite. `npm run test:all` runs all tests.'),
+const QUICK_SUITE_HINT = {
+  onTestRunEnd: () => console.log('This was the quick suite. `.ci/run` runs the other tests too.'),
 };
+
+function suiteOf(mode: string): 'quick' | 'ci' | 'thorough' {
+  return mode === 'thorough' || (mode === 'quick' && !NAMES_FILES) ? mode : 'ci';
+}
 
 export default defineConfig(({ mode }) => ({
   test: {
@@ -35,14 +40,13 @@ export default defineConfig(({ mode }) => ({
     include: ['test/**/*.test.ts'],
     exclude: [
       ...configDefaults.exclude,
-      ...(mode === 'quick' && !NAMES_FILES ? ['**/*.{e2e,slow}.test.ts'] : []),
+      ...(suiteOf(mode) === 'quick' ? ['**/*.{e2e,slow}.test.ts'] : []),
     ],
     setupFiles: 'test/seed.ts',
-    // These limits only catch hangs. Tests that talk to Python can take a minute on a busy machine.
-    testTimeout: 300_000,
-    hookTimeout: 300_000,
-    // The default of one second would make every poll a test of the machine's speed.
-    expect: { poll: { timeout: 10_000 } },
+    // These limits only catch hangs, so no test needs its own.
+    testTimeout: mode === 'thorough' ? 3_600_000 : 5 * WAIT.timeout,
+    hookTimeout: 5 * WAIT.timeout,
+    expect: { poll: WAIT },
     // No module holds state, so test files may share what they import: it is loaded once for each
     // worker, not once for each file.
     isolate: false,
@@ -52,21 +56,22 @@ export default defineConfig(({ mode }) => ({
     execArgv: [
       '--max-semi-space-size=64',
       ...(mode === 'quick' ? OPTIMISE_LESS : []),
-      ...(NATIVE.includes(mode)
-        ? [`--import=data:text/javascript,${REGISTER}`, '--enable-source-maps']
-        : []),
+      ...(NATIVE.includes(mode) ? [`--import=${REGISTER}`] : []),
     ],
     // Tests start Node hundreds of times and open no TLS connection. Where this is set, each start
     // parses all certificates, which triples its time.
     env: {
       NODE_EXTRA_CA_CERTS: '',
-      SUITE: mode,
-      EVERY_ROW: process.env['EVERY_ROW'] ?? String(NAMES_FILES),
+      SUITE: suiteOf(mode),
       ...(mode === 'quick' && { SEED: process.env['SEED'] ?? '1' }),
       ...(mode === 'docs' && { UPDATE_DOCS: '1' }),
     },
     sequence: { sequencer: SlowFilesFirst },
-    reporters: ['minimal', new SkippedTests(), ...(mode === 'quick' ? [FULL_SUITE_HINT] : [])],
+    reporters: [
+      'minimal',
+      new SkippedTests(),
+      ...(suiteOf(mode) === 'quick' ? [QUICK_SUITE_HINT] : [new SlowestFiles()]),
+    ],
     coverage: {
       reporter: 'text',
       include: ['src/kernel/**/*.ts'],

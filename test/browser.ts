@@ -15,5 +15,5 @@ const ARGUMENTS = [
 
 /** Starts Chromium; a machine without it skips the test. */
 export function launchBrowser(context: TestContext): Promise<Browser> {
-  return chromium.launch({ executablePath: tool('Chromium', context), args: ARGUMENTS });
+  return chromium.launch({ executablePath: tool('headless Chromium', context), args: ARGUMENTS });
 }

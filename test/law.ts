@@ -4,74 +4,47 @@ import { type TestFunction, test } from 'vitest';
 /** The default number of random inputs for a property test. */
 const USUAL = 100;
 
-/** Whether this is `npm test`, the quick suite. It behaves the same in CI. */
+/*
+ * There are three suites: `quick`, `ci` and `thorough`. `vitest.config.ts` chooses one. `draws`,
+ * `sampled`, `slowTest` and `largest` say how much of a test each of them runs.
+ */
 export const IS_QUICK = process.env['SUITE'] === 'quick';
+export const IS_THOROUGH = process.env['SUITE'] === 'thorough';
 
-/** In CI, the full suite tries every example. */
-export const IN_CI = process.env['CI'] === 'true' && !IS_QUICK;
+/** A sample has one generated case in this many. */
+const ONE_IN = IS_THOROUGH ? 1 : IS_QUICK ? 16 : 8;
 
-/** Whether this is the full suite before a release, which also tries every generated case. */
-export const IS_THOROUGH = process.env['THOROUGH'] === 'true' && !IS_QUICK;
-
-/** Whether the command line names test files. All their examples then run, even the slow ones. */
-const EVERY_ROW = process.env['EVERY_ROW'] === 'true';
-
-const OMITS_SLOW = IS_QUICK && !EVERY_ROW;
-
-/** A sample has one case in this many. The seed selects them, so each commit tries others. */
-const ONE_IN = IS_QUICK ? 16 : 4;
-
-/** The number of inputs for a costly property, out of the `count` that a release uses. */
+/** The number of random inputs to try, out of the `count` that the thorough suite tries. */
 export function draws(count: number): number {
-  return IS_THOROUGH ? count : Math.ceil(count / ONE_IN);
+  return Math.ceil(count / ONE_IN);
+}
+
+/**
+ * An evenly spread sample of generated cases, which is never empty. The seed selects it, so each
+ * commit tries other cases. Do not sample examples that were written by hand.
+ */
+export function sampled<Case>(cases: readonly Case[]): readonly Case[] {
+  const seed = Number(process.env['SEED'] ?? Math.floor(Math.random() * ONE_IN));
+  const first = seed % Math.min(ONE_IN, cases.length);
+  return cases.filter((_, i) => i % ONE_IN === first);
 }
 
 const ignore = (): void => undefined;
 
 /** A test that takes about a quarter of a second or more, which the quick suite leaves out. */
-export const slowTest: SlowTest = OMITS_SLOW ? Object.assign(ignore, { each: () => ignore }) : test;
+export const slowTest: SlowTest = IS_QUICK ? Object.assign(ignore, { each: () => ignore }) : test;
 
 interface SlowTest extends Pick<typeof test, 'each'> {
-  (title: string, run: TestFunction, timeout?: number): void;
+  (title: string, run: TestFunction): void;
 }
 
-/** Slow rows of a table, which the quick suite leaves out. */
-export function slowCases<const Cases extends readonly unknown[]>(
-  ...cases: Cases
-): readonly Cases[number][] {
-  return OMITS_SLOW ? [] : cases;
+/** Rows of a table that differ from the others only in size. Only the thorough suite has them. */
+export function largest<const Case>(...cases: readonly Case[]): readonly Case[] {
+  return IS_THOROUGH ? cases : [];
 }
 
 /** A test that needs a POSIX system: its shell, its signals, special files or file names. */
 export const posixTest = test.skipIf(process.platform === 'win32');
-
-/** Tests of mutants need every case, too, but not more draws. */
-const TRIES_ALL = IS_THOROUGH || process.env['ALL_CASES'] === 'true';
-
-const seed = (): number => Number(process.env['SEED'] ?? Math.floor(Math.random() * ONE_IN));
-
-/** A sample of generated cases, spread evenly over all that there are. It is never empty. */
-export function sampled<Case>(cases: readonly Case[]): readonly Case[] {
-  if (TRIES_ALL) return cases;
-  const first = seed() % Math.min(ONE_IN, cases.length);
-  return cases.filter((_, i) => i % ONE_IN === first);
-}
-
-/** A long list of examples. Outside CI, only a sample runs, unless the file is named. */
-export function tried<Case>(cases: readonly Case[]): readonly Case[] {
-  return IN_CI || EVERY_ROW ? cases : sampled(cases);
-}
-
-/** A sample of the seeds from 0 to `count` − 1. */
-export function seeds(count: number): readonly number[] {
-  return sampled(Array.from({ length: count }, (_, i) => i));
-}
-
-/** Rows of a table that differ from the others only in size, and take seconds: CI samples them. */
-export function largest<const Case>(...cases: readonly Case[]): readonly Case[] {
-  if (TRIES_ALL) return cases;
-  return IN_CI ? cases.filter((_, i) => i % ONE_IN === seed() % ONE_IN) : [];
-}
 
 /** How many of a law's inputs must meet its premise. */
 const ENOUGH = draws(20);
@@ -99,8 +72,8 @@ export function law<Values extends [unknown, ...unknown[]]>(
   arbitraries: Arbitraries<Values>,
   parameters: fc.Parameters<Values> = {},
 ) {
-  return (title: string, holds: (...values: Values) => unknown, timeout?: number): void => {
-    test(title, () => assertLaw(arbitraries, holds, parameters), timeout);
+  return (title: string, holds: (...values: Values) => unknown): void => {
+    test(title, () => assertLaw(arbitraries, holds, parameters));
   };
 }
 

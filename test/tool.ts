@@ -4,9 +4,16 @@ import { fileURLToPath } from 'node:url';
 import type { TestContext } from 'vitest';
 import { IS_QUICK } from './law.js';
 
+const BROWSERS = ['chromium', 'chromium-browser', 'google-chrome'];
+
 /** Programs of the system that a test needs, and the Debian packages that have them. */
 const TOOLS = {
-  Chromium: { commands: ['chromium', 'chromium-browser', 'google-chrome'], packages: 'chromium' },
+  Chromium: { commands: BROWSERS, packages: 'chromium' },
+  // The headless shell opens a page in half the time of the browser that users have.
+  'headless Chromium': {
+    commands: ['chromium-headless-shell', ...BROWSERS],
+    packages: 'chromium-headless-shell',
+  },
   Java: { commands: ['javac'], packages: 'default-jdk-headless' },
   C: { commands: ['cc', 'gcc', 'clang'], packages: 'gcc' },
   CaDiCaL: { commands: ['cadical'], packages: 'cadical' },

@@ -11,7 +11,6 @@ import { tool } from '../tool.js';
 import { sameview } from './sameview.js';
 
 const folder = emptyFolder();
-const PATIENT = { timeout: 30_000 };
 
 const MODULE = `export const rounds = () => howMany();
 export function init(p, n, f, input) {
@@ -32,9 +31,9 @@ test('--watch reruns when an import changes, even after an error', async () => {
   const abort = new AbortController();
   const io = testIo({ signal: abort.signal });
   const exit = run(['refute', `${folder}/mine.mjs`, '-n', '3', '-f', '1', '--watch'], io);
-  await expect.poll(() => io.written.stderr, PATIENT).toContain('algorithm.rounds');
+  await expect.poll(() => io.written.stderr).toContain('algorithm.rounds');
   write('2');
-  await expect.poll(() => io.written.stdout, PATIENT).toContain('proven');
+  await expect.poll(() => io.written.stdout).toContain('proven');
   abort.abort(new Interrupted());
   expect(await exit).toBe(130);
 });
@@ -44,9 +43,9 @@ async function expectRerun(algorithm: readonly string[], first: string, edit: ()
   const abort = new AbortController();
   const io = testIo({ signal: abort.signal });
   const exit = run(['refute', ...algorithm, '-n', '3', '-f', '1', '--watch'], io);
-  await expect.poll(() => io.written.stdout + io.written.stderr, PATIENT).toContain(first);
+  await expect.poll(() => io.written.stdout + io.written.stderr).toContain(first);
   edit();
-  await expect.poll(() => io.written.stdout, PATIENT).toContain('proven');
+  await expect.poll(() => io.written.stdout).toContain('proven');
   abort.abort(new Interrupted());
   expect(await exit).toBe(130);
 }
@@ -84,11 +83,11 @@ test('--inspect opens a local debugger that pauses once, in the algorithm’s in
     'close',
   );
   const command = /inspect 127\.0\.0\.1:\d+/;
-  await expect.poll(() => said, PATIENT).toMatch(command);
+  await expect.poll(() => said).toMatch(command);
   const client = node(command.exec(said)![0]);
-  await expect.poll(() => said, PATIENT).toMatch(/> 3 +return input/);
+  await expect.poll(() => said).toMatch(/> 3 +return input/);
   client.stdin.write('cont\n');
-  await expect.poll(() => said, PATIENT).toContain('holds: mine satisfies agreement');
+  await expect.poll(() => said).toContain('holds: mine satisfies agreement');
   client.kill();
   expect(await closed).toEqual([0, null]);
 });

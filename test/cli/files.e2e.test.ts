@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
 import { expect, test, vi } from 'vitest';
 import { emptyFolder, PROGRAM } from '../folder.js';
+import { WAIT } from '../wait.js';
 import { sameview } from './sameview.js';
 
 const folder = emptyFolder();
@@ -68,7 +69,7 @@ test.each(['SIGHUP', 'SIGTERM', 'SIGINT'] as const)(
       at('x'),
     ]);
     const [closed, printed] = [once(child, 'close'), textOf(child.stdout)];
-    await vi.waitUntil(() => readdirSync(folder).length > 0, { interval: 5, timeout: 50_000 });
+    await vi.waitUntil(() => readdirSync(folder).length > 0, WAIT);
     child.kill(signal);
     expect(await closed).toEqual([null, signal]);
     expect(await printed).toBe(`${signal}\n`.repeat(2));

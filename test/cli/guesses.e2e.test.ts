@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { sharedFolder } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { pipeline } from './pipeline.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 const run = (line: string) => pipeline(commandsOf(`sameview ${line}`), folder);

@@ -4,9 +4,12 @@ import { expect, test } from 'vitest';
 import { COMMANDS } from '../../src/commands/command-list.js';
 import { commandLineFault, commandsOf } from '../../src/scenario/command-line.js';
 import { sharedFolder } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { helpsOf } from './helps.js';
 import { pipeline } from './pipeline.js';
 import { sameview } from './sameview.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 

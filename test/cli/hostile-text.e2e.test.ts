@@ -2,7 +2,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { COMMANDS } from '../../src/commands/command-list.js';
 import { sharedFolder, writerIn } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { sameview } from './sameview.js';
+
+searchInTestProcess();
 
 /**
  * A name that forges output, or takes over the reader's terminal. It gives commands to a CI

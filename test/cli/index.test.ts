@@ -1,19 +1,17 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../../src/cli/index.js';
-import { slowTest, tried } from '../law.js';
+import { slowTest } from '../law.js';
 import { sameview as inShell } from './sameview.js';
 
-test.each(
-  tried([
-    'check -n 3 -f 1 --reporter json',
-    'similar 000 100 -f 1 --json',
-    'view 010 -f 1 --json',
-    'graph -n 3 -f 1 --json',
-    'recover simulate --messages 20 --format json',
-    'refute floodset -n 3 -f 1 -r 1 --json',
-  ]),
-)('the library returns the same output and JSON data as the CLI: %s', async (line) => {
+test.each([
+  'check -n 3 -f 1 --reporter json',
+  'similar 000 100 -f 1 --json',
+  'view 010 -f 1 --json',
+  'graph -n 3 -f 1 --json',
+  'recover simulate --messages 20 --format json',
+  'refute floodset -n 3 -f 1 -r 1 --json',
+])('the library returns the same output and JSON data as the CLI: %s', async (line) => {
   const plain = line.replace(/ --(\w+ )?json$/, '');
   const data = JSON.parse((await inShell(line)).stdout);
   expect(await sameview(plain)).toMatchObject({ ...(await inShell(plain)), data });

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { sharedFolder } from '../folder.js';
-import { tried } from '../law.js';
+import { WAIT } from '../wait.js';
 import { LONG_WORK, WAITING, writeLargeFiles } from './long-work.js';
 import { Running } from './running.js';
 
@@ -20,12 +20,12 @@ beforeAll(() => writeLargeFiles(folder));
 async function interrupted(line: string, atWork: number) {
   const running = new Running(line.split(' '), folder);
   const isAtWork = () => running.time > atWork || running.told > WAITS;
-  await vi.waitUntil(isAtWork, { interval: 5, timeout: 50_000 });
+  await vi.waitUntil(isAtWork, WAIT);
   return running.interrupt('SIGINT');
 }
 
 /** `npx jiti test/fuzz/signals.ts` sends others, at any moment. */
-test.each(tried(LONG_WORK))('Ctrl-C kills "%s" promptly while it is computing', async (line) => {
+test.each(LONG_WORK)('Ctrl-C kills "%s" promptly while it is computing', async (line) => {
   const { status, after } = await interrupted(line, AT_WORK);
   expect(status).toBe('SIGINT');
   expect(after).toBeLessThan(WITHIN);

@@ -5,18 +5,21 @@ import { FORMATS } from '../../src/input/format.js';
 import { openInput } from '../../src/input/input.js';
 import { SAMPLES } from '../events/format/log/samples.js';
 import { ROOT } from '../folder.js';
-import { tried } from '../law.js';
 import { CASES } from '../rejects/cases.js';
 import { sameview } from './sameview.js';
 
 const INPUT = /\.(chain|proof|simplices|windows|run|json|ndjson|log)$/;
+
+const isManifest = (file: string) => file.endsWith('scenario.json');
 
 /** Every input that comes with the project and is text in UTF-8. */
 const inputs = ['scenarios', 'proofs'].map((folder) => ({
   folder,
   files: readdirSync(`${ROOT}${folder}`, { recursive: true, encoding: 'utf8' })
     .filter((file) => INPUT.test(file) && isUtf8(readFileSync(`${ROOT}${folder}/${file}`)))
-    .sort(),
+    .sort()
+    // The manifests are all alike, so the first one stands for them.
+    .filter((file, _, all) => !isManifest(file) || file === all.find(isManifest)),
 }));
 
 /** The same text as other systems and editors write it. */
@@ -52,7 +55,7 @@ describe.each(inputs)('every file in $folder', ({ folder, files }) => {
 /** With a NUL, a text is in UTF-16, where a line ends with two bytes. */
 const isPlain = ({ bytes }: (typeof CASES)[number]) => isUtf8(bytes) && !bytes.includes(0);
 
-test.each(tried(CASES.filter(isPlain)))(
+test.each(CASES.filter(isPlain))(
   'a chain gives the same output with any line endings: $title',
   async ({ bytes }) => {
     await expectSameAnswers(bytes.toString(), 'a.chain');

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { emptyFolder, PROGRAM } from '../folder.js';
+import { WAIT } from '../wait.js';
 
 const folder = emptyFolder();
 
@@ -40,7 +41,7 @@ test('Ctrl-C also ends a shell loop around a command that saves its result', asy
     detached: true,
   });
   const ended = new Promise((resolve) => shell.once('exit', (_, signal) => resolve(signal)));
-  await vi.waitUntil(() => readdirSync(folder).includes('all.json'), { timeout: 50_000 });
+  await vi.waitUntil(() => readdirSync(folder).includes('all.json'), WAIT);
   // As a terminal does, to the whole group.
   process.kill(-shell.pid!, 'SIGINT');
   expect([await ended, readdirSync(folder)]).toEqual(['SIGINT', ['all.json']]);

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
 const PROGRAM = fileURLToPath(new URL('../../bin/sameview.js', import.meta.url));
@@ -37,8 +38,14 @@ export class Running {
   async interrupt(
     signal: NodeJS.Signals,
   ): Promise<{ status: number | NodeJS.Signals; after: number }> {
+    // On a busy machine, times that are still in the pipe would count as work after the signal. So
+    // the program is paused until a whole turn of the event loop has read them.
+    this.#child.kill('SIGSTOP');
+    await setImmediate();
+    await setImmediate();
     const before = this.time;
     this.#child.kill(signal);
+    this.#child.kill('SIGCONT');
     return { status: await this.status, after: this.time - before };
   }
 }

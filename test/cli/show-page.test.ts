@@ -5,6 +5,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { openerOf } from '../../src/cli/show-page.js';
 import { testIo } from '../io.js';
 import { posixTest, slowTest } from '../law.js';
+import { WAIT } from '../wait.js';
 import { sameview } from './sameview.js';
 
 beforeEach(() => {
@@ -40,7 +41,7 @@ posixTest('the browser gets the path of the page', async () => {
   await sameview('explore', { stdoutIsTerminal: true, env: { BROWSER: './browser' } });
   await vi.waitFor(
     () => expect(readFileSync('opened', 'utf8')).toBe(resolve('sameview.html')),
-    50_000,
+    WAIT,
   );
 });
 

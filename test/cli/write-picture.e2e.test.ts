@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { sharedFolder } from '../folder.js';
 import { tool } from '../tool.js';
+import { WAIT } from '../wait.js';
 import { Running } from './running.js';
 import { sameview } from './sameview.js';
 
@@ -40,10 +41,7 @@ test('rendering leaves no temporary file, even if interrupted', async (context) 
   const drawing = draw();
   // Chromium creates this folder for its socket, and only later records where it is.
   const files = () => readdirSync(temporary, { recursive: true }).join();
-  await vi.waitFor(() => expect(files()).toMatch(/org\.chromium|com\.google|Singleton/), {
-    interval: 1,
-    timeout: 50_000,
-  });
+  await vi.waitFor(() => expect(files()).toMatch(/org\.chromium|com\.google|Singleton/), WAIT);
   expect(readdirSync(temporary)).toEqual([expect.stringMatching(/^sameview-/)]);
   const { status } = await drawing.interrupt('SIGTERM');
   expect([status, readdirSync(temporary)]).toEqual(['SIGTERM', []]);

@@ -5,7 +5,10 @@ import { ALGORITHM_FAILURES } from '../../src/model/failures/failure-kinds.js';
 import type { ForEachOption } from '../../src/refute/algorithm/setting.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { algorithmFile } from './algorithm-files.js';
+
+searchInTestProcess();
 
 /** A folder whose name a shell would take apart. */
 const folder = join(sharedFolder(), "it's a $(test) ");

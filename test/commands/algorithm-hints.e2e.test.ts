@@ -2,7 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { algorithmFile } from './algorithm-files.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 

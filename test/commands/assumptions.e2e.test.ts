@@ -5,7 +5,10 @@ import { expectCorrect } from '../../src/testing/expect-correct.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
 import { inShell } from '../isolation/exec/commands.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { posixTest } from '../law.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 const write = writerIn(folder);

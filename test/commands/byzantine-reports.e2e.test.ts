@@ -4,8 +4,11 @@ import { describeByzantineSends } from '../../src/report/refute/byzantine-sends.
 import { refutationSchema, runResultSchema } from '../../src/report/refute/refutation-schema.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { algorithmFile } from './algorithm-files.js';
 import { resultChecker } from './result-schema.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 const BYZANTINE = ['-f', '1', '--failures', 'byzantine'];

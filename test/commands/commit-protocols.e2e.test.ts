@@ -2,8 +2,11 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 import { ROOT, sharedFolder, writerIn } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { tool } from '../tool.js';
 import { algorithmFile } from './algorithm-files.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 const write = writerIn(folder);

@@ -3,6 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 const write = writerIn(folder);

@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { type FIGURE_KINDS, KIND_OPTIONS } from '../../src/report/pictures/drawable.js';
 import { sameview } from '../cli/sameview.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
+
+searchInTestProcess();
 
 const STORY = 'scenarios/replicate-slides/slides.json';
 const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {

@@ -2,7 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { refutationSchema } from '../../src/report/refute/refutation-schema.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { resultChecker } from './result-schema.js';
+
+searchInTestProcess();
 
 const write = writerIn(sharedFolder());
 const checkResult = resultChecker(refutationSchema);
@@ -50,6 +53,9 @@ async function data(...given: Parameters<typeof refute>) {
   return document;
 }
 
+/** Phase king needs five processes for agreement, but three have the same kinds of forgery. */
+const SMALL = '-n 3 -f 1 --property termination';
+
 const TAGGED = '({ sender: s.p, value: s.value })';
 
 describe('--forge', () => {
@@ -63,11 +69,11 @@ describe('--forge', () => {
 
   test('a proof lists the forged messages it covers, and one that it does not cover', async () => {
     const file = king('tagged', { pack: TAGGED, vote: 'm.value === 1 ? 1 : 0' });
-    const { stdout } = await refute(file);
-    expect(stdout).toContain('rounds 1 and 3: {sender: 0–4, value: 0 or 1};');
+    const { stdout } = await refute(file, '', SMALL);
+    expect(stdout).toContain('rounds 1 and 3: {sender: 0–2, value: 0 or 1};');
     expect(stdout).toContain('Other messages, such as {sender: -1, value: 1} in round 1, are not');
     expect(stdout).not.toMatch(/every execution|Note:/);
-    const { forgeries } = await data(file);
+    const { forgeries } = await data(file, '', SMALL);
     expect(forgeries).toMatchObject({ forge: 'well-formed', signatures: false });
     expect(forgeries.rounds[1]).toEqual({
       round: 2,
@@ -79,7 +85,7 @@ describe('--forge', () => {
 
   test('a proof says when there were too many field combinations to forge them all', async () => {
     const file = king('wide', { pack: 'Array(20).fill(s.value)', vote: 'm[0] === 1 ? 1 : 0' });
-    expect((await refute(file)).stdout).toMatch(
+    expect((await refute(file, '', SMALL)).stdout).toMatch(
       /one of 2 messages such as \[1, .*mixtures were too many to search/,
     );
   });
@@ -99,11 +105,13 @@ describe('--forge', () => {
   test('a proof excludes executions where a false sender field causes an exception', async () => {
     const vote = "m.sender === from ? m.value : (() => { throw new Error('impostor'); })()";
     const file = king('strict', { pack: TAGGED, vote });
-    expect((await refute(file)).stdout).toMatch(/^proven.*were left out.*For example.*impostor/s);
-    const { leftOut } = (await data(file)).forgeries;
+    expect((await refute(file, '', SMALL)).stdout).toMatch(
+      /^proven.*were left out.*For example.*impostor/s,
+    );
+    const { leftOut } = (await data(file, '', SMALL)).forgeries;
     expect((await run(file, leftOut.execution)).stderr).toContain('threw Error: impostor');
-    expect((await refute(file, '--random --seed 1 --limit 300')).exit).toBe(3);
-    expect((await refute(file, '--forge malformed')).stderr).toContain('algorithm.threw');
+    expect((await refute(file, '--random --seed 1 --limit 300', SMALL)).exit).toBe(3);
+    expect((await refute(file, '--forge malformed', SMALL)).stderr).toContain('algorithm.threw');
   });
 
   test('an algorithm that throws on a withheld message gets an error, not a proof', async () => {

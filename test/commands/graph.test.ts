@@ -7,6 +7,7 @@ import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { testIo } from '../io.js';
 import { slowTest } from '../law.js';
+import { WAIT } from '../wait.js';
 
 const folder = sharedFolder();
 
@@ -167,7 +168,7 @@ describe('graph', () => {
     const io = testIo({ stderrIsTerminal: true, signal: abort.signal });
     const searched = run('graph -n 6 -f 3 -r 3 --no-symmetry'.split(' '), io);
     const progress = /searching, [\d.]+ %, \d+ \w+ left/;
-    await vi.waitUntil(() => progress.test(io.written.stderr), { timeout: 50_000 });
+    await vi.waitUntil(() => progress.test(io.written.stderr), WAIT);
     abort.abort(new Interrupted());
     expect(await searched).toBe(130);
   });

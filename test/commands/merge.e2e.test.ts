@@ -19,6 +19,7 @@ import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
 import { sameview } from '../cli/sameview.js';
 import { emptyFolder, PROGRAM } from '../folder.js';
+import { WAIT } from '../wait.js';
 
 const folder = emptyFolder();
 
@@ -30,10 +31,7 @@ const batch = (n: number): number => Math.ceil(2 ** 18 / n ** 2);
 
 /** Waits until a process that checks a shard has written how far it is. */
 const progressIn = (name: string) =>
-  vi.waitUntil(() => existsSync(at(name)) && !textOf(name).includes('"links": "0"'), {
-    interval: 5,
-    timeout: 50_000,
-  });
+  vi.waitUntil(() => existsSync(at(name)) && !textOf(name).includes('"links": "0"'), WAIT);
 
 /** Checks shard `i` of `k` of the chain for n=4, f=2, and keeps what came of it in i.json. */
 const checkShard = (i: number, k: number) =>

@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { everyCommand } from './every-command.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 let files = 0;

@@ -6,6 +6,7 @@ import { run } from '../../src/cli/run.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { testIo } from '../io.js';
+import { WAIT } from '../wait.js';
 import { algorithmFile } from './algorithm-files.js';
 
 const folder = sharedFolder();
@@ -174,7 +175,7 @@ test('Ctrl-C stops refute even if the algorithm is in an infinite loop', async (
     `init: () => { process.getBuiltinModule('fs').writeFileSync('${begun}', ''); for (;;); }`,
   );
   const refuted = sameview(['refute', file, '-n', '3', '-f', '1'], { signal: abort.signal });
-  await vi.waitUntil(() => existsSync(begun), { timeout: 50_000 });
+  await vi.waitUntil(() => existsSync(begun), WAIT);
   abort.abort(new Interrupted());
   expect((await refuted).exit).toBe(130);
 });
@@ -184,9 +185,7 @@ test('a terminal shows progress, and Ctrl-C prints how far the search got', asyn
   const io = testIo({ signal: abort.signal, stderrIsTerminal: true });
   const line = 'refute floodset -n 5 -f 3 --random --limit 1000000000';
   const refuted = run(line.split(' '), io);
-  await vi.waitUntil(() => / [1-9][\d,]* executions, /.test(io.written.stderr), {
-    timeout: 50_000,
-  });
+  await vi.waitUntil(() => / [1-9][\d,]* executions, /.test(io.written.stderr), WAIT);
   abort.abort(new Interrupted());
   expect(await refuted).toBe(130);
   expect(io.written.stderr).toMatch(
@@ -198,9 +197,7 @@ test('Ctrl-C lists the stages that had passed in the child process', async () =>
   const abort = new AbortController();
   const io = testIo({ signal: abort.signal, stderrIsTerminal: true });
   const refuted = run('refute floodset -n 20 -f 12 --exhaustive'.split(' '), io);
-  await vi.waitUntil(() => /exhaustive search: [\d,]+ steps/.test(io.written.stderr), {
-    timeout: 50_000,
-  });
+  await vi.waitUntil(() => /exhaustive search: [\d,]+ steps/.test(io.written.stderr), WAIT);
   abort.abort(new Interrupted());
   expect(await refuted).toBe(130);
   expect(io.written.stderr).toMatch(/stages had passed:\n {2}\d+ random executions\n$/);

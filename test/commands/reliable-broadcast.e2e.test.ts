@@ -1,11 +1,15 @@
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 import { ROOT, sharedFolder, writerIn } from '../folder.js';
-import { tried } from '../law.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
+import { IS_THOROUGH, sampled } from '../law.js';
 import { decisionsIn, everyFailing } from '../oracle/failures.js';
 import { tool } from '../tool.js';
 import { algorithmFile } from './algorithm-files.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 const write = writerIn(folder);
@@ -82,14 +86,18 @@ function hasIntegrity(mutant: Mutant, failures: (typeof FAILURES)[number]): bool
   );
 }
 
-const CASES = MUTANTS.flatMap((mutant, i) => FAILURES.map((failures) => ({ mutant, i, failures })));
+/** Every mutant is tried with crashes, and a sample of them with each kind of omission. */
+const CASES = FAILURES.flatMap((failures) => {
+  const cases = MUTANTS.map((mutant, i) => ({ mutant, i, failures }));
+  return failures === 'crash' ? cases : sampled(cases);
+});
 
 test('the mutants include right and wrong ones for each kind of failure', () => {
   for (const failures of FAILURES)
     expect(new Set(MUTANTS.map((it) => hasIntegrity(it, failures))).size, failures).toBe(2);
 });
 
-test.for(tried(CASES))(
+test.for(CASES)(
   'integrity agrees with plain enumeration for mutant $i with $failures',
   async ({ mutant, i, failures }, context) => {
     tool('Python', context);
@@ -112,7 +120,8 @@ test.for(tried(CASES))(
 
 test.for(FAILURES)('the example solves TRB and stops early with %s', async (failures, context) => {
   tool('Python', context);
-  const options = `-n 4 -f 2 --problem trb --deadline 1,2 --failures ${failures}`.split(' ');
+  const size = failures === 'crash' || IS_THOROUGH ? '-n 4 -f 2' : '-n 3 -f 1';
+  const options = `${size} --problem trb --deadline 1,2 --failures ${failures}`.split(' ');
   expect((await sameview(['refute', write('trb.py', EXAMPLE), ...options])).stdout).toMatch(
     /^proven: .* and integrity\nThe problem is terminating reliable broadcast/,
   );
@@ -123,7 +132,7 @@ test.for(FAILURES)('the example solves TRB and stops early with %s', async (fail
  */
 const relay = (value: string, otherwise: string, more = '') =>
   algorithmFile(
-    folder,
+    mkdtempSync(join(folder, 'relay-')),
     'relay',
     `rounds: () => 2, init: (p, n, f, input) => (p === 0 ? input : '?'),
     receive: (own, round, inbox) =>

@@ -16,6 +16,7 @@ import { contextOf } from '../../src/commands/framework/respond.js';
 import { sameview } from '../cli/sameview.js';
 import { emptyFolder, writerIn } from '../folder.js';
 import { testIo } from '../io.js';
+import { WAIT } from '../wait.js';
 
 const folder = emptyFolder();
 
@@ -204,10 +205,10 @@ describe('an untrusted scenario', () => {
     const exit = run(['scenarios', folder, '--trust'], testIo({ signal: interrupt.signal }));
     const file = join(folder, 'lasting', 'pid');
     const read = () => existsSync(file) && Number(readFileSync(file, 'utf8'));
-    const pid = await vi.waitUntil(read, { interval: 20, timeout: 50_000 });
+    const pid = await vi.waitUntil(read, WAIT);
     interrupt.abort(new Interrupted());
     expect(await exit).toBe(130);
-    await vi.waitUntil(() => !isRunning(pid), { interval: 20, timeout: 10_000 });
+    await vi.waitUntil(() => !isRunning(pid), WAIT);
   });
 });
 

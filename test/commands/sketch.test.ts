@@ -6,7 +6,7 @@ import { checkFilled, type Sketch } from '../../src/lower-bound/connect/fill-gap
 import { runToEnd } from '../../src/work.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
-import { slowCases, tried } from '../law.js';
+import { slowTest } from '../law.js';
 
 const write = writerIn(sharedFolder());
 const answers = sharedFolder();
@@ -23,13 +23,13 @@ const MILESTONES = `α^0 ≈ 0000 p0@2 ≈ 0000 p0@2 p3@2 ~ 0000 p0@1-p3 p3@2 �
   ≈ 0000 p0@1 ~ 1000 p0@1 ≈ α^1 ~ … ~ α^n`;
 const HEADER = 'sameview/chain 1\nn=3 f=1 rounds=1\n';
 
-test.each([
+slowTest.each([
   ['-n 3 -f 1', 15, SLIDES],
   ['-n 4 -f 1', 28, SLIDES],
   ['-n 4 -f 1', 28, LATEX],
   ['-n 4 -f 2', 148, SLIDES],
   ['-n 4 -f 2', 148, MILESTONES],
-  ...slowCases(['-n 50 -f 1', 4950, SLIDES]),
+  ['-n 50 -f 1', 4950, SLIDES],
 ] as const)('with %s, a sketch expands to a proof of %i links', async (model, links, text) => {
   expect(await report(model, text)).toMatchObject({
     exit: 0,
@@ -195,7 +195,7 @@ const READINGS = [
   ['-n 2 -f 1 -r 2 --failures message-loss', '00 ≈ 11'],
 ] as const;
 
-test.each(tried(READINGS))(
+test.each(READINGS)(
   'with %s, draw, explore and expand read %j as check does',
   async (options, text) => {
     const { exit, verdict, model, start, end, links } = await report(options, text);

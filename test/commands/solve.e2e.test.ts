@@ -4,7 +4,10 @@ import { expect, test } from 'vitest';
 import { KNOWN_ALGORITHMS } from '../../src/refute/solve/known-results.js';
 import { sameview } from '../cli/sameview.js';
 import { ROOT, sharedFolder } from '../folder.js';
-import { sampled } from '../law.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
+import { largest, sampled } from '../law.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 const solved = async (options: string) =>
@@ -51,7 +54,9 @@ test('the manual has a table of bounds', () => {
   expect(ROWS.length).toBeGreaterThan(10);
 });
 
-const SIZES = [2, 3, 4, 5].flatMap((n) => [1, 2, 3, 4].flatMap((f) => (f < n ? { n, f } : [])));
+const SIZES = [2, 3, 4, ...largest(5)].flatMap((n) =>
+  [1, 2, 3, 4].flatMap((f) => (f < n ? { n, f } : [])),
+);
 
 test.each(ROWS)('solve $options gives $rounds, and so do other sizes', async (row) => {
   const [n, f] = row.options.match(/\d+/g)!.map(Number);
@@ -78,11 +83,12 @@ test.each(
 )(
   'solve $options writes $name, which is proven in the reported rounds, also for another n',
   async ({ options, name, size = '-n 4 -f 1' }) => {
-    const file = join(folder, `${name}${options.length}.mjs`);
+    const file = join(folder, `${name}${options.replace(/\W+/g, '-')}.mjs`);
     const { possible } = await solved(`${size} ${options} --algorithm '${file}'`);
     expect(possible.algorithm).toBe(name);
     expect(readFileSync(file, 'utf8')).not.toMatch(/^import /m);
-    for (const more of ['', '-n 5']) {
+    const isCostly = /byzantine|general-omission/.test(options);
+    for (const more of ['', ...(isCostly ? largest('-n 5') : ['-n 5'])]) {
       const { stdout } = await sameview(`refute '${file}' ${size} ${options} ${more} --json`);
       expect(JSON.parse(stdout)).toMatchObject({
         verdict: 'proven',

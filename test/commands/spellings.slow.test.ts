@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { once } from '../../src/collections/lazy.js';
 import { readAssignment } from '../../src/exercises/grading/read-assignment.js';
 import { readRun } from '../../src/explorer/algorithm/place.js';
 import { bytesOf } from '../../src/input/bytes.js';
@@ -10,7 +11,10 @@ import { expectCorrect } from '../../src/testing/expect-correct.js';
 import { always } from '../../src/testing/index.js';
 import { anyVariant, randomWalks } from '../arbitraries.js';
 import { sameview } from '../cli/sameview.js';
-import { law, tried } from '../law.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
+import { law } from '../law.js';
+
+searchInTestProcess();
 
 const PLAIN = '1000 p1@1-p2,p3';
 const MODEL = { n: 4, f: 1, rounds: 1 };
@@ -78,8 +82,10 @@ const PLACES: Record<string, (text: string) => unknown> = {
 };
 
 describe.each(Object.entries(PLACES))('%s', (_, read) => {
-  test.each(tried(SPELLINGS))('takes %s for its plain notation', async (spelling) => {
-    expect(await read(spelling)).toEqual(await read(PLAIN));
+  const expected = once(async () => read(PLAIN));
+
+  test.each(SPELLINGS)('takes %s for its plain notation', async (spelling) => {
+    expect(await read(spelling)).toEqual(await expected());
   });
 });
 

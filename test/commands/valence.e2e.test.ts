@@ -4,8 +4,11 @@ import { expect, test } from 'vitest';
 import { valenceSchema } from '../../src/report/valence/schema.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { algorithmFile } from './algorithm-files.js';
 import { resultChecker } from './result-schema.js';
+
+searchInTestProcess();
 
 const checkResult = resultChecker(valenceSchema);
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, afterEach, expect, test } from 'vitest';
 import { parseSession } from '../../src/playground/session.js';
 import { MOVED } from '../../tools/site/redirects.js';
 import { DIST, fileOf } from '../../tools/site/server.js';
@@ -9,6 +9,8 @@ import { servedSite } from './served-site.js';
 
 const site = servedSite();
 const chromium = new Chromium();
+// An open page would keep animating, or running Python, during the later tests.
+afterEach(() => Promise.all(chromium.visits.splice(0).map((it) => it.page.context().close())));
 afterAll(() => chromium.close());
 
 test('the site has no broken links or anchors', () => {
@@ -138,6 +140,7 @@ test('every kind of page has the same header, and follows one choice of theme', 
   await chromium.start(context);
   const visit = await chromium.visit(site.home);
   const { page } = visit;
+  await page.waitForFunction(() => '__vue_app__' in document.querySelector('#app')!);
   await visit.click('Colours: System');
   await visit.click('Colours: Light');
   const look = () =>
@@ -151,8 +154,9 @@ test('every kind of page has the same header, and follows one choice of theme', 
   for (const name of ['Lesson', 'Explorer', 'Docs', 'Library', 'Playground']) {
     await page.locator('.site-header').getByRole('link', { name }).click();
     await page.locator('.site-header [aria-current]', { hasText: name }).waitFor();
-    expect(await look(), name).toEqual(home);
-    expect(await visit.count('.theme:visible')).toBe(1);
+    // The header is there before the page's style sheets and scripts have loaded.
+    await expect.poll(look, { message: name }).toEqual(home);
+    await expect.poll(() => visit.count('.theme:visible')).toBe(1);
   }
   expect(visit.complaints).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { EXERCISES, type ExerciseName, worksheet } from '../../src/exercises/wor
 import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { launchBrowser } from '../browser.js';
 import { sameview } from '../cli/sameview.js';
-import { sampled, tried } from '../law.js';
+import { sampled } from '../law.js';
 import { OUTLINES, PICTURES, run, SIZES } from './examples.js';
 
 let browser: Browser | undefined;
@@ -106,9 +106,7 @@ test('no text overlaps other text or leaves the frame in any example figure', as
     expect(await measured(page, overview(outline)), name).toEqual([]);
 });
 
-test('no text leaves the frame in the pictures of worksheets, for 3 to 8 processes', {
-  timeout: 120_000,
-}, async (context) => {
+test('no text leaves the frame in the pictures of worksheets, for 3 to 8 processes', async (context) => {
   const page = await open(context);
   const names = Object.keys(EXERCISES) as readonly ExerciseName[];
   for (const n of sampled([3, 4, 5, 6, 7, 8])) {
@@ -148,7 +146,7 @@ test('an animation plays link by link, or shows its last frame without motion', 
   expect(new Set(frames).size).toBe(17);
   expect(frames[1]).toContain(' is lost. ');
   expect(frames.at(-1)).toContain('so no algorithm');
-  for (const frame of tried(frames)) expect(await page.evaluate(faults, frame)).toEqual([]);
+  for (const frame of frames) expect(await page.evaluate(faults, frame)).toEqual([]);
 });
 
 test('a figure is light by default, and can be dark or follow the system', async (context) => {

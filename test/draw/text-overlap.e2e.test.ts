@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { launchBrowser } from '../browser.js';
 import { sameview } from '../cli/sameview.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
+
+searchInTestProcess();
 
 const STORY = 'scenarios/replicate-slides/slides.json';
 const PROCESSES = '--process-names Alexandria,Bartholomew,Wilhelmina,Maximilian,Montgomery';
@@ -43,12 +46,15 @@ const FIGURES: readonly (readonly [command: string, names: string])[] = [
 function collisions(markup: string): readonly string[] {
   document.body.innerHTML = markup;
   const root = document.querySelector('svg')!;
+  // Each change to a figure in the document would make Chromium rebuild all of its <use> elements.
+  root.remove();
   for (let use = root.querySelector('use'); use; use = root.querySelector('use')) {
     const copy = root.querySelector(use.href.baseVal)!.cloneNode(true) as SVGGElement;
     copy.removeAttribute('id');
     copy.setAttribute('transform', `translate(${use.x.baseVal.value},${use.y.baseVal.value})`);
     use.replaceWith(copy);
   }
+  document.body.append(root);
   const placed = (selector: string) =>
     [...root.querySelectorAll<SVGGraphicsElement>(selector)]
       .filter((element) => !element.closest('defs'))
@@ -100,4 +106,4 @@ test('in no kind of figure does text overlap other text or cross a box', async (
     if (stdout.includes('<svg'))
       expect.soft([...new Set(await page.evaluate(collisions, stdout))], line).toEqual([]);
   }
-}, 120_000);
+});

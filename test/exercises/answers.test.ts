@@ -10,7 +10,7 @@ import type { Model } from '../../src/kernel/model/model.js';
 import { judgeChain } from '../../src/lower-bound/check/library.js';
 import { textbook } from '../../src/lower-bound/generate/textbook.js';
 import { formatExecution } from '../../src/model/notation/notation.js';
-import { draws, IN_CI, law, tried } from '../law.js';
+import { draws, law, sampled } from '../law.js';
 import { x } from '../notation.js';
 import { everyExecution } from '../oracle/enumerate.js';
 import { witnessesOf } from '../oracle/similar.js';
@@ -101,12 +101,12 @@ law([anySeed, fc.constantFrom(...DIFFICULTIES)], { numRuns: draws(100) })(
   },
 );
 
-law([anySeed], { numRuns: draws(IN_CI ? 40 : 12) })(
+law([anySeed], { numRuns: draws(40) })(
   'the "missing" exercise accepts exactly the executions that are similar to both neighbours',
   async (seed) => {
     const { solution, isRightChain, model } = exerciseOf('missing', seed)!;
     const [first, last] = [solution[0]!, solution[2]!];
-    for (const middle of tried(EVERY)) {
+    for (const middle of sampled(EVERY)) {
       const isBetween = [first, last].every((end) => witnessesOf(model, end, middle).length > 0);
       expect(await isRightChain([first, middle, last]), formatExecution(middle)).toBe(isBetween);
     }
@@ -142,12 +142,12 @@ function isLostIn({ crashes }: Execution, from: number, to: number, round: numbe
   return round > crash.round || !crash.reaches.includes(to);
 }
 
-law([anySeed], { numRuns: draws(IN_CI ? 60 : 16) })(
+law([anySeed], { numRuns: draws(60) })(
   'the "next" exercise accepts exactly the executions that fit its task and form a valid link',
   async (seed) => {
     const { task, solution, isRightChain, model } = exerciseOf('next', seed)!;
     const before = solution[0]!;
-    for (const after of tried(EVERY)) {
+    for (const after of sampled(EVERY)) {
       const isNext =
         isAsTold(task, model, before, after) && witnessesOf(model, before, after).length > 0;
       expect(await isRightChain([before, after]), `${task} ${formatExecution(after)}`).toBe(isNext);

@@ -42,7 +42,6 @@ const PRINTERS = {
 
 test.for(Object.entries(PRINTERS))(
   'a PDF from %s has the expected page count, and its answer forms can be copied as text',
-  { timeout: 120_000 },
   async ([, print], context) => {
     const pdftotext = tool('pdftotext', context);
     await print(context);

@@ -70,7 +70,7 @@ test('the checker extracted from Coq agrees with the kernel on mutated chains', 
   }
   expect(good).toBeGreaterThan(50 * batches);
   expect(good).toBeLessThan(950 * batches);
-}, 600_000);
+});
 
 test('the Coq checker agrees with the kernel on every supported bundled chain', async (context) => {
   const judge = formal('judge', context);
@@ -93,7 +93,7 @@ test('the Coq checker agrees with the kernel on mutated message-loss chains', (c
   const expected = accepted(mutants);
   expect(judged(judge, mutants)).toEqual(expected);
   expect(new Set(expected).size).toBe(2);
-}, 600_000);
+});
 
 const FOR_PROBLEMS: readonly Claimed[] = VALIDITIES.flatMap((validity) =>
   (
@@ -135,4 +135,4 @@ test('the Coq checker agrees with the kernel on chains for other problems', (con
   const expected = accepted(mutants);
   expect(judged(judge, mutants)).toEqual(expected);
   expect(new Set(expected).size).toBe(2);
-}, 600_000);
+});

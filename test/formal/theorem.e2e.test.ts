@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { EXIT } from '../../src/commands/framework/host.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
+import { largest } from '../law.js';
 import { formal } from '../tool.js';
 
 const folder = sharedFolder();
@@ -22,7 +23,7 @@ function coqc(text: string, proofs: string) {
 test.for([
   '-n 3 -f 1',
   '-n 4 -f 2',
-  '-n 5 -f 3',
+  ...largest('-n 5 -f 3'),
   '-n 4 -f 2 --failures general-omission --strategy shortest',
   '-n 2 -f 1 -r 3 --failures message-loss',
 ])('Coq proves the theorem from the chain: %s', async (model, context) => {

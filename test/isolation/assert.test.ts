@@ -3,7 +3,7 @@ import { inspect, isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assertModule } from '../../src/isolation/load/assert.js';
-import { draws, law, premise, tried } from '../law.js';
+import { draws, law, premise } from '../law.js';
 
 const ASSERTIONS = [
   'equal',
@@ -57,7 +57,7 @@ const examples = (): readonly unknown[] => [
 ];
 
 test('a page’s equality assertions agree with Node’s on pairs of values of every kind', () => {
-  for (const a of tried(examples())) for (const b of examples()) expectAgreement(a, b);
+  for (const a of examples()) for (const b of examples()) expectAgreement(a, b);
 });
 
 type Pair = readonly [unknown, unknown];

@@ -4,7 +4,7 @@ import { diagnose } from '../../src/refute/algorithm/diagnose.js';
 import { nameOfProperty } from '../../src/refute/algorithm/property.js';
 import type { Request } from '../../src/refute/plan/request.js';
 import { refute } from '../../src/refute/refute.js';
-import { tried } from '../law.js';
+import { sampled } from '../law.js';
 import { needsPython, pythonFolder } from './python/python.js';
 
 needsPython();
@@ -130,11 +130,14 @@ const IN_TURN = ['negated', 'relay', 'minimum', 'early zero'] as const;
 const REQUESTS = PROBLEMS.flatMap((problem) => OPTIONS.map((it) => ({ ...problem, ...it })));
 const GRID = REQUESTS.map((request, i) => [IN_TURN[i % IN_TURN.length]!, request] as const);
 
-test.each(tried(GRID))('"%s" with %j has one verdict in both languages', async (name, request) => {
-  const [inJavaScript, inPython] = await verdicts(VARIANTS[name], request);
-  expect(inJavaScript).toBe(inPython);
-  expect(inPython).toMatch(/^\w+$/);
-});
+test.each(sampled(GRID))(
+  '"%s" with %j has one verdict in both languages',
+  async (name, request) => {
+    const [inJavaScript, inPython] = await verdicts(VARIANTS[name], request);
+    expect(inJavaScript).toBe(inPython);
+    expect(inPython).toMatch(/^\w+$/);
+  },
+);
 
 test.each<[...Pair, string]>([
   ['e.correct.every((p) => e.isCorrect[p])', 'all(e.is_correct[p] for p in e.correct)', 'proven'],

@@ -2,17 +2,22 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, type TestContext } from 'vitest';
+import { commandsOf } from '../../src/scenario/command-line.js';
+import { pipeline } from '../cli/pipeline.js';
 import { ROOT, sharedFolder } from '../folder.js';
-import { posixTest } from '../law.js';
+import { IS_THOROUGH, largest, posixTest } from '../law.js';
 import { tool } from '../tool.js';
 import { inShell, PROGRAMS } from './exec/commands.js';
+import { searchInTestProcess } from './in-test-process.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 let binary: string | undefined;
 
 function python(name: string, context: TestContext): string {
   tool('Python', context);
-  return `"${ROOT}test/isolation/python/byzantine.py#${name}"`;
+  return `'${ROOT}test/isolation/python/byzantine.py#${name}'`;
 }
 
 function c(options: string, context: TestContext): string {
@@ -22,8 +27,13 @@ function c(options: string, context: TestContext): string {
   return `--exec '"${binary}"${options}'`;
 }
 
+async function run(line: string) {
+  const { exit, stdout, stderr } = await pipeline(commandsOf(line), folder);
+  return { exit, output: stderr + stdout };
+}
+
 const refute = (algorithm: string, n: number) =>
-  inShell(`sameview refute ${algorithm} -n ${n} -f 1 --failures byzantine`, folder);
+  run(`refute ${algorithm} -n ${n} -f 1 --failures byzantine`);
 
 /** Runs the "Reproduce" line of a report. */
 const reproduce = (output: string) => inShell(/^Reproduce: (.*)/m.exec(output)![1]!, folder);
@@ -34,35 +44,46 @@ describe.each([
   ['Python', python, 'Generals'],
   ['C', c, ''],
 ])('phase king in %s', (_, algorithm, variant) => {
-  posixTest('is proven for n=5', (context) => {
-    expect(refute(algorithm(variant, context), 5).output).toMatch(/^proven: /);
+  posixTest('is proven for n=5', async (context) => {
+    expect((await refute(algorithm(variant, context), 5)).output).toMatch(/^proven: /);
   });
 
-  posixTest.for([3, 4])('is refuted for n=%i, with a command that reproduces it', (n, context) => {
-    const found = refute(algorithm(variant, context), n);
-    expect(found.output).toMatch(/^refuted: /);
-    const again = reproduce(found.output);
-    expect([again.exit, violationIn(again.output)]).toEqual([1, violationIn(found.output)]);
-  });
+  posixTest.for([3, 4])(
+    'is refuted for n=%i, with a command that reproduces it',
+    async (n, context) => {
+      const found = await refute(algorithm(variant, context), n);
+      expect(found.output).toMatch(/^refuted: /);
+      const again = reproduce(found.output);
+      expect([again.exit, violationIn(again.output)]).toEqual([1, violationIn(found.output)]);
+    },
+  );
 });
 
-const forgeries = (name: string, context: TestContext, more = '-n 5') => {
+const forgeries = async (name: string, context: TestContext, more: string) => {
   tool('Python', context);
   const file = `"${ROOT}test/isolation/python/forgeries.py#${name}"`;
-  return inShell(`sameview refute ${file} ${more} -f 1 --failures byzantine`, folder).output;
+  return (await run(`refute ${file} ${more} -f 1 --failures byzantine`)).output;
 };
 
 posixTest.for([
-  ['Checking', 'Vote(sender=0–4, value=0 or 1)'],
-  ['Tuples', '(0–4, 0 or 1)'],
-  ['Dicts', '{sender: 0–4, value: 0 or 1}'],
+  ['Checking', 'Vote(sender=0–2, value=0 or 1)'],
+  ['Tuples', '(0–2, 0 or 1)'],
+  ['Dicts', '{sender: 0–2, value: 0 or 1}'],
   ['Asserting', 'For example, receive for p'],
 ])(
   'the Python class %s is proven, and the verdict describes the forgeries with "%s"',
-  ([name, words], context) => {
-    const output = forgeries(name!, context);
+  async ([name, words], context) => {
+    // Phase king needs five processes for agreement, but three have the same kinds of forgery.
+    const output = await forgeries(name!, context, '-n 3 --property termination');
     expect(output).toMatch(/^proven: /);
     expect(output).toContain(words);
+  },
+);
+
+posixTest.for(largest('Checking', 'Tuples', 'Dicts', 'Asserting'))(
+  'the Python class %s solves consensus with five processes',
+  async (name, context) => {
+    expect(await forgeries(name, context, '-n 5')).toMatch(/^proven: /);
   },
 );
 
@@ -84,8 +105,8 @@ posixTest.for([
   ].map((name) => [name, '-n 4 --property termination']),
 ])(
   'the Python class %s is refuted with the options %s, and the printed command reproduces it',
-  ([name, more], context) => {
-    const output = forgeries(name!, context, more);
+  async ([name, more], context) => {
+    const output = await forgeries(name!, context, more!);
     expect(output).toMatch(/^refuted: /);
     expect(reproduce(output).output).toContain(violationIn(output));
   },
@@ -93,44 +114,56 @@ posixTest.for([
 
 posixTest.for(['DolevStrong', 'Keyed'])(
   '%s in Python is proven with signatures',
-  (name, context) => {
-    expect(forgeries(name, context, '-n 4 --signatures --validity sender')).toMatch(/^proven: /);
+  async (name, context) => {
+    expect(
+      await forgeries(name, context, `-n ${IS_THOROUGH ? 4 : 3} --signatures --validity sender`),
+    ).toMatch(/^proven: /);
   },
 );
 
-posixTest('the adversary cannot forge a signature that is a constant in the code', (context) => {
-  const output = forgeries('ConstantOrders', context, '-n 3 --signatures --property termination');
-  expect(output).toMatch(/^proven: /);
-});
+posixTest(
+  'the adversary cannot forge a signature that is a constant in the code',
+  async (context) => {
+    const output = await forgeries(
+      'ConstantOrders',
+      context,
+      '-n 3 --signatures --property termination',
+    );
+    expect(output).toMatch(/^proven: /);
+  },
+);
 
 posixTest.for(['py', 'ts'])(
   'the .%s template from "new signed-broadcast" is proven without assumptions',
-  (type, context) => {
+  async (type, context) => {
     if (type === 'py') tool('Python', context);
-    inShell(`sameview new signed-broadcast -o signed.${type}`, folder);
+    await run(`new signed-broadcast -o signed.${type}`);
     const [command] = /sameview .*/.exec(readFileSync(join(folder, `signed.${type}`), 'utf8'))!;
-    expect(inShell(`${command} --unconditional`, folder).exit).toBe(0);
+    expect((await run(`${command} --unconditional`)).exit).toBe(0);
   },
 );
 
 posixTest(
   'the adversary never edits an external program’s messages, and --signatures is an error',
-  (context) => {
-    expect(refute(c('', context), 5).output).toContain('neither mixed nor damaged');
-    expect(refute(`${c('', context)} --signatures`, 5).output).toMatch(
+  async (context) => {
+    expect((await refute(c('', context), 5)).output).toContain('neither mixed nor damaged');
+    expect((await refute(`${c('', context)} --signatures`, 5)).output).toMatch(
       /algorithm.unsigned.*opaque/,
     );
   },
 );
 
-posixTest('a message from byzantine_messages can make a correct process raise', (context) => {
-  const found = refute(python('Trusting', context), 5);
+posixTest('a message from byzantine_messages can make a correct process raise', async (context) => {
+  const found = await refute(python('Trusting', context), 5);
   for (const { output } of [found, reproduce(found.output)])
     expect(output).toMatch(/algorithm\.threw: receive .* round 3 threw ValueError.*=junk/);
 });
 
-posixTest('a program’s "byzantine" line adds a message for the adversary to send', (context) => {
-  const found = refute(c(' trusting', context), 5);
-  expect(found.output).toMatch(/^refuted: [\s\S]*\*3[^ ]*='vote 9'/);
-  expect(reproduce(found.output).exit).toBe(1);
-});
+posixTest(
+  'a program’s "byzantine" line adds a message for the adversary to send',
+  async (context) => {
+    const found = await refute(c(' trusting', context), 5);
+    expect(found.output).toMatch(/^refuted: [\s\S]*\*3[^ ]*='vote 9'/);
+    expect(reproduce(found.output).exit).toBe(1);
+  },
+);

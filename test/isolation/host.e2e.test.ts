@@ -44,6 +44,6 @@ test.runIf(process.platform === 'linux')(
 
     reports.destroy();
     await once(host, 'exit');
-    await expect.poll(() => isRunning(child), { timeout: 10_000 }).toBe(false);
+    await expect.poll(() => isRunning(child)).toBe(false);
   },
 );

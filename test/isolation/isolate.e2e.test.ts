@@ -14,6 +14,7 @@ import { refute } from '../../src/refute/refute.js';
 import { largest } from '../law.js';
 import { x } from '../notation.js';
 import { byProof, exhaustive } from '../refute/request.js';
+import { WAIT } from '../wait.js';
 import { isRunning } from './is-running.js';
 
 const MODULES = fileURLToPath(new URL('modules', import.meta.url));
@@ -53,7 +54,7 @@ test('an infinite loop is stopped and reported with its call and execution', asy
       },
     });
   };
-  await vi.waitFor(attempt, { timeout: 50_000 });
+  await vi.waitFor(attempt, WAIT);
 });
 
 const IN_RECEIVE = {
@@ -82,7 +83,7 @@ test('an algorithm that waits for a child process is stopped, and so is the chil
     expect(refutation).toMatchObject({ kind: 'faulty', fault: { code: 'algorithm.time' } });
     expect(printed).toMatch(/^\d+$/m);
   };
-  await vi.waitFor(attempt, { timeout: 50_000 });
+  await vi.waitFor(attempt, WAIT);
   await expect.poll(() => isRunning(Number.parseInt(printed, 10))).toBe(false);
 });
 
@@ -109,7 +110,7 @@ test.each(['waits', 'detachesAndWaits'])(
     const [printed] = await once(tool.stderr, 'data');
     tool.kill('SIGKILL');
     const first = Number.parseInt(printed, 10);
-    await vi.waitFor(() => expect(isRunning(first)).toBe(false), { timeout: 50_000 });
+    await vi.waitFor(() => expect(isRunning(first)).toBe(false), WAIT);
   },
 );
 

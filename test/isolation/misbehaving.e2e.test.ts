@@ -11,7 +11,7 @@ import type { Method } from '../../src/refute/plan/request.js';
 import { guarded } from '../../src/refute/runtime/guarded.js';
 import { runToEnd } from '../../src/work.js';
 import { sharedFolder } from '../folder.js';
-import { IN_CI, tried } from '../law.js';
+import { draws } from '../law.js';
 import { everyExecution } from '../oracle/enumerate.js';
 import { inOwnInstances } from '../oracle/own-instances.js';
 import { isBroken, run } from '../oracle/run.js';
@@ -20,7 +20,7 @@ import { loaderOf, MISBEHAVING, type Misbehaving, sourceOf } from './misbehaving
 
 const METHODS: readonly Method[] = [
   { kind: 'exhaustive' },
-  { kind: 'random', limit: IN_CI ? 300 : 30, seed: 1 },
+  { kind: 'random', limit: draws(400), seed: 1 },
   { kind: 'proof' },
 ];
 
@@ -61,17 +61,15 @@ const directory = sharedFolder();
 test.each([
   // In sloppy mode the write to the frozen message would be lost.
   ['a message that is adopted as the state', 'cjs'],
-  ...tried([
-    ['one default set for all', 'mjs'],
-    ['one state for all processes', 'js'],
-    ['a cache by process', 'cjs'],
-    ['a counter that counts to 1000', 'ts'],
-    ['a board of inputs, cleared by p0', 'cts'],
-    ['an inbox that is sorted in place', 'js'],
-    ['whom it could send to', 'ts'],
-    ['messages told apart by identity', 'mjs'],
-    ['private fields', 'cts'],
-  ] as const),
+  ['one default set for all', 'mjs'],
+  ['one state for all processes', 'js'],
+  ['a cache by process', 'cjs'],
+  ['a counter that counts to 1000', 'ts'],
+  ['a board of inputs, cleared by p0', 'cts'],
+  ['an inbox that is sorted in place', 'js'],
+  ['whom it could send to', 'ts'],
+  ['messages told apart by identity', 'mjs'],
+  ['private fields', 'cts'],
 ] as const)('the misbehaviour "%s" causes no wrong verdict in a .%s file', async (name, ending) => {
   const it = MISBEHAVING.find((other) => other.name === name) as Misbehaving;
   const reference = `./${name.replaceAll(/\W/g, '-')}.${ending}`;

@@ -10,7 +10,6 @@ import { type ExternalCode, languageOf } from '../../src/refute/runtime/language
 import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
 import { limitsFor } from '../../src/refute/search/extent.js';
 import { runToEnd } from '../../src/work.js';
-import { tried } from '../law.js';
 import { exhausting } from '../refute/search/by-tables.js';
 import { needsPython, pythonFolder } from './python/python.js';
 
@@ -81,22 +80,20 @@ function enumerated(algorithm: Algorithm): string {
 
 const property = (body: string) => `properties = {"mine": lambda e: ${body}}`;
 
-test.each(
-  tried([
-    [property('e.inputs[0] == 1 or e.decisions[0] == [0]'), 'passed'],
-    [property('not (e.inputs[2] == 0 and e.decisions[0] == [1])'), 'violated'],
-    [property('not (e.inputs[0] == 0 and second(e) == 0 and e.inputs[-1] == 0)'), 'violated'],
-    [property('sum(e.inputs) != 0 or e.correct != [0, 2]'), 'violated'],
-    [property('e.decided_after != [2, 1, 0] or e.inputs[0] == 0'), 'violated'],
-    [property('e.decided_after != [2, 2, 1]'), 'passed'],
-    [property('e.decisions[1].pop() < 2 if e.is_correct[1] else e.round == 2'), 'passed'],
-    [property('e.decisions[2][0] < 2'), 'algorithm.property'],
-    [property('e.inputs[1] == 1 or None'), 'algorithm.property'],
-    ['always = {"a": lambda e: all(e.inputs[p] in e.states[p].seen for p in e.correct)}', 'passed'],
-    ['always = {"a": lambda e: e.round != 1 or e.decisions != [[0], None, [0]]}', 'violated'],
-    ['always = {"a": lambda e: e.states[1].left >= 0}', 'algorithm.property'],
-  ] as const),
-)('the search and plain enumeration agree on %s', async (code, expected) => {
+test.each([
+  [property('e.inputs[0] == 1 or e.decisions[0] == [0]'), 'passed'],
+  [property('not (e.inputs[2] == 0 and e.decisions[0] == [1])'), 'violated'],
+  [property('not (e.inputs[0] == 0 and second(e) == 0 and e.inputs[-1] == 0)'), 'violated'],
+  [property('sum(e.inputs) != 0 or e.correct != [0, 2]'), 'violated'],
+  [property('e.decided_after != [2, 1, 0] or e.inputs[0] == 0'), 'violated'],
+  [property('e.decided_after != [2, 2, 1]'), 'passed'],
+  [property('e.decisions[1].pop() < 2 if e.is_correct[1] else e.round == 2'), 'passed'],
+  [property('e.decisions[2][0] < 2'), 'algorithm.property'],
+  [property('e.inputs[1] == 1 or None'), 'algorithm.property'],
+  ['always = {"a": lambda e: all(e.inputs[p] in e.states[p].seen for p in e.correct)}', 'passed'],
+  ['always = {"a": lambda e: e.round != 1 or e.decisions != [[0], None, [0]]}', 'violated'],
+  ['always = {"a": lambda e: e.states[1].left >= 0}', 'algorithm.property'],
+] as const)('the search and plain enumeration agree on %s', async (code, expected) => {
   // This property passes its argument on, so no shortcut applies to it.
   const algorithm = await loadWith(
     `${code}\nproperties["plain"] = lambda e: properties["mine"](e)`,

@@ -13,7 +13,7 @@ import { formatWindows } from '../../src/lower-bound/byzantine/format.js';
 import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
 import { sameview } from '../cli/sameview.js';
 import { PROGRAM, ROOT, sharedFolder } from '../folder.js';
-import { slowCases, slowTest } from '../law.js';
+import { slowTest } from '../law.js';
 import { Editor, type RunningServer } from './editor.js';
 
 const JITI = join(ROOT, 'node_modules/jiti/lib/jiti-cli.mjs');
@@ -78,25 +78,26 @@ test.each([
 
 const codeOf = ({ code }: { readonly code: number }): number => code;
 
-test.concurrent.each(
-  slowCases(
-    ['initialize names', (id: number) => ({ words: [], processId: id })],
-    [
-      'its command line names',
-      (id: number) => ({ words: [`--clientProcessId=${id}`], processId: null }),
-    ],
-  ),
-)('exits when the editor process that %s dies, even if stdin is open', async (_, startFor) => {
-  const editor = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
-  const { words, processId } = startFor(editor.pid!);
-  const server = startServer(PROGRAM, 'lsp', '--stdio', ...words);
-  const connection = createMessageConnection(server.output, server.input);
-  connection.listen();
-  await connection.sendRequest('initialize', { processId, rootUri: null, capabilities: {} });
-  editor.kill('SIGKILL');
-  expect(await server.isOver).toBe(false);
-  connection.dispose();
-});
+slowTest.each([
+  ['initialize names', (id: number) => ({ words: [], processId: id })],
+  [
+    'its command line names',
+    (id: number) => ({ words: [`--clientProcessId=${id}`], processId: null }),
+  ],
+] as const)(
+  'exits when the editor process that %s dies, even if stdin is open',
+  async (_, startFor) => {
+    const editor = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
+    const { words, processId } = startFor(editor.pid!);
+    const server = startServer(PROGRAM, 'lsp', '--stdio', ...words);
+    const connection = createMessageConnection(server.output, server.input);
+    connection.listen();
+    await connection.sendRequest('initialize', { processId, rootUri: null, capabilities: {} });
+    editor.kill('SIGKILL');
+    expect(await server.isOver).toBe(false);
+    connection.dispose();
+  },
+);
 
 test.concurrent('exits when its standard input is closed', async () => {
   const server = startServer(PROGRAM, 'lsp');

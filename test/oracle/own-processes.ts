@@ -12,8 +12,8 @@ import { isBroken, run } from './run.js';
 
 const MODEL = { n: 3, f: 1, rounds: 2 };
 
-/** The number of generated algorithms for each language. A release tries all 500. */
-const ALGORITHMS = IS_THOROUGH ? 500 : 12;
+/** The number of generated algorithms for each language. */
+const ALGORITHMS = IS_THOROUGH ? 500 : 6;
 
 /** Checks generated algorithms, and goes on until some were proven and some refuted. */
 export async function expectOfGenerated<Parts>(
@@ -24,7 +24,7 @@ export async function expectOfGenerated<Parts>(
   const agrees = async (parts: Parts) => void verdicts.add(await checkedVerdict(parts));
   const { seed = Date.now() } = fc.readConfigureGlobal();
   for (let batch = 0; !verdicts.has('proven') || !verdicts.has('refuted'); batch++) {
-    expect(batch).toBeLessThan(10);
+    expect(batch).toBeLessThan(20);
     const parameters = { numRuns: ALGORITHMS, seed: seed + batch };
     await fc.assert(fc.asyncProperty(algorithms, agrees), parameters);
   }

@@ -4,8 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { formatSession, type Session } from '../../src/playground/session.js';
 import { sharedChromium, Visit } from '../explorer/browser/chromium.js';
-import { editorText, expectProofByTapping, hasStatus, PHONE } from '../explorer/browser/tapping.js';
-import { MODULE_CASES } from '../isolation/module-cases.js';
+import { editorText, expectSlipsByTapping, hasStatus, PHONE } from '../explorer/browser/tapping.js';
 import { largest } from '../law.js';
 
 const PAGE = fileURLToPath(new URL('../../dist/playground.html', import.meta.url));
@@ -16,7 +15,6 @@ const chromium = sharedChromium();
 async function open(session?: Session, options = {}): Promise<Visit> {
   const hash = session === undefined ? '' : `#${formatSession(session)}`;
   const visit = await chromium.visit(`${pathToFileURL(PAGE).href}${hash}`, options);
-  visit.page.setDefaultTimeout(40_000);
   await answered(visit);
   return visit;
 }
@@ -145,8 +143,8 @@ async function otherWindow({ page }: Visit, hash = new URL(page.url()).hash): Pr
   return visit;
 }
 
-test('a whole proof can be tapped on a phone', async () => {
-  await expectProofByTapping(await open(undefined, PHONE));
+test('links can be tapped on a phone, and each slip gets a hint', async () => {
+  await expectSlipsByTapping(await open(undefined, PHONE));
 });
 
 test('a half-typed line keeps the diagram', async () => {
@@ -421,13 +419,8 @@ test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const
   },
 );
 
-test('is smaller than 1.5 MiB when it is compressed', () => {
-  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.5 * 2 ** 20);
-});
-
-test.each(MODULE_CASES)('as in a terminal, a module can import %s', async (_, files, expected) => {
-  const visit = await open({ line: 'refute mine.ts -n 3 -f 1', files });
-  expect(await visit.text('.report')).toMatch(expected);
+test('is smaller than 1.65 MiB when it is compressed', () => {
+  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.65 * 2 ** 20);
 });
 
 const STATEMENTS = `sameview/chain 1

@@ -8,9 +8,6 @@ import { Chromium, type Visit } from '../explorer/browser/chromium.js';
 import { sharedFolder } from '../folder.js';
 import { tool } from '../tool.js';
 
-/** Every run starts several interpreters, which is slow on a busy machine. */
-const TIMEOUT = 300_000;
-
 const site = servedSite();
 const chromium = new Chromium();
 beforeEach((context) => chromium.start(context));
@@ -20,11 +17,9 @@ afterAll(() => chromium.close());
 const folder = sharedFolder();
 const { hint } = TABS.find(({ id }) => id === 'algorithm')!.starts![0]!;
 
-async function open(session?: Session): Promise<Visit> {
+function open(session?: Session): Promise<Visit> {
   const hash = session === undefined ? '' : `#${formatSession(session)}`;
-  const visit = await chromium.visit(`${site.home}playground.html${hash}`);
-  visit.page.setDefaultTimeout(TIMEOUT);
-  return visit;
+  return chromium.visit(`${site.home}playground.html${hash}`);
 }
 
 /** The output for the current text and command line. */
@@ -59,8 +54,24 @@ def rounds(n, f): return f + 1
 class Process(FloodSet):${code}
 `;
 
+let shared: Visit | undefined;
+
+/** Opens a session in a page that tests share, which starts Python from its memory snapshots. */
+async function openShared(session: Session): Promise<Visit> {
+  if (shared === undefined) {
+    await open(session);
+    shared = chromium.visits.pop()!;
+    return shared;
+  }
+  await shared.page.evaluate(async (hash) => {
+    location.hash = hash;
+    await new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
+  }, formatSession(session));
+  return shared;
+}
+
 const testing = (code: string, line = 'refute mine.py -n 3 -f 1') =>
-  open({ line, files: { 'mine.py': floodSet(code) } });
+  openShared({ line, files: { 'mine.py': floodSet(code) } });
 
 const DEDENT = '';
 
@@ -74,7 +85,7 @@ const HOMEWORK = [
   ...[DEDENT, DEDENT, 'def rounds(n, f):'],
 ];
 
-describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
+describe('Python on the site', () => {
   test('a user can refute the example, explore the bug, and prove the fix', async (context) => {
     tool('Python', context);
     const visit = await open();
@@ -109,10 +120,10 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
 
     const [wrong, right] = Array.from(hint.matchAll(/“(.*?)”/g), ([, it]) => it!);
     const fixed = example.replace(wrong!, right!);
-    const proof = await transcript('refute early.py -n 4 -f 2', fixed);
+    const proof = await transcript('refute early.py -n 4 -f 1', fixed);
     expect(proof).toMatch(/^proven/);
     await paste(visit, fixed);
-    await page.getByLabel('Command line').fill('refute early.py -n 4 -f 2');
+    await page.getByLabel('Command line').fill('refute early.py -n 4 -f 1');
     expect(await output(visit)).toContain(proof);
     expect(visit.complaints).toEqual([]);
     expect(downloads(visit).filter((url) => !url.startsWith(site.home))).toEqual([]);
@@ -201,7 +212,7 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
         while True:
             try: sum(it for it in range(100))
             except BaseException: pass`;
-    const visit = await testing(loop, 'refute mine.py -n 3 -f 1 --timeout 5');
+    const visit = await testing(loop, 'refute mine.py -n 3 -f 1 --timeout 3');
     expect(await output(visit)).toMatch(/mine\.py:\d+:\d+: algorithm\.time: decide for p\d/);
     await paste(visit, floodSet('\n    def decide(self): return 1 in iter(int, 1)'));
     expect(await output(visit)).toMatch(/algorithm\.time: decide for p\d/);
@@ -209,27 +220,12 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
     expect(await output(visit)).toMatch(/^proven: mine satisfies [a-z, ]+\n/);
   });
 
-  test('a verdict that depends on the hash seed says so', async () => {
-    const visit = await testing(`
-    def __init__(self, p, n, f, value): self.seen = {("abort", "commit")[value]}
-    def decide(self): return int(next(iter(self.seen)) == "commit")
-print("loaded")`);
-    expect(await output(visit)).toMatch(
-      /^(proven|refuted).*This assumes.*with PYTHONHASHSEED=\d it decides/s,
-    );
-    expect(await visit.text('.printed')).toMatch(/^loaded\n/);
-    // The second run restores each seed's snapshot.
-    const first = await output(visit);
-    await paste(visit, `${await code(visit)}\n`);
-    expect(await output(visit)).toBe(first);
-  });
-
   test('"sameview run" gives each process its own os.environ', async () => {
     const code = `
     def __init__(self, p, n, f, value): self.seen, os.environ["V"] = set(), str(value)
     def decide(self): return int(os.environ["V"])
 import os`;
-    const visit = await testing(code, 'run mine.py 011 -f 1');
+    const visit = await testing(code, 'run mine.py 01 -f 1');
     expect(await output(visit)).toContain('p0 decides 0 and p1 decides 1');
   });
 
@@ -237,7 +233,10 @@ import os`;
     const drawing = (code: string) => `import builtins, math, random\n${code}
 print(random.random(), hasattr(math, "mine"))\n${floodSet(' pass')}`;
     const spoiling = 'math.mine = 1; builtins.min = builtins.max';
-    const visit = await open({ line: 'run mine.py 011 -f 1', files: { 'mine.py': drawing('') } });
+    const visit = await openShared({
+      line: 'run mine.py 01 -f 1',
+      files: { 'mine.py': drawing('') },
+    });
     const printed: string[] = [];
     for (const [code, decision] of [
       [spoiling, 1],
@@ -253,7 +252,7 @@ print(random.random(), hasattr(math, "mine"))\n${floodSet(' pass')}`;
     expect(new Set(printed).size).toBe(3);
   });
 
-  test('Python still runs if its memory snapshots cannot be restored', async () => {
+  test('Python runs after a failed download, and if snapshots cannot be restored', async () => {
     const visit = await open();
     // The page receives each snapshot on a channel, and passes it to the next worker.
     await visit.page.evaluate(() => {
@@ -262,18 +261,28 @@ print(random.random(), hasattr(math, "mine"))\n${floodSet(' pass')}`;
         return set.call(this, key, value instanceof Blob ? new Blob(['damaged']) : value);
       };
     });
+    await visit.page.route('**/*.wasm', (route) => route.fulfill({ status: 404 }), { times: 1 });
     await visit.click('Algorithm');
+    expect(await output(visit)).toContain('Cannot download Python');
+    await paste(visit, floodSet('\n    def decide(self): return 0'));
     expect(await output(visit)).toMatch(/^refuted/);
     await paste(visit, floodSet(' pass'));
     expect(await output(visit)).toMatch(/^proven/);
   });
 
-  test('a failed download is reported, and the next edit tries again', async () => {
-    const visit = await open();
-    await visit.page.route('**/*.wasm', (route) => route.fulfill({ status: 404 }), { times: 1 });
-    await visit.click('Algorithm');
-    expect(await output(visit)).toContain('Cannot download Python');
-    await paste(visit, floodSet(' pass'));
-    expect(await output(visit)).toMatch(/^proven/);
+  // This comes last, because the page then prepares seven interpreters for its next run.
+  test('a verdict that depends on the hash seed says so', async () => {
+    const visit = await testing(`
+    def __init__(self, p, n, f, value): self.seen = {("abort", "commit")[value]}
+    def decide(self): return int(next(iter(self.seen)) == "commit")
+print("loaded")`);
+    expect(await output(visit)).toMatch(
+      /^(proven|refuted).*This assumes.*with PYTHONHASHSEED=\d it decides/s,
+    );
+    expect(await visit.text('.printed')).toMatch(/^loaded\n/);
+    // The second run restores each seed's snapshot.
+    const first = await output(visit);
+    await paste(visit, `${await code(visit)}\n`);
+    expect(await output(visit)).toBe(first);
   });
 });

@@ -8,11 +8,16 @@ import { shellHost } from '../../src/cli/node-host.js';
 import { contextOf } from '../../src/commands/framework/respond.js';
 import { packText } from '../../src/editor/packed-text.js';
 import { hashesOf } from '../../src/explorer/html.js';
-import type { ProgramInput } from '../../src/playground/program.js';
+import type { ProgramInput, ProgramOutput } from '../../src/playground/program.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
+import { differences } from '../../src/scenario/differences.js';
 import { launchBrowser } from '../browser.js';
 import { pipeline } from '../cli/pipeline.js';
 import { testIo } from '../io.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
+import { MODULE_CASES } from '../isolation/module-cases.js';
+
+searchInTestProcess();
 
 const ROOT = fileURLToPath(new URL('../../scenarios', import.meta.url));
 const PAGE = new URL('../../dist/playground.html', import.meta.url).href;
@@ -29,17 +34,25 @@ afterAll(() => browser?.close());
 const { found } = await findScenarios(contextOf(await shellHost(testIo())), []);
 
 test.each(found.map((it) => [it.name, it] as const))(
-  'a browser prints what the command line prints: %s',
+  'the scenario %s passes, and a browser prints what the command line prints',
   async (_name, { folder, scenario }) => {
     const commands = commandsOf(scenario.run);
     const input = { commands, folder: join('/scenarios', relative(ROOT, folder)) };
     const here = await pipeline(commands, folder);
+    expect(differences({ ...here, reports: [] }, scenario.expect)).toEqual([]);
     // A page does not suggest the command that fills a gap.
     const stdout = here.stdout.replace(/\. To find links to paste here[^"\n]*/, '');
     const expected = { ...here, stdout: withPlaygroundEditor(withPlaygroundWorker(stdout)) };
     expect(await program!.evaluate((run, it) => run(it), input)).toMatchObject(expected);
   },
 );
+
+test.each(MODULE_CASES)('as in a terminal, a module can import %s', async (_, texts, expected) => {
+  const files = Object.entries(texts).map(([name, text]) => [`/work/${name}`, text] as const);
+  const input = { commands: commandsOf('refute mine.ts -n 3 -f 1'), folder: '/work', files };
+  const { stdout, stderr } = await program!.evaluate((run, it) => run(it), input);
+  expect(stderr + stdout).toMatch(expected);
+});
 
 /** An algorithm's page from the playground has the playground's program as its worker. */
 function withPlaygroundWorker(output: string): string {
@@ -81,10 +94,10 @@ function startProgram(texts: readonly (readonly [path: string, bytes: string])[]
     path,
     Uint8Array.from(text, (it) => it.charCodeAt(0)),
   ]);
-  return (input: Omit<ProgramInput, 'files'>) =>
-    new Promise((resolve, reject) => {
+  return (input: Partial<ProgramInput>) =>
+    new Promise<ProgramOutput>((resolve, reject) => {
       worker.onerror = ({ message }) => reject(new Error(message));
       worker.onmessage = ({ data }) => data.kind === 'answer' && resolve(data.answer);
-      worker.postMessage({ ...input, script, assets, files });
+      worker.postMessage({ script, assets, files, ...input });
     });
 }

@@ -14,7 +14,6 @@ import { refute } from '../../src/refute/refute.js';
 import { withChecks } from '../../src/refute/runtime/guarded.js';
 import { observeRounds } from '../../src/refute/runtime/simulator/invariant.js';
 import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
-import { IN_CI, tried } from '../law.js';
 import { withPrivateFields, withSets } from './literature/flooding.js';
 import { exhaust } from './search/by-tables.js';
 
@@ -31,7 +30,7 @@ const summing: Algorithm<number, number> = {
 
 const SMALL = { n: 3, f: 1 };
 
-test.each(tried(FAILURES))(
+test.each(FAILURES)(
   'with %s failures, custom checks see the same states whether or not executions are merged',
   (failures) => {
     const model = { n: 3, f: failures === 'crash' ? 2 : 1, rounds: 2, failures };
@@ -53,9 +52,7 @@ test.each(tried(FAILURES))(
     expect([...merged].sort()).toEqual(
       [...new Set([...adversaryOf(model).all!.list()].flatMap(seenIn))].sort(),
     );
-    for (const wanted of [...merged].filter(
-      (_, i) => i % Math.ceil(merged.size / (IN_CI ? 12 : 3)) === 0,
-    )) {
+    for (const wanted of [...merged].filter((_, i) => i % Math.ceil(merged.size / 12) === 0)) {
       const found = search((it) => it !== wanted);
       expect(found.kind === 'violated' && seenIn(found.counterexample.execution)).toContain(wanted);
     }

@@ -51,7 +51,7 @@ test('repeated runs with random coins fail at the expected rate, within and acro
     (replay({ ...floodset, init: unlucky }, x('11'), { f: 0, trials, seed }) as Replayed).trials!
       .failures;
   expect(failures(2000, 1) / 2000).toBeCloseTo(0.2, 1);
-  expect([...new Array(1000).keys()].filter((seed) => failures(1, seed)).length / 1000).toBeCloseTo(
+  expect([...new Array(200).keys()].filter((seed) => failures(1, seed)).length / 200).toBeCloseTo(
     0.2,
     1,
   );

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { loadAlgorithm } from '../../src/isolation/load/load.js';
 import type { Request } from '../../src/refute/plan/request.js';
 import { refute } from '../../src/refute/refute.js';
-import { tried } from '../law.js';
 
 const SAFE = { properties: ['agreement', 'validity'] } as const;
 const LOSSY = { failures: 'message-loss', ...SAFE } as const;
@@ -36,7 +35,7 @@ const KINDS: readonly [string, Partial<Request>, Partial<Request>, string][] = [
   ['./ring.cjs', { f: 0 }, { f: 1 }, 'agreement'],
 ];
 
-test.each(tried(KINDS))(
+test.each(KINDS)(
   '%s is proven with the options %j, but refuted after adding %j',
   async (reference, right, wrong, property) => {
     const loaded = await loadAlgorithm(

@@ -8,13 +8,13 @@ import { waitsForAll } from '../../src/refute/bundled/incorrect/waits-for-all.js
 import type { Request } from '../../src/refute/plan/request.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
-import { draws, IN_CI, largest, law, slowTest } from '../law.js';
+import { draws, largest, law, slowTest } from '../law.js';
 import { x } from '../notation.js';
 import { aDraw, asModule, drawn } from './drawn.js';
 
 /** Small requests, also those that are settled before the algorithm begins. */
 const aRequest: fc.Arbitrary<Request> = fc
-  .record({ n: fc.integer({ min: 1, max: IN_CI ? 4 : 3 }), rounds: fc.integer({ min: 0, max: 2 }) })
+  .record({ n: fc.integer({ min: 1, max: 4 }), rounds: fc.integer({ min: 0, max: 2 }) })
   .chain(({ n, rounds }) =>
     fc.record(
       {

@@ -14,7 +14,7 @@ import {
   simulate,
 } from '../../src/rollback-recovery/simulate.js';
 import { type Workload, workload } from '../../src/rollback-recovery/workload.js';
-import { IN_CI, seeds } from '../law.js';
+import { sampled } from '../law.js';
 import { received } from './oracle.js';
 
 const NAMES = Object.keys(POLICIES) as PolicyName[];
@@ -42,7 +42,7 @@ function applicationOf({ events, messages }: Run): readonly (readonly Event[])[]
 
 describe.each(NAMES)('the %s checkpointing policy', (name) => {
   test('produces runs with FIFO channels and leaves the application’s events unchanged', () => {
-    for (const seed of seeds(IN_CI ? 300 : 120)) {
+    for (const seed of sampled([...Array(300).keys()])) {
       const load = small(seed);
       const { run, times } = simulate(load, name);
       expect(runFault(run)).toBeUndefined();
@@ -54,7 +54,7 @@ describe.each(NAMES)('the %s checkpointing policy', (name) => {
   });
 
   test('counts its checkpoints, forced checkpoints and control messages', () => {
-    for (const seed of seeds(50)) {
+    for (const seed of sampled([...Array(50).keys()])) {
       const load = small(seed);
       const { run, times, checkpoints, forced, controls } = simulate(load, name);
       const taken = run.events.flatMap((log, p) =>
@@ -73,7 +73,7 @@ describe.each(NAMES)('the %s checkpointing policy', (name) => {
 });
 
 test('a snapshot marker arrives after one time unit, unless FIFO order requires otherwise', () => {
-  for (const seed of seeds(100)) {
+  for (const seed of sampled([...Array(100).keys()])) {
     const simulation = simulate(small(seed), 'coordinated');
     const { messages } = simulation.run;
     const [sent, received] = [timesOf(simulation, 'send'), timesOf(simulation, 'receive')];
@@ -108,7 +108,7 @@ test.each(['index-based', 'fixed-dependency', 'coordinated'] as const)(
   '%s leaves no useless checkpoint',
   (name) => {
     let forced = 0;
-    const some = seeds(IN_CI ? 10_000 : 1000);
+    const some = sampled([...Array(10_000).keys()]);
     for (const seed of some) {
       const simulation = simulate(small(seed), name);
       forced += simulation.forced;
@@ -129,7 +129,7 @@ test('uncoordinated checkpointing produces useless checkpoints', () => {
 
 test('coordinated processes never go back past the last complete snapshot', () => {
   let complete = 0;
-  const some = seeds(IN_CI ? 1000 : 400);
+  const some = sampled([...Array(1000).keys()]);
   for (const seed of some) {
     for (const { recovery } of crashes(simulate(small(seed), 'coordinated'), seed)) {
       const { states } = recovery.pattern;

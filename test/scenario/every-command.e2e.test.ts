@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import {
   mkdirSync,
   readdirSync,
@@ -12,11 +11,14 @@ import { expect, test } from 'vitest';
 import { shellHost } from '../../src/cli/node-host.js';
 import { respond } from '../../src/commands/framework/respond.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
+import { pipeline } from '../cli/pipeline.js';
 import { sameview } from '../cli/sameview.js';
 import { everyCommand } from '../commands/every-command.js';
-import { PROGRAM, sharedFolder } from '../folder.js';
+import { sharedFolder } from '../folder.js';
 import { testIo } from '../io.js';
-import { tried } from '../law.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
+
+searchInTestProcess();
 
 const root = realpathSync(sharedFolder());
 const CHAIN = `# remark\n${(await sameview('generate -n 3 -f 1 --no-names')).stdout}`;
@@ -135,24 +137,23 @@ test('every command has a row', async () => {
   );
 });
 
-test.each(tried(ROWS.map(([line, change], i) => [line, change, i] as const)))(
+test.each(ROWS.map(([line, change], i) => [line, change, i] as const))(
   'a recording of %s fails exactly when its result changes',
-  (line, change, i) => {
+  async (line, change, i) => {
     let cwd = join(root, String(i));
     const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
     const write = (file: string, text: string) => {
       mkdirSync(dirname(join(cwd, file)), { recursive: true });
       writeFileSync(join(cwd, file), text);
     };
-    const run = (...words: string[]) =>
-      spawnSync(process.execPath, [PROGRAM, ...words], { cwd, encoding: 'utf8' });
+    const run = (...words: string[]) => pipeline([words], cwd);
     for (const [file, text] of Object.entries(FILES)) write(file, text);
     const entries = [...readdirSync(cwd), 'checks'].sort();
 
     // Recording includes the first replay.
     const words = commandsOf(line)[0]!.map((it) => it.replace('HERE', cwd));
-    const recorded = run('new', 'scenario', 'checks/a', '--trust', '--', ...words);
-    expect(recorded.status, recorded.stderr).toBe(change === 'forbidden' ? 2 : 0);
+    const recorded = await run('new', 'scenario', 'checks/a', '--trust', '--', ...words);
+    expect(recorded.exit, recorded.stderr).toBe(change === 'forbidden' ? 2 : 0);
     if (change === 'forbidden') return;
     expect(recorded.stdout.includes('only its exit code')).toBe(change === undefined);
     expect(readdirSync(cwd).sort()).toEqual(entries);
@@ -161,18 +162,18 @@ test.each(tried(ROWS.map(([line, change], i) => [line, change, i] as const)))(
     renameSync(cwd, `${cwd} moved`);
     cwd += ' moved';
     for (const [file, text] of Object.entries(FILES)) write(file, text.replace('remark', 'a note'));
-    expect(run('scenarios', 'checks', '--trust').stdout).toContain('all as expected');
+    expect((await run('scenarios', 'checks', '--trust')).stdout).toContain('all as expected');
 
     if (change === undefined) return;
     const [file, from, to, shown] = change;
     write(file, read(file).replaceAll(from, to));
-    const { status, stdout } = run('scenarios', 'checks', '--trust');
+    const { exit, stdout } = await run('scenarios', 'checks', '--trust');
     expect(stdout).toMatch(shown);
-    expect(status).toBe(1);
+    expect(exit).toBe(1);
   },
 );
 
-test.each(tried(ROWS.filter(([, change]) => Array.isArray(change)).map(([line]) => line)))(
+test.each(ROWS.filter(([, change]) => Array.isArray(change)).map(([line]) => line))(
   '%s has the same result with every reporter and format',
   async (line) => {
     const cwd = join(root, 'formats');

@@ -1,26 +1,25 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { commandsOf } from '../../src/scenario/command-line.js';
-import { PROGRAM, sharedFolder } from '../folder.js';
+import { pipeline } from '../cli/pipeline.js';
+import { sharedFolder } from '../folder.js';
 
 const root = sharedFolder();
 let repositories = 0;
 
 /** A new folder with a complete proof, in which commands run. */
-function repository() {
+async function repository() {
   const cwd = join(root, String(repositories++));
   mkdirSync(cwd);
-  const run = (line: string) => {
-    const args = [PROGRAM, ...commandsOf(line)[0]!];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
-    return { exit: status, text: stdout + stderr };
+  const run = async (line: string) => {
+    const { exit, stdout, stderr } = await pipeline(commandsOf(line), cwd);
+    return { exit, text: stdout + stderr };
   };
   const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
   const edit = (file: string, change: (text: string) => string) =>
     writeFileSync(join(cwd, file), change(read(file)));
-  run('generate -n 3 -f 1 -o proof.chain');
+  await run('generate -n 3 -f 1 -o proof.chain');
   return { cwd, run, edit, manifest: () => JSON.parse(read('checks/a/scenario.json')) };
 }
 
@@ -28,15 +27,15 @@ const STORED = { format: 'sameview/scenario', version: 1, title: 'T', expect: { 
 
 const breakLink = (text: string) => text.replace('~p2 000 p0@1', '~p1 000 p0@1');
 
-test('a recorded scenario passes, and has no wording or statistics', () => {
-  const { run, manifest } = repository();
-  const { text } = run('new scenario checks/a -- npx sameview check proof.chain');
+test('a recorded scenario passes, and has no wording or statistics', async () => {
+  const { run, manifest } = await repository();
+  const { text } = await run('new scenario checks/a -- npx sameview check proof.chain');
   expect(text).toContain('exit code 0 (accepted, proves the bound)');
   expect(manifest()).toMatchObject({ run: 'check proof.chain', directory: '../..' });
   expect(Object.keys(manifest().expect.result)).toEqual(['verdict', 'claim', 'model', 'errors']);
-  expect(run('scenarios checks').exit).toBe(0);
-  run('generate -n 3 -f 1 --strategy shortest -o proof.chain --force');
-  expect(run('scenarios checks').exit).toBe(0);
+  expect((await run('scenarios checks')).exit).toBe(0);
+  await run('generate -n 3 -f 1 --strategy shortest -o proof.chain --force');
+  expect((await run('scenarios checks')).exit).toBe(0);
 });
 
 test.each([
@@ -47,32 +46,37 @@ test.each([
     (it: string) => it.replace('chain 1', 'chain 2').replace('f=1', 'f=1 failures=send-omission'),
     '/model/failures is "send-omission"',
   ],
-])('a scenario fails if its proof %s', (_, change, words) => {
-  const { run, edit } = repository();
-  run('new scenario checks/a -- check proof.chain');
+])('a scenario fails if its proof %s', async (_, change, words) => {
+  const { run, edit } = await repository();
+  await run('new scenario checks/a -- check proof.chain');
   edit('proof.chain', change);
-  expect(run('scenarios checks')).toMatchObject({ exit: 1, text: expect.stringContaining(words) });
+  expect(await run('scenarios checks')).toMatchObject({
+    exit: 1,
+    text: expect.stringContaining(words),
+  });
 });
 
-test('GitHub and JUnit reports point to the broken line of the chain', () => {
-  const { run, edit } = repository();
-  run('new scenario checks/a -- check proof.chain');
+test('GitHub and JUnit reports point to the broken line of the chain', async () => {
+  const { run, edit } = await repository();
+  await run('new scenario checks/a -- check proof.chain');
   edit('proof.chain', breakLink);
-  expect(run('scenarios checks --reporter github').text).toMatch(/file=proof.chain,line=6\b/);
-  expect(run('scenarios checks --reporter junit').text).toMatch(
+  expect((await run('scenarios checks --reporter github')).text).toMatch(
+    /file=proof.chain,line=6\b/,
+  );
+  expect((await run('scenarios checks --reporter junit')).text).toMatch(
     /name="checks.a.scenario.json">.*proof.chain:6:2/s,
   );
 });
 
-test('--update records a new result, and keeps what was written by hand', () => {
-  const { run, edit, manifest } = repository();
-  run('new scenario checks/a -- check proof.chain --json');
+test('--update records a new result, and keeps what was written by hand', async () => {
+  const { run, edit, manifest } = await repository();
+  await run('new scenario checks/a -- check proof.chain --json');
   const byHand = manifest();
   byHand.title = 'Our proof';
   Object.assign(byHand.expect, { stdout: ['proof.chain'], json: { links: 15 } });
   edit('checks/a/scenario.json', () => JSON.stringify(byHand));
   edit('proof.chain', breakLink);
-  const { exit, text } = run('scenarios checks --update');
+  const { exit, text } = await run('scenarios checks --update');
   expect([exit, text]).toEqual([0, expect.stringContaining('"rejected", was "accepted"')]);
   expect(text).toContain('no longer requires a proof');
   expect(manifest()).toMatchObject({ title: 'Our proof', expect: { stdout: ['proof.chain'] } });
@@ -80,7 +84,7 @@ test('--update records a new result, and keeps what was written by hand', () => 
   expect(manifest().expect.result).toMatchObject({
     errors: [{ code: 'link.view-differs', link: '000 p0@1-p2 ~p1 000 p0@1' }],
   });
-  expect(run('scenarios checks').exit).toBe(0);
+  expect((await run('scenarios checks')).exit).toBe(0);
 });
 
 test.each([
@@ -89,12 +93,12 @@ test.each([
     'a text that was expected by hand',
     (it: string) => it.replace('"exit"', '"stdout":["?"],"exit"'),
   ],
-])('--update does not record %s', (_, change) => {
-  const { run, edit, manifest } = repository();
-  run('new scenario checks/a -- check proof.chain');
+])('--update does not record %s', async (_, change) => {
+  const { run, edit, manifest } = await repository();
+  await run('new scenario checks/a -- check proof.chain');
   edit('checks/a/scenario.json', change);
   const before = manifest();
-  expect(run('scenarios checks --update').exit).toBe(1);
+  expect((await run('scenarios checks --update')).exit).toBe(1);
   expect(manifest()).toEqual(before);
 });
 
@@ -104,22 +108,22 @@ test.each([
   ['solve -n 3 -f 1', { result: { verdict: 'solved', rounds: 2 } }],
   ['generate -n 2 -f 1', { exit: 2, result: { errors: [{ code: 'bound.not-provable' }] } }],
   ['draw proof.chain', { exit: 0 }],
-])('the command %s is recorded and replayed', (command, expected) => {
-  const { run, manifest } = repository();
-  run(`new scenario checks/a -- ${command}`);
+])('the command %s is recorded and replayed', async (command, expected) => {
+  const { run, manifest } = await repository();
+  await run(`new scenario checks/a -- ${command}`);
   expect(manifest().expect).toMatchObject(expected);
-  expect(run('scenarios checks').exit).toBe(0);
+  expect((await run('scenarios checks')).exit).toBe(0);
 });
 
-test('code runs only with --trust, and both commands say so', () => {
-  const { cwd, run } = repository();
-  run('new typescript -o mine.ts');
+test('code runs only with --trust, and both commands say so', async () => {
+  const { cwd, run } = await repository();
+  await run('new typescript -o mine.ts');
   const command = 'refute mine.ts -n 3 -f 1';
-  expect(run(`new scenario checks/a -- ${command}`).text).toContain('add --trust');
+  expect((await run(`new scenario checks/a -- ${command}`)).text).toContain('add --trust');
   expect(existsSync(join(cwd, 'checks'))).toBe(false);
-  expect(run(`new scenario checks/a --trust -- ${command}`).text).toContain('(proven)');
-  expect(run('scenarios checks').text).toContain('add --trust');
-  expect(run('scenarios checks --trust').exit).toBe(0);
+  expect((await run(`new scenario checks/a --trust -- ${command}`)).text).toContain('(proven)');
+  expect((await run('scenarios checks')).text).toContain('add --trust');
+  expect((await run('scenarios checks --trust')).exit).toBe(0);
 });
 
 test.each([
@@ -129,57 +133,60 @@ test.each([
   ['new scenario checks/a -- chek proof.chain', 'usage'],
   ["new scenario checks/a -- 'expand lost.proof | check -'", 'file.unreadable'],
   ['scenarios --update', 'requires a folder'],
-])('%s is rejected with the reason', (line, words) => {
-  expect(repository().run(line)).toMatchObject({ exit: 2, text: expect.stringContaining(words) });
+])('%s is rejected with the reason', async (line, words) => {
+  expect(await (await repository()).run(line)).toMatchObject({
+    exit: 2,
+    text: expect.stringContaining(words),
+  });
 });
 
 test.each(['mine.mjs', "--exec 'node mine.mjs'"])(
   '--update does not accept that the file of %s is gone',
-  (algorithm) => {
-    const { cwd, run, manifest } = repository();
+  async (algorithm) => {
+    const { cwd, run, manifest } = await repository();
     mkdirSync(join(cwd, 'checks/a'), { recursive: true });
     const stored = { ...STORED, run: `refute ${algorithm} -n 3 -f 1 --json` };
     writeFileSync(join(cwd, 'checks/a/scenario.json'), JSON.stringify(stored));
-    expect(run('scenarios checks --trust --update').exit).toBe(1);
+    expect((await run('scenarios checks --trust --update')).exit).toBe(1);
     expect(manifest()).toEqual(stored);
   },
 );
 
-test('a scenario without facts rejects a sketch, and --update adds its facts', () => {
-  const { cwd, run, edit, manifest } = repository();
+test('a scenario without facts rejects a sketch, and --update adds its facts', async () => {
+  const { cwd, run, edit, manifest } = await repository();
   mkdirSync(join(cwd, 'checks/a'), { recursive: true });
   const stored = { ...STORED, run: 'check ../../proof.chain' };
   writeFileSync(join(cwd, 'checks/a/scenario.json'), JSON.stringify(stored));
   edit('proof.chain', () => 'n=3 f=1\nα^0 ≈ α^n');
-  expect(run('scenarios checks')).toMatchObject({
+  expect(await run('scenarios checks')).toMatchObject({
     exit: 1,
     text: expect.stringContaining('only a sketch'),
   });
-  run('generate -n 3 -f 1 -o proof.chain');
-  expect(run('scenarios checks --update').text).toContain('added the facts');
+  await run('generate -n 3 -f 1 -o proof.chain');
+  expect((await run('scenarios checks --update')).text).toContain('added the facts');
   expect(manifest()).toMatchObject({ ...stored, expect: { result: { claim: 'bound' } } });
-  expect(run('scenarios checks --update').text).toContain('all as expected');
+  expect((await run('scenarios checks --update')).text).toContain('all as expected');
 });
 
-test('a recorded sketch still passes if only its ellipses finish the proof', () => {
-  const { cwd, run, edit } = repository();
+test('a recorded sketch still passes if only its ellipses finish the proof', async () => {
+  const { cwd, run, edit } = await repository();
   const line = 'α_0^i ~ … ~ α_2^i ~ β_2^i ~ … ~ β_0^i';
   edit('proof.chain', () => `n=3 f=1\n${line}`);
   mkdirSync(join(cwd, 'checks/a'), { recursive: true });
   const recorded = { exit: 0, result: { verdict: 'sketch', claim: 'similar' } };
   const stored = { ...STORED, run: 'check ../../proof.chain', expect: recorded };
   writeFileSync(join(cwd, 'checks/a/scenario.json'), JSON.stringify(stored));
-  expect(run('check proof.chain --claim bound').exit).toBe(0);
-  expect(run('scenarios checks').exit).toBe(0);
-  run('generate -n 3 -f 1 -o proof.chain --force');
-  expect(run('scenarios checks').exit).toBe(1);
+  expect((await run('check proof.chain --claim bound')).exit).toBe(0);
+  expect((await run('scenarios checks')).exit).toBe(0);
+  await run('generate -n 3 -f 1 -o proof.chain --force');
+  expect((await run('scenarios checks')).exit).toBe(1);
 });
 
-test('nothing is saved if the replay gives another result', () => {
-  const { cwd, run } = repository();
+test('nothing is saved if the replay gives another result', async () => {
+  const { cwd, run } = await repository();
   // The second load fails, because the folder exists by then.
   writeFileSync(join(cwd, 'once.mjs'), "import fs from 'node:fs'; fs.mkdirSync('loaded');");
-  const { text } = run('new scenario checks/a --trust -- run once.mjs 000 -f 1');
+  const { text } = await run('new scenario checks/a --trust -- run once.mjs 000 -f 1');
   expect([text, existsSync(join(cwd, 'checks'))]).toEqual([
     expect.stringContaining('nothing was saved'),
     false,

@@ -12,7 +12,6 @@ import { tool } from '../tool.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);
-const PATIENT = { timeout: 30_000 };
 const SIZE = { n: 3, f: 1 };
 const LIBRARY = pathToFileURL(`${ROOT}dist/isolation/index.js`);
 const PYTHON = `${MINIMUM_IN_PYTHON}\ndef rounds(n, f): return f + 1`;
@@ -53,7 +52,7 @@ describe.skipIf(process.platform !== 'linux')('no process is left behind', () =>
   async function startedProcess(): Promise<number> {
     const file = join(folder, 'pid');
     const pid = () => (existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0);
-    await expect.poll(pid, PATIENT).toBeGreaterThan(0);
+    await expect.poll(pid).toBeGreaterThan(0);
     return pid();
   }
 
@@ -66,7 +65,7 @@ describe.skipIf(process.platform !== 'linux')('no process is left behind', () =>
     }
   }
 
-  const expectEnd = (pid: number) => expect.poll(() => isRunning(pid), PATIENT).toBe(false);
+  const expectEnd = (pid: number) => expect.poll(() => isRunning(pid)).toBe(false);
 
   test('after a script that tests a Python algorithm exits', async (context) => {
     tool('Python', context);

@@ -10,8 +10,11 @@ import { sameview } from '../cli/sameview.js';
 import { algorithmFile } from '../commands/algorithm-files.js';
 import { sharedFolder, writerIn } from '../folder.js';
 import { PROGRAMS } from '../isolation/exec/commands.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { draws } from '../law.js';
 import { callsIn, REAL_SHELLS, type RealShell } from '../shells.js';
+
+searchInTestProcess();
 
 const AWKWARD = [
   ...'aé😀0 \t\n\r\u001b\u0085\u00a0\u202e\u2028\u{e0001}"\'‘“\\`$!%=-.:,;&|<>*?#@^(){}[]',
@@ -62,8 +65,16 @@ const TRUSTING = algorithmFile(
 const PROGRAM = write('program.mjs', readFileSync(`${PROGRAMS}/floodset.mjs`, 'utf8'));
 const EXEC = [process.execPath, PROGRAM].map((it) => shellWord(it)).join(' ');
 
+const examples = new Map<string, Promise<readonly string[]>>();
+
+function examplesFor(env: RealShell['env']): Promise<readonly string[]> {
+  const key = JSON.stringify(env);
+  if (!examples.has(key)) examples.set(key, printedExamples(env));
+  return examples.get(key)!;
+}
+
 /** The commands in the examples of every help page, with pipelines taken apart. */
-async function examplesFor(env: RealShell['env']): Promise<readonly string[]> {
+async function printedExamples(env: RealShell['env']): Promise<readonly string[]> {
   const helps = await Promise.all(COMMANDS.map(({ name }) => helpsOf(name, { env })));
   return helps
     .flat()

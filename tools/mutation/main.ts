@@ -81,7 +81,8 @@ async function fatesOf(mutants: readonly Mutant[]): Promise<readonly Fate[]> {
     isolate: false,
     maxWorkers: 1,
     exclude: SLOW,
-    env: { ALL_CASES: 'true' },
+    // A mutant must not survive because its case was left out of a sample.
+    env: { SUITE: 'thorough' },
     // The runner has a seed of its own.
     setupFiles: [],
     reporters: [{ onTestCaseResult: tellFailure, onUserConsoleLog: tell }],

@@ -10,7 +10,7 @@ import type { NotApplicable } from './not-applicable.js';
 
 /**
  * What the adversary may do in one model, in every form that testing an algorithm needs. All forms
- * must describe the same executions, which `test/refute/adversary/conformance.test.ts` checks.
+ * must describe the same executions, which `test/refute/adversary/conformance.slow.test.ts` checks.
  */
 export interface AdversaryRules {
   /** Why an execution is not one of the model's, or undefined if it is. */

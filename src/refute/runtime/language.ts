@@ -10,7 +10,7 @@ import { COST } from './work-meter.js';
 /**
  * Everything that sameview needs to know about the way in which an algorithm's code runs. The
  * searches ask this record, and never infer an ability from anything else. Each way to run an
- * algorithm is tested in `test/isolation/conformance.test.ts`.
+ * algorithm is tested in `test/isolation/conformance.e2e.test.ts`.
  */
 export interface Language {
   /**

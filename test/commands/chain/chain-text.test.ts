@@ -7,7 +7,7 @@ import { chainText } from '../../../src/commands/chain/chain-text.js';
 import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { sameview } from '../../cli/sameview.js';
 import { testIo } from '../../io.js';
-import { posixTest, slowCases } from '../../law.js';
+import { posixTest, slowTest } from '../../law.js';
 
 let folder = '';
 beforeEach(() => {
@@ -57,14 +57,18 @@ posixTest('a file has limited space, but a device does not', async () => {
   expect(await files.freeSpace('/dev/null')).toBeUndefined();
 });
 
-test.each([
-  { format: 'chain', names: false } as const,
-  ...slowCases({ format: 'chain' }, { format: 'ndjson' }),
-])('the estimate for a long chain is below its size, but over half of it: %j', (options) => {
-  const text = chainText(textbook({ n: 8, f: 5, rounds: 5 }), { ...options, count: 1_000_001n });
-  let bytes = 0;
-  for (const piece of text.pieces) bytes += piece.length;
-  const estimate = Number(text.size!.minBytes(BigInt(bytes)));
-  expect(estimate).toBeLessThan(bytes);
-  expect(estimate).toBeGreaterThan(bytes / 2);
-});
+slowTest.each([
+  { format: 'chain', names: false },
+  { format: 'chain' },
+  { format: 'ndjson' },
+] as const)(
+  'the estimate for a long chain is below its size, but over half of it: %j',
+  (options) => {
+    const text = chainText(textbook({ n: 8, f: 5, rounds: 5 }), { ...options, count: 1_000_001n });
+    let bytes = 0;
+    for (const piece of text.pieces) bytes += piece.length;
+    const estimate = Number(text.size!.minBytes(BigInt(bytes)));
+    expect(estimate).toBeLessThan(bytes);
+    expect(estimate).toBeGreaterThan(bytes / 2);
+  },
+);

@@ -5,7 +5,10 @@ import type { AlgorithmSubject } from '../../../src/explorer/algorithm/place.js'
 import { failureFields } from '../../../src/model/failures/adversary.js';
 import { sameview } from '../../cli/sameview.js';
 import { sharedFolder } from '../../folder.js';
+import { searchInTestProcess } from '../../isolation/in-test-process.js';
 import { minimumProgram } from '../../isolation/minimum.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 

@@ -38,4 +38,4 @@ test('no hint offers an option with an invalid or missing value', async () => {
     const hint = await hintFor(`${name} ${long}x${value}`);
     expect(hint, `${name} ${long}`).not.toContain(`${long}${value}"`);
   }
-}, 60_000);
+});

@@ -5,6 +5,9 @@ import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
 import { sameview } from '../../cli/sameview.js';
 import { sharedFolder, writerIn } from '../../folder.js';
+import { searchInTestProcess } from '../../isolation/in-test-process.js';
+
+searchInTestProcess();
 
 const require = createRequire(import.meta.url);
 

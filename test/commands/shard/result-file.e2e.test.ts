@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { sameview } from '../../cli/sameview.js';
 import { PROGRAM, sharedFolder } from '../../folder.js';
+import { WAIT } from '../../wait.js';
 
 const folder = sharedFolder();
 
@@ -46,7 +47,7 @@ test('if two checks write the same result file at once, exactly one of them fail
 test('a check stops when another check takes over its result file with --force', async () => {
   const long = start('-n 9 -f 7 --checkpoint 0 --result taken.json');
   const ended = once(long, 'exit');
-  await vi.waitFor(() => shardIn('taken.json'), { timeout: 50_000 });
+  await vi.waitFor(() => shardIn('taken.json'), WAIT);
   expect(await check('-n 4 -f 2 --shard 1/2 --result taken.json --force')).toBe(0);
   expect(await ended).toEqual([2, null]);
   expect(shardIn('taken.json')).toBe('1/2');

@@ -12,7 +12,7 @@ import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { render } from '../../../src/report/pictures/render.js';
 import { parseWidth } from '../../../src/report/pictures/width.js';
 import { sharedFolder } from '../../folder.js';
-import { largest, tried } from '../../law.js';
+import { largest, sampled } from '../../law.js';
 import { tool } from '../../tool.js';
 import { OUTLINES, PICTURES } from '../examples.js';
 
@@ -26,11 +26,9 @@ const figures = [
   ...Object.entries(OUTLINES).map(([name, outline]) => [name, overview(outline)] as const),
 ];
 
-test('TeX compiles each standalone figure to a single page as wide as the figure', {
-  timeout: 120_000,
-}, (context) => {
+test('TeX compiles a standalone figure to a single page as wide as the figure', (context) => {
   const pdflatex = tool('LaTeX', context);
-  for (const [name, figure] of tried(figures)) {
+  for (const [name, figure] of sampled(figures)) {
     const log = logOf(pdflatex, ['\\pdfobjcompresslevel=0', tikz(figure, { standalone: true })]);
     expect(log, name).toContain('(1 page');
     expect(log, name).not.toMatch(/Overfull|Missing character|undefined/);
@@ -41,13 +39,12 @@ test('TeX compiles each standalone figure to a single page as wide as the figure
   }
 });
 
-test('every picture fits on the letter pages of an article, also at half and at twice its size', {
-  timeout: 120_000,
-}, (context) => {
+test('every picture fits on the letter pages of an article, also at half and at twice its size', (context) => {
   const pdflatex = tool('LaTeX', context);
   const pictures = [
-    ...[0.5, 1, 2].flatMap((scale) =>
-      Object.values(PICTURES).map((it) => render(it, { format: 'tikz', scale })),
+    ...Object.values(PICTURES).map((it) => render(it, { format: 'tikz' })),
+    ...[0.5, 2].flatMap((scale) =>
+      sampled(Object.values(PICTURES)).map((it) => render(it, { format: 'tikz', scale })),
     ),
     ...['80mm', '\\textwidth', '0.4\\textwidth'].map((text) =>
       render(PICTURES.strip, { format: 'tikz', width: parseWidth(text) }),
@@ -82,9 +79,6 @@ test('a figure of several pages can be centred, boxed or compiled on its own', (
 
 test.for(SHAPES)(
   'every picture fits on the slides of beamer in the ratio %s',
-  {
-    timeout: 120_000,
-  },
   ([ratio, width], context) => {
     const pdflatex = tool('LaTeX', context);
     const pictures = Object.values(PICTURES);
@@ -120,14 +114,14 @@ const ASKED = { isSolved: false, paper: 'letter' } as const;
 const PEOPLE = ['Jörg', 'Łukasz', 'Zoë’s', '„Wałęsa“', 'Nguyễn', 'Şule', 'Đỗ', 'Ωμέγα'];
 const SOLVED = { isSolved: true, paper: 'a4', naming: { processes: PEOPLE } } as const;
 
-test('TeX compiles all exercises for 3 to 8 processes, and solutions, without overflow', {
-  timeout: 300_000,
-}, (context) => {
+test('TeX compiles exercises for 3 to 8 processes, and solutions, without overflow', (context) => {
   const pdflatex = tool('LaTeX', context);
   for (const n of [3, ...largest(4, 5, 6, 7), 8]) {
     const f = Math.min(3, n - 2);
     const chain = textbook({ n, f, rounds: f });
-    const sheet = worksheet(chain, n, { names: ALL, difficulty: 'hard' });
+    // TeX takes seconds for each exercise with many processes.
+    const names = n === 3 ? ALL : sampled(ALL);
+    const sheet = worksheet(chain, n, { names, difficulty: 'hard' });
     for (const style of n === 3 || n === 8 ? [ASKED, SOLVED] : [ASKED]) {
       const log = logOf(pdflatex, [latex(sheet, style)]);
       expect(log, `n=${n}`).toMatch(/Output written on a\.pdf \(\d+ pages/);

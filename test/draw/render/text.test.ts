@@ -3,10 +3,10 @@ import { single } from '../../../src/draw/model/picture.js';
 import { graphemes } from '../../../src/draw/render/canvas.js';
 import { text } from '../../../src/draw/render/text.js';
 import { unicodeText } from '../../any-text.js';
-import { law, slowTest, tried } from '../../law.js';
+import { law, slowTest } from '../../law.js';
 import { PICTURES, run, SIZES } from '../examples.js';
 
-test.each(tried(SIZES))(
+test.each(SIZES)(
   '%d processes in %d rounds fit into 80 columns, with all messages',
   (n, rounds) => {
     const execution = run(`${'0'.repeat(n)} p0@1-p${n - 1}`, rounds);

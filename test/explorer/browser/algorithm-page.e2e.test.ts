@@ -1,7 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sharedFolder } from '../../folder.js';
+import { searchInTestProcess } from '../../isolation/in-test-process.js';
 import { sharedChromium, type Visit } from './chromium.js';
+
+searchInTestProcess();
 
 const chromium = sharedChromium();
 const folder = sharedFolder();

@@ -8,6 +8,7 @@ import { afterAll, afterEach, beforeEach, expect, type TestContext } from 'vites
 import { launchBrowser } from '../../browser.js';
 import { sameview } from '../../cli/sameview.js';
 import type { World } from '../../io.js';
+import { WAIT } from '../../wait.js';
 
 /** Chromium for the tests of a file. Each test fails if one of its pages was not quiet. */
 export function sharedChromium(): Chromium {
@@ -66,8 +67,8 @@ export class Chromium {
     });
     const visit = new Visit(page);
     this.visits.push(visit);
+    page.context().setDefaultTimeout(WAIT.timeout);
     await page.goto(address);
-    page.setDefaultTimeout(10_000);
     return visit;
   }
 

@@ -2,8 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../../cli/sameview.js';
 import { sharedFolder } from '../../folder.js';
+import { searchInTestProcess } from '../../isolation/in-test-process.js';
 import { tool } from '../../tool.js';
 import { sharedChromium, type Visit } from './chromium.js';
+
+searchInTestProcess();
 
 const chromium = sharedChromium();
 const folder = sharedFolder();

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../cli/sameview.js';
+import { searchInTestProcess } from '../../isolation/in-test-process.js';
 import { sharedChromium, type Visit } from './chromium.js';
+
+searchInTestProcess();
 
 const chromium = sharedChromium();
 

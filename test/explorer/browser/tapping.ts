@@ -21,8 +21,8 @@ export async function tapLink(visit: Visit, handle: string, witness?: number): P
   if (witness !== undefined) await touch(visit, `.builder button:text-is("p${witness}")`);
 }
 
-/** Builds the proof for n=3 with a few slips on the way, saves it, and checks the file. */
-export async function expectProofByTapping(visit: Visit): Promise<void> {
+/** Starts a proof for n=3 with a few slips, and takes them back. */
+export async function expectSlipsByTapping(visit: Visit): Promise<void> {
   await visit.click('Start empty');
   await hasStatus(visit, 'Valid so far');
   await tapLink(visit, 'i0');
@@ -44,6 +44,13 @@ export async function expectProofByTapping(visit: Visit): Promise<void> {
   await tapLink(visit, '121');
   await visit.sees('The model does not allow that');
   for (const _ of ['the witness', 'the line']) await visit.click('Undo');
+  await hasStatus(visit, 'Valid so far');
+  expect(await visit.overflow()).toBeLessThanOrEqual(0);
+}
+
+/** Builds the proof for n=3 after those slips, saves it, and checks the file. */
+export async function expectProofByTapping(visit: Visit): Promise<void> {
+  await expectSlipsByTapping(visit);
   for (const p of [0, 1, 2]) {
     const [q, r] = [(p + 1) % 3, (p + 2) % 3];
     await tapLink(visit, `${p}${q}1`, r);

@@ -4,9 +4,12 @@ import { join } from 'node:path';
 import { describe, expect, type TestContext, test } from 'vitest';
 import { sameview } from '../../cli/sameview.js';
 import { ROOT, sharedFolder, writerIn } from '../../folder.js';
-import { posixTest, tried } from '../../law.js';
+import { IS_THOROUGH, posixTest } from '../../law.js';
 import { tool } from '../../tool.js';
+import { searchInTestProcess } from '../in-test-process.js';
 import { inShell, PROGRAMS, refuteProgram } from './commands.js';
+
+searchInTestProcess();
 
 const folder = sharedFolder();
 const commands = new Map<string, string>();
@@ -19,7 +22,7 @@ function compiled(source: string, context: TestContext): string {
   const [options, command] =
     extension === 'c'
       ? [['-std=c99', '-Wall', '-Wextra', '-o', binary], `"${binary}"`]
-      : [['-d', folder], `java -cp "${folder}" ${name}`];
+      : [['-d', folder], `java -XX:TieredStopAtLevel=1 -cp "${folder}" ${name}`];
   if (!commands.has(source)) execFileSync(compiler, [...options, '-Werror', source]);
   commands.set(source, command);
   return command;
@@ -92,19 +95,18 @@ describe.each(['Twins.java', 'twins.c'])('%s agrees with the TypeScript version'
     ['coordinator', '-f 1', 'proven'],
     ['majority', '-f 1', 'refuted'],
     ['early', '-f 1', 'proven'],
-    ...tried([
-      ['coordinator', '-f 1 -r 1', 'refuted'],
-      ['early', '-f 1 --failures send-omission', 'refuted'],
-    ] as const),
+    ['coordinator', '-f 1 -r 1', 'refuted'],
+    ['early', '-f 1 --failures send-omission', 'refuted'],
   ] as const;
 
-  test.for(cases)(
+  // Java starts slowly, and the protocol is the same, so one case with each verdict is enough.
+  test.for(source.endsWith('.c') || IS_THOROUGH ? cases : cases.slice(0, 2))(
     'the algorithm %s with the options %s gets the verdict %s',
     async ([name, model, verdict], context) => {
       const command = `${compiled(`${PROGRAMS}/${source}`, context)} ${name}`;
       const [twin, options] = [`${PROGRAMS}/twins.ts#${name}`, model.split(' ')];
       expect(await verdictOf(['refute', twin, '-n3', ...options])).toMatchObject({ verdict });
-      // Java starts slowly, and printed states do not depend on the language.
+      // Printed states do not depend on the language.
       for (const it of source.endsWith('.c') ? [command, `${command} state`] : [command]) {
         const found = await verdictOf(['refute', '--exec', it, '-n3', ...options]);
         expect(found.verdict, it).toBe(verdict);

@@ -148,7 +148,7 @@ posixTest.each(['state', 'loop'])(
     await refuteProgram(floodset(`${mistake} child "${file}"`), IMPATIENT);
     const pids = readFileSync(file, 'utf8').split(' ');
     expect(isRunning(String(process.pid))).toBe(true);
-    await expect.poll(() => pids.filter(isRunning), { timeout: 10_000 }).toEqual([]);
+    await expect.poll(() => pids.filter(isRunning)).toEqual([]);
   },
 );
 

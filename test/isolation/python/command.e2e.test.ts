@@ -82,16 +82,16 @@ test.each([
   const { status, stderr } = sameview(`refute ${running(statement)} -n 3 -f 1 ${options}`);
   expect(stderr).toMatch(expected);
   expect(status).toBe(2);
-  await expect.poll(isPythonRunning, { timeout: 10_000 }).toBe(false);
+  await expect.poll(isPythonRunning).toBe(false);
 });
 
 test('output goes to standard error, so --json stays valid', async () => {
   const file = running('print("é"); sys.stdout.buffer.write(b"bytes"); os.write(1, b"raw")');
-  const { status, stdout, stderr } = sameview(`refute ${file} -n 3 -f 1 --json`);
+  const { status, stdout, stderr } = sameview(`refute ${file} -n 2 -f 1 --json`);
   expect(stderr).toContain('é\nbytes');
   expect(stdout).toContain('"proven"');
   expect([status, typeof JSON.parse(stdout)]).toEqual([0, 'object']);
-  await expect.poll(isPythonRunning, { timeout: 10_000 }).toBe(false);
+  await expect.poll(isPythonRunning).toBe(false);
 });
 
 test('a Python logging call prints its message only once', () => {
@@ -101,11 +101,11 @@ test('a Python logging call prints its message only once', () => {
 });
 
 test.each([
-  ['github', /^::error file=algorithms.py/],
-  ['sarif', /"uri": ?"algorithms.py"/],
+  ['github', /^::error file=flooding.py/],
+  ['sarif', /"uri": ?"flooding.py"/],
   ['junit', /<failure /],
 ])('the %s reporter shows a counterexample', (reporter, expected) => {
-  const line = `refute algorithms.py#Majority -n 3 -f 1 --reporter ${reporter}`;
+  const line = `refute flooding.py -n 3 -f 1 -r 1 --reporter ${reporter}`;
   expect(sameview(line)).toMatchObject({ status: 1, stdout: expect.stringMatching(expected) });
 });
 
@@ -130,13 +130,13 @@ def show_message(message):
 test('the error names a missing or outdated interpreter', () => {
   chmodSync(write('old', '#!/bin/sh\necho sameview 3.8\n'), 0o755);
   const using = (python: string) =>
-    sameview(`refute algorithms.py#Eig -n 3 -f 1 --python ${python}`).stderr;
+    sameview(`refute flooding.py -n 3 -f 1 --python ${python}`).stderr;
   expect(using('./old')).toContain('"./old" is Python 3.8, which is too old');
   expect(using('./none')).toContain('cannot start the Python interpreter "./none"');
 });
 
 test('a search shows only the first lines that the algorithm prints', () => {
-  const { stderr } = sameview(`refute ${running('print("step")')} -n 4 -f 2`);
+  const { stderr } = sameview(`refute ${running('print("step")')} -n 3 -f 1`);
   expect(stderr).toMatch(/^(step\n){20}\(Further output is hidden.*\n$/);
 });
 

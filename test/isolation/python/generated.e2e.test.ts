@@ -140,4 +140,4 @@ test('data kept outside a process’s state never silently causes a wrong verdic
     } else expectVerdictOf(processes(file), result);
     return summary;
   });
-}, 3_600_000);
+});

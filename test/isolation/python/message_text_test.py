@@ -128,6 +128,7 @@ class Texts(unittest.TestCase):
             self.assertRaisesRegex(NoText, value.__name__, TEXT.write, freeze([value]))
 
 
-TEXT = MessageText(Names([sys.modules[__name__], sys.modules["algorithms"]]), Constants())
+MODULES = [sys.modules[name] for name in (__name__, "algorithms", "flooding")]
+TEXT = MessageText(Names(MODULES), Constants())
 for constant in (BOTTOM, TABLE["a"][0], math.inf, vote):
     TEXT.constants.add(constant)

@@ -2,21 +2,27 @@ import { expect, test } from 'vitest';
 import { loadAlgorithm } from '../../../src/isolation/load/load.js';
 import { refute } from '../../../src/refute/refute.js';
 import { ROOT } from '../../folder.js';
+import { IS_THOROUGH } from '../../law.js';
 import { needsPython, pythonFolder } from './python.js';
 
 needsPython();
 const { verdict } = pythonFolder();
 
-test.each(['Typed', 'Libraries', 'Sentinels', 'Handlers', 'SpoilsMessages', 'ChangesInSend'])(
-  '%s is proven with f+1 rounds, and refuted with f',
-  async (name) => {
-    const loaded = await loadAlgorithm(`test/isolation/python/ordinary_code.py#${name}`, ROOT);
-    if (loaded.kind !== 'loaded') return expect.fail(JSON.stringify(loaded));
-    const found = refute(loaded.algorithm, { n: 3, f: 1 });
-    expect(found.kind === 'faulty' ? found.fault : found.kind).toEqual('proven');
-    expect(refute(loaded.algorithm, { n: 3, f: 1, rounds: 1 }).kind).toBe('refuted');
-  },
-);
+test.each([
+  // Each plain run imports the file once per process, and this one is slow to import.
+  ['Typed', 'ordinary_code', IS_THOROUGH ? 3 : 2],
+  ['Libraries', 'ordinary_code', IS_THOROUGH ? 3 : 2],
+  ['Sentinels', 'ordinary_objects', 3],
+  ['Handlers', 'ordinary_objects', 3],
+  ['SpoilsMessages', 'ordinary_objects', 3],
+  ['ChangesInSend', 'ordinary_objects', 3],
+])('%s is proven with f+1 rounds, and refuted with f', async (name, file, n) => {
+  const loaded = await loadAlgorithm(`test/isolation/python/${file}.py#${name}`, ROOT);
+  if (loaded.kind !== 'loaded') return expect.fail(JSON.stringify(loaded));
+  const found = refute(loaded.algorithm, { n, f: 1 });
+  expect(found.kind === 'faulty' ? found.fault : found.kind).toEqual('proven');
+  expect(refute(loaded.algorithm, { n: 3, f: 1, rounds: 1 }).kind).toBe('refuted');
+});
 
 test.each([
   ['an attribute', 'self.send = self.skip_p2'],
@@ -41,7 +47,9 @@ class Process(FloodSet):
         self.seen, self.coin = {value}, coin
     def send(self, round, to):
         return self.seen if self.coin < ${limit} else None`;
-  expect(await verdict(code(1))).toBe('not-found');
+  expect(await verdict(code(1), { method: { kind: 'exhaustive', limit: 200 }, n: 2 })).toBe(
+    'not-found',
+  );
   expect(await verdict(code(0.5), { coin: 0.75 })).toBe('refuted');
 });
 

@@ -7,7 +7,6 @@ import functools
 import heapq
 import json
 import logging
-import math
 import re
 import threading
 from collections import OrderedDict, defaultdict, deque
@@ -15,17 +14,13 @@ from dataclasses import asdict, dataclass, field, replace
 from fractions import Fraction
 from typing import ClassVar, Generic, NamedTuple, Optional, TypeVar
 
-from algorithms import FloodSet
+from flooding import FloodSet
 
 T = TypeVar("T")
 LOG = logging.getLogger(__name__)
 LOCK = threading.Lock()
 NAMES = {0: "zero", 1: "one"}
 DIGIT = re.compile(r"\d")
-MISSING = object()
-NOTHING = ("nothing",)
-EMPTY = frozenset()
-INFINITY = float("inf")
 
 
 def rounds(n, f):
@@ -119,57 +114,6 @@ class Libraries(FloodSet):
         for text in inbox.values():
             self.seen |= values_in(text)
         self.history[self.size].append(Pair(name_of(min(self.seen))))
-
-
-class Sentinels(FloodSet):
-    def __init__(self, p, n, f, value):
-        super().__init__(p, n, f, value)
-        self.marks = [MISSING, NOTHING, EMPTY, INFINITY, math.inf, math.nan]
-
-    def decide(self):
-        originals = [MISSING, NOTHING, EMPTY, INFINITY, math.inf, math.nan]
-        assert [a for a, b in zip(self.marks, originals) if a is not b] == []
-        return super().decide()
-
-
-class Handlers(FloodSet):
-    def __init__(self, p, n, f, value):
-        super().__init__(p, n, f, value)
-        self.handlers = [self.__merge, lambda values: self.seen.update(values)]
-
-    def __merge(self, values):
-        self.seen |= values
-
-    def receive(self, round, inbox):
-        for values in inbox.values():
-            self.handlers[round % 2](values)
-
-
-class SpoilsMessages(FloodSet):
-    """Only correct if each receiver has its own copy of a message."""
-
-    def receive(self, round, inbox):
-        while inbox:
-            values = inbox.popitem()[1]
-            self.seen |= values
-            values.clear()
-            values.add(-1)
-
-
-class ChangesInSend(FloodSet):
-    """Only correct if every change that `send` makes is kept."""
-
-    def __init__(self, p, n, f, value):
-        super().__init__(p, n, f, value)
-        self.sent, self.n = 0, n
-
-    def send(self, round, to):
-        self.sent += 1
-        return self.seen
-
-    def receive(self, round, inbox):
-        assert self.sent == round * (self.n - 1)
-        super().receive(round, inbox)
 
 
 if __name__ == "__main__":

@@ -2,7 +2,10 @@ import { chmodSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../../cli/sameview.js';
 import { recentPython } from '../../tool.js';
+import { searchInTestProcess } from '../in-test-process.js';
 import { needsPython, pythonFolder } from './python.js';
+
+searchInTestProcess();
 
 needsPython();
 const { source, write } = pythonFolder();
@@ -23,6 +26,9 @@ class Process(FloodSet):
         super().__init__(p, n, f, value)
         self.extra = ${value}`;
 
+/** Enough to show what is found in a file. Each plain run imports the file once per process. */
+const TWO_PROCESSES = '-n 2 -f 1 --why';
+
 const UNCONDITIONAL = /^proven: \w+ satisfies agreement, validity and termination\n/;
 
 test.each([
@@ -39,7 +45,7 @@ test.each([
 ])(
   'the search can copy a state that holds %s, and proves the algorithm',
   async (_, declarations, value) => {
-    const text = await refuting(holding(declarations, value), '-n 4 -f 2');
+    const text = await refuting(holding(declarations, value), '-n 3 -f 2');
     expect(text).toMatch(UNCONDITIONAL);
     expect(text).not.toContain('replaying');
   },
@@ -132,7 +138,7 @@ test.each([
 ])(
   'the verdict "proven" states an assumption if the code contains %j',
   async (declarations, value, words) => {
-    const text = await refuting(holding(declarations, value));
+    const text = await refuting(holding(declarations, value), TWO_PROCESSES);
     expect(text).toMatch(/^proven.* under 1 assumption\n/);
     expect(text).toContain(`This assumes that ${words}`);
   },
@@ -140,11 +146,11 @@ test.each([
 
 test('using os only in the __main__ block adds no assumption to a "proven" verdict', async () => {
   const code = `${holding('import os, sys', 'sys.maxsize')}\nif __name__ == "__main__": os.abort()`;
-  expect(await refuting(code)).toMatch(UNCONDITIONAL);
+  expect(await refuting(code, TWO_PROCESSES)).toMatch(UNCONDITIONAL);
 });
 
 test('an algorithm that calls os.fork() can still be proven', async () => {
-  expect(await refuting(holding('import os', 'os.fork() and 0'))).toMatch(/^proven/);
+  expect(await refuting(holding('import os', 'os.fork() and 0'), TWO_PROCESSES)).toMatch(/^proven/);
 });
 
 test.each(['numbers', 'token'])('a helper module may be named %s.py', async (name) => {
@@ -159,17 +165,20 @@ class Process:
     def receive(self, round, inbox): self.v = least([self.v, *inbox.values()])
     def decide(self): return self.v`,
   );
-  expect(await output('refute', file, '-n 3 -f 1')).toMatch(UNCONDITIONAL);
+  expect(await output('refute', file, TWO_PROCESSES)).toMatch(UNCONDITIONAL);
 });
 
 test('the verdict names the class, and a subclass that was not tested', async () => {
-  const text = await refuting('\nclass Process(FloodSet): pass\nclass Hasty(Process): pass');
+  const text = await refuting(
+    '\nclass Process(FloodSet): pass\nclass Hasty(Process): pass',
+    TWO_PROCESSES,
+  );
   expect(text).toMatch(/\nTested: class Process in \S+\.py\.\nNot tested: Hasty .*\.py#Hasty\.\n/);
 });
 
 test.each([
   ['a global', 'mine = []', 'mine.append(value)', 'mine[-1]'],
-  ["a helper's variable", 'import algorithms', 'algorithms.v = value', 'algorithms.v'],
+  ["a helper's variable", 'import flooding', 'flooding.v = value', 'flooding.v'],
   ["a library's data", 'import os', 'os.environ["V"] = str(value)', 'int(os.environ["V"])'],
 ])('"run" gives each process its own copy of %s', async (_, declarations, store, read) => {
   const code = `
@@ -219,7 +228,7 @@ test.for([
       ' def decide(s): return heapq.nsmallest(1, s.seen)[0]',
   ],
 ])('an algorithm on Python 3.15 may use %s', async ([_, code], context) => {
-  const options = `-n 3 -f 1 --python ${recentPython(context)}`;
+  const options = `-n 2 -f 1 --python ${recentPython(context)}`;
   expect(await refuting(code!, options)).toMatch(UNCONDITIONAL);
 });
 
@@ -230,7 +239,7 @@ test.for(['~np.bool_(0 in s.seen)', 'np.array([*s.seen]).min()'])(
 import numpy as np
 class Process(FloodSet):
     def decide(s): return ${decision}`;
-    const text = await refuting(code, `-n 3 -f 1 --python ${recentPython(context)}`);
+    const text = await refuting(code, `-n 2 -f 1 --python ${recentPython(context)}`);
     expect(text).toMatch(/^proven.* under 1 assumption\n.*\nThis assumes that the numpy module/);
   },
 );
@@ -264,7 +273,7 @@ class Process(FloodSet):
         super().receive(round, inbox)
     def decide(self):
         return 1 if ${isMarked} else min(self.seen)`;
-    expect(await refuting(code, '-n 4 -f 2')).toMatch(/^refuted.*in a plain run with input/s);
+    expect(await refuting(code, '-n 3 -f 2')).toMatch(/^refuted.*in a plain run with input/s);
   },
 );
 

@@ -12,15 +12,15 @@ export function needsPython(): void {
   beforeEach((context) => void tool('Python', context));
 }
 
-/** A folder for Python files, which can import the classes in `algorithms.py`. */
+/** A folder for Python files, which can import FloodSet from `flooding.py`. */
 export function pythonFolder() {
   const folder = sharedFolder();
   const write = writerIn(folder);
-  write('algorithms.py', readFileSync(new URL('algorithms.py', import.meta.url), 'utf8'));
+  write('flooding.py', readFileSync(new URL('flooding.py', import.meta.url), 'utf8'));
   let count = 0;
   /** Writes a file that starts by importing FloodSet, and returns its path. */
   const source = (code: string) =>
-    write(`case${count++}.py`, `from algorithms import FloodSet, rounds${code}\n`);
+    write(`case${count++}.py`, `from flooding import FloodSet, rounds${code}\n`);
   /** The verdict on such a file, or the diagnostic. The search runs in this thread. */
   const verdict = async (code: string, request: Partial<Request> = {}): Promise<string> => {
     const loaded = await loadAlgorithm(source(code), folder);

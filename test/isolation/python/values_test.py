@@ -5,7 +5,8 @@ import random
 import unittest
 from collections import Counter, OrderedDict, defaultdict, deque
 
-from algorithms import Ballot, Estimate, FloodSet, RotatingCoordinator, Vote
+from algorithms import Ballot, Estimate, RotatingCoordinator, Vote
+from flooding import FloodSet
 from sameview_driver import parts
 from sameview_driver.copier import Copier
 from sameview_driver.values import Constants, Freezer, Thawer

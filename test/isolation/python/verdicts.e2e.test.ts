@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadAlgorithm } from '../../../src/isolation/load/load.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
@@ -9,6 +10,10 @@ import { sampled } from '../../law.js';
 import { needsPython } from './python.js';
 
 needsPython();
+
+const FILES = ['flooding', 'early_stopping', 'algorithms'].map(
+  (it) => `test/isolation/python/${it}.py`,
+);
 
 const exhaustive = { kind: 'exhaustive' } as const;
 const REQUESTS: readonly Request[] = [
@@ -37,7 +42,8 @@ test.each([
   ['Hasty', 'hasty-floodset', 'refuted'],
   ['SilentDecider', 'silent-decider', 'refuted'],
 ])('%s in Python gets the same verdicts as %s in TypeScript', async (name, twin, expected) => {
-  const loaded = await loadAlgorithm(`test/isolation/python/algorithms.py#${name}`, ROOT);
+  const file = FILES.find((it) => readFileSync(ROOT + it, 'utf8').includes(`class ${name}`));
+  const loaded = await loadAlgorithm(`${file}#${name}`, ROOT);
   if (loaded.kind !== 'loaded') return expect.fail(JSON.stringify(loaded));
   const [python, typescript] = [loaded.algorithm, bundled.get(twin)!];
   // These two are only wrong with two crashes and two correct processes.

@@ -3,7 +3,6 @@ import { Difference } from '../../../src/kernel/chain/difference.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
-import { tried } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { allProcesses } from '../../oracle/similar.js';
 import { isCorrect, Names, viewsOf } from '../../oracle/views.js';
@@ -38,7 +37,7 @@ test.each([
     const processes = allProcesses(model);
     const wrong: string[] = [];
     const zeros = all.filter(({ execution }) => execution.inputs.every((it) => it === 0));
-    for (const a of tried(zeros)) {
+    for (const a of zeros) {
       for (const b of all) {
         difference.propagate(a.pattern, b.pattern);
         const expected = processes.find(

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { SetAgreementModel } from '../../../src/kernel/set-agreement/model.js';
 import type { Simplex } from '../../../src/kernel/set-agreement/verdict.js';
-import { draws, IN_CI, largest, law, premise, tried } from '../../law.js';
+import { draws, largest, law, premise } from '../../law.js';
 import { isCorrect } from '../../oracle/views.js';
 import { tool } from '../../tool.js';
 import { decisionFormula, hasNoDecision } from './no-decision.js';
@@ -47,7 +47,7 @@ test.for(SMALL.map((model) => [nameOf(model), model] as const))(
 
 test('a 2-set agreement lower-bound proof fails if any one simplex is removed', (context) => {
   const cadical = tool('CaDiCaL', context);
-  const ways = tried([...PROOF.keys()]).map((i) => solved(cadical, PROOF.toSpliced(i, 1), TWO));
+  const ways = [...PROOF.keys()].map((i) => solved(cadical, PROOF.toSpliced(i, 1), TWO));
   expect(new Set(ways)).toEqual(new Set([SATISFIABLE]));
 });
 
@@ -62,7 +62,7 @@ test('SAT and brute force agree on whether given executions rule out consensus',
       hasNoDecision(simplices, 1, 1),
     );
   };
-  fc.assert(fc.property(tampered(simplicesOf(model), model), check), { numRuns: IN_CI ? 60 : 15 });
+  fc.assert(fc.property(tampered(simplicesOf(model), model), check), { numRuns: 60 });
 });
 
 test('a SAT solver confirms every mutated impossibility proof that is accepted', (context) => {
@@ -71,7 +71,7 @@ test('a SAT solver confirms every mutated impossibility proof that is accepted',
     if (verdictOn(TWO, simplices).kind === 'accepted')
       expect(solved(cadical, simplices, TWO)).toBe(UNSATISFIABLE);
   };
-  fc.assert(fc.property(tampered(PROOF, TWO), check), { numRuns: IN_CI ? 300 : 75 });
+  fc.assert(fc.property(tampered(PROOF, TWO), check), { numRuns: 300 });
 });
 
 /** Models with proofs, some of them too large for a solver. */

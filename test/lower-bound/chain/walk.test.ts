@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { at, stepsFrom, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import { draws, law, tried } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { provable } from './sizes.js';
 
 const long = textbook({ n: 7, f: 5, rounds: 5 });
@@ -27,7 +27,7 @@ test.each(provable(4))(
     const chain = textbook(model);
     const names = [...namesFrom(chain, 0n)];
     const steps = [...stepsFrom(chain)];
-    for (const i of tried([...steps.keys()])) {
+    for (const i of [...steps.keys()]) {
       expect([...stepsFrom(chain, BigInt(i))]).toEqual(steps.slice(i));
       expect([...namesFrom(chain, BigInt(i))]).toEqual(names.slice(i));
     }

@@ -19,7 +19,7 @@ import { formatExecution } from '../../../src/model/notation/notation.js';
 import { runToEnd } from '../../../src/work.js';
 import { anExecution, pairs, smallVariant } from '../../arbitraries.js';
 import { check } from '../../kernel/chain/judged.js';
-import { draws, largest, law, premise, sampled, slowCases } from '../../law.js';
+import { draws, largest, law, premise, sampled, slowTest } from '../../law.js';
 import { x } from '../../notation.js';
 
 function chainOf(connection: Connection): IterableChain {
@@ -39,12 +39,13 @@ function expectChain(connection: Connection, from: Execution, to: Execution): vo
   );
 }
 
-test.each<Model>([
+slowTest.each<Model>([
   { n: 3, f: 1, rounds: 2 },
   { n: 3, f: 1, rounds: 2, values: 3 },
   { n: 4, f: 1, rounds: 3 },
   { n: 4, f: 2, rounds: 2 },
-  ...slowCases({ n: 4, f: 2, rounds: 3 }, { n: 5, f: 2, rounds: 2 }),
+  { n: 4, f: 2, rounds: 3 },
+  { n: 5, f: 2, rounds: 2 },
   ...largest({ n: 5, f: 3, rounds: 2 }, { n: 5, f: 3, rounds: 3 }),
 ])('the construction connects exactly the components of the graph for %j', (model) => {
   const graph = runToEnd(similarityGraph(model));
@@ -205,13 +206,14 @@ test('with one crash per round, a large model gets the construction without a se
   expectChain(value as Connection, x('000000'), x('111111'));
 });
 
-test.each<Model>([
+slowTest.each<Model>([
   { n: 2, f: 2, rounds: 3 },
   { n: 3, f: 3, rounds: 3, values: 3 },
   { n: 4, f: 1, rounds: 3 },
   { n: 4, f: 2, rounds: 0 },
   { n: 4, f: 2, rounds: 2 },
-  ...slowCases({ n: 4, f: 4, rounds: 4 }, { n: 5, f: 2, rounds: 2 }),
+  { n: 4, f: 4, rounds: 4 },
+  { n: 5, f: 2, rounds: 2 },
 ])('the size of a search with one crash per round is not overestimated for %j', (size) => {
   const model = { ...size, failures: 'one-per-round' } as const;
   const { facetCount } = runToEnd(similarityGraph(model));

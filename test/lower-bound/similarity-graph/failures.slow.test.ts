@@ -12,7 +12,6 @@ import { formatExecution } from '../../../src/model/notation/notation.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
 import { sharedFolder } from '../../folder.js';
-import { tried } from '../../law.js';
 import {
   correctViews,
   decisionsIn,
@@ -68,7 +67,7 @@ const nameOf = ({ n, f, rounds, failures, values }: Model): string =>
   `(${n},${f},${rounds}), ${failures}, ${values} values`;
 const NAMED = MODELS.map((model) => [nameOf(model), model] as const);
 
-describe.each(tried(NAMED))('the similarity graph of %s', (_, model) => {
+describe.each(NAMED)('the similarity graph of %s', (_, model) => {
   const figures = failingFigures(model);
 
   test('has the same statistics as a brute-force search when it is built node by node', () => {
@@ -91,14 +90,14 @@ test('compressing the graph keeps its statistics for two rounds of general omiss
   expect(plain(runToEnd(survey(model, { eccentricity: true })))).toEqual(plain(listed(model)));
 });
 
-test.each(tried(NAMED.filter(([, { n, values }]) => n < 4 && values === 2)))(
+test.each(NAMED.filter(([, { n, values }]) => n < 4 && values === 2))(
   'the shortest chain length for %s matches a pairwise comparison of all executions',
   (_, model) => {
     expect(runToEnd(survey(model)).shortest).toBe(shortestAmongFacets(model));
   },
 );
 
-describe.each(tried(PROCESS_FAILURES))('a shortest chain with %s failures', (failures) => {
+describe.each(PROCESS_FAILURES)('a shortest chain with %s failures', (failures) => {
   test.each([
     [3, 1, 0, 2, 2],
     [3, 1, 1, 2, 8],
@@ -122,32 +121,33 @@ describe.each(tried(PROCESS_FAILURES))('a shortest chain with %s failures', (fai
   );
 });
 
-describe.each(
-  tried(NAMED.filter(([, { n, f, rounds, values }]) => n * f * rounds < 7 && values === 2)),
-)('an execution of %s', (_, model) => {
-  const graph = runToEnd(similarityGraph(model));
+describe.each(NAMED.filter(([, { n, f, rounds, values }]) => n * f * rounds < 7 && values === 2))(
+  'an execution of %s',
+  (_, model) => {
+    const graph = runToEnd(similarityGraph(model));
 
-  test('that represents a graph node is accepted by the kernel and maps back to that node', () => {
-    const pattern = new PackedExecution(model);
-    for (let facet = 0; facet < graph.facetCount; facet++) {
-      const execution = executionWith(graph, facet);
-      if (pattern.load(execution) || facetOf(graph, execution) !== facet)
-        expect.fail(formatExecution(execution));
-    }
-  });
+    test('that represents a graph node is accepted by the kernel and maps back to that node', () => {
+      const pattern = new PackedExecution(model);
+      for (let facet = 0; facet < graph.facetCount; facet++) {
+        const execution = executionWith(graph, facet);
+        if (pattern.load(execution) || facetOf(graph, execution) !== facet)
+          expect.fail(formatExecution(execution));
+      }
+    });
 
-  test('shares a node with another exactly if the correct processes have the same views', () => {
-    const names = new Names();
-    const facets = new Map<string, number>();
-    for (const failing of everyFailing(model)) {
-      const seen = correctViews(failing, model.rounds, names).join();
-      const facet = facetOf(graph, toldTo(failing, model));
-      if (facet !== (facets.get(seen) ?? facet)) expect.fail(`two facets have the views ${seen}`);
-      facets.set(seen, facet);
-    }
-    expect(new Set(facets.values()).size).toBe(graph.facetCount);
-  });
-});
+    test('shares a node with another exactly if the correct processes have the same views', () => {
+      const names = new Names();
+      const facets = new Map<string, number>();
+      for (const failing of everyFailing(model)) {
+        const seen = correctViews(failing, model.rounds, names).join();
+        const facet = facetOf(graph, toldTo(failing, model));
+        if (facet !== (facets.get(seen) ?? facet)) expect.fail(`two facets have the views ${seen}`);
+        facets.set(seen, facet);
+      }
+      expect(new Set(facets.values()).size).toBe(graph.facetCount);
+    });
+  },
+);
 
 describe('the decision rule derived from the graph’s components', () => {
   const folder = sharedFolder();
@@ -155,7 +155,7 @@ describe('the decision rule derived from the graph’s components', () => {
   const solvable = NAMED.filter(([, model]) => model.n > 1 && notProvable(model) !== undefined);
   const isSmall = ([, { n, f }]: (typeof NAMED)[number]) => n * f < 6;
 
-  test.each([...solvable.filter(isSmall), ...tried(solvable.filter((it) => !isSmall(it)))])(
+  test.each([...solvable.filter(isSmall), ...solvable.filter((it) => !isSmall(it))])(
     'for %s solves consensus in every execution',
     async (_, model) => {
       const algorithm = asSimulated(await exportedRule(model, folder), model);

@@ -9,7 +9,7 @@ import { survey } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { modelText } from '../../../src/model/variant.js';
 import { runToEnd } from '../../../src/work.js';
 import { sharedFolder } from '../../folder.js';
-import { largest, tried } from '../../law.js';
+import { largest } from '../../law.js';
 import { isRefutedBy, parseDimacs } from '../../oracle/propagation.js';
 import { PROCESS_FAILURES } from '../../process-failures.js';
 import { tool } from '../../tool.js';
@@ -44,7 +44,7 @@ const VARIANTS: readonly Model[] = [
   ...largest({ n: 4, f: 2, rounds: 2, failures: 'send-omission' }),
 ];
 
-const MODELS: readonly Model[] = [...tried(CASES), ...VARIANTS];
+const MODELS: readonly Model[] = [...CASES, ...VARIANTS];
 
 const folder = sharedFolder();
 

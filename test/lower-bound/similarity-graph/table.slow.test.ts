@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Failures } from '../../../src/kernel/model/model.js';
 import { survey } from '../../../src/lower-bound/similarity-graph/survey.js';
 import { runToEnd } from '../../../src/work.js';
-import { tried } from '../../law.js';
+import { sampled } from '../../law.js';
 import { PROCESS_FAILURES } from '../../process-failures.js';
 
 const ROOT = new URL('../../../', import.meta.url);
@@ -31,7 +31,7 @@ test.each([
 ])('recomputing the fast table rows for %s gives the stored data', (_, table, seconds, least) => {
   const quick = table.filter((row) => Number(row[9]) <= seconds);
   expect(quick.length).toBeGreaterThan(least);
-  for (const row of tried(quick)) {
+  for (const row of sampled(quick)) {
     const [failures, n, f, rounds] = [
       row[0] as Failures,
       Number(row[1]),

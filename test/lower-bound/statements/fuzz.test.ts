@@ -33,5 +33,4 @@ law([start, fc.array(line, { maxLength: 3 })], { numRuns: draws(400) })(
     expect(one + all, text).not.toMatch(/undefined|NaN|\[object/);
     expect(all.split(' ')[0], text).toBe(one.split(' ')[0]);
   },
-  60_000,
 );

@@ -121,5 +121,4 @@ law([execution, execution, fc.array(condition, { maxLength: 2 })], { numRuns: dr
     if (asked.flat().includes(VALUES.at(-1)!)) return;
     expect(found, text).toMatchObject(summaryOf(asked));
   },
-  60_000,
 );

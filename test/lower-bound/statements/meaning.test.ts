@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { judgeChain, judgeSketch, readChain } from '../../../src/lower-bound/check/library.js';
 import { briefExecution } from '../../../src/model/notation/notation.js';
 import { sameview } from '../../cli/sameview.js';
-import { slowCases } from '../../law.js';
+import { slowTest } from '../../law.js';
 import { outcomeOf } from './outcome.js';
 
 const ALPHAS = 'α_j^i ~ α_{j+1}^i';
@@ -237,23 +237,22 @@ const aliases = [...'BCDEFGHIJKLMNO'].map(
 );
 const tower = Array.from({ length: 501 }, (_, i) => `A_${i + 1} := A_${i}`);
 
-test.each([
+slowTest.each([
   ['assignments', 'n=60 f=1\nα_j^i ≈ α_k^l', /^undecided.* 10,000,000 assignments/],
   ['steps', `α^i${'\n~ α^i'.repeat(10_000)}`, /too-long.* at most 10,000 steps/],
   ['depth', lines('A_0 := 000', ...tower), /too-long.* at most 500 definitions/],
-  ...slowCases(
-    [
-      'the work for their assignments',
-      lines('n=40 f=1', 'A_{i,j,k,l} := α^i p_j@1:p_j', ...aliases, 'O_{i,j,k,l} ~ α^0'),
-      /^undecided.* assignments/,
-    ],
-    ['instances', 'n=90 f=1\nα_j^i ≈ α_k^i', /^undecided.* 1,000,000 executions/],
-    [
-      'the size of instances, of which the first and the last are small',
-      'n=2 f=2 rounds=500 failures=message-loss\n00 p0/k..l ~ 00 p0/k..l',
-      /^undecided.* 1,000,000 executions/,
-    ],
-  ),
+
+  [
+    'the work for their assignments',
+    lines('n=40 f=1', 'A_{i,j,k,l} := α^i p_j@1:p_j', ...aliases, 'O_{i,j,k,l} ~ α^0'),
+    /^undecided.* assignments/,
+  ],
+  ['instances', 'n=90 f=1\nα_j^i ≈ α_k^i', /^undecided.* 1,000,000 executions/],
+  [
+    'the size of instances, of which the first and the last are small',
+    'n=2 f=2 rounds=500 failures=message-loss\n00 p0/k..l ~ 00 p0/k..l',
+    /^undecided.* 1,000,000 executions/,
+  ],
 ] as const)('statements beyond the limit on %s are rejected', async (_, text, error) => {
   expect(await outcomeOf(text)).toMatch(error);
 });

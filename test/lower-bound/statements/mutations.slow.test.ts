@@ -32,7 +32,6 @@ describe.each(PROOFS)('a proof with $title', (proof) => {
       const expected = judged(proof, lines) === 'proof';
       expect(status === 'proof', [status, ...lines].join('\n')).toBe(expected);
     },
-    60_000,
   );
 
   const ranks = fc.array(fc.nat(), { minLength: statements.length, maxLength: statements.length });
@@ -47,7 +46,6 @@ describe.each(PROOFS)('a proof with $title', (proof) => {
       const other = await statusOf([...definitions, ...shuffled]);
       expect(other === 'proof', [one, other, ...shuffled].join('\n')).toBe(one === 'proof');
     },
-    60_000,
   );
 
   law([fc.constantFrom(...statements), mutations(0), fc.nat(proof.lines.length)], options)(
@@ -59,6 +57,5 @@ describe.each(PROOFS)('a proof with $title', (proof) => {
       const holds = judgement === 'true' || judgement === 'proof';
       expect(status, `${judgement}: ${added}`).toBe(holds ? 'proof' : 'rejected');
     },
-    60_000,
   );
 });

@@ -37,7 +37,7 @@ describe.each(CASES)('message loss with n=$n, f=$f, rounds=$rounds', ({ model, l
     const naive = searchLosses(model);
     expect(naive.shortest).toBe(links);
     expect(runToEnd(survey(model, { eccentricity: true }))).toMatchObject(naive);
-  }, 600_000);
+  });
 
   test('a chain exists exactly where theory predicts, and the shortest one is valid', () => {
     expect(notProvable(model) === undefined).toBe(links !== undefined);
@@ -107,7 +107,7 @@ test('the kernel agrees with a naive checker on mutated chains', () => {
   }
   for (const it of ['bound', 'link.view-differs', 'execution.too-many-lost'])
     expect(seen).toContain(it);
-}, 600_000);
+});
 
 test('restricting an execution to the model keeps the first f lost messages per round', () => {
   const model = lossy(3, 3, 2);

@@ -7,7 +7,6 @@ import { textbookNameIn } from '../../../src/model/notation/parse.js';
 import { textbookNameOf } from '../../../src/model/notation/textbook-name.js';
 import { sameview } from '../../cli/sameview.js';
 import { sharedFolder, writerIn } from '../../folder.js';
-import { tried } from '../../law.js';
 import { x } from '../../notation.js';
 
 const write = writerIn(sharedFolder());
@@ -80,25 +79,23 @@ test.each([
   expect(exit).toBe(2);
 });
 
-test.each(
-  tried([
-    '-n 4 -f 2',
-    '-n 3 -f 0',
-    '-n 4 -f 2 -r 1',
-    '-n 4 -f 2 --strategy short',
-    '-n 4 -f 1 --strategy short',
-    '-n 4 -f 1 --strategy shortest',
-    '-n 4 -f 2 --failures one-per-round',
-    '-n 3 -f 2 -r 1 --failures message-loss',
-    '-n 4 -f 2 --problem commit',
-    '-n 4 -f 2 --problem broadcast',
-    '-n 3 -f 1 --problem commit --strategy short',
-    '-n 4 -f 2 -r 3 --deadline 1,1',
-    '-n 4 -f 2 -r 3 --uniform --deadline 1',
-    '-n 5 -f 3 -r 4 --uniform --deadline 2,2',
-    '-n 4 -f 2 -r 3 --uniform --failures general-omission',
-  ]),
-)('every name that generate %s prints reads back, and selects its execution', async (options) => {
+test.each([
+  '-n 4 -f 2',
+  '-n 3 -f 0',
+  '-n 4 -f 2 -r 1',
+  '-n 4 -f 2 --strategy short',
+  '-n 4 -f 1 --strategy short',
+  '-n 4 -f 1 --strategy shortest',
+  '-n 4 -f 2 --failures one-per-round',
+  '-n 3 -f 2 -r 1 --failures message-loss',
+  '-n 4 -f 2 --problem commit',
+  '-n 4 -f 2 --problem broadcast',
+  '-n 3 -f 1 --problem commit --strategy short',
+  '-n 4 -f 2 -r 3 --deadline 1,1',
+  '-n 4 -f 2 -r 3 --uniform --deadline 1',
+  '-n 5 -f 3 -r 4 --uniform --deadline 2,2',
+  '-n 4 -f 2 -r 3 --uniform --failures general-omission',
+])('every name that generate %s prints reads back, and selects its execution', async (options) => {
   const { stdout } = await sameview(`generate ${options}`);
   const labels = /# ([αβ]\S+)$(?<=^[~\d].*)/gm;
   const equations = stdout.replace(labels, '= $1');

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
 import { sameview } from '../../cli/sameview.js';
+import { searchInTestProcess } from '../../isolation/in-test-process.js';
+
+searchInTestProcess();
 
 const { algorithms } = JSON.parse((await sameview('refute --list --json')).stdout) as {
   algorithms: { name: string; command: string; verdict: string }[];

@@ -11,7 +11,6 @@ import { refute } from '../../../src/refute/refute.js';
 import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
 import { mayFinish, stopWords } from '../../../src/report/refute/stop.js';
 import { runToEnd } from '../../../src/work.js';
-import { slowTest } from '../../law.js';
 import { exhaustive } from '../request.js';
 import { exhausting } from './by-tables.js';
 
@@ -55,7 +54,7 @@ test('the number of states for the rotating coordinator grows quadratically', ()
   expect(found.coverage.mostMessages).toBe(29 * 29);
 });
 
-slowTest('a bug in a failure-free execution is found even if the full search is too large', () => {
+test('a bug in a failure-free execution is found even if the full search is too large', () => {
   const slipping: Algorithm = {
     ...earlyFloodset,
     decide: (state) => ((state as { round: number }).round === 0 ? undefined : 0),

@@ -11,7 +11,7 @@ import {
   VALIDITIES,
 } from '../../../src/refute/algorithm/property.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
-import { draws, law, tried } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { everyFailing, toldTo } from '../../oracle/failures.js';
 import { faultsOf } from '../../oracle/faults.js';
 import { type Decisions, isBroken, run } from '../../oracle/run.js';
@@ -135,7 +135,7 @@ const PROBLEMS: readonly Problem[] = [
 
 const DETERMINISTIC = [...bundled].filter(([name]) => name !== 'random-threshold');
 
-test.each(tried(DETERMINISTIC))(
+test.each(DETERMINISTIC)(
   'merging equal states does not change the verdict on %s, for any failures and properties',
   (_, it) => {
     const rounds = it.rounds(3, 1);

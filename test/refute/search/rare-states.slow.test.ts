@@ -6,7 +6,7 @@ import type { Algorithm, Received } from '../../../src/refute/algorithm/algorith
 import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
 import { refute } from '../../../src/refute/refute.js';
 import { Opaque } from '../../../src/refute/search/values/kind.js';
-import { draws, IS_THOROUGH, law, tried } from '../../law.js';
+import { draws, IS_THOROUGH, law } from '../../law.js';
 import { isBroken, run } from '../../oracle/run.js';
 import { exhaustive } from '../request.js';
 import { exhaust, searchBy } from './by-tables.js';
@@ -284,7 +284,6 @@ law(
     const { kind } = refute(algorithm, exhaustive(4, 1));
     expect([name, kind]).toEqual([name, isWrong ? 'refuted' : 'proven']);
   },
-  600_000,
 );
 
 /** p0 hears p3 alone in round 1: two others crash, and do not reach p0. */
@@ -296,7 +295,7 @@ test.each(Object.keys(MARKS))('the merged search never misses a bug hidden in %s
 });
 
 // Where it gives up, each execution is run, whatever the mark is.
-test.each(tried(Object.keys(MARKS)))(
+test.each(Object.keys(MARKS))(
   'a bug in one of 16,048 executions is found if it depends on %s',
   (name) => {
     expect(refute(noticing(MARKS[name]!, RARE), exhaustive(4, 2)).kind).toBe('refuted');
@@ -330,7 +329,6 @@ law(
       found: { coverage: { kind: 'merged' } },
     });
   },
-  600_000,
 );
 
 const SHORTCUTS = Object.keys(MARKS).flatMap((name) => [

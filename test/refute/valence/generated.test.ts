@@ -9,7 +9,7 @@ import {
   type Valences,
   valence,
 } from '../../../src/refute/valence/valence.js';
-import { seeds } from '../../law.js';
+import { sampled } from '../../law.js';
 import { NaiveValences } from './oracle.js';
 
 /** A pseudorandom number below `size` that depends only on `parts`. */
@@ -66,40 +66,43 @@ function valencesOf(algorithm: Algorithm, request: ValenceRequest): Valences {
   return found;
 }
 
-test.each(seeds(150))('valences match brute force for generated algorithm %i', (seed) => {
-  const model = modelFor(seed);
-  const algorithm = generated(seed, model.values);
-  const oracle = new NaiveValences(algorithm, model);
-  const found = valencesOf(algorithm, model);
-  const [execution] = randomExecutions(found.model, seed + 2);
-  const { along = [], tree } = valencesOf(algorithm, { ...model, execution });
-  const { initial, adversary, proof } = found;
+test.each(sampled([...Array(150).keys()]))(
+  'valences match brute force for generated algorithm %i',
+  (seed) => {
+    const model = modelFor(seed);
+    const algorithm = generated(seed, model.values);
+    const oracle = new NaiveValences(algorithm, model);
+    const found = valencesOf(algorithm, model);
+    const [execution] = randomExecutions(found.model, seed + 2);
+    const { along = [], tree } = valencesOf(algorithm, { ...model, execution });
+    const { initial, adversary, proof } = found;
 
-  expect(initial).toHaveLength(model.values ** model.n);
-  expect(along).toHaveLength(model.rounds + 1);
-  const drawn = [...tree, ...(proof ? [] : found.tree)].flatMap((it) => it.configurations);
-  for (const it of [...initial, ...adversary, ...along, ...drawn])
-    expect(it.valence).toEqual(oracle.at(it.execution, it.round).valence);
+    expect(initial).toHaveLength(model.values ** model.n);
+    expect(along).toHaveLength(model.rounds + 1);
+    const drawn = [...tree, ...(proof ? [] : found.tree)].flatMap((it) => it.configurations);
+    for (const it of [...initial, ...adversary, ...along, ...drawn])
+      expect(it.valence).toEqual(oracle.at(it.execution, it.round).valence);
 
-  const longest = Math.max(...initial.map((it) => oracle.at(it.execution, 0).bivalentUntil));
-  expect(adversary.map((it) => [it.round, it.valence.length > 1])).toEqual(
-    Array.from({ length: longest + 1 }, (_, round) => [round, true]),
-  );
+    const longest = Math.max(...initial.map((it) => oracle.at(it.execution, 0).bivalentUntil));
+    expect(adversary.map((it) => [it.round, it.valence.length > 1])).toEqual(
+      Array.from({ length: longest + 1 }, (_, round) => [round, true]),
+    );
 
-  const mayCrash = !['message-loss', 'clean-crash'].includes(model.failures);
-  expect(proof !== undefined).toBe(mayCrash && model.rounds <= Math.min(model.f, model.n - 2));
-  if (proof === undefined) return;
-  const { path, similar, counterexample } = proof;
-  const onePerRound = new NaiveValences(algorithm, { ...model, failures: 'one-per-round' });
-  for (const it of path)
-    expect(onePerRound.at(it.execution, it.round).valence.length).toBeGreaterThan(1);
-  expect(
-    replay(algorithm, counterexample.execution, { ...model, assumeStateless: true }),
-  ).toMatchObject({
-    violations: expect.arrayContaining([counterexample.violation]),
-  });
-  if (similar)
-    expect(similarity(found.model, similar.execution, counterexample.execution)).toMatchObject({
-      witnesses: expect.arrayContaining([similar.witness]),
+    const mayCrash = !['message-loss', 'clean-crash'].includes(model.failures);
+    expect(proof !== undefined).toBe(mayCrash && model.rounds <= Math.min(model.f, model.n - 2));
+    if (proof === undefined) return;
+    const { path, similar, counterexample } = proof;
+    const onePerRound = new NaiveValences(algorithm, { ...model, failures: 'one-per-round' });
+    for (const it of path)
+      expect(onePerRound.at(it.execution, it.round).valence.length).toBeGreaterThan(1);
+    expect(
+      replay(algorithm, counterexample.execution, { ...model, assumeStateless: true }),
+    ).toMatchObject({
+      violations: expect.arrayContaining([counterexample.violation]),
     });
-});
+    if (similar)
+      expect(similarity(found.model, similar.execution, counterexample.execution)).toMatchObject({
+        witnesses: expect.arrayContaining([similar.witness]),
+      });
+  },
+);

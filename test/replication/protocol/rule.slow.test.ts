@@ -14,7 +14,7 @@ import { storyOf } from '../../../src/replication/story/story-of.js';
 import { TraceChecker } from '../../../src/replication/trace/paxos/checker.js';
 import { traceOf } from '../../../src/replication/trace/trace-of.js';
 import { runToEnd } from '../../../src/work.js';
-import { largest, seeds } from '../../law.js';
+import { largest, sampled } from '../../law.js';
 import { CLUSTER, played } from '../setup.js';
 import { firstFault } from '../trace/log.js';
 
@@ -73,7 +73,7 @@ describe.each(Object.keys(SHOWS) as BreakableRule[])(
       });
 
     test('the log checker reports only rules that this bug breaks, and misses no violation', () => {
-      for (const { last, totals } of seeds(30).map(scheduled)) {
+      for (const { last, totals } of sampled([...Array(30).keys()]).map(scheduled)) {
         const code = codeOf(cluster, last);
         if (code ?? totals.found) expect(Object.keys(codes)).toContain(code);
       }

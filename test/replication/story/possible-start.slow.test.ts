@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { formatValue } from '../../../src/replication/protocol/command.js';
 import type { Server } from '../../../src/replication/protocol/server.js';
 import { EVERY_FAULT, randomSchedule } from '../../../src/replication/search/schedule.js';
-import { draws, largest, law, tried } from '../../law.js';
+import { draws, largest, law } from '../../law.js';
 import { type AcceptorState, type Corner, keyOf, reachable } from '../../oracle/paxos-votes.js';
 import { readFields } from '../setup.js';
 
@@ -116,7 +116,7 @@ describe('the promise inferred for a server whose initial state gives none', () 
   test.each([3, ...largest(4)])('is the lowest that Paxos allows: %i servers', async (servers) => {
     const corner = { servers, leaders: 1, ballots: 2, values: ['a1 x=1'] };
     const wrong: object[] = [];
-    for (const [key, possible] of tried([...completionsOf(corner)])) {
+    for (const [key, possible] of [...completionsOf(corner)]) {
       const state: readonly object[] = JSON.parse(key);
       const found = await promisesOf(corner, state);
       const highest = (promises: readonly number[]): number =>

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { LAYOUTS } from '../../../../src/events/format/log/known-layouts.js';
 import { readRun } from '../../../../src/events/format/read.js';
 import { formatRun } from '../../../../src/events/format/write.js';
-import { draws, IN_CI, law } from '../../../law.js';
+import { draws, law } from '../../../law.js';
 import { readIn, told } from '../run-in.js';
 import { HOST_FIRST, SAMPLES, TEXT_FIRST } from './samples.js';
 
@@ -113,7 +113,7 @@ const PREFIXES = ['', 'H-1  | ', '\u001b[36mH_1 |\u001b[0m 2024-03-28T10:00:00.1
 
 const any = (texts: readonly string[]) => fc.constantFrom(...texts);
 
-law([any(CLOCKS), any(TIMES), any(ORDERS), any(PREFIXES)], { numRuns: draws(IN_CI ? 400 : 160) })(
+law([any(CLOCKS), any(TIMES), any(ORDERS), any(PREFIXES)], { numRuns: draws(400) })(
   'a log parses to the same run however its clocks and lines are formatted',
   async (clock, time, layout, prefix) => {
     const lines = EVENTS.map(([H, a, b, E]) => {

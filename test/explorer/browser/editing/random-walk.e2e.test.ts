@@ -5,6 +5,7 @@ import { headerAssets } from '../../../../tools/site/header/assets.js';
 import { withHeader } from '../../../../tools/site/header/header.js';
 import { sameview } from '../../../cli/sameview.js';
 import { IS_THOROUGH } from '../../../law.js';
+import { WAIT } from '../../../wait.js';
 import { sharedChromium, Visit } from '../chromium.js';
 
 const chromium = sharedChromium();
@@ -26,7 +27,7 @@ class Reader {
     const opened = this.opener.page.waitForEvent('popup');
     await this.opener.page.evaluate((it) => void window.open(it), `${SITE}/explorer.html`);
     this.#tab = new Visit(await opened);
-    this.#tab.page.setDefaultTimeout(20_000);
+    this.#tab.page.setDefaultTimeout(WAIT.timeout);
     await this.#tab.page.waitForURL(/explorer/);
   }
 

@@ -116,7 +116,7 @@ describe('the page of a generated chain', () => {
     await visit.page.getByLabel('Speed').selectOption('25/s');
     await visit.page.locator('body').focus();
     await visit.page.locator('button.play').click();
-    await expect.poll(() => visit.title(), { timeout: 10_000 }).toBe('Link 15');
+    await expect.poll(() => visit.title()).toBe('Link 15');
     await visit.page.getByRole('button', { name: 'Play', exact: true }).waitFor();
   });
 
@@ -131,7 +131,7 @@ describe('the page of a generated chain', () => {
     await visit.page.evaluate(() => {
       location.hash = '#link=5';
     });
-    await expect.poll(() => visit.title(), { timeout: 10_000 }).toBe('Link 5');
+    await expect.poll(() => visit.title()).toBe('Link 5');
     const nonsense = await chromium.open(`${address}#link=99999999&process=p99&tab=%3Cimg%3E`);
     expect(await nonsense.title()).toBe('Link 148');
   });

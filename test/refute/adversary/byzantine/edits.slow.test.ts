@@ -3,6 +3,7 @@ import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { dolevStrong } from '../../../../src/refute/bundled/byzantine/dolev-strong.js';
 import type { Request } from '../../../../src/refute/plan/request.js';
 import { refute } from '../../../../src/refute/refute.js';
+import { largest } from '../../../law.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: a Byzantine message may have any shape
 type Json = any;
@@ -133,8 +134,8 @@ describe('with signatures', () => {
     expect(verdict(dolevStrong, SIGNED)).toEqual([]);
   });
 
-  test('Dolev–Strong is proven without caveats for two Byzantine processes', () => {
-    expect(verdict(dolevStrong, { ...SIGNED, f: 2 })).toEqual([]);
+  test.each([3, ...largest(4)])('Dolev–Strong is proven without caveats for f=2 and n=%i', (n) => {
+    expect(verdict(dolevStrong, { ...SIGNED, n, f: 2 })).toEqual([]);
   });
 
   test.each([

@@ -13,7 +13,7 @@ import { guarded } from '../../../../src/refute/runtime/guarded.js';
 import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
 import { limitsFor } from '../../../../src/refute/search/extent.js';
 import { runToEnd } from '../../../../src/work.js';
-import { IS_THOROUGH, seeds } from '../../../law.js';
+import { IS_THOROUGH } from '../../../law.js';
 import { exhausting } from '../../search/by-tables.js';
 import { naiveVerdict, type OracleSetting } from './forgery-oracle.js';
 import { kingVariant, signedVariant } from './variants.js';
@@ -57,28 +57,20 @@ function compared(algorithm: Algorithm, setting: Omit<OracleSetting, 'messages'>
   return 'refuted';
 }
 
-/** A release tries 500 variants of each algorithm, and other runs one batch of them. */
-const BATCHES = seeds(IS_THOROUGH ? 20 : 4).map((batch) => 25 * batch);
-const seedsFrom = (first: number) => Array.from({ length: 25 }, (_, i) => first + i);
+const SEEDS = [...Array(IS_THOROUGH ? 500 : 8).keys()];
 
-test.each(BATCHES)(
-  'the search agrees with a naive oracle on 25 variants of phase king from seed %i',
-  (first) => {
-    const verdicts = seedsFrom(first).map((seed) => compared(kingVariant(seed), { n: 5, f: 1 }));
-    expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
-  },
-);
+test('the search agrees with a naive oracle on variants of phase king', () => {
+  const verdicts = SEEDS.map((seed) => compared(kingVariant(seed), { n: 5, f: 1 }));
+  expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
+});
 
-test.each(BATCHES)(
-  'the search agrees with a naive oracle on 25 variants of Dolev–Strong from seed %i',
-  (first) => {
-    const verdicts = seedsFrom(first).map((seed) => {
-      const { algorithm, n, f } = signedVariant(seed);
-      return compared(algorithm, { n, f, signatures: true });
-    });
-    expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
-  },
-);
+test('the search agrees with a naive oracle on variants of Dolev–Strong', () => {
+  const verdicts = SEEDS.map((seed) => {
+    const { algorithm, n, f } = signedVariant(seed);
+    return compared(algorithm, { n, f, signatures: true });
+  });
+  expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
+});
 
 test('a variant that follows any self-declared king is refuted, but not by a mixture', () => {
   const [algorithm, size] = [kingVariant(150), { n: 5, f: 1 }];

@@ -220,6 +220,6 @@ test.each([
 
 test('a Python algorithm is refuted, and a new interpreter confirms it', async (context) => {
   tool('Python', context);
-  const load = () => loaded('test/isolation/python/algorithms.py#FloodSet', ROOT);
+  const load = () => loaded('test/isolation/python/flooding.py#FloodSet', ROOT);
   expect(hexagonOf(confirmed(await load(), { n: 6, f: 2 }, await load()))).toBeDefined();
 });

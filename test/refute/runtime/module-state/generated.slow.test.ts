@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { refute } from '../../../../src/refute/refute.js';
 import { replay } from '../../../../src/refute/replay.js';
 import { sharedFolder } from '../../../folder.js';
+import { largest } from '../../../law.js';
 import { x } from '../../../notation.js';
 import {
   expectOfGenerated,
@@ -42,16 +43,15 @@ test('code with module variables is tested as if each process had its own copy',
     else expectVerdictOf(processes(scriptOf(parts)), result);
     return summaryOf(result);
   });
-}, 3_600_000);
+});
 
 /** p4 has this view in exactly one of the 255,872 executions with n=5 and f=2. */
 const RARE = `s.p === 4 && round === 2 && s.known.join('') === '22111' &&
   inbox.map((m) => m.from + ':' + m.message.join('')).join() === '2:12111,3:20111'`;
 
-// Each search takes 10 to 30 seconds, so a run tries one store, chosen by its seed.
-const SOME_STORES = fc.sample(one('memo', 'stack', 'hidden', 'byKey', 'Node.last', 'get.note'), 1);
+const RARE_STORES = ['memo', 'stack', 'hidden', 'byKey', 'Node.last', 'get.note'];
 
-test.each(SOME_STORES)(
+test.each(largest(...RARE_STORES))(
   'a write to %s in one execution of 255,872 is noticed',
   async (store) => {
     const parts = {
@@ -68,5 +68,4 @@ test.each(SOME_STORES)(
       violations: [{ property: 'agreement' }],
     });
   },
-  600_000,
 );

@@ -11,7 +11,7 @@ import {
   STANDARD_PROPERTIES,
   VALIDITIES,
 } from '../../../../src/refute/algorithm/property.js';
-import { IS_THOROUGH, seeds } from '../../../law.js';
+import { IS_THOROUGH, sampled } from '../../../law.js';
 import { everyLoss } from '../../../oracle/every-loss.js';
 import { everyFailing, toldTo } from '../../../oracle/failures.js';
 import { faultsOf } from '../../../oracle/faults.js';
@@ -210,7 +210,7 @@ function compare(
 const BATCH = 100;
 const aCase = fc.tuple(aDraw, fc.nat(3), aModel, aProblem, fc.constantFrom(...TABLES));
 
-test.each(seeds(IS_THOROUGH ? 32 : 8))(
+test.each(sampled([...Array(IS_THOROUGH ? 32 : 4).keys()]))(
   `the search agrees with a naive enumeration on ${BATCH} generated algorithms (batch %i)`,
   (batch) => {
     const seed = Number(process.env['SEED'] ?? 0) + batch;

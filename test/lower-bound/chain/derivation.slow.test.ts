@@ -16,7 +16,6 @@ import {
 } from '../../../src/lower-bound/chain/derivation.js';
 import { STRATEGIES } from '../../../src/lower-bound/generate/strategy.js';
 import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import { tried } from '../../law.js';
 import { x } from '../../notation.js';
 import { provable, sizes } from './sizes.js';
 
@@ -31,7 +30,7 @@ const trees = [
   ...sizes(5).map((model) => ({ ...model, strategy: 'short' as const })),
 ];
 
-describe.each(tried(trees))(
+describe.each(trees)(
   'in the $strategy derivation tree for $n processes, $f failures and $rounds rounds',
   ({ strategy, ...model }) => {
     const { derivation } = STRATEGIES[strategy](model);

@@ -3,7 +3,7 @@ import { at, stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { STRATEGIES } from '../../../src/lower-bound/generate/strategy.js';
 import { check } from '../../kernel/chain/judged.js';
-import { largest, tried } from '../../law.js';
+import { largest } from '../../law.js';
 import { x } from '../../notation.js';
 import { faultsOf } from '../../oracle/faults.js';
 import { judge } from '../../oracle/judge.js';
@@ -32,21 +32,21 @@ describe.each(CHAINS)('the %s chain', (name, upTo, whole) => {
     expect(verdict).toEqual({ kind: 'accepted', claim: 'bound', model, links, start, end });
   });
 
-  test.each(tried(upTo(5)))('names every witness, and a naive checker accepts it: %j', (model) => {
+  test.each(upTo(5))('names every witness, and a naive checker accepts it: %j', (model) => {
     const steps = [...stepsFrom(chainOf(model))];
     expect(steps.flatMap(({ execution }) => faultsOf(model, execution))).toEqual([]);
     expect(steps.map(({ witness }) => witness !== undefined)).toEqual(steps.map((_, i) => i > 0));
     expect(judge(model, steps, 'bound')).toMatchObject({ kind: 'accepted' });
   });
 
-  test.each(tried(upTo(6)))('changes something in every link: %j', (model) => {
+  test.each(upTo(6))('changes something in every link: %j', (model) => {
     const spelled = [...stepsFrom(chainOf(model))].map(({ execution }) =>
       JSON.stringify(execution),
     );
     expect(spelled.filter((execution, i) => execution === spelled[i - 1])).toEqual([]);
   });
 
-  test.each(tried(upTo(5)))('gives the same steps by index as by iteration: %j', (model) => {
+  test.each(upTo(5))('gives the same steps by index as by iteration: %j', (model) => {
     const chain = chainOf(model);
     const steps = [...stepsFrom(chain)];
     expect(steps.map((_, i) => at(chain, BigInt(i)))).toEqual(steps);

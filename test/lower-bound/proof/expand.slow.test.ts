@@ -9,7 +9,7 @@ import { textbook } from '../../../src/lower-bound/generate/textbook.js';
 import { expand } from '../../../src/lower-bound/proof/expand.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { check as checkChain, expectLinksFrom } from '../../kernel/chain/judged.js';
-import { largest, slowTest } from '../../law.js';
+import { largest } from '../../law.js';
 import { unroll } from '../../oracle/unroll.js';
 import { provable } from '../chain/sizes.js';
 import { mutants } from './mutants.js';
@@ -103,7 +103,7 @@ describe.each(proofs)('the bundled proof $name', ({ read }) => {
     for (const step of stepsFrom(chain)) expect(at(chain, i++)).toEqual(step);
   });
 
-  slowTest('has valid links at random positions for n=30, f=28', () => {
+  test('has valid links at random positions for n=30, f=28', () => {
     const model = { n: 30, f: 28, rounds: 28 };
     const chain = chainOf(read.proof, model);
     fc.assert(

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { checkSource } from '../../src/explorer/editing/check-source.js';
 import { diagnose } from '../../src/language-server/diagnose.js';
 import { sameview } from '../cli/sameview.js';
-import { tried } from '../law.js';
 
 const HEADER = 'sameview/chain 1\nn=3 f=1\n';
 const TURN = 'α^i ~ α_1^i ~ α_2^i ~ β_2^i ~ β_1^i ~ α^{i+1}';
@@ -59,7 +58,7 @@ function statusIn(output: string): string {
 describe.each(FILES)('a chain with the status %s, %j', (status, body) => {
   const text = `${HEADER}${body}\n`;
 
-  test.each(tried(COMMANDS))('has that status in %s', async (command) => {
+  test.each(COMMANDS)('has that status in %s', async (command) => {
     const { stdout, stderr } = await sameview(command, { stdin: text });
     // SARIF and JUnit have these words in their own vocabulary.
     const output = (stdout + stderr).replace(/"(?:help|short|full)\w*": \{[^}]*\}/g, '');

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JsonReader } from '../../../src/lower-bound/read/json.js';
-import { draws, law, tried } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { CASES } from '../../rejects/cases.js';
 import { anyCase, chainBytes, damaged, read, readStrictly } from './reading.js';
 
@@ -49,7 +49,7 @@ law([files], { numRuns: draws(300) })(
 );
 
 test('every invalid test file gives the same result when read byte by byte', async () => {
-  for (const { title, bytes } of tried(CASES)) {
+  for (const { title, bytes } of CASES) {
     expect({ title, ...(await read(singly(bytes))) }).toEqual({ title, ...(await read([bytes])) });
     expect({ title, ...(await readStrictly(singly(bytes))) }).toEqual({
       title,
@@ -59,7 +59,7 @@ test('every invalid test file gives the same result when read byte by byte', asy
 });
 
 test('the input source may reuse its buffer once the next chunk is requested', async () => {
-  for (const { title, bytes } of tried(CASES)) {
+  for (const { title, bytes } of CASES) {
     const buffer = Buffer.alloc(7);
     const reused = function* (): Generator<Buffer> {
       for (let at = 0; at < bytes.length; at += buffer.length) {

@@ -24,7 +24,7 @@ import { ChainWalkthrough } from '../../../src/explorer/lesson/walkthrough.js';
 import { currentFragment } from '../../../src/explorer/url-fragment.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { sameview } from '../../cli/sameview.js';
-import { draws, IN_CI, law } from '../../law.js';
+import { draws, law } from '../../law.js';
 import { disagreements } from '../../text/agreement.js';
 
 const PUZZLES = [...SCENES, ...BONUS].filter((scene) => 'model' in scene);
@@ -99,7 +99,7 @@ function played(puzzle: Puzzle, actions: string): PuzzleState {
 }
 
 describe('for any sequence of taps in the lesson', () => {
-  law([touches], { numRuns: draws(IN_CI ? 200 : 60) })(
+  law([touches], { numRuns: draws(200) })(
     'the hints lead to the goal, and each sentence correctly describes its diagram',
     (picks) => {
       const progress = new LessonProgress();
@@ -121,7 +121,7 @@ describe('for any sequence of taps in the lesson', () => {
     },
   );
 
-  law([touches], { numRuns: draws(IN_CI ? 60 : 20) })(
+  law([touches], { numRuns: draws(60) })(
     'the check command accepts the resulting chains',
     async (picks) => {
       const progress = new LessonProgress();
@@ -135,7 +135,7 @@ describe('for any sequence of taps in the lesson', () => {
     },
   );
 
-  law([touches], { numRuns: draws(IN_CI ? 200 : 60) })(
+  law([touches], { numRuns: draws(200) })(
     'FloodSet ends in disagreement after two rounds, and never after three',
     (picks) => {
       const progress = new LessonProgress();

@@ -2,13 +2,17 @@ import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { transform, version } from 'esbuild';
+import { getVersion, transform } from 'sucrase';
 
-/* Hooks with which Node 20 imports TypeScript. `vitest.config.ts` says why the tests use them. */
+/* Hooks with which Node 20 imports TypeScript. See `register.js`. */
 
-const CACHE = fileURLToPath(new URL('../node_modules/.cache/test-hooks', import.meta.url));
+const CACHE = fileURLToPath(new URL('../../node_modules/.cache/typescript', import.meta.url));
 
-const OPTIONS = { loader: 'ts', target: 'node20', sourcemap: 'inline', sourcesContent: false };
+/*
+ * Sucrase keeps every line in its place, so stack traces need no source maps. Those would slow down
+ * each exception, and `refute` would receive all of them whenever it asks V8 for its scripts.
+ */
+const OPTIONS = { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports: true };
 
 const isTypeScript = (url) => url !== undefined && new URL(url).pathname.endsWith('.ts');
 
@@ -19,18 +23,18 @@ export function resolve(specifier, context, next) {
   return existsSync(url) ? { url: url.href, shortCircuit: true } : next(specifier);
 }
 
-export async function load(url, _, next) {
+export function load(url, _, next) {
   if (!isTypeScript(url)) return next(url);
-  return { format: 'module', source: await translated(fileURLToPath(url)), shortCircuit: true };
+  return { format: 'module', source: translated(fileURLToPath(url)), shortCircuit: true };
 }
 
 /** Every worker imports most of the source, so each file is translated only once. */
-async function translated(sourcefile) {
-  const source = readFileSync(sourcefile);
-  const key = createHash('sha1').update(JSON.stringify([version, OPTIONS, sourcefile]));
+function translated(sourcefile) {
+  const source = readFileSync(sourcefile, 'utf8');
+  const key = createHash('sha1').update(JSON.stringify([getVersion(), OPTIONS]));
   const cached = join(CACHE, key.update(source).digest('hex'));
   if (existsSync(cached)) return readFileSync(cached, 'utf8');
-  const { code } = await transform(source, { ...OPTIONS, sourcefile });
+  const { code } = transform(source, { ...OPTIONS, filePath: sourcefile });
   try {
     // The rename keeps another worker from reading half a file.
     const temporary = join(CACHE, randomUUID());

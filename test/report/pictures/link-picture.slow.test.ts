@@ -8,7 +8,7 @@ import { at, type Chain, stepsFrom } from '../../../src/lower-bound/chain/chain.
 import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { STRATEGIES } from '../../../src/lower-bound/generate/strategy.js';
 import { linkPicture } from '../../../src/report/pictures/chain-picture.js';
-import { draws, IN_CI, law, tried } from '../../law.js';
+import { draws, law } from '../../law.js';
 
 /** What a picture marks, such as `input p0`, `message p0→p3@2`, `fault p1`. */
 function marked(diagram: Diagram): readonly string[] {
@@ -143,7 +143,7 @@ describe('a link’s diagram highlights exactly what its description mentions', 
     ),
   )('n=$n f=$f rounds=$rounds $failures, $strategy', ({ strategy, ...model }) => {
     const executions = [...stepsFrom(STRATEGIES[strategy](model))].map((it) => it.execution);
-    for (const [i, execution] of tried([...executions.slice(1).entries()]))
+    for (const [i, execution] of [...executions.slice(1).entries()])
       expectNamedIsMarked(model, executions[i]!, execution);
   });
 
@@ -153,7 +153,7 @@ describe('a link’s diagram highlights exactly what its description mentions', 
     strategy: fc.constantFrom('textbook', 'short'),
     place: fc.maxSafeNat(),
   });
-  law([larger], { numRuns: draws(IN_CI ? 1000 : 200) })(
+  law([larger], { numRuns: draws(1000) })(
     'for random links of longer chains',
     ({ n, f, strategy, place }) => {
       const model = { n, f: Math.min(f, n - 2), rounds: Math.min(f, n - 2) };

@@ -10,7 +10,6 @@ import { CONSENSUS, summaryOf } from '../../../src/refute/algorithm/property.js'
 import { floodset } from '../../../src/refute/bundled/crash/floodset.js';
 import { refute } from '../../../src/refute/refute.js';
 import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
-import { slowCases } from '../../law.js';
 import { everyLoss } from '../../oracle/every-loss.js';
 import { everyFailing, toldTo } from '../../oracle/failures.js';
 import { exhaust } from '../search/by-tables.js';
@@ -54,7 +53,11 @@ function take<T>(items: Iterator<T>, count: number): readonly T[] {
 
 const CASES = ALGORITHM_FAILURES.flatMap((failures) => {
   const isLarge = /omission|byzantine/.test(failures);
-  return [[2, 2, 2], ...slowCases([3, 2, 1], [3, isLarge ? 1 : 2, 2])].map(([n, f, rounds]) => ({
+  return [
+    [2, 2, 2],
+    [3, 2, 1],
+    [3, isLarge ? 1 : 2, 2],
+  ].map(([n, f, rounds]) => ({
     failures,
     n: n!,
     f: f!,

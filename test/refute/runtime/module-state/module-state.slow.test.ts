@@ -10,7 +10,6 @@ import { replay } from '../../../../src/refute/replay.js';
 import { guarded } from '../../../../src/refute/runtime/guarded.js';
 import { freeVariablesOf } from '../../../../src/refute/runtime/module-state/free-variables.js';
 import { expectCorrect } from '../../../../src/testing/expect-correct.js';
-import { slowTest, tried } from '../../../law.js';
 import { x } from '../../../notation.js';
 import { exhaustive, random } from '../../request.js';
 
@@ -38,21 +37,18 @@ function cached(cache = new Map<number, number | undefined>()): Algorithm<number
   };
 }
 
-slowTest(
-  'a cache that processes share hides no bug from any search, even a repeated one',
-  async () => {
-    const algorithm = firstHeard();
-    for (const request of [random(3, 1, 1, 100), exhaustive(3, 1), exhaustive(3, 1)])
-      expect(refute(algorithm, request)).toMatchObject({
-        kind: 'refuted',
-        sideEffects: { changes: 'memo' },
-      });
-    expect(replay(algorithm, x('011'), { f: 1 })).toMatchObject({ violations: [{}] });
-    await expect(expectCorrect(algorithm, { n: 3, f: 1 })).rejects.toThrow('changes memo');
-  },
-);
+test('a cache that processes share hides no bug from any search, even a repeated one', async () => {
+  const algorithm = firstHeard();
+  for (const request of [random(3, 1, 1, 100), exhaustive(3, 1), exhaustive(3, 1)])
+    expect(refute(algorithm, request)).toMatchObject({
+      kind: 'refuted',
+      sideEffects: { changes: 'memo' },
+    });
+  expect(replay(algorithm, x('011'), { f: 1 })).toMatchObject({ violations: [{}] });
+  await expect(expectCorrect(algorithm, { n: 3, f: 1 })).rejects.toThrow('changes memo');
+});
 
-slowTest('private data in a WeakMap does not hide a bug that needs three crashes', () => {
+test('private data in a WeakMap does not hide a bug that needs three crashes', () => {
   type State = { readonly input: number; least: number; peers: number };
   const late = new WeakSet<State>();
   const estimate = (state: State) => (late.has(state) ? state.input : state.least);
@@ -101,13 +97,13 @@ describe.each([
     expect(sideEffectsWith(add)).toMatchObject({ changes: 'table.note' });
   });
 
-  slowTest('is noticed when it changes, even if a later step resets it', () => {
+  test('is noticed when it changes, even if a later step resets it', () => {
     const table = Object.assign(create(), { note: 0 });
     const setTo = (note: number) => () => void Object.assign(table, { note });
     expect(sideEffectsWith(setTo(1), setTo(0))).toMatchObject({ changes: 'table.note' });
   });
 
-  slowTest('is noticed when the object that it holds changes', () => {
+  test('is noticed when the object that it holds changes', () => {
     const table = Object.assign(create(), { note: new Set() });
     expect(sideEffectsWith(() => table.note.add(1))).toMatchObject({ changes: 'table.note' });
   });
@@ -123,7 +119,7 @@ describe('an algorithm with a harmless cache', () => {
     expect(cache.size).toBe(0);
   });
 
-  slowTest('is not proven at a large size, and the error suggests assumeStateless', async () => {
+  test('is not proven at a large size, and the error suggests assumeStateless', async () => {
     await expect(expectCorrect(cached(), { n: 6, f: 3, limit: 100 })).rejects.toThrow(
       /^not refuted.*changes cache.*use assumeStateless: true/s,
     );
@@ -190,7 +186,7 @@ const notes: unknown[] = [];
 // Vite would reach an import through a proxy, which makes a proof conditional.
 const assert: typeof importedAssert = importedAssert;
 
-slowTest.each<[string, Partial<Algorithm<number, number>>]>([
+test.each<[string, Partial<Algorithm<number, number>>]>([
   ['a large constant table', { decide: (seen) => TABLE[seen]!.least }],
   ['assertions', { send: (seen) => assert.ok(seen > 0) ?? seen }],
   ['expectations', { send: (seen) => [expect(seen).toBeTruthy(), seen][1] as number }],
@@ -207,7 +203,7 @@ slowTest.each<[string, Partial<Algorithm<number, number>>]>([
   expect(result).not.toHaveProperty('sideEffects');
 });
 
-test.each(tried([...bundled]))('the bundled %s has no side effects', (_, algorithm) => {
+test.each([...bundled])('the bundled %s has no side effects', (_, algorithm) => {
   const n = (algorithm.supportsSize?.(3, 1) ?? true) === true ? 3 : 2;
   const result = refute({ ...algorithm }, exhaustive(n, 1));
   expect(result.kind).toMatch(/^(proven|refuted)$/);

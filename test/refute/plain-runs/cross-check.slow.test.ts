@@ -10,7 +10,6 @@ import { refute } from '../../../src/refute/refute.js';
 import { replay } from '../../../src/refute/replay.js';
 import { guarded } from '../../../src/refute/runtime/guarded.js';
 import { sharedFolder, writerIn } from '../../folder.js';
-import { slowTest, tried } from '../../law.js';
 import { x } from '../../notation.js';
 import { exhaustive } from '../request.js';
 import { HIDDEN_STORES, loadedFrom } from '../runtime/module-state/stateful.js';
@@ -59,34 +58,28 @@ test('a search result is discarded if a direct run of the code sends a different
   });
 });
 
-slowTest(
-  'there is no proof if direct runs contradict the search and executions are too many to run',
-  () => {
-    const louder = {
-      ...floodmin,
-      send: (v: number) => v + 0.125,
-      decide: (v: number) => Math.floor(v),
-    };
-    const request = { n: 7, f: 3, method: { kind: 'exhaustive', limit: 2000 } } as const;
-    expect(refute(posing(floodmin, louder), request)).toMatchObject({
-      kind: 'not-found',
-      sideEffects: {
-        discarded: { reason: expect.stringContaining('sends 0.125 to p1 in round 1') },
-      },
-    });
-  },
-);
+test('there is no proof if direct runs contradict the search and executions are too many to run', () => {
+  const louder = {
+    ...floodmin,
+    send: (v: number) => v + 0.125,
+    decide: (v: number) => Math.floor(v),
+  };
+  const request = { n: 7, f: 3, method: { kind: 'exhaustive', limit: 2000 } } as const;
+  expect(refute(posing(floodmin, louder), request)).toMatchObject({
+    kind: 'not-found',
+    sideEffects: {
+      discarded: { reason: expect.stringContaining('sends 0.125 to p1 in round 1') },
+    },
+  });
+});
 
-slowTest(
-  'a proof for Byzantine failures is cross-checked by running the algorithm directly',
-  () => {
-    const request = { ...exhaustive(5, 1), failures: 'byzantine' } as const;
-    expect(refute(posing(phaseKing, phaseKing), request).kind).toBe('proven');
-    expect(refute(posing(phaseKing, { ...phaseKing, decide: () => 0 }), request).kind).toBe(
-      'refuted',
-    );
-  },
-);
+test('a proof for Byzantine failures is cross-checked by running the algorithm directly', () => {
+  const request = { ...exhaustive(5, 1), failures: 'byzantine' } as const;
+  expect(refute(posing(phaseKing, phaseKing), request).kind).toBe('proven');
+  expect(refute(posing(phaseKing, { ...phaseKing, decide: () => 0 }), request).kind).toBe(
+    'refuted',
+  );
+});
 
 test.each<[string, Partial<Algorithm<number, number>>]>([
   ['a counterexample', { decide: () => 0 }],
@@ -98,7 +91,7 @@ test.each<[string, Partial<Algorithm<number, number>>]>([
   },
 );
 
-test.each(tried(Object.keys(HIDDEN_STORES)))('a bug that hides in %s is found', async (store) => {
+test.each(Object.keys(HIDDEN_STORES))('a bug that hides in %s is found', async (store) => {
   const receive = 'if (round === 2 && inbox.length < 2) set(s, 1)';
   const parts = { store, place: 'inline', receive } as const;
   const wrong = await loadedFrom(folder, { ...parts, decision: 'get(s) ? 1 : least' });
@@ -109,7 +102,7 @@ test.each(tried(Object.keys(HIDDEN_STORES)))('a bug that hides in %s is found', 
   );
 });
 
-slowTest.each([
+test.each([
   ['an arrow function', 'get', 'an arrow function that uses "this"'],
   ['a bound generator', 'next', 'a bound function'],
   ['WebAssembly', 'read', 'a native function'],
@@ -120,31 +113,26 @@ slowTest.each([
     place: 'inline',
     decision: 'least + get(s)',
   });
-  expect(refute(algorithm, { n: 5, f: 2 })).toMatchObject({
+  expect(refute(algorithm, { n: 7, f: 3 })).toMatchObject({
     kind: 'proven',
     assumptions: expect.arrayContaining([{ kind: 'opaque', subject, detail }]),
   });
 });
 
-slowTest(
-  'an imported package’s variable adds a caveat to "proven", and is per process in a replay',
-  async () => {
-    const parts = { store: 'kept', place: 'package', decision: 'get(s) ? 1 : least' } as const;
-    const unused = await loadedFrom(folder, { ...parts, init: 'if (v > 1) set(s, 1)' });
-    expect(refute(unused, { n: 3, f: 1 })).toMatchObject({
-      assumptions: [{ kind: 'library', subject: expect.stringMatching(/^the package stateful/) }],
-    });
-    const used = await loadedFrom(folder, { ...parts, init: 'if (p === 0) set(s, 1)' });
-    expect(replay(used, x('000'), { f: 1 })).toMatchObject({
-      outcome: { decisions: [{ value: 1 }, { value: 0 }, { value: 0 }] },
-    });
-  },
-);
+test('an imported package’s variable adds a caveat to "proven", and is per process in a replay', async () => {
+  const parts = { store: 'kept', place: 'package', decision: 'get(s) ? 1 : least' } as const;
+  const unused = await loadedFrom(folder, { ...parts, init: 'if (v > 1) set(s, 1)' });
+  expect(refute(unused, { n: 3, f: 1 })).toMatchObject({
+    assumptions: [{ kind: 'library', subject: expect.stringMatching(/^the package stateful/) }],
+  });
+  const used = await loadedFrom(folder, { ...parts, init: 'if (p === 0) set(s, 1)' });
+  expect(replay(used, x('000'), { f: 1 })).toMatchObject({
+    outcome: { decisions: [{ value: 1 }, { value: 0 }, { value: 0 }] },
+  });
+});
 
-slowTest(
-  'a state that is a closure adds a caveat to "proven", and a bug in it is still found',
-  async () => {
-    const source = (isWrong: string) => `
+test('a state that is a closure adds a caveat to "proven", and a bug in it is still found', async () => {
+  const source = (isWrong: string) => `
     const start = (input) => {
       const heard = new Set();
       const at = (v, quits) => (round, inbox) => {
@@ -155,24 +143,21 @@ slowTest(
       };
       return at(input, false);
     };`;
-    const functions =
-      'init: (p, n, f, v) => start(v), send: (s) => s(), decide: (s) => s(), ' +
-      'receive: (s, round, inbox) => s(round, inbox)';
-    expect(refute(await floodMin(source('false'), functions), { n: 3, f: 1 })).toMatchObject({
-      assumptions: [{ subject: 'the state', detail: 'a function' }],
-    });
-    const wrong = await floodMin(source('round === 3 && inbox.length === 1'), functions);
-    expect(refute(wrong, { n: 4, f: 2 }).kind).toBe('refuted');
-  },
-);
+  const functions =
+    'init: (p, n, f, v) => start(v), send: (s) => s(), decide: (s) => s(), ' +
+    'receive: (s, round, inbox) => s(round, inbox)';
+  expect(refute(await floodMin(source('false'), functions), { n: 3, f: 1 })).toMatchObject({
+    assumptions: [{ subject: 'the state', detail: 'a function' }],
+  });
+  const wrong = await floodMin(source('round === 3 && inbox.length === 1'), functions);
+  expect(refute(wrong, { n: 4, f: 2 }).kind).toBe('refuted');
+});
 
-test.each(
-  tried([
-    'init(p, n, f, v) { N = n; return v; }',
-    'init: (p, n, f, v) => ((N = Math.max(n, f + 1)), v)',
-    'init(p, n, f, v) { const all = new Set([v]), size = n; [N] = [size]; return [...all][0]; }',
-  ]),
-)(
+test.each([
+  'init(p, n, f, v) { N = n; return v; }',
+  'init: (p, n, f, v) => ((N = Math.max(n, f + 1)), v)',
+  'init(p, n, f, v) { const all = new Set([v]), size = n; [N] = [size]; return [...all][0]; }',
+])(
   'the module variable that "%s" sets counts as a constant, so the proof needs no assumption',
   async (init) => {
     const algorithm = await floodMin('let N;', `${init}, decide: (v) => (N === 5 ? v : 0)`);
@@ -181,22 +166,20 @@ test.each(
   },
 );
 
-test.each(
-  tried([
-    'init(p, n, f, v) { N = p; return v; }',
-    'init(p, n, f, v) { if (p === 0) N = n; return v; }',
-    'init(p, n, f, v) { const old = N; N = n; return v; }',
-    'init(p, n, f, v) { const old = peek(); N = n; return v; }',
-    'init(p, n, f, v) { N = n; if (v) N = f; return v; }',
-    'init(p, n, f, v) { N = [n]; return v; }',
-    'init(p, n, f, v) { N = n; return v; }, send(v) { N--; return v; }',
-  ]),
-)('the module variable that "%s" sets is reported as a side effect', async (functions) => {
+test.each([
+  'init(p, n, f, v) { N = p; return v; }',
+  'init(p, n, f, v) { if (p === 0) N = n; return v; }',
+  'init(p, n, f, v) { const old = N; N = n; return v; }',
+  'init(p, n, f, v) { const old = peek(); N = n; return v; }',
+  'init(p, n, f, v) { N = n; if (v) N = f; return v; }',
+  'init(p, n, f, v) { N = [n]; return v; }',
+  'init(p, n, f, v) { N = n; return v; }, send(v) { N--; return v; }',
+])('the module variable that "%s" sets is reported as a side effect', async (functions) => {
   const algorithm = await floodMin('let N; const peek = () => N;', functions);
   expect(refute(algorithm, { n: 3, f: 1 })).toMatchObject({ sideEffects: { changes: 'N' } });
 });
 
-slowTest.each([
+test.each([
   ['adds a method to arrays', 'Array.prototype.least = function () { return Math.min(...this); };'],
   ['sets a global', 'globalThis.least = (all) => Math.min(...all);'],
   ['awaits', 'await null;'],
@@ -219,43 +202,37 @@ test('an exception in a replayed execution is reported with its original source 
   });
 });
 
-slowTest(
-  'a proof reports how many transitions were re-checked by running the code directly',
-  () => {
-    const stepsOf = (algorithm: Algorithm, n: number, f: number) => {
-      const result = refute(algorithm, exhaustive(n, f));
-      return result.kind === 'proven' ? result.plainRuns!.steps! : expect.fail(result.kind);
-    };
-    const [few, many] = [stepsOf(floodset, 6, 3), stepsOf(eig, 4, 2)];
-    expect(few.checked).toBe(few.total);
-    expect(many.checked).toBeLessThan(many.total);
-    expect(stepsOf(eig, 4, 2)).toEqual(many);
-  },
-);
+test('a proof reports how many transitions were re-checked by running the code directly', () => {
+  const stepsOf = (algorithm: Algorithm, n: number, f: number) => {
+    const result = refute(algorithm, exhaustive(n, f));
+    return result.kind === 'proven' ? result.plainRuns!.steps! : expect.fail(result.kind);
+  };
+  const [few, many] = [stepsOf(floodset, 6, 3), stepsOf(eig, 4, 2)];
+  expect(few.checked).toBe(few.total);
+  expect(many.checked).toBeLessThan(many.total);
+  expect(stepsOf(eig, 4, 2)).toEqual(many);
+});
 
-slowTest(
-  'a proof is discarded if even one rare transition differs when the code runs directly',
-  () => {
-    // Only p4 can hear p0 and p2 alone in round 1, and only if two crashing processes miss it.
-    const rare = (wrong: number): Algorithm<{ p: number; least: number }, number> => ({
-      name: 'rare',
-      rounds: (_n, f) => f + 1,
-      init: (p, _n, _f, least) => ({ p, least }),
-      send: ({ least }) => least,
-      receive({ p, least }, round, inbox) {
-        const heard = inbox.map(({ from, message }) => `${from}=${message}`).join();
-        const isRare = p === 4 && round === 1 && least === 1 && heard === '0=1,2=0';
-        return { p, least: isRare ? wrong : Math.min(least, ...inbox.map((it) => it.message)) };
-      },
-      decide: ({ least }) => least,
-    });
-    const request = { n: 5, f: 2, method: { kind: 'exhaustive', limit: 3000 } } as const;
-    expect(refute(posing(rare(0), rare(0)), request).kind).toBe('proven');
-    expect(refute(posing(rare(0), rare(1)), request)).toMatchObject({
-      sideEffects: { discarded: { reason: expect.stringMatching(/^p4 sends 1 to p0 in round 2/) } },
-    });
-  },
-);
+test('a proof is discarded if even one rare transition differs when the code runs directly', () => {
+  // Only p4 can hear p0 and p2 alone in round 1, and only if two crashing processes miss it.
+  const rare = (wrong: number): Algorithm<{ p: number; least: number }, number> => ({
+    name: 'rare',
+    rounds: (_n, f) => f + 1,
+    init: (p, _n, _f, least) => ({ p, least }),
+    send: ({ least }) => least,
+    receive({ p, least }, round, inbox) {
+      const heard = inbox.map(({ from, message }) => `${from}=${message}`).join();
+      const isRare = p === 4 && round === 1 && least === 1 && heard === '0=1,2=0';
+      return { p, least: isRare ? wrong : Math.min(least, ...inbox.map((it) => it.message)) };
+    },
+    decide: ({ least }) => least,
+  });
+  const request = { n: 5, f: 2, method: { kind: 'exhaustive', limit: 3000 } } as const;
+  expect(refute(posing(rare(0), rare(0)), request).kind).toBe('proven');
+  expect(refute(posing(rare(0), rare(1)), request)).toMatchObject({
+    sideEffects: { discarded: { reason: expect.stringMatching(/^p4 sends 1 to p0 in round 2/) } },
+  });
+});
 
 test('the result of refute does not depend on how much time the search takes', () => {
   const usual = refute(floodset, exhaustive(3, 1));

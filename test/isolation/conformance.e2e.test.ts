@@ -12,7 +12,6 @@ import type { Shortcut, Stage } from '../../src/refute/stages/stage.js';
 import { runToEnd } from '../../src/work.js';
 import { sameview } from '../cli/sameview.js';
 import { ROOT, sharedFolder, writerIn } from '../folder.js';
-import { slowCases } from '../law.js';
 import { tool } from '../tool.js';
 import { floodset as program } from './exec/commands.js';
 import { MODULE_CASES } from './module-cases.js';
@@ -25,7 +24,7 @@ const SIZE = { n: 3, f: 1 };
 const pythonKeeping = (name: string, value: string) => () =>
   write(
     `${name}.py`,
-    `${readFileSync(`${ROOT}test/isolation/python/algorithms.py`, 'utf8')}
+    `${readFileSync(`${ROOT}test/isolation/python/flooding.py`, 'utf8')}
 class Process(FloodSet):
     def receive(self, round, inbox):
         self.kept = ${value}
@@ -38,21 +37,14 @@ const WAYS = [
   ['an object', () => undefined, 'watched', 'objects'],
   ['a module', () => `${EXAMPLE}.ts`, 'watched', 'objects'],
   ['a module per process', () => `${EXAMPLE}.ts`, 'separate', 'objects'],
-  ...slowCases(
-    ['Python', () => `${EXAMPLE}.py`, 'watched', 'numbers'],
-    ['Python without copies', pythonKeeping('keys', 'inbox.keys()'), 'separate', 'histories'],
-    [
-      'Python with a generator',
-      pythonKeeping('lazy', '(q for q in inbox)'),
-      'separate',
-      'histories',
-    ],
-  ),
+
+  ['Python', () => `${EXAMPLE}.py`, 'watched', 'numbers'],
+  ['Python without copies', pythonKeeping('keys', 'inbox.keys()'), 'separate', 'histories'],
+  ['Python with a generator', pythonKeeping('lazy', '(q for q in inbox)'), 'separate', 'histories'],
   ['a program', () => `exec:${program('')}`, 'watched', 'numbers'],
-  ...slowCases(
-    ['a program that prints its state', () => `exec:${program('state')}`, 'watched', 'numbers'],
-    ['a program without merging', () => `exec:${program('state')}`, 'separate', 'histories'],
-  ),
+
+  ['a program that prints its state', () => `exec:${program('state')}`, 'watched', 'numbers'],
+  ['a program without merging', () => `exec:${program('state')}`, 'separate', 'histories'],
 ] as const;
 
 async function algorithmAt(reference: string | undefined) {
@@ -111,8 +103,8 @@ describe.each(WAYS)('FloodSet run as %s', (way, referenceOf, mode, states) => {
   );
 });
 
-// test/playground/page.e2e.test.ts runs the same cases in a browser.
-test.each(slowCases(...MODULE_CASES))('a module can import %s', async (name, files, expected) => {
+// test/playground/scenarios.e2e.test.ts runs the same cases in a browser.
+test.each(MODULE_CASES)('a module can import %s', async (name, files, expected) => {
   const prefix = name.replace(/\W/g, '-');
   mkdirSync(`${folder}/${prefix}`);
   const [main] = Object.entries(files).map(([file, text]) => write(`${prefix}/${file}`, text));

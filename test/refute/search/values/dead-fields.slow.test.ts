@@ -8,7 +8,6 @@ import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js
 import { StageRunner } from '../../../../src/refute/stages/runner.js';
 import { runToEnd } from '../../../../src/work.js';
 import { algorithm as king } from '../../../../tools/bench/algorithms/king-votes.js';
-import { slowTest, tried } from '../../../law.js';
 import { isBroken, run } from '../../../oracle/run.js';
 import { searchBy } from '../by-tables.js';
 
@@ -68,7 +67,7 @@ const READS: Readonly<Record<string, (notes: Notes) => boolean>> = {
   },
 };
 
-test.each(tried(Object.keys(READS)))(
+test.each(Object.keys(READS))(
   'the search does not drop a state field that is read two rounds later by %s',
   (name) => {
     const algorithm = noting(READS[name]!);
@@ -146,6 +145,6 @@ test.each([
   },
 );
 
-slowTest('phase king that keeps old votes is proven for n=9, f=2 within the default limit', () => {
+test('phase king that keeps old votes is proven for n=9, f=2 within the default limit', () => {
   expect(refute(king, { n: 9, f: 2, failures: 'byzantine' }).kind).toBe('proven');
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../../src/cli/index.js';
-import { draws, law, premise, slowTest } from '../law.js';
+import { draws, law, premise } from '../law.js';
 
 const IN_MEMORY = { files: {} };
 const textOf = (bytes: Uint8Array | undefined) => Buffer.from(bytes ?? []).toString();
@@ -128,7 +128,7 @@ describe('solve --chain', () => {
     expect(JSON.parse((await saved('-n 3 -f 1', 'a.json')).text).format).toBe('sameview/chain');
   });
 
-  slowTest('says why a proof with lemmas implies the answer', async () => {
+  test('says why a proof with lemmas implies the answer', async () => {
     const { stdout, text, check } = await saved('-n 9 -f 6 -r 6 --problem broadcast', 'a.json');
     expect(JSON.parse(text).format).toBe('sameview/proof');
     expect(stdout).toMatch(/The proof is for consensus.*broadcast forces the same decisions/);

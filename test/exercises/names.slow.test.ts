@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../src/exercises/texts/languages.js';
 import { EXERCISE_NAMES } from '../../src/exercises/worksheet.js';
-import { tried } from '../law.js';
 import { graded } from './graded.js';
 
 const ALL = `-n 3 --exercises ${EXERCISE_NAMES}`;
@@ -27,12 +26,10 @@ describe.each(Object.keys(LANGUAGES))('every exercise in the language %s', (lang
   const numberings = ['--first 1', '--first-process 1', '--first 1 --first-process 0', ''];
 
   test.each(
-    tried(
-      numberings.flatMap((it) => [
-        [it, ''],
-        [it, CUSTOM],
-      ]),
-    ),
+    numberings.flatMap((it) => [
+      [it, ''],
+      [it, CUSTOM],
+    ]),
   )('earns all points when solved and none when blank: %s %s', async (numbering, names) => {
     const write = `${sheet} ${numbering} ${names} --format form`;
     const files = {
@@ -46,7 +43,7 @@ describe.each(Object.keys(LANGUAGES))('every exercise in the language %s', (lang
     expect(stderr).not.toContain('no effect');
   });
 
-  test.each(tried(['html --solution', 'html --difficulty easy', 'moodle --variants 2']))(
+  test.each(['html --solution', 'html --difficulty easy', 'moodle --variants 2'])(
     'uses only the chosen names in %s',
     async (format) => {
       const write = (names: string) => printed(`${sheet} --format ${format} ${names}`);

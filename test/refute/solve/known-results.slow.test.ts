@@ -15,7 +15,7 @@ import {
 } from '../../../src/refute/solve/known-results.js';
 import { DEFAULT_SEARCH_LIMIT, searchShortest } from '../../../src/refute/solve/search.js';
 import { LimitReached, runToEnd } from '../../../src/work.js';
-import { draws, law, slowTest } from '../../law.js';
+import { draws, law } from '../../law.js';
 
 const FAILURES = [
   ...['crash', 'one-per-round', 'clean-crash', 'message-loss'],
@@ -112,7 +112,7 @@ const QUESTIONS = [...FAILURES, 'byzantine' as const].flatMap((failures) => {
   );
 });
 
-slowTest.each([...KNOWN_ALGORITHMS])(
+test.each([...KNOWN_ALGORITHMS])(
   '%s is proven at the smallest sizes of each question that it is listed for',
   (name) => {
     const smallest = QUESTIONS.flatMap((sizes) => {

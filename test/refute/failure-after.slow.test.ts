@@ -8,16 +8,15 @@ import { failureAfter } from '../../src/refute/failure-after.js';
 import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
 import { runInTurn } from '../../src/refute/stages/one-by-one.js';
 import { runToEnd } from '../../src/work.js';
-import { IN_CI, tried } from '../law.js';
 import { withPrivateFields, withSets } from './literature/flooding.js';
 
-test.each(tried(FAILURES))(
+test.each(FAILURES)(
   'with %s failures, a given first round is extended to a violation whenever one exists',
   (failures) => {
     const isOmission = failures.endsWith('omission');
     const model = { n: isOmission ? 3 : 4, f: isOmission ? 1 : 3, rounds: 2, failures };
     const drawn = randomExecutions(model, 1);
-    for (let i = 0; i < (IN_CI ? 24 : 6); i++) {
+    for (let i = 0; i < 24; i++) {
       const simulator = new Simulator(i % 3 === 0 ? withPrivateFields : withSets, model);
       const given = drawn.next().value;
       const past = upToRound(given, 1);

@@ -8,7 +8,7 @@ import { checkedChain, provenTable } from '../../../src/refute/solve/evidence.js
 import { DEFAULT_SEARCH_LIMIT, searchShortest } from '../../../src/refute/solve/search.js';
 import { solve } from '../../../src/refute/solve/solve.js';
 import { type AsyncWork, runToEnd } from '../../../src/work.js';
-import { IS_QUICK, slowTest, tried } from '../../law.js';
+import { sampled } from '../../law.js';
 
 const VALIDITIES = ['proposed', 'commit', 'sender'] as const;
 
@@ -81,7 +81,10 @@ async function finish<T>(work: AsyncWork<T>): Promise<T> {
   }
 }
 
-test.each(tried(QUESTIONS.filter(({ f }) => f === 1 || !IS_QUICK)))(
+test.each([
+  ...QUESTIONS.filter(({ f }) => f === 1),
+  ...sampled(QUESTIONS.filter(({ f }) => f !== 1)),
+])(
   'with $failures failures, n=$n, f=$f, $validity validity and uniform=$uniform, the ' +
     'shortest chains for 1, 2, … rounds have $links links',
   async ({ failures, n, f, validity, uniform, isSolved, links }) => {
@@ -120,7 +123,7 @@ const DEADLINES = EARLIEST.flatMap(([n, f, ...deadlines]) =>
   ),
 );
 
-slowTest.each(tried(DEADLINES))(
+test.each(sampled(DEADLINES))(
   'with n=$n, f=$f, $validity validity and uniform=$uniform, the earliest decision rounds ' +
     'for 0, 1, … crashes are $deadline, and one algorithm meets them all',
   async ({ n, f, validity, uniform, deadline }) => {

@@ -22,7 +22,6 @@ import { twoHalvesChain } from '../../../src/lower-bound/generate/two-halves.js'
 import { wasSent } from '../../../src/lower-bound/link/comparison.js';
 import { FAILURES } from '../../../src/model/failures/failure-kinds.js';
 import { lostBy } from '../../../src/model/failures/omissions.js';
-import { tried } from '../../law.js';
 
 const SIZES = [
   [3, 1, 0],
@@ -41,7 +40,7 @@ const generated = STRATEGY_NAMES.flatMap((strategy) =>
   ),
 ).filter(({ strategy, model }) => notBuilt(strategy, model) === undefined);
 
-test.each(tried(generated))(
+test.each(generated)(
   'every action is true in the $strategy chain for $model',
   ({ strategy, model }) => {
     expect(falseClaims(STRATEGIES[strategy](model))).toEqual([]);

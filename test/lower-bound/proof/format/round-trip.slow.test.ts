@@ -8,7 +8,7 @@ import { readProof } from '../../../../src/lower-bound/proof/format/read.js';
 import { proofSchema } from '../../../../src/lower-bound/proof/format/schema.js';
 import { writeProof, writeProofJson } from '../../../../src/lower-bound/proof/format/write.js';
 import { textbookProof } from '../../../../src/lower-bound/proof/textbook.js';
-import { draws, law, premise, slowTest, tried } from '../../../law.js';
+import { draws, law, premise, sampled } from '../../../law.js';
 import { mutants } from '../mutants.js';
 import { everything, proofOf, resolvedOf, shipped } from '../read.js';
 
@@ -26,7 +26,7 @@ const sane: readonly Proof<string>[] = proofs
 
 test('a proof round-trips through both the text format and JSON', async () => {
   const isProof = new Ajv2020({ strict: true }).compile(proofSchema);
-  for (const proof of tried(sane)) {
+  for (const proof of [...sampled(sane), sane.at(-1)!]) {
     const [text, json] = [writeProof(proof, MODEL), writeProofJson(proof, MODEL)];
     expect(isProof(JSON.parse(json))).toBe(true);
     for (const file of [text, json])
@@ -94,7 +94,7 @@ test('in JSON, whitespace in a sum is ignored', async () => {
 
 test('in JSON, a value of the wrong type or an unknown field is a schema error', async () => {
   const json = JSON.parse(writeProofJson((await proofOf(everything)).written, MODEL));
-  for (const [slip, pointer] of tried([...slipsIn(json)])) {
+  for (const [slip, pointer] of sampled([...slipsIn(json)])) {
     const read = await readProof([Buffer.from(JSON.stringify(slip))]);
     expect(read).toMatchObject({ diagnostic: { code: 'format.schema', at: { pointer } } });
   }
@@ -152,7 +152,7 @@ describe('the proof reader never throws', () => {
   });
 });
 
-slowTest('deeply nested blocks are rejected, in text and in JSON', async () => {
+test('deeply nested blocks are rejected, in text and in JSON', async () => {
   const blocks = Array.from({ length: 300 }, (_, i) => `${'  '.repeat(i + 1)}undo:\n`).join('');
   expect(await readProof([Buffer.from(`sameview/proof 1\ntheorem:\n${blocks}`)])).toMatchObject({
     diagnostic: { code: 'format.too-deep', at: { line: 23 } },
