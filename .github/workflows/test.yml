@@ -1,5 +1,5 @@
-# Runs the README's two commands on every supported system, and the sections of .ci/run on Linux.
-# The weekly run tries all generated test cases instead of a sample.
+# Runs the README's two commands on every supported system, and .ci/run on Linux.
+# The weekly run, and one that is started by hand, use the thorough suite.
 name: Test
 on:
   push:
@@ -12,35 +12,22 @@ permissions:
   contents: read
 jobs:
   ci:
-    name: ${{ matrix.sections }} ${{ matrix.shard }}
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - sections: lint python types
-          - sections: quick coverage shards
-          - sections: package
-          - sections: versions
-          - { sections: full, shard: site-and-proofs }
-          - { sections: full, shard: 1/3 }
-          - { sections: full, shard: 2/3 }
-          - { sections: full, shard: 3/3 }
     runs-on: ubuntu-latest
     # `.ci/run` installs its tools from Debian's packages and from conda-forge.
     container:
       image: node:24-bookworm
       options: --init
-    timeout-minutes: 90
-    env:
-      SHARD: ${{ matrix.shard }}
-      THOROUGH: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v6
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$PWD"
-      - run: .ci/run install ${{ matrix.sections }}
+      - if: github.event_name == 'push' || github.event_name == 'pull_request'
+        run: .ci/run
+      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: .ci/run --thorough
   readme:
     strategy:
       fail-fast: false
