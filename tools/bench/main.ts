@@ -5,6 +5,7 @@
 
 const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   speed: () => import('./speed.js'),
+  baseline: () => import('./baseline.js'),
   compare: () => import('./compare.js'),
   explore: () => import('./explore.js'),
   formats: () => import('./formats.js'),

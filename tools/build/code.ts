@@ -76,6 +76,9 @@ export async function buildCode(): Promise<void> {
       external: OPTIONS.external.filter((name) => !name.includes('commander')),
       banner: { js: DEFINE_REQUIRE },
       plugins: [commonChunk(COMMON)],
+      // Every start parses this code. Names are kept, so that stack traces stay readable.
+      minifyWhitespace: true,
+      lineLimit: 200,
     }),
     build({
       ...OPTIONS,

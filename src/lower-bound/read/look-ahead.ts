@@ -1,9 +1,11 @@
 import { GrowingBuffer } from '../../input/bytes.js';
 import { Input } from '../../input/input.js';
 import { Reading } from '../../input/reading.js';
+import type { Model } from '../../kernel/model/model.js';
 import type { SuppliedModel } from './model-line.js';
 import { textReader } from './plain-chain.js';
-import type { ReadStep, StepConsumer, Unreadable } from './step.js';
+import { PlainStart } from './plain-start.js';
+import type { ChainHeader, ReadStep, StepConsumer, Unreadable } from './step.js';
 import { FIRST_STEPS } from './step-builder.js';
 
 /** How far to look ahead at most, because all of that is held in memory. */
@@ -18,31 +20,64 @@ export interface ChainPreview {
   readonly input: Input;
   /** Whether a definition or a variable occurs in the first steps. */
   readonly hasStatements: boolean;
+  /** The stated model. It is missing for JSON and plain links, whose size is fixed anyway. */
+  readonly model?: Model | undefined;
   /** The text, if it is so short that all of it has been seen. It can be read again. */
   readonly whole: Uint8Array | undefined;
 }
 
 /** Parses the first steps of a text without checking them. */
 export async function lookAhead(given: Input, supplied: SuppliedModel): Promise<ChainPreview> {
-  const { format, isJson, fault, head, rest, reading } = given;
+  const { format, isJson, fault, rest, reading } = given;
   if (isJson || fault) return { input: given, hasStatements: false, whole: undefined };
+  const seen = new GrowingBuffer();
+  const reopened = (): Input => new Input(format, isJson, fault, seen.bytes, rest, reading);
+  const plain = await readPlainStart(given, seen);
+  if (plain !== 'other')
+    return {
+      input: reopened(),
+      hasStatements: false,
+      whole: plain === 'whole' ? seen.bytes : undefined,
+    };
   const preview = new Preview();
   const own = new Reading(reading.isStrict, reading.first);
   own.ellipsesAreGaps = true;
-  const reader = textReader(own, { supplied, start: () => preview });
-  const seen = new GrowingBuffer();
-  let chunk: Uint8Array | undefined = head;
+  let model: Model | undefined;
+  const start = (header: ChainHeader): Preview => {
+    model = header.model;
+    return preview;
+  };
+  const reader = textReader(own, { supplied, start });
+  let chunk: Uint8Array | undefined = seen.bytes;
   let isParsed = false;
   // Statements are read to the end before they are checked, so waiting for them delays nothing.
   while (chunk) {
-    seen.add(chunk);
     isParsed ||= reader.write(chunk) !== undefined;
     if (seen.length > MAX_BYTES || (isParsed && !preview.hasStatements)) break;
     chunk = (await rest.next()).value;
+    if (chunk) seen.add(chunk);
   }
   if (!isParsed && !chunk) reader.end();
-  const input = new Input(format, isJson, fault, seen.bytes, rest, reading);
-  return { input, hasStatements: preview.hasStatements, whole: chunk ? undefined : seen.bytes };
+  return {
+    input: reopened(),
+    model,
+    hasStatements: preview.hasStatements,
+    whole: chunk ? undefined : seen.bytes,
+  };
+}
+
+/** Reads into `seen` for as long as the text is plain, and says why it has stopped. */
+async function readPlainStart(
+  { head, rest }: Input,
+  seen: GrowingBuffer,
+): Promise<'whole' | 'enough' | 'other'> {
+  const start = new PlainStart();
+  for (let chunk: Uint8Array | undefined = head; chunk; chunk = (await rest.next()).value) {
+    seen.add(chunk);
+    if (seen.length > MAX_BYTES || !start.add(chunk)) return 'other';
+    if (start.links >= FIRST_STEPS) return 'enough';
+  }
+  return 'whole';
 }
 
 class Preview implements StepConsumer {

@@ -34,7 +34,8 @@ export function textReader<Consumer extends StepConsumer>(
   const reader = new TextReader(grammar, undefined, reading);
   return {
     limit: reader.limit,
-    write: (chunk) => reader.write(chunk),
+    // A file arrives partly in Node's Buffers, and V8 compiles the scanner again for each class.
+    write: (chunk) => reader.write(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length)),
     flush: () => reader.flush(),
     end: () => reader.end(),
     get consumer() {
