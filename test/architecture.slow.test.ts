@@ -75,6 +75,23 @@ describe('inside refute', () => {
   });
 });
 
+test('the code for the proof imports nothing about algorithms, logs, recovery or exercises', () => {
+  const words =
+    'refute isolation algorithm valence replicat\\w+ recover\\w* log spans trace exercises';
+  const otherSubject = new RegExp(`\\b(${words.replaceAll(' ', '|')})[/.]`);
+  // `explore/choose-page.ts` chooses among the subjects, so the proof's page starts below it.
+  const commands = ['check', 'expand', 'generate', 'draw', 'explore/proof-page'];
+  const reached = new Set(commands.map((it) => `commands/${it}.ts`));
+  const crossing: Import[] = [];
+  for (const file of reached)
+    for (const it of imports.filter((one) => one.file === file && sources.has(one.target)))
+      if (otherSubject.test(it.target)) crossing.push(it);
+      else reached.add(it.target);
+  expect(crossing).toEqual([
+    { file: 'commands/chain/problem-chain.ts', target: 'refute/solve/search.ts' },
+  ]);
+});
+
 test('whatever a person types goes to one parser of executions', () => {
   const calling = (name: string) =>
     [...sources].flatMap(([file, { text }]) => (text.includes(` ${name}(`) ? file : [])).sort();

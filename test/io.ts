@@ -6,6 +6,7 @@ import type { Io } from '../src/cli/io.js';
  */
 export interface World {
   readonly stdin?: string | Uint8Array | AsyncIterable<Uint8Array>;
+  readonly peekStdin?: Io['peekStdin'];
   readonly stdoutIsTerminal?: boolean;
   readonly stderrIsTerminal?: boolean;
   readonly env?: Readonly<Record<string, string>>;
@@ -30,6 +31,7 @@ export function testIo(world: World = {}): TestIo {
   return {
     stdin: bytesOf(world.stdin ?? ''),
     stdinIsTerminal: false,
+    peekStdin: world.peekStdin,
     stdout: output('stdout', world.stdoutIsTerminal),
     stderr: output('stderr', world.stderrIsTerminal),
     env: world.env ?? {},

@@ -7,7 +7,7 @@ import { moduleExports } from './module-exports.js';
 
 const root = moduleExports('src/index.ts');
 
-test('"sameview" exports at most 45 non-deprecated names, and each is used in an example', () => {
+test('"sameview" exports at most 46 non-deprecated names, and each is used in an example', () => {
   const page = readFileSync(`${ROOT}docs/reference/library.md`, 'utf8');
   const examples = [...page.matchAll(/^```ts \S+\n([\s\S]*?)^```$/gm)].map(([, code]) => code);
   const imported = new Set(
@@ -18,7 +18,7 @@ test('"sameview" exports at most 45 non-deprecated names, and each is used in an
   );
   const names = root.current;
   expect(names.length).toBeGreaterThan(20);
-  expect(names.length).toBeLessThanOrEqual(45);
+  expect(names.length).toBeLessThanOrEqual(46);
   expect(names.filter((name) => !imported.has(name))).toEqual([]);
 });
 

@@ -11,7 +11,12 @@ test('the package includes the license of every bundled dependency', () => {
   // esbuild names the file above its code.
   const held = [...code.join('\n').matchAll(/^\/\/ node_modules\/((?:@[^/]+\/)?[^/]+)/gm)];
   expect(held.length).toBeGreaterThan(0);
-  const inTypeStripper = [
+  // The program and the type stripper are minified, so they lack those comments.
+  const inMinifiedCode = [
+    '@commander-js/extra-typings',
+    'commander',
+    'csv-parse',
+    'entities',
     'sucrase',
     'lines-and-columns',
     'ts-interface-checker',
@@ -19,7 +24,7 @@ test('the package includes the license of every bundled dependency', () => {
       (name) => `@jridgewell/${name}`,
     ),
   ];
-  const names = new Set([...held.map(([, name]) => name), ...inTypeStripper]);
+  const names = new Set([...held.map(([, name]) => name), ...inMinifiedCode]);
   expect(titlesIn('licenses.txt')).toEqual([...names].sort());
   expect(titlesIn('licenses-of-pages.txt')).toContain('@codemirror/view');
 });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve as resolvePath } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { usageError } from '../commands/framework/command-error.js';
-import { reasonOf, unwritable } from '../commands/framework/files.js';
+import { reasonOf, unwritable } from '../commands/framework/host/files.js';
 import { findBrowser } from './find-browser.js';
 import type { ProcessState } from './io.js';
 

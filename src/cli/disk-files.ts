@@ -12,7 +12,6 @@ import {
   rename,
   rm,
   stat,
-  statfs,
 } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { CommandError } from '../commands/framework/command-error.js';
@@ -23,10 +22,11 @@ import {
   reasonOf,
   type Sink,
   unwritable,
-} from '../commands/framework/files.js';
+} from '../commands/framework/host/files.js';
 import { realPathOf } from '../scenario/permissions.js';
 import { GuardedResultFile, type Publish } from './guarded-result-file.js';
 import type { Io, ProcessState } from './io.js';
+import { freeBytesAt } from './redirection.js';
 import { assertMayRun, assertMayWrite } from './scenario-guard.js';
 
 /** Chunk size for reading, in bytes. */
@@ -97,10 +97,7 @@ export class DiskFiles implements Files {
   async freeSpace(path: string): Promise<bigint | undefined> {
     const existing = await this.#writable(path);
     if (existing !== undefined && !existing.isFile()) return undefined;
-    const place = existing === undefined ? dirname(path) : path;
-    const disk = await statfs(place, { bigint: true }).catch(() => undefined);
-    // Some virtual file systems report no blocks. `bfree` includes those that only root may use.
-    return disk === undefined || disk.blocks === 0n ? undefined : disk.bfree * disk.bsize;
+    return freeBytesAt(existing === undefined ? dirname(path) : path);
   }
 
   async assertRunnable(reference: string, source: string): Promise<void> {

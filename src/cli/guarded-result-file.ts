@@ -1,5 +1,10 @@
 import { readFile, rename, stat } from 'node:fs/promises';
-import { type ResultFile, reasonOf, unreadable, unwritable } from '../commands/framework/files.js';
+import {
+  type ResultFile,
+  reasonOf,
+  unreadable,
+  unwritable,
+} from '../commands/framework/host/files.js';
 import { FileLock } from './file-lock.js';
 
 /** Moves a complete temporary file to its place. */

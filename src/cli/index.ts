@@ -6,7 +6,7 @@
 
 import type { Captured } from '../commands/framework/capture.js';
 import { capture } from '../commands/framework/capture.js';
-import { MemoryFiles } from '../commands/framework/memory-files.js';
+import { MemoryFiles } from '../commands/framework/host/memory-files.js';
 import { bytesOf } from '../input/bytes.js';
 import { commandLineFault, commandsOf } from '../scenario/command-line.js';
 import { nodeHost } from './node-host.js';

@@ -1,4 +1,4 @@
-import { Interrupted } from '../commands/framework/context.js';
+import { Interrupted } from '../commands/framework/host/context.js';
 
 /** The signal numbers for Ctrl-C, a termination request and a closed terminal. */
 const SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const;

@@ -1,7 +1,10 @@
 import { isatty } from 'node:tty';
+import type { System } from '../commands/framework/host/context.js';
+import type { CommandHost } from '../commands/framework/host/host.js';
 import { createInterruptHolder } from './interrupts.js';
+import { peekStdin, spaceForStdout } from './redirection.js';
 
-export { Interrupted } from '../commands/framework/context.js';
+export { Interrupted } from '../commands/framework/host/context.js';
 
 /**
  * An output stream for text, given as a string or in UTF-8. `write` waits until it is flushed.
@@ -16,6 +19,8 @@ export interface Output {
 export interface Io {
   readonly stdin: AsyncIterable<Uint8Array>;
   readonly stdinIsTerminal: boolean;
+  readonly peekStdin?: System['peekStdin'];
+  readonly spaceForStdout?: CommandHost['spaceForStdout'];
   readonly stdout: Output;
   readonly stderr: Output;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -51,6 +56,8 @@ export function nodeIo(): Io {
   return {
     stdin: standardInput(abort.signal),
     stdinIsTerminal: isatty(0),
+    peekStdin,
+    spaceForStdout,
     stdout: output(stdout, AbortSignal.any([abort.signal, closed.signal])),
     // Still open after Ctrl-C, to report how far the command got.
     stderr: output(stderr),

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import type { DeveloperTools } from '../commands/algorithm/developer-tools.js';
 import type { HostWithoutStreams } from '../commands/framework/capture.js';
-import type { CommandHost, Stream } from '../commands/framework/host.js';
+import type { CommandHost, Stream } from '../commands/framework/host/host.js';
 import type { PageAssets } from '../explorer/html.js';
 import { PLAIN, type Style } from '../report/style.js';
 import { DISCARD_VARIABLE, ELLIPSES_VARIABLE, permissionsIn } from '../scenario/permissions.js';
@@ -24,6 +24,8 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
     ellipsesAreGaps: io.env[ELLIPSES_VARIABLE] !== undefined,
     stdin: io.stdin,
     stdinIsTerminal: io.stdinIsTerminal,
+    peekStdin: io.peekStdin,
+    spaceForStdout: io.spaceForStdout,
     stdout,
     stderr: await streamOf(io, io.stderr),
     showPage: async (file, how) => (await import('./show-page.js')).showPage(io, file, how),

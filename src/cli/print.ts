@@ -1,5 +1,5 @@
 import { usageError } from '../commands/framework/command-error.js';
-import type { Printable } from '../commands/framework/host.js';
+import type { Printable } from '../commands/framework/host/host.js';
 import { ChromiumPage } from './chromium.js';
 import type { ProcessState } from './io.js';
 

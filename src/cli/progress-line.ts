@@ -1,4 +1,4 @@
-import type { Progress } from '../commands/framework/context.js';
+import type { Progress } from '../commands/framework/host/context.js';
 import { progressText } from '../report/progress.js';
 import type { TaskDescription } from '../work.js';
 import { yieldToEventLoop } from './interrupts.js';

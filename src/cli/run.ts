@@ -1,8 +1,8 @@
 import { COMMANDS } from '../commands/command-list.js';
 import type { CommandError } from '../commands/framework/command-error.js';
-import { Interrupted } from '../commands/framework/context.js';
-import { reasonOf, unreadable, unwritable } from '../commands/framework/files.js';
-import { EXIT, type Exit } from '../commands/framework/host.js';
+import { Interrupted } from '../commands/framework/host/context.js';
+import { reasonOf, unreadable, unwritable } from '../commands/framework/host/files.js';
+import { EXIT, type Exit } from '../commands/framework/host/host.js';
 import { reportError, respond } from '../commands/framework/respond.js';
 import { REPORT_VARIABLE } from '../scenario/permissions.js';
 import { yieldToEventLoop } from './interrupts.js';

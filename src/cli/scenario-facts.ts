@@ -1,4 +1,4 @@
-import type { Sources } from '../commands/framework/sources.js';
+import type { Sources } from '../commands/framework/input/sources.js';
 import type { Diagnostic } from '../input/diagnostic.js';
 import type { Facts, Finding } from '../report/answer.js';
 import { errorPlace, type ReadLines } from '../report/chain/error-place.js';

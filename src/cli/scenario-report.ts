@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises';
-import { STDIN } from '../commands/framework/input.js';
+import { STDIN } from '../commands/framework/input/input.js';
 import type { Responded } from '../commands/framework/respond.js';
 import { couldNotRun } from '../input/code-kinds.js';
 import type { CommandReport } from '../scenario/pipeline.js';

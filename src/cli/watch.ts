@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { usageError } from '../commands/framework/command-error.js';
-import type { CommandHost } from '../commands/framework/host.js';
+import type { CommandHost } from '../commands/framework/host/host.js';
 import { respond } from '../commands/framework/respond.js';
 import { commandOf, isExternal, isFile } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';

@@ -13,13 +13,13 @@ import {
 import type { Hints } from '../lower-bound/faults/explain-fault.js';
 import { statedProblem } from '../model/problem/question.js';
 import type { Answer } from '../report/answer.js';
-import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';
+import { acceptedAnswer, faultAnswer, GENERATED } from '../report/chain/check-answer.js';
 import { MAX_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';
 import { count } from '../text/count.js';
 import { DEFAULT_NAMES, type Names } from '../text/names.js';
 import { CommandError, usageError } from './framework/command-error.js';
-import type { InputFile } from './framework/input.js';
-import { assertApplicable } from './framework/option-rules.js';
+import { assertApplicable } from './framework/declare/option-rules.js';
+import type { InputFile } from './framework/input/input.js';
 import { FORMATS } from './generate/options.js';
 import { modelOf } from './options/model.js';
 import { formatOf } from './options/output.js';
@@ -72,7 +72,7 @@ export async function check(
   opened: InputFile | undefined,
   options: ByzantineOptions,
 ): Promise<Answer> {
-  const file = opened?.name ?? '<generated>';
+  const file = opened?.name ?? GENERATED;
   try {
     assertApplicable(options, 'windowsText');
     const { proof, fault } = await windowsOf(options, opened);

@@ -1,24 +1,19 @@
 import type { Command } from '@commander-js/extra-typings';
-import type { FormatName } from '../input/format.js';
 import { type SizeRange, sizesIn } from '../model/size-range.js';
 import { type Answer, combineAnswers } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
-import { sizesAnswer } from '../report/chain/sizes-answer.js';
-import { openFileOrChain } from './check/chain-argument.js';
 import { checkChainFile } from './check/chain-file.js';
-import type { CheckFile, CheckOptions } from './check/options.js';
+import type { CheckOptions } from './check/options.js';
 import { CHECK_RESULT } from './check/result.js';
 import { processCountOrRange, rereadable, withSize } from './check/size-range.js';
 import { usageError } from './framework/command-error.js';
-import type { Context } from './framework/context.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import type { InputFile } from './framework/input.js';
-import { option, pathArgument } from './framework/option.js';
-import { assertApplicable } from './framework/option-rules.js';
-import { otherCommand } from './framework/other-command.js';
-import { ALL_BUT_CHAIN_FILES } from './framework/subjects.js';
-import { strategyOption } from './options/chain.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { option, pathArgument } from './framework/declare/option.js';
+import { assertApplicable } from './framework/declare/option-rules.js';
+import { ALL_BUT_CHAIN_FILES } from './framework/declare/subjects.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
+import type { InputFile } from './framework/input/input.js';
 import { claimOption, whyOption } from './options/claim.js';
 import {
   failuresOrByzantineOption,
@@ -30,20 +25,16 @@ import {
 } from './options/model.js';
 import { numberBetween, parseWholeNumber } from './options/number.js';
 import { withQuestion } from './options/problem.js';
-import { optionsForFile, withRequirements } from './options/requirements.js';
+import { withRequirements } from './options/requirements.js';
 import { shardOption } from './options/shard.js';
+import { strategyOption } from './options/strategy.js';
+import { type FoundProof, findProof, proofIn } from './proof/find-proof.js';
 import { reporterOption } from './reporters/report.js';
 
-/** The module that checks each format. A file in none of these formats is treated as a chain. */
-const CHECKS: Partial<Record<FormatName, () => Promise<{ readonly check: CheckFile }>>> = {
-  proof: () => import('./check/proof-file.js'),
-  simplices: () => import('./check/simplices-file.js'),
-  windows: () => import('./byzantine.js'),
-};
-
 const HELP = `
-Without a file, -n and -f select a chain to generate and check. With a proof, they select
-the model to check it in. With a chain, they complete its model line or must match it.
+Without a file, -n and -f select a chain to generate and check; without them, standard input
+is read. With a proof, they select the model to check it in. With a chain, they complete its
+model line or must match it, except that a chain which is written for any n is read for -n.
 With --failures byzantine, n ≤ 3f is impossible in any number of rounds. For n > 3f, give -r.
 A chain in which ≈ leaves out links is a sketch. It exits with 0, so use --claim to grade.
 `;
@@ -81,7 +72,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(roundsOption())
     .addOption(failuresOrByzantineOption())
     .addOption(valuesOption())
-    .addOption(strategyOption())
+    .addOption(strategyOption('shortest'))
     .addOption(claimOption())
     .addOption(whyOption())
     .addOption(reporterOption())
@@ -147,78 +138,100 @@ type GivenOptions = Omit<OrByzantine<CheckOptions>, 'processes'> & {
   readonly processes?: number | SizeRange | undefined;
 };
 
-function check(context: Context, files: readonly string[], given: GivenOptions): Promise<Answer> {
-  const { processes, ...options } = given;
-  if (typeof processes !== 'object')
-    return checkOneSize(context, files, given as OrByzantine<CheckOptions>);
-  if ((options.shard ?? options.result) !== undefined)
-    throw usageError('--shard and --result accept only one number of processes');
-  return checkSizes(context, files, processes, options);
-}
-
-async function checkSizes(
+async function check(
   context: Context,
   paths: readonly string[],
-  sizes: SizeRange,
-  options: OrByzantine<CheckOptions>,
+  given: GivenOptions,
 ): Promise<Answer> {
-  const combined: Answer[] = [];
+  assertShardable(paths, given);
+  const { processes } = given;
+  const isRange = typeof processes === 'object';
+  const options = {
+    ...given,
+    processes: isRange ? processes.from : processes,
+  } as OrByzantine<CheckOptions>;
+  const answers: Answer[] = [];
   for (const path of paths.length > 0 ? paths : [undefined]) {
-    if (path !== undefined) assertApplicable(options, 'file');
-    const reopen =
-      path === undefined ? undefined : await rereadable(await openFileOrChain(context, path));
-    const answers: Answer[] = [];
-    for (const size of sizesIn(sizes)) {
-      const file = await reopen?.();
-      const sized = withSize(options, size, file);
-      answers.push(
-        await (file ? checkFile(context, file, sized) : checkOneSize(context, [], sized)),
-      );
-    }
-    combined.push(sizesAnswer(answers, sizes, options));
+    if (path !== undefined) await prepareForFile(context, options);
+    const found = await findProof(context, 'check', path, options);
+    if (path === undefined && found.file) await prepareForFile(context, options);
+    answers.push(
+      await (isRange
+        ? checkSizes(context, found.file, processes, options)
+        : checkFound(context, found, options)),
+    );
   }
-  return combineAnswers(combined as [Answer, ...Answer[]]);
+  return combineAnswers(answers as [Answer, ...Answer[]]);
 }
 
-async function checkOneSize(
-  context: Context,
-  files: readonly string[],
-  options: OrByzantine<CheckOptions>,
-): Promise<Answer> {
+/** @throws CommandError if --shard or --result does not fit the rest of the command line */
+function assertShardable(paths: readonly string[], options: GivenOptions): void {
+  if ((options.shard ?? options.result) === undefined) return;
+  if (typeof options.processes === 'object')
+    throw usageError('--shard and --result accept only one number of processes');
   if (options.result === '-')
     throw usageError(
       '--result needs a file, not standard output',
       'name the file after the shard, as in --result out/3.json',
     );
-  if ((options.shard ?? options.result) !== undefined) assertApplicable(options, 'shard');
-  if (files.length > 1 && (options.shard ?? options.result) !== undefined)
-    throw usageError('--shard and --result accept only one input file');
-  if (files.length === 0)
-    return (await import('./check/generated-chain.js')).checkGeneratedChain(context, options);
-  assertApplicable(options, 'file');
-  if (options.result !== undefined) {
-    await context.files.assertWritable(options.result);
-    // Opening it now reveals whether another command writes to it during this check.
-    await context.files.resultFile(options.result);
-  }
-  const answers: Answer[] = [];
-  for (const path of files)
-    answers.push(await checkFile(context, await openFileOrChain(context, path), options));
-  return combineAnswers(answers as [Answer, ...Answer[]]);
+  assertApplicable(options, 'shard');
+  if (paths.length > 1) throw usageError('--shard and --result accept only one input file');
 }
 
-async function checkFile(
+async function prepareForFile({ files }: Context, options: GivenOptions): Promise<void> {
+  assertApplicable(options, 'file');
+  if (options.result === undefined) return;
+  await files.assertWritable(options.result);
+  // Opening it now reveals whether another command writes to it during this check.
+  await files.resultFile(options.result);
+}
+
+async function checkSizes(
   context: Context,
-  file: InputFile,
+  opened: InputFile | undefined,
+  sizes: SizeRange,
+  options: OrByzantine<CheckOptions>,
+): Promise<Answer> {
+  const reopen = opened && (await rereadable(opened));
+  const answers: Answer[] = [];
+  for (const size of sizesIn(sizes)) {
+    const file = await reopen?.();
+    const sized = withSize(options, size, proofIn(file, 'check', options));
+    answers.push(await checkFound(context, proofIn(file, 'check', sized), sized));
+  }
+  const { sizesAnswer } = await import('../report/chain/sizes-answer.js');
+  return sizesAnswer(answers, sizes, options);
+}
+
+/** Each kind of proof has its own checker, which is loaded only if it is needed. */
+async function checkFound(
+  context: Context,
+  found: FoundProof<OrByzantine<CheckOptions>>,
   given: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
-  const diagnostic = otherCommand(file, 'check');
-  const expected = 'a chain, a proof, simplices or windows';
-  if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
-  const { format, reading } = file.input;
-  reading.first = given.first ?? 0;
-  const options = optionsForFile(given, format?.name);
-  if (options === undefined) return (await import('./byzantine.js')).check(file, given);
-  const module = format && (await CHECKS[format.name]?.());
-  return (module?.check ?? checkChainFile)(file, options, context);
+  switch (found.kind) {
+    case 'chain':
+      return checkChainFile(found.file, found.options, context);
+    case 'lemmas':
+      return (await import('./check/proof-file.js')).check(found.file, found.options, context);
+    case 'simplices':
+      return (await import('./check/simplices-file.js')).check(found.file, found.options, context);
+    case 'windows':
+      return (await import('./byzantine.js')).check(found.file, given);
+    case 'generated':
+      return (await import('./check/generated-chain.js')).checkGeneratedChain(
+        context,
+        found.options,
+      );
+    case 'other': {
+      const { file, diagnostic } = found;
+      const expected = 'a chain, a proof, simplices or windows';
+      return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
+    }
+    case 'none':
+      throw usageError(
+        'nothing to check: pass a file, or -n and -f',
+        'try "sameview check FILE", or "sameview check -n 3 -f 1" for a generated chain',
+      );
+  }
 }

@@ -1,4 +1,4 @@
-import type { Declare } from './framework/declaration.js';
+import type { Declare } from './framework/declare/declaration.js';
 
 /** A top-level command. Its module is loaded only when the command is used. */
 interface CommandEntry {
@@ -19,65 +19,50 @@ interface CommandEntry {
 /** All commands, in the order in which the help lists them. */
 export const COMMANDS: readonly CommandEntry[] = [
   {
-    name: 'lesson',
-    group: 'Learn',
-    summary: 'open an interactive lesson on the f+1 round lower bound',
+    name: 'check',
+    group: 'Check and draw the proof',
+    summary: 'check a chain or a proof, and report what it proves',
+    load: () => import('./check.js'),
+  },
+  {
+    name: 'draw',
+    group: 'Check and draw the proof',
+    summary: 'draw an execution, a link or a chain',
     produces: 'always',
-    load: () => import('./lesson.js'),
+    load: () => import('./draw.js'),
   },
   {
     name: 'explore',
-    group: 'Learn',
+    group: 'Check and draw the proof',
     summary: 'write a web page to explore a proof, run, story or algorithm',
     produces: 'always',
     load: () => import('./explore.js'),
   },
   {
+    name: 'scenarios',
+    group: 'Check and draw the proof',
+    summary: 'replay scenarios and check their results',
+  },
+  {
     name: 'generate',
-    group: 'Prove and check lower bounds',
+    group: 'Check and draw the proof',
     summary: 'generate a chain of executions that proves the lower bound',
     produces: 'always',
     load: () => import('./generate.js'),
   },
   {
-    name: 'check',
-    group: 'Prove and check lower bounds',
-    summary: 'check a chain or a proof, and report what it proves',
-    load: () => import('./check.js'),
-  },
-  {
-    name: 'solve',
-    group: 'Prove and check lower bounds',
-    summary: 'find how many rounds consensus, broadcast or atomic commit needs',
-    load: () => import('./solve.js'),
-  },
-  {
     name: 'expand',
-    group: 'Prove and check lower bounds',
+    group: 'Check and draw the proof',
     summary: 'expand a proof into its chain',
     produces: 'always',
     load: () => import('./expand.js'),
   },
   {
-    name: 'merge',
-    group: 'Prove and check lower bounds',
-    summary: 'combine the results of checking a chain in shards',
-    produces: '--missing',
-    load: () => import('./merge.js'),
-  },
-  {
-    name: 'graph',
-    group: 'Prove and check lower bounds',
-    summary: 'analyse the similarity graph of all executions',
-    produces: '--export',
-    load: () => import('./graph.js'),
-  },
-  {
-    name: 'draw',
-    group: 'Inspect executions',
-    summary: 'draw an execution, a link or a chain',
+    name: 'lesson',
+    group: 'Check and draw the proof',
+    summary: 'open an interactive lesson on the f+1 round lower bound',
     produces: 'always',
-    load: () => import('./draw.js'),
+    load: () => import('./lesson.js'),
   },
   {
     name: 'view',
@@ -91,6 +76,26 @@ export const COMMANDS: readonly CommandEntry[] = [
     group: 'Inspect executions',
     summary: 'compare two executions, process by process',
     load: () => import('./similar.js'),
+  },
+  {
+    name: 'solve',
+    group: 'Study other bounds and large chains',
+    summary: 'find how many rounds consensus, broadcast or atomic commit needs',
+    load: () => import('./solve.js'),
+  },
+  {
+    name: 'graph',
+    group: 'Study other bounds and large chains',
+    summary: 'analyse the similarity graph of all executions',
+    produces: '--export',
+    load: () => import('./graph.js'),
+  },
+  {
+    name: 'merge',
+    group: 'Study other bounds and large chains',
+    summary: 'combine the results of checking a chain in shards',
+    produces: '--missing',
+    load: () => import('./merge.js'),
   },
   {
     name: 'new',
@@ -148,11 +153,6 @@ export const COMMANDS: readonly CommandEntry[] = [
     summary: 'explain a diagnostic code',
     produces: 'always',
     load: () => import('./explain.js'),
-  },
-  {
-    name: 'scenarios',
-    group: 'Tools',
-    summary: 'replay scenarios and check their results',
   },
   {
     name: 'schema',

@@ -1,9 +1,9 @@
 import { Argument } from '@commander-js/extra-typings';
 import { SCRIPTS, SHELLS, type Shell, suggestionLine } from './completion/shell.js';
 import { suggestions } from './completion/suggest.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { NO_RESULT } from './framework/result.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { NO_RESULT } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
 
 const HELP = `
 To enable completion permanently:

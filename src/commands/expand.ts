@@ -4,12 +4,12 @@ import { statusNote } from '../report/chain/status.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import { chainText } from './chain/chain-text.js';
 import { describedChain } from './chain/described-chain.js';
-import type { Context } from './framework/context.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { openFor } from './framework/input.js';
-import { pathArgument, withTraits } from './framework/option.js';
-import { DIAGNOSTICS, OWN_FACTS, selected } from './framework/result.js';
+import { CommandError, usageError } from './framework/command-error.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { pathArgument, withTraits } from './framework/declare/option.js';
+import { DIAGNOSTICS, OWN_FACTS, selected } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
 import { type ExecutionOptions, withExecutions } from './options/chain.js';
 import {
   failuresOrByzantineOption,
@@ -23,11 +23,12 @@ import {
 import { firstOption } from './options/naming.js';
 import { formatOf, formatOption, outputOption } from './options/output.js';
 import { type QuestionOptions, withQuestion } from './options/problem.js';
-import { optionsForFile } from './options/requirements.js';
+import { findProof } from './proof/find-proof.js';
 
 const FORMATS = ['chain', 'json', 'ndjson'] as const;
 
 const EXAMPLES: readonly HelpExample[] = [
+  ['Fill the gap in a sketch', 'expand "alpha^0 ~ ... ~ alpha^1" -n 3 -f 1'],
   ['Write the chain for the model declared in the proof', 'expand textbook.proof'],
   ['Write the chain for another model', 'expand textbook.proof -n 4 -f 2 -o textbook.chain'],
   [
@@ -46,7 +47,9 @@ export const declare: Declare = (command, context, toAction) => {
       'Writes all or part of the chain that a proof or a sketch describes. A sketch keeps its ' +
         'labels, and each of its gaps is filled with links.',
     )
-    .addArgument(pathArgument('<file>', 'proof or chain file, or - for standard input'))
+    .addArgument(
+      pathArgument('[file]', 'proof or chain file, or a chain in quotes (default: standard input)'),
+    )
     .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption())
@@ -68,13 +71,20 @@ interface ExpandOptions extends Partial<ModelOptions>, QuestionOptions, Executio
 
 async function expandFile(
   context: Context,
-  path: string,
+  path: string | undefined,
   given: OrByzantine<ExpandOptions>,
 ): Promise<Answer> {
   const format = formatOf(FORMATS, given);
-  const file = await openFor(context, path, 'expand');
-  const options = optionsForFile(given, file.input.format?.name ?? 'chain')!;
-  const expanded = await describedChain(context, file, options);
+  const found = await findProof(context, 'expand', path, given);
+  if (found.kind === 'other') throw new CommandError(found.diagnostic, found.file.name);
+  if (found.kind !== 'chain' && found.kind !== 'lemmas')
+    throw usageError(
+      'nothing to expand: pass a file, or a chain in quotes',
+      'to write the textbook chain, run: ' +
+        `sameview generate -n ${given.processes ?? 4} -f ${given.faulty ?? 1}`,
+    );
+  const { file, options } = found;
+  const expanded = await describedChain(context, found, options);
   if ('chain' in expanded) {
     const { chain, status, first } = expanded;
     const document = chainText(chain, { ...options, format, first });

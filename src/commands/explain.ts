@@ -8,10 +8,10 @@ import type { Answer } from '../report/answer.js';
 import { renderCodeList, renderExplanation } from '../report/explanation.js';
 import { closest } from '../text/closest.js';
 import { usageError } from './framework/command-error.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import type { Files } from './framework/files.js';
-import { NO_RESULT } from './framework/result.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { NO_RESULT } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Files } from './framework/host/files.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Explain an error, with an example and a fix', 'explain link.view-differs'],

@@ -1,22 +1,8 @@
-import { explorerPage } from '../explorer/html.js';
-import { generatedChainSubject } from '../explorer/subject/generated-chain.js';
-import type { GeneratedChain } from '../explorer/subject/subject.js';
-import { commandOf } from '../isolation/load/modules.js';
-import { isAdversary } from '../model/failures/adversary.js';
-import type { Answer } from '../report/answer.js';
-import { DEFAULT_NAMES } from '../text/names.js';
-import { shellWord } from '../text/shell.js';
-import { pageFacts } from './explore/facts.js';
-import { fileSubject, problemSubject } from './explore/file-subject.js';
-import type { SubjectOptions } from './explore/options.js';
-import { ringSubject } from './explore/ring-subject.js';
-import { type CommandError, usageError } from './framework/command-error.js';
-import type { Context } from './framework/context.js';
-import type { Declare, OutputForm } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { option, pathArgument } from './framework/option.js';
-import { assertApplicable } from './framework/option-rules.js';
-import { OWN_FACTS } from './framework/result.js';
+import { choosePage } from './explore/choose-page.js';
+import type { Declare, OutputForm } from './framework/declare/declaration.js';
+import { option, pathArgument } from './framework/declare/option.js';
+import { OWN_FACTS } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
 import {
   ALGORITHMS,
   coinOption,
@@ -25,24 +11,18 @@ import {
   withLimits,
   withProblem,
 } from './options/algorithm.js';
-import { assertBuilt, strategyOption } from './options/chain.js';
 import { withCompletions } from './options/completions.js';
-import { figureNames } from './options/figure-names.js';
 import { withLogOptions } from './options/log.js';
 import {
-  type AlgorithmModelOptions,
   algorithmFailuresOption,
-  asChainOptions,
   faultyOption,
-  modelOf,
-  type OrByzantine,
   processesOption,
   roundsOption,
 } from './options/model.js';
 import { decisionNamesOption } from './options/naming.js';
 import { numberBetween } from './options/number.js';
 import { outputOption } from './options/output.js';
-import { withRequiredProblem } from './options/problem.js';
+import { strategyOption } from './options/strategy.js';
 import { headerOption } from './options/trace.js';
 
 const EXAMPLES: readonly HelpExample[] = [
@@ -74,14 +54,15 @@ export const declare: Declare = (command, context, toAction) => {
     .addArgument(
       pathArgument(
         '[file]',
-        'a chain, a proof, a run with checkpoints or a replication story (- for standard input)',
+        'a chain, a proof, a run with checkpoints or a replication story ' +
+          '(- for standard input), or a chain in quotes',
       ),
     )
     .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption())
     .addOption(algorithmFailuresOption())
-    .addOption(strategyOption())
+    .addOption(strategyOption('shortest'))
     .addOption(numberingOption('--first <number>', 'in the input and on the page'))
     .addOption(numberingOption('--first-process <number>', 'on the page only'))
     .addOption(
@@ -126,17 +107,10 @@ export const declare: Declare = (command, context, toAction) => {
         const hasAlgorithm = (typed.algorithm ?? typed.exec) !== undefined;
         const algorithm = hasAlgorithm ? referenceOf(typed.algorithm, typed) : undefined;
         const options = { ...typed, algorithm };
-        if (!hasAlgorithm) assertApplicable(options, 'proofPage');
-        const isChain = hasAlgorithm || asChainOptions(proofOptions(options)) !== undefined;
-        if (file === undefined && isChain) assertApplicable(options, 'generated');
         const given = Object.keys(typed).filter((it) => command.getOptionValueSource(it) === 'cli');
-        const isLesson = file === undefined && given.every((it) => it === 'output');
-        const form = formOf(options.output, given, isLesson);
-        if (file !== undefined) return { ...(await filePage(context, file, options)), form };
-        const page = await (isLesson
-          ? generatedPage(context, { ...options, processes: 4, faulty: 2 })
-          : generatedPage(context, options, 'proof'));
-        return { outcome: 'holds', page, form };
+        const isBare = given.every((it) => it === 'output');
+        const { isLesson = false, ...page } = await choosePage(context, file, options, { isBare });
+        return { ...page, form: formOf(options.output, given, isLesson) };
       }),
     );
 };
@@ -152,84 +126,4 @@ function numberingOption<const Flags extends string>(flags: Flags, where: string
 function formOf(output: string, given: readonly string[], isLesson: boolean): OutputForm {
   if (given.includes('output')) return { output, afterWriting: 'mention' };
   return { output: isLesson ? 'sameview.html' : output, afterWriting: 'open' };
-}
-
-type GivenOptions = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'failures'>;
-
-/**
- * The options for a page without an algorithm, in which Byzantine failures are called `lying`.
- * @throws CommandError
- */
-function proofOptions({ failures, ...others }: GivenOptions): OrByzantine<SubjectOptions> {
-  if (failures === 'byzantine') return { ...others, failures: 'lying' };
-  if (failures !== undefined && isAdversary(failures))
-    throw usageError(
-      `--failures ${failures} requires --algorithm`,
-      'the lower bound does not hold in this failure model, so there is no chain to show',
-    );
-  return { ...others, failures };
-}
-
-async function filePage(context: Context, file: string, options: GivenOptions): Promise<Answer> {
-  if (/\.(py|[cm]?[jt]s)$/.test(file))
-    throw usageError(
-      'this file is an algorithm, but explore expects a chain, a proof, a run or a log',
-      'test it with "sameview refute FILE -n 4 -f 2", or step through it with --algorithm FILE',
-    );
-  const { subject, source } = await fileSubject(context, file, proofOptions(options));
-  const page = explorerPage(subject, await context.pageAssets(), { source });
-  return { outcome: 'holds', page, facts: () => pageFacts(subject) };
-}
-
-/** The page for a generated chain or an algorithm. @throws CommandError */
-export async function generatedPage(
-  context: Context,
-  given: GivenOptions,
-  opensOn: GeneratedChain['opensOn'] = 'lesson',
-): Promise<string> {
-  if (given.algorithm !== undefined) {
-    const { algorithmPage } = await import('./explore/algorithm-page.js');
-    return algorithmPage(context, given.algorithm, requireSize(context, given));
-  }
-  const options = asChainOptions(proofOptions(given));
-  // The options select the proof that Byzantine agreement needs n > 3f, which is not a chain.
-  if (options === undefined)
-    return explorerPage(await ringSubject(proofOptions(given)), await context.pageAssets());
-  const { strategy = 'textbook' } = options;
-  const model = withRequiredProblem(modelOf(requireSize(context, options)), options);
-  const names = figureNames(options);
-  if (model.problem)
-    return explorerPage(
-      await problemSubject(context, model, strategy, names),
-      await context.pageAssets(),
-    );
-  assertBuilt(strategy, model);
-  return explorerPage(
-    { ...generatedChainSubject(model, strategy, undefined, names ?? DEFAULT_NAMES), opensOn },
-    await context.pageAssets(),
-  );
-}
-
-/** Requires -n and -f. @throws CommandError */
-function requireSize<O extends GivenOptions>(context: Context, options: O) {
-  const { processes, faulty } = options;
-  if (processes === undefined || faulty === undefined) throw missingSizeError(context, options);
-  return { ...options, processes, faulty };
-}
-
-/** Names whichever of -n and -f is missing, and completes the command with a size that works. */
-function missingSizeError({ shell }: Context, options: GivenOptions): CommandError {
-  const { processes, faulty, rounds, failures = 'crash', algorithm } = options;
-  const missing = [processes === undefined && '-n', faulty === undefined && '-f'].filter(Boolean);
-  const f = faulty ?? Math.max(1, (processes ?? 4) - 2);
-  const program = commandOf(algorithm ?? '');
-  const option = program === undefined ? '--algorithm' : '--exec';
-  const words = [
-    'sameview explore',
-    algorithm !== undefined && `${option} ${shellWord(program ?? algorithm, shell)}`,
-    `-n ${processes ?? f + 2} -f ${f}`,
-    rounds !== undefined && `-r ${rounds}`,
-    failures !== 'crash' && `--failures ${failures}`,
-  ];
-  return usageError(`missing ${missing.join(' and ')}`, `try: ${words.filter(Boolean).join(' ')}`);
 }

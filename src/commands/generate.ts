@@ -1,25 +1,19 @@
 import type { Model } from '../kernel/model/model.js';
-import type { Chain } from '../lower-bound/chain/chain.js';
-import { chainFromSteps } from '../lower-bound/chain/changes-between.js';
-import { notBuilt, STRATEGIES, STRATEGY_NAMES } from '../lower-bound/generate/strategy.js';
+import { STRATEGY_NAMES } from '../lower-bound/generate/strategy.js';
 import { textbookProof } from '../lower-bound/proof/textbook.js';
-import { canUseSymmetry, MAX_PROCESSES, shortest } from '../lower-bound/similarity-graph/survey.js';
 import { isProvenInCoq } from '../lower-bound/write/coq.js';
 import { FAILURES, failuresOf } from '../model/failures/failure-kinds.js';
-import { describeModel, isBinaryCrashModel } from '../model/variant.js';
+import { isBinaryCrashModel } from '../model/variant.js';
 import type { Content } from '../report/answer.js';
-import { grouped } from '../text/count.js';
-import { LimitReached } from '../work.js';
 import { chainText } from './chain/chain-text.js';
-import { problemChain } from './chain/problem-chain.js';
-import { CommandError, usageError } from './framework/command-error.js';
-import type { Context } from './framework/context.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { option } from './framework/option.js';
-import { assertApplicable } from './framework/option-rules.js';
-import { performWithinLimit } from './framework/perform.js';
-import { OWN_FACTS } from './framework/result.js';
+import { generatedChain, hasProofWithLemmas } from './chain/generated-chain.js';
+import { usageError } from './framework/command-error.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { option } from './framework/declare/option.js';
+import { assertApplicable } from './framework/declare/option-rules.js';
+import { OWN_FACTS } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
 import { FORMATS, type GenerateOptions } from './generate/options.js';
 import { assertBuilt, withExecutions } from './options/chain.js';
 import {
@@ -38,7 +32,6 @@ import { formatOf, formatOption, outputOption } from './options/output.js';
 import {
   assertSimplicesAnswer,
   assertTextbookAnswers,
-  unanswered,
   withQuestion,
   withRequiredProblem,
 } from './options/problem.js';
@@ -135,46 +128,13 @@ async function generate(context: Context, given: OrByzantine<GenerateOptions>): 
   const isTextbookOnly = format === 'coq' || format.startsWith('proof');
   if (isTextbookOnly) assertTextbookAnswers(question, `the format ${format}`);
   const model = isTextbookOnly ? modelOf(options) : withRequiredProblem(modelOf(options), options);
-  // A shortest chain may end where only a faulty process votes to abort.
-  if (question.isByzantine && strategy === 'shortest' && model.problem?.validity === 'commit')
-    throw unanswered(question, 'a shortest chain for Byzantine failures');
-  if (!model.problem) assertBuilt(strategy, model);
-  if (format === 'proof' || format === 'proof-json') return proofText(model, format, options);
-  if (model.problem)
-    return chainText(await problemChain(context, model, strategy), { ...options, format });
-  const chain =
-    strategy === 'shortest' ? await shortestChain(context, model) : STRATEGIES[strategy](model);
+  if (format === 'proof' || format === 'proof-json') {
+    assertBuilt(strategy, model);
+    return proofText(model, format, options);
+  }
+  const chain = await generatedChain(context, options, model);
   if (format === 'coq') assertProvableInCoq(model, options);
-  return chainText(chain, { ...options, format });
-}
-
-/** This many states take a few gigabytes. */
-const STATE_LIMIT = 40_000_000;
-
-/**
- * Finds a shortest chain. The model must have a chain.
- * @throws CommandError if the search takes too much memory
- */
-async function shortestChain(context: Context, model: Model): Promise<Chain> {
-  if (model.n > MAX_PROCESSES) throw tooLarge(model, `n exceeds ${MAX_PROCESSES}`);
-  const search = shortest(model, { isRenamed: canUseSymmetry(model), limit: STATE_LIMIT });
-  const steps = await performWithinLimit(context, { doing: 'searching' }, search);
-  if (steps instanceof LimitReached)
-    throw tooLarge(model, `more than ${grouped(STATE_LIMIT)} states`);
-  if (steps === undefined) throw new Error('no chain in a model in which the bound can be proven');
-  return chainFromSteps(model, steps);
-}
-
-function tooLarge(model: Model, why: string): CommandError {
-  const size = describeModel(model);
-  return new CommandError({
-    code: 'chain.too-large',
-    at: undefined,
-    message: `too many executions to search for a shortest chain for ${size}: ${why}`,
-    hint: notBuilt('textbook', model)
-      ? 'use fewer processes or rounds'
-      : 'use --strategy textbook, which needs no search',
-  });
+  return chainText(chain, { ...options, format, hasProof: hasProofWithLemmas(options) });
 }
 
 /** The textbook proof of the bound. @throws CommandError for options that apply only to chains */

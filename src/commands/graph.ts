@@ -16,13 +16,13 @@ import type { Style } from '../report/style.js';
 import { grouped } from '../text/count.js';
 import { LimitReached } from '../work.js';
 import { usageError } from './framework/command-error.js';
-import type { Context } from './framework/context.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { onFigure } from './framework/ignored-options.js';
-import { option } from './framework/option.js';
-import { performWithinLimit } from './framework/perform.js';
-import { reportFields } from './framework/result.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { onFigure } from './framework/declare/ignored-options.js';
+import { option } from './framework/declare/option.js';
+import { reportFields } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
+import { performWithinLimit } from './framework/host/perform.js';
 import { type FigureNameOptions, figureNames } from './options/figure-names.js';
 import {
   type AlgorithmModelOptions,

@@ -1,7 +1,7 @@
 import { declare as declareExplore } from './explore.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { option } from './framework/option.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { option } from './framework/declare/option.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Write sameview.html and open it in a browser', 'lesson'],
@@ -24,7 +24,7 @@ export const declare: Declare = (command, context, toAction) => {
     )
     .action(async ({ output }) => {
       const explore = command.createCommand(command.name()).exitOverride();
-      declareExplore(explore, context, toAction);
+      declareExplore(explore, { ...context, peekStdin: undefined }, toAction);
       await explore.parseAsync(output === undefined ? [] : ['--output', output], { from: 'user' });
     });
 };

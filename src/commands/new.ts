@@ -8,14 +8,14 @@ import { visible, visibleLines } from '../text/escape.js';
 import { quote } from '../text/json.js';
 import { shellWord, type UserShell } from '../text/shell.js';
 import { usageError } from './framework/command-error.js';
-import type { Context } from './framework/context.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { type Files, unwritable } from './framework/files.js';
-import { needsShell } from './framework/host.js';
-import { option } from './framework/option.js';
-import { withUnusedOutputs } from './framework/overwrite.js';
-import { NO_RESULT } from './framework/result.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { option } from './framework/declare/option.js';
+import { NO_RESULT } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
+import { type Files, unwritable } from './framework/host/files.js';
+import { needsShell } from './framework/host/host.js';
+import { withUnusedOutputs } from './framework/usage/overwrite.js';
 import { chainStarter } from './new/chain-starter.js';
 import {
   chainFailuresOption,
@@ -146,7 +146,7 @@ function scenario(
   if (folder === undefined || words.length === 0 || modelIn(options) || options.output !== '-')
     throw usageError(
       'a scenario needs a folder, and then "--" and a command',
-      'for example: sameview new scenario checks/proof -- check proof.chain',
+      'for example: sameview new scenario checks/proof -- check FILE',
     );
   return recordScenario({ folder, words, trust: options.trust, force: options.force });
 }

@@ -1,5 +1,5 @@
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
 import { declareCut, declareZigzag } from './recover/consistency.js';
 import { declareLine } from './recover/line.js';
 import { declareSimulate } from './recover/simulate.js';

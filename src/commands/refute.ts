@@ -29,13 +29,13 @@ import { bundledList } from './algorithm/list.js';
 import { optionWarnings } from './algorithm/option-warnings.js';
 import { algorithmError, runSearch } from './algorithm/run-search.js';
 import { CommandError, usageError } from './framework/command-error.js';
-import { withExtraOptions } from './framework/command-line.js';
-import type { Context } from './framework/context.js';
-import type { Declare, Reply } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { needsShell } from './framework/host.js';
-import { option } from './framework/option.js';
-import { DIAGNOSTICS, reportFields } from './framework/result.js';
+import type { Declare, Reply } from './framework/declare/declaration.js';
+import { option } from './framework/declare/option.js';
+import { DIAGNOSTICS, reportFields } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
+import { needsShell } from './framework/host/host.js';
+import { withExtraOptions } from './framework/usage/command-line.js';
 import {
   algorithmArgument,
   COIN_HINT,

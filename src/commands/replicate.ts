@@ -1,5 +1,5 @@
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
 import { declareDuel } from './replicate/duel.js';
 import { declareExplore } from './replicate/explore.js';
 import { declareLive } from './replicate/live.js';

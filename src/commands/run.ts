@@ -17,13 +17,13 @@ import { warnOfNameClash } from './algorithm/name-clash.js';
 import { nonUniformWarnings } from './algorithm/option-warnings.js';
 import { algorithmError, performIsolated, settingError } from './algorithm/run-search.js';
 import { usageError } from './framework/command-error.js';
-import type { Context } from './framework/context.js';
-import type { Declare, Reply } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { needsShell } from './framework/host.js';
-import { readAsOneLine, STDIN } from './framework/input.js';
-import { option, withTraits } from './framework/option.js';
-import { DIAGNOSTICS, type ResultOf, reportOf, selected } from './framework/result.js';
+import type { Declare, Reply } from './framework/declare/declaration.js';
+import { option, withTraits } from './framework/declare/option.js';
+import { DIAGNOSTICS, type ResultOf, reportOf, selected } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
+import { needsShell } from './framework/host/host.js';
+import { readAsOneLine, STDIN } from './framework/input/input.js';
 import {
   algorithmArgument,
   coinOption,

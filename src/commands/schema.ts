@@ -10,9 +10,9 @@ import { refutationSchema, runResultSchema } from '../report/refute/refutation-s
 import { valenceSchema } from '../report/valence/schema.js';
 import { scenarioSchema } from '../scenario/scenario.js';
 import { jsonDocument } from '../text/json.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { NO_RESULT } from './framework/result.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { NO_RESULT } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
 
 const SCHEMAS = {
   chain: chainSchema,

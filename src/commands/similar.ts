@@ -11,9 +11,9 @@ import { connectionText, renderComparisons, similarityText } from '../report/cha
 import { count } from '../text/count.js';
 import { visible } from '../text/escape.js';
 import { CommandError } from './framework/command-error.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { type ResultOf, reportFields } from './framework/result.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { type ResultOf, reportFields } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
 import { type ExecutionArgument, modelFor, parseArguments } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';

@@ -11,12 +11,12 @@ import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { boundsAnswer, earliestAnswer } from '../report/solve.js';
 import { nonUniformWarnings } from './algorithm/option-warnings.js';
 import { usageError } from './framework/command-error.js';
-import type { Context } from './framework/context.js';
-import type { Declare, Reply } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { option } from './framework/option.js';
-import { perform } from './framework/perform.js';
-import { reportFields } from './framework/result.js';
+import type { Declare, Reply } from './framework/declare/declaration.js';
+import { option } from './framework/declare/option.js';
+import { reportFields } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
+import { perform } from './framework/host/perform.js';
 import {
   type AlgorithmModelOptions,
   agreementOption,

@@ -15,11 +15,11 @@ import { DEFAULT_NAMES } from '../text/names.js';
 import { isDrawn, reportForm } from './algorithm/figure.js';
 import { algorithmError, performIsolated, settingError } from './algorithm/run-search.js';
 import { CommandError, usageError } from './framework/command-error.js';
-import type { Context } from './framework/context.js';
-import type { Declare, Reply } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { option } from './framework/option.js';
-import { DIAGNOSTICS, reportFields } from './framework/result.js';
+import type { Declare, Reply } from './framework/declare/declaration.js';
+import { option } from './framework/declare/option.js';
+import { DIAGNOSTICS, reportFields } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
 import {
   algorithmArgument,
   coinOption,

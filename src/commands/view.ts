@@ -10,12 +10,12 @@ import {
 import { grouped, groupedCount, range } from '../text/count.js';
 import { jsonPieces } from '../text/json.js';
 import { CommandError, usageError } from './framework/command-error.js';
-import type { Context } from './framework/context.js';
-import type { Declare } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { option } from './framework/option.js';
-import { perform } from './framework/perform.js';
-import { reportFields } from './framework/result.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { option } from './framework/declare/option.js';
+import { reportFields } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
+import { perform } from './framework/host/perform.js';
 import { modelFor, parseArguments } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';

@@ -13,13 +13,12 @@ import {
 import type { Facts } from '../report/answer.js';
 import { list } from '../text/list.js';
 import { usageError } from './framework/command-error.js';
-import type { Context } from './framework/context.js';
-import type { Declare, Reply } from './framework/declaration.js';
-import { type HelpExample, withExamples } from './framework/examples.js';
-import { option, withTraits } from './framework/option.js';
-import { OWN_FACTS } from './framework/result.js';
+import type { Declare, Reply } from './framework/declare/declaration.js';
+import { option, withTraits } from './framework/declare/option.js';
+import { OWN_FACTS } from './framework/declare/result.js';
+import { type HelpExample, withExamples } from './framework/help/examples.js';
+import type { Context } from './framework/host/context.js';
 import { pathsIn } from './grade/student-files.js';
-import { strategyOption } from './options/chain.js';
 import { faultyOption, modelOf, processesOption, roundsOption } from './options/model.js';
 import {
   firstOption,
@@ -32,6 +31,7 @@ import {
 import { formatOf, formatOption, outputOption } from './options/output.js';
 import { randomSeed, seedOption } from './options/random.js';
 import { type SheetChoice, sheetOptions, sheetsFor } from './options/sheet.js';
+import { strategyOption } from './options/strategy.js';
 import { documentOf, EXTENSIONS, FORMATS, type SheetFormat } from './worksheet/document.js';
 import { recordedRoster, recordOf } from './worksheet/record.js';
 

@@ -59,7 +59,6 @@ export {
   /** @deprecated Moved to sameview/kernel. */ type Failures,
   /** @deprecated Moved to sameview/kernel. */ type Fault,
   /** @deprecated Use FirstDifference from sameview/kernel. */ type FirstDifference as Parting,
-  /** @deprecated Moved to sameview/kernel. */ heard,
   /** @deprecated Moved to sameview/kernel. */ isUnanimous,
   /** @deprecated Moved to sameview/kernel. */ type LinkFault,
   /** @deprecated Moved to sameview/kernel. */ MAX_PROCESSES,

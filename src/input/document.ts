@@ -2,6 +2,7 @@ import { once } from '../collections/lazy.js';
 import { type Invalid, type Position, toInvalid } from './diagnostic.js';
 import { type FormatName, formatNamed, otherFormat, versionFault } from './format.js';
 import { type Located, locateJson, pointerOf } from './located.js';
+import { minimalDocument } from './minimal-documents.js';
 import { parseQuickly } from './quick-json.js';
 import { type Validate, validator } from './validate.js';
 
@@ -48,7 +49,11 @@ function positionsIn(bytes: Uint8Array): Located['at'] {
 
 /** Validates a document or stream header: first its format and version, then its schema. */
 export function formatValidator(expected: FormatName, schema: object): Validate {
-  const validate = validator(schema, `run "sameview schema ${expected}" to see the schema`);
+  const validate = validator(
+    schema,
+    `run "sameview schema ${expected}" to see the schema`,
+    minimalDocument(expected),
+  );
   return (json) => {
     const { format, version } = (json.value ?? {}) as { format?: unknown; version?: unknown };
     const found = formatNamed(format);

@@ -19,9 +19,9 @@ export const FORMATS = {
   chain: {
     title: 'a chain',
     latest: 3,
-    readBy: ['check', 'draw', 'explore', 'expand', 'draw --levels'],
+    readBy: ['check', 'draw', 'explore', 'expand'],
   },
-  proof: { title: 'a proof', latest: 1, readBy: ['check', 'expand', 'explore', 'draw --levels'] },
+  proof: { title: 'a proof', latest: 1, readBy: ['check', 'expand', 'explore', 'draw'] },
   simplices: { title: 'a list of simplices for k-set agreement', latest: 1, readBy: ['check'] },
   windows: { title: 'a Byzantine proof', latest: 1, readBy: ['check', 'draw', 'explore'] },
   run: { title: 'a run', latest: 1, readBy: ['recover', 'explore'] },

@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import type { ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
+import { plural } from '../text/count.js';
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
 import type { Diagnostic } from './diagnostic.js';
@@ -8,13 +9,20 @@ import type { Located } from './located.js';
 /** Returns the first violation of a JSON Schema (2020-12), or undefined if the value is valid. */
 export type Validate = (json: Located) => Diagnostic | undefined;
 
-/** Creates a validator for `schema`. `hint` is added to every diagnostic. */
-export function validator(schema: object, hint: string): Validate {
+/**
+ * Creates a validator for `schema`. `hint` is added to every diagnostic.
+ * @param example a minimal valid document, which is shown if fields are missing
+ */
+export function validator(schema: object, hint: string, example?: object): Validate {
   // Compiling takes longer than reading most files, and some programs validate nothing.
   let compiled: ValidateFunction | undefined;
   return (json) => {
     compiled ??= compile(schema);
-    return compiled(json.value) ? undefined : explain(json, compiled.errors![0]!, hint);
+    if (compiled(json.value)) return undefined;
+    const error = compiled.errors![0]!;
+    const showsExample = example !== undefined && error.keyword === 'required';
+    const advice = showsExample ? `a minimal file is ${JSON.stringify(example)}; ${hint}` : hint;
+    return explain(json, error, advice);
   };
 }
 
@@ -22,7 +30,8 @@ export function validator(schema: object, hint: string): Validate {
 function compile(schema: object): ValidateFunction {
   const ajv: typeof import('ajv/dist/2020.js') = createRequire(import.meta.url)('ajv/dist/2020.js');
   // Compiling the meta-schema is slow, and a test already validates our schemas.
-  return new ajv.Ajv2020({ strict: true, validateSchema: false }).compile(schema);
+  // With `verbose`, an error has its schema and its data, which show what else is missing.
+  return new ajv.Ajv2020({ strict: true, verbose: true, validateSchema: false }).compile(schema);
 }
 
 function explain(json: Located, error: ErrorObject, hint: string): Diagnostic {
@@ -40,7 +49,8 @@ function explain(json: Located, error: ErrorObject, hint: string): Diagnostic {
 }
 
 /** Describes a violation without JSON Schema jargon. */
-function describeError({ keyword, params, propertyName, message }: ErrorObject): string {
+function describeError(error: ErrorObject): string {
+  const { keyword, params, propertyName, message } = error;
   const limit = String(params['limit']);
   if (propertyName !== undefined) return `cannot have the field ${quote(propertyName)}`;
   switch (keyword) {
@@ -51,8 +61,12 @@ function describeError({ keyword, params, propertyName, message }: ErrorObject):
         params['allowedValues'].map((it: unknown) => JSON.stringify(it)),
         'or',
       )}`;
-    case 'required':
-      return `is missing the field ${quote(params['missingProperty'])}`;
+    case 'required': {
+      const fields = missingFields(error.parentSchema as FieldsSchema, error.data).map((it) =>
+        quote(it),
+      );
+      return `is missing the ${plural(fields.length, 'field')} ${list(fields)}`;
+    }
     case 'type':
       return `must be ${TYPES[String(params['type'])]}`;
     case 'minimum':
@@ -71,6 +85,27 @@ function describeError({ keyword, params, propertyName, message }: ErrorObject):
     default:
       return String(message);
   }
+}
+
+/** The keywords of a schema that say which fields a value needs. */
+interface FieldsSchema {
+  readonly required?: readonly string[];
+  readonly properties?: Readonly<Record<string, FieldsSchema>>;
+  readonly items?: FieldsSchema;
+}
+
+/** The paths of the required fields that a value lacks. An array's first item stands for all. */
+function missingFields(schema: FieldsSchema, value: unknown, path = ''): readonly string[] {
+  const { required = [], properties = {}, items } = schema;
+  if (typeof value !== 'object' || value === null) return [];
+  if (Array.isArray(value)) return items ? missingFields(items, value[0], `${path}[0]`) : [];
+  const pathTo = (key: string): string => (path === '' ? key : `${path}.${key}`);
+  return [
+    ...required.filter((key) => !Object.hasOwn(value, key)).map(pathTo),
+    ...Object.entries(properties).flatMap(([key, inner]) =>
+      missingFields(inner, Reflect.get(value, key), pathTo(key)),
+    ),
+  ];
 }
 
 const TYPES: Readonly<Record<string, string>> = {

@@ -125,6 +125,7 @@ export type { FilledGap, Gap, Sketch } from './connect/fill-gaps.js';
 export { explainFault, explainFaults, type Hints } from './faults/explain-fault.js';
 export { explainRejection } from './faults/explain-rejection.js';
 export type { ChainFault, FaultyChain } from './faults/faults.js';
+export { alpha } from './generate/alpha.js';
 export { failureModelOf } from './generate/failure-model.js';
 export { notProvable } from './generate/provable.js';
 export {

@@ -1,4 +1,4 @@
-import { EXIT } from '../commands/framework/host.js';
+import { EXIT } from '../commands/framework/host/host.js';
 import type { FileRemark } from '../explorer/browser/editing/source-editor.js';
 import { embeddedText } from '../explorer/browser/frame/embedded.js';
 import type { PageAssets } from '../explorer/html.js';

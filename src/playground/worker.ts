@@ -1,7 +1,7 @@
 import { type Captured, capture, type HostWithoutStreams } from '../commands/framework/capture.js';
-import type { Progress } from '../commands/framework/context.js';
-import { EXIT } from '../commands/framework/host.js';
-import { MemoryFiles } from '../commands/framework/memory-files.js';
+import type { Progress } from '../commands/framework/host/context.js';
+import { EXIT } from '../commands/framework/host/host.js';
+import { MemoryFiles } from '../commands/framework/host/memory-files.js';
 import { packText } from '../editor/packed-text.js';
 import { serveQuestion } from '../explorer/algorithm/serve-question.js';
 import type { FileRemark } from '../explorer/browser/editing/source-editor.js';

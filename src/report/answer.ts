@@ -54,6 +54,8 @@ export interface Pieces {
   readonly size?: {
     /** What the text holds, such as `200 links`. */
     readonly contents: string;
+    /** How to get the same in less space, if there is a way. */
+    readonly remedy?: string | undefined;
     /** A lower bound on its size. A rough bound is enough if it exceeds `available` bytes. */
     readonly minBytes: (available: bigint) => bigint;
   };
@@ -65,7 +67,7 @@ export interface Screen {
   readonly width?: PictureWidth;
   /** Whether the text is one of several, so that its verdict must say what it is about. */
   readonly isOneOfSeveral?: boolean;
-  /** The size that the verdict is for, such as `n=4`, if a file was checked for several. */
+  /** The size that the verdict is for, such as `n=4`, if that need not be the file's own. */
   readonly size?: string;
 }
 

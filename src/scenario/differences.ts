@@ -57,6 +57,8 @@ function factDifferences(
   pointer: string,
 ): readonly FactDifference[] {
   if (isDeepStrictEqual(found, expected)) return [];
+  // An error that is expected without a place may be anywhere.
+  if (isRecord(found) && isDeepStrictEqual({ code: found['code'] }, expected)) return [];
   if (![found, expected].every(isRecord) && ![found, expected].every(Array.isArray))
     return [{ pointer, found, expected }];
   const [now, before] = [found, expected].map((it) => new Map(Object.entries(it as Facts)));

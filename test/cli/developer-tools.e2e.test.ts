@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { run } from '../../src/cli/run.js';
-import { Interrupted } from '../../src/commands/framework/context.js';
+import { Interrupted } from '../../src/commands/framework/host/context.js';
 import { emptyFolder, writerIn } from '../folder.js';
 import { testIo } from '../io.js';
 import { MINIMUM_IN_PYTHON, minimumProgram } from '../isolation/minimum.js';

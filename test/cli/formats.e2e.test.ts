@@ -50,7 +50,6 @@ const FILES: Readonly<Record<FormatName, Readonly<Record<string, string>>>> = {
 const COMMANDS = [
   'check',
   'draw',
-  'draw --levels',
   'expand',
   'grade',
   'explore',

@@ -30,7 +30,7 @@ test.each([
   ['floodset -n 3 -f 1', 'refute floodset -n 3 -f 1'],
   ['refute floodset --nodes 3 -f 1', 'refute floodset -n 3 -f 1'],
   ['refute phase-king -n 5 -f 1 --byzantine', 'refute phase-king -n 5 -f 1 --failures byzantine'],
-  ['check proof.chain --format json', 'check proof.chain --json'],
+  ['check proof.chain --format junit', 'check proof.chain --reporter junit'],
   ['graph -n 3 -f 1 --format=dot', 'graph -n 3 -f 1 --export dot'],
   ['graph -n 3 -f 1 --format json', 'graph -n 3 -f 1 --json'],
   ['new --python', 'new python'],

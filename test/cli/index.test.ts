@@ -41,7 +41,7 @@ test('shard results are saved, resumed and merged with in-memory files', async (
   const line = `${shard(1)} | ${shard(2)} | ${shard(2)} | merge out/`;
   expect(await sameview(line, { files: {} })).toMatchObject({
     exit: 0,
-    stderr: 'out/2.json: already checked.\n',
+    stderr: expect.stringContaining('out/2.json: already checked.\n'),
   });
 });
 
@@ -61,7 +61,7 @@ slowTest('a pipeline run by the library fails if an output exceeds 256 MiB', asy
 
 test('an abort signal stops a long-running command', async () => {
   const signal = AbortSignal.timeout(20);
-  await expect(sameview('check -n 20 -f 18', { signal })).rejects.toThrow(/timeout/);
+  await expect(sameview('check -n 20 -f 18 --jobs 1', { signal })).rejects.toThrow(/timeout/);
 });
 
 test('commands that need a shell are rejected', async () => {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { version } from '../../src/commands/framework/version.js';
+import { version } from '../../src/commands/framework/host/version.js';
 import { formatResult } from '../../src/lower-bound/check/shard/format-result.js';
 import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
 import { x } from '../notation.js';

@@ -35,14 +35,20 @@ test('prints its version, the Node version and the source commit', async () => {
     });
 });
 
-test('without arguments, it shows three commands that run as shown', async () => {
+test('without arguments, it shows the main uses, which run as shown', async () => {
   const { exit, stderr } = await sameview('');
   expect(exit).toBe(2);
   const commands = Array.from(stderr.matchAll(/^ {2}sameview (.*?) {3,}/gm), ([, line]) => line!);
-  expect(commands).toHaveLength(3);
-  for (const line of commands) {
-    const answer = await sameview(line === 'lesson' ? 'lesson -o -' : line);
-    expect(answer.exit).toBeLessThanOrEqual(1);
+  expect(commands.map((line) => line.split(' ')[0])).toEqual([
+    'check',
+    'draw',
+    'explore',
+    'scenarios',
+  ]);
+  // The bundled scenarios have their own tests.
+  for (const line of commands.slice(0, -1)) {
+    const answer = await sameview(line.startsWith('explore') ? `${line} -o -` : line);
+    expect(answer.exit).toBe(0);
     expect(answer.stdout.length).toBeGreaterThan(100);
   }
 });

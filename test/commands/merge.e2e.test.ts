@@ -10,7 +10,7 @@ import {
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { Interrupted } from '../../src/cli/io.js';
-import { version } from '../../src/commands/framework/version.js';
+import { version } from '../../src/commands/framework/host/version.js';
 import { at as executionAt } from '../../src/lower-bound/chain/chain.js';
 import { length } from '../../src/lower-bound/chain/derivation.js';
 import { formatResult } from '../../src/lower-bound/check/shard/format-result.js';

@@ -9,6 +9,7 @@ const PAGE = new URL('../../docs/reference/trusted-code.md', import.meta.url);
 const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`Checker` in a program': ['kernel/chain/checker.ts'],
   '`check` of a chain': [
+    'lower-bound/check/check-chain.ts',
     'lower-bound/check/parallel/read-in-blocks.ts',
     'lower-bound/check/parallel/check-block.ts',
   ],
@@ -26,6 +27,9 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`replicate explore`': ['replication/search/explore.ts'],
   '`refute`, `run`': ['isolation/job/run-job.ts', 'isolation/isolate.ts'],
 };
+
+/** The code that `checkChain` loads only for gaps and statements. */
+const ON_DEMAND = /\/(connector|fill-gaps|read-statements|check-statements)\.ts$/;
 
 const [SECTION] = /^## What each verdict .*?^## /ms.exec(readFileSync(PAGE, 'utf8'))!;
 const MODEL_CODE = pathsIn(/_model code_.*?\.\s/s.exec(SECTION)![0]);
@@ -49,7 +53,7 @@ function pathsIn(text: string): readonly string[] {
 }
 
 /** The source files that these files import, transitively, ignoring type imports. */
-function reachedFrom(files: readonly string[]): readonly string[] {
+function reachedFrom(files: readonly string[], unused?: RegExp): readonly string[] {
   const reached = new Set(files);
   for (const file of reached) {
     const running = sources
@@ -57,7 +61,7 @@ function reachedFrom(files: readonly string[]): readonly string[] {
       .statements.filter((it) => !/^import type /.test(it.getText()));
     for (const statement of running)
       for (const { target } of importsOf(file, statement))
-        if (sources.has(target)) reached.add(target);
+        if (sources.has(target) && !unused?.test(target)) reached.add(target);
   }
   return [...reached];
 }
@@ -70,7 +74,7 @@ test.each(Object.entries(JUDGES))(
   'the verdict %s depends on exactly the code that the trust page lists for it',
   (verdict, judges) => {
     const paths = ROWS.get(verdict)!;
-    const reached = reachedFrom(judges);
+    const reached = reachedFrom(judges, verdict === '`check` of a chain' ? ON_DEMAND : undefined);
     const isIn = (file: string, path: string) => file === path || file.startsWith(join(path, '/'));
     expect(reached.filter((file) => !paths.some((path) => isIn(file, path)))).toEqual([]);
     expect(paths.filter((path) => !reached.some((file) => isIn(file, path)))).toEqual([]);

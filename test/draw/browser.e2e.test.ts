@@ -106,7 +106,7 @@ test('no text overlaps other text or leaves the frame in any example figure', as
     expect(await measured(page, overview(outline)), name).toEqual([]);
 });
 
-test('no text leaves the frame in the pictures of worksheets, for 3 to 8 processes', async (context) => {
+test('no text leaves a worksheet’s figures, for 3 to 8 processes', async (context) => {
   const page = await open(context);
   const names = Object.keys(EXERCISES) as readonly ExerciseName[];
   for (const n of sampled([3, 4, 5, 6, 7, 8])) {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect } from 'vitest';
-import { MemoryFiles } from '../../src/commands/framework/memory-files.js';
+import { MemoryFiles } from '../../src/commands/framework/host/memory-files.js';
 import { listSubmittedFiles } from '../../src/commands/grade/submitted-files.js';
 import type { AlgorithmTester } from '../../src/exercises/algorithms/candidate.js';
 import { gradingAnswer } from '../../src/exercises/gradebook/grading-answer.js';

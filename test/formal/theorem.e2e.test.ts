@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { EXIT } from '../../src/commands/framework/host.js';
+import { EXIT } from '../../src/commands/framework/host/host.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { largest } from '../law.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EXIT } from '../../src/commands/framework/host.js';
+import { EXIT } from '../../src/commands/framework/host/host.js';
 import { CODES, type Code } from '../../src/input/codes.js';
 import { testMessages } from '../refusals.js';
 import { CASES } from './cases.js';

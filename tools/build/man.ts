@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { examplesSection } from '../../src/commands/framework/examples.js';
-import { GET_STARTED } from '../../src/commands/framework/help.js';
-import { NOTATION_HELP } from '../../src/commands/framework/notation-help.js';
-import { version } from '../../src/commands/framework/version.js';
+import { examplesSection } from '../../src/commands/framework/help/examples.js';
+import { GET_STARTED } from '../../src/commands/framework/help/help.js';
+import { NOTATION_HELP } from '../../src/commands/framework/help/notation-help.js';
+import { version } from '../../src/commands/framework/host/version.js';
 import { declaredProgram } from './program.js';
 
 /*

@@ -1,7 +1,7 @@
 import { Readable, Writable } from 'node:stream';
-import type { Declare } from '../../commands/framework/declaration.js';
-import { type HelpExample, withExamples } from '../../commands/framework/examples.js';
-import { NO_RESULT } from '../../commands/framework/result.js';
+import type { Declare } from '../../commands/framework/declare/declaration.js';
+import { NO_RESULT } from '../../commands/framework/declare/result.js';
+import { type HelpExample, withExamples } from '../../commands/framework/help/examples.js';
 import { serve } from '../../language-server/server.js';
 import type { Io } from '../io.js';
 

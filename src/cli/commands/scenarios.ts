@@ -1,10 +1,10 @@
 import { Argument } from '@commander-js/extra-typings';
 import { usageError } from '../../commands/framework/command-error.js';
-import type { Declare } from '../../commands/framework/declaration.js';
-import { type HelpExample, withExamples } from '../../commands/framework/examples.js';
-import type { Stream } from '../../commands/framework/host.js';
-import { option } from '../../commands/framework/option.js';
-import { NO_RESULT } from '../../commands/framework/result.js';
+import type { Declare } from '../../commands/framework/declare/declaration.js';
+import { option } from '../../commands/framework/declare/option.js';
+import { NO_RESULT } from '../../commands/framework/declare/result.js';
+import { type HelpExample, withExamples } from '../../commands/framework/help/examples.js';
+import type { Stream } from '../../commands/framework/host/host.js';
 import { withCompletions } from '../../commands/options/completions.js';
 import { numberBetween } from '../../commands/options/number.js';
 import { reporterOption } from '../../commands/reporters/report.js';

@@ -1,6 +1,13 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { ReplaySetting } from '../../refute/replay.js';
 
+// The framework also serves the commands for the proof, which know nothing about algorithms.
+declare module '../framework/host/context.js' {
+  interface System {
+    readonly developerTools?: DeveloperTools | undefined;
+  }
+}
+
 /** Tools for algorithm authors that are only available in a terminal. */
 export interface DeveloperTools {
   /** Runs the command now and whenever the module changes, until interrupted. */

@@ -1,5 +1,5 @@
 import { bundled } from '../../refute/bundled/bundled.js';
-import type { Context } from '../framework/context.js';
+import type { Context } from '../framework/host/context.js';
 
 const EXTENSIONS = ['py', 'ts', 'mts', 'js', 'mjs', 'cjs'];
 

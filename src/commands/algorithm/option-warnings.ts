@@ -9,8 +9,8 @@ import type { Judgement } from '../../refute/plan/refutation.js';
 import { plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
-import { withExtraOptions } from '../framework/command-line.js';
-import type { Context } from '../framework/context.js';
+import type { Context } from '../framework/host/context.js';
+import { withExtraOptions } from '../framework/usage/command-line.js';
 import type { ProblemOptions } from '../options/algorithm.js';
 import { nameClashNotes } from './name-clash.js';
 

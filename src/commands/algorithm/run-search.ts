@@ -11,9 +11,9 @@ import { faultDiagnostic } from '../../report/refute/fault.js';
 import { interruptedText } from '../../report/refute/progress.js';
 import { type Reproduction, runCommand } from '../../report/refute/reproduce.js';
 import { CommandError } from '../framework/command-error.js';
-import { type Context, Interrupted } from '../framework/context.js';
-import { Supervisor } from '../framework/perform.js';
-import { UserOutputSanitizer } from '../framework/user-output-sanitizer.js';
+import { type Context, Interrupted } from '../framework/host/context.js';
+import { Supervisor } from '../framework/host/perform.js';
+import { UserOutputSanitizer } from '../framework/output/user-output-sanitizer.js';
 import {
   ALGORITHMS,
   type LimitOptions,

@@ -17,6 +17,8 @@ import type { ExecutionOptions } from '../options/chain.js';
 interface ChainOutput extends ExecutionOptions {
   readonly format: ChainFormat;
   readonly shard?: Shard | undefined;
+  /** Whether `generate --format proof` proves the same. */
+  readonly hasProof?: boolean;
   /** The number of the first process in the text format. */
   readonly first?: number | undefined;
   /** Takes precedence over `first`. */
@@ -47,6 +49,7 @@ export function chainText(chain: Chain, options: ChainOutput): Pieces {
   };
   const size = {
     contents: groupedCount(range.to - range.from, 'link'),
+    remedy: options.hasProof ? 'use --format proof to describe a chain in a few lines' : undefined,
     minBytes: (available: bigint) => minBytes(chain, range, options, available),
   };
   return { task, pieces, done: () => links, facts, size };

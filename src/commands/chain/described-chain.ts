@@ -1,4 +1,3 @@
-import { readableText } from '../../input/bytes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
@@ -13,14 +12,15 @@ import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { grouped } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import type { InputFile } from '../framework/input.js';
-import { assertApplicable } from '../framework/option-rules.js';
-import { perform } from '../framework/perform.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import { perform } from '../framework/host/perform.js';
+import type { InputFile } from '../framework/input/input.js';
 import type { ModelOptions } from '../options/model.js';
 import { assertTextbookAnswers, type QuestionOptions } from '../options/problem.js';
 import { modelRequirements } from '../options/requirements.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
+import type { ProofFile } from '../proof/find-proof.js';
 
 /** A valid chain without gaps, and the status of the file that describes it. */
 export interface DescribedChain {
@@ -44,15 +44,10 @@ interface FileOptions extends Partial<ModelOptions>, QuestionOptions {
 /** The chain that a proof with lemmas describes, or a chain file with its gaps filled. */
 export function describedChain(
   context: Context,
-  file: InputFile,
+  { kind, file }: ProofFile,
   options: FileOptions,
 ): Promise<Expanded> {
-  return (isProof(file) ? expandProof : expandSketch)(context, file, options);
-}
-
-/** Both formats may lack their header, but only a proof has a theorem. */
-export function isProof({ input: { format, head } }: InputFile): boolean {
-  return format ? format.name === 'proof' : /^[>\s]*(?:lemma|theorem)\b/m.test(readableText(head));
+  return (kind === 'lemmas' ? expandProof : expandSketch)(context, file, options);
 }
 
 async function expandProof(
@@ -79,7 +74,6 @@ async function expandSketch(
   { name, input }: InputFile,
   options: FileOptions,
 ): Promise<Expanded> {
-  input.reading.first = options.first ?? 0;
   const checked = await checkChain(input, {
     requirements: modelRequirements(options),
     gaps: 'decide',

@@ -6,8 +6,8 @@ import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import { describeModel } from '../../model/variant.js';
 import { LimitReached } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { performWithinLimit } from '../framework/perform.js';
+import type { Context } from '../framework/host/context.js';
+import { performWithinLimit } from '../framework/host/perform.js';
 
 /**
  * A chain for a model whose `problem` replaces the textbook's consensus, for example by broadcast.

@@ -1,34 +1,32 @@
-import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
+import type { Diagnostic } from '../../input/diagnostic.js';
 import { forcedValue } from '../../kernel/chain/problem.js';
-import type { Accepted, Rejected } from '../../kernel/chain/verdict.js';
+import type { Rejected } from '../../kernel/chain/verdict.js';
 import { type Model, modelFault } from '../../kernel/model/model.js';
 import { checkChain } from '../../lower-bound/check/check-chain.js';
 import {
+  type CheckedChain,
   diagnosticsOf,
   NUMBER_FROM_ONE,
   type RejectedChain,
 } from '../../lower-bound/check/checked-chain.js';
 import type { CheckPool } from '../../lower-bound/check/parallel/task.js';
-import type { Sketch } from '../../lower-bound/connect/fill-gaps.js';
 import { isUnparsed } from '../../lower-bound/faults/faults.js';
 import { NO_MODEL } from '../../lower-bound/read/text.js';
-import { claimOf } from '../../lower-bound/requirements/requirements.js';
-import { faultyIn } from '../../model/failures/omissions.js';
-import { briefExecution } from '../../model/notation/notation.js';
 import type { Answer } from '../../report/answer.js';
 import {
   allFaultsAnswer,
   faultAnswer,
   firstFaultAnswer,
   provenAnswer,
+  withSizeNamed,
 } from '../../report/chain/check-answer.js';
 import { NEEDS_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { sketchAnswer } from '../../report/chain/sketch.js';
 import { withReading } from '../../report/chain/statements.js';
 import { usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import type { InputFile } from '../framework/input.js';
-import { perform } from '../framework/perform.js';
+import type { Context } from '../framework/host/context.js';
+import { perform } from '../framework/host/perform.js';
+import type { InputFile } from '../framework/input/input.js';
 import { requirementsFrom } from '../options/requirements.js';
 import { withBetweenHint } from './between-hint.js';
 import { allowsGaps, type CheckFile, type CheckOptions, poolFor } from './options.js';
@@ -37,7 +35,7 @@ import { saveResult } from './result-file.js';
 /** Checks a chain, or a shard of one, while reading it. */
 export const checkChainFile: CheckFile = async (source, options, context) => {
   const file = source.name;
-  const { claim, shard, question, all } = options;
+  const { claim, shard, all } = options;
   const { requirements, ends } = requirementsFrom(options);
   const pool = await poolForFile(context, source, options);
   const checked = await checkChain(source.input, {
@@ -51,12 +49,28 @@ export const checkChainFile: CheckFile = async (source, options, context) => {
   }).finally(() => pool?.close());
   if (checked.model?.problem && (shard ?? options.result) !== undefined)
     throw usageError('a chain that states a problem cannot be checked in shards');
-  const { statements } = checked;
-  if (statements && !statements.isOneChain && (shard ?? options.result) !== undefined)
+  if (
+    checked.statements &&
+    !checked.statements.isOneChain &&
+    (shard ?? options.result) !== undefined
+  )
     throw usageError(
       '--shard and --result require a chain that is written out',
       `run "sameview expand ${source.quoted}" first`,
     );
+  const answer = await answerFor(context, file, checked, options);
+  const isResized = checked.requirements.replacesN && options.size === undefined;
+  return isResized ? withSizeNamed(answer, options.processes!) : answer;
+};
+
+async function answerFor(
+  context: Context,
+  file: string,
+  checked: CheckedChain,
+  options: CheckOptions,
+): Promise<Answer> {
+  const { shard, question } = options;
+  const { statements } = checked;
   if (checked.status === 'undecided')
     return faultAnswer({ kind: 'incomplete', file, diagnostic: checked.diagnostic });
   if (checked.status === 'rejected')
@@ -67,13 +81,10 @@ export const checkChainFile: CheckFile = async (source, options, context) => {
     );
   const { model, first } = checked;
   const chain = checked.status === 'sketch' ? checked.sketch : checked.verdict;
-  const links = Number(chain.links);
-  const diagnostic = question.isByzantine && faultyVoteError(chain, first);
-  if (diagnostic) return faultAnswer({ kind: 'rejected', file, diagnostic, model, links });
   if (chain.kind === 'sketch') return sketchAnswer(file, chain, { statements, why: options.why });
   await saveResult(context, options, model, chain);
   return provenAnswer(file, { ...chain, shard, question, statements }, first, options.why);
-};
+}
 
 async function rejectedAnswer(
   context: Context,
@@ -127,30 +138,6 @@ function validityHint(rejected: Rejected | undefined, model: Model): string | un
     'under standard validity (--problem consensus), either end may be any execution whose ' +
     'inputs are all equal';
   return forced === undefined ? undefined : hint;
-}
-
-/**
- * A chain for crashes also holds for Byzantine failures, with one exception. Commit validity forces
- * an abort if any input is 0, but the input of a Byzantine process does not count.
- */
-function faultyVoteError(
-  { model, start, end }: Accepted | Sketch,
-  first = 0,
-): Diagnostic | undefined {
-  if (model.problem?.validity !== 'commit' || claimOf(model, start, end) !== 'bound')
-    return undefined;
-  const [code, aborting] = start.inputs.includes(0)
-    ? (['claim.start', start] as const)
-    : (['claim.end', end] as const);
-  const faulty = faultyIn(aborting);
-  if (aborting.inputs.some((input, p) => input === 0 && !faulty.has(p))) return undefined;
-  return diagnosticOf(
-    code,
-    undefined,
-    `validity forces no decision in ${briefExecution(aborting, first)}, ` +
-      'because the input of a Byzantine process does not count',
-    'extend the chain to an execution in which a correct process has input 0',
-  );
 }
 
 /** The file size in bytes above which threads save more time than they take to start. */

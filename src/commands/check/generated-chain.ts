@@ -9,29 +9,28 @@ import {
   type Origin,
   type ShardOutcome,
   type Similar,
+  type Stretch,
   stretchOf,
   titleOf,
   WHOLE,
 } from '../../lower-bound/check/shard/shard.js';
+import { StretchCheck } from '../../lower-bound/check/shard/stretch-check.js';
 import { explainRejection } from '../../lower-bound/faults/explain-rejection.js';
 import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import type { Answer } from '../../report/answer.js';
-import { firstFaultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
+import { firstFaultAnswer, GENERATED, provenAnswer } from '../../report/chain/check-answer.js';
 import type { ProvenChain } from '../../report/chain/conclusion.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { PLAIN } from '../../report/style.js';
 import type { AsyncWork } from '../../work.js';
-import { problemChain } from '../chain/problem-chain.js';
+import { type GeneratorOptions, generatedChain } from '../chain/generated-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import type { ResultFile } from '../framework/files.js';
-import { openFile } from '../framework/input.js';
-import { assertApplicable } from '../framework/option-rules.js';
-import { perform } from '../framework/perform.js';
-import { version } from '../framework/version.js';
-import { chainFor } from '../options/chain.js';
-import { asChainOptions, modelOf, type OrByzantine } from '../options/model.js';
-import { withRequiredProblem } from '../options/problem.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import type { ResultFile } from '../framework/host/files.js';
+import { perform } from '../framework/host/perform.js';
+import { version } from '../framework/host/version.js';
+import { openFile } from '../framework/input/input.js';
 import { GeneratedLinks } from './generated-links.js';
 import { type CheckOptions, poolFor } from './options.js';
 import { readResultFile } from './result-file.js';
@@ -42,28 +41,31 @@ import { readResultFile } from './result-file.js';
  * another. It is saved with its `Origin`, which says what was checked, so that a check can resume.
  */
 
-/** The placeholder for the file name in reports. */
-const SOURCE = '<generated>';
+/** A chain with more links than this takes from minutes to years to check. */
+const MANY_LINKS = 10n ** 9n;
 
 /** Generates a chain, or a part of it, and checks every link on the way. */
 export async function checkGeneratedChain(
   context: Context,
-  given: OrByzantine<CheckOptions>,
+  options: CheckOptions & GeneratorOptions,
 ): Promise<Answer> {
-  const options = asChainOptions(given);
-  // Byzantine failures (`lying` in the options) have a separate proof for n ≤ 3f.
-  if (options === undefined) return (await import('../byzantine.js')).check(undefined, given);
-  const chain = await chainOf(context, options);
+  const chain = await generatedChain(context, options);
   assertApplicable(options, 'generated');
   const { strategy = 'textbook', shard = WHOLE } = options;
   const stretch = stretchOf(shard, length(chain.derivation));
-  const generated = { strategy, ...stretch };
-  const origin = { tool: version(), model: chain.model, shard, generated };
-  const task = { kind: 'stretch', model: chain.model, ...generated } as const;
-  const outcome = await checkRange(context, chain, task, origin, options);
+  const links = stretch.to - stretch.from;
+  if (links > MANY_LINKS) {
+    const { checkInstead } = await import('./long-chain.js');
+    const answer = await checkInstead(context, links, options);
+    if (answer) return answer;
+  }
+  const outcome =
+    strategy === 'shortest'
+      ? checkSearched(chain, stretch, options)
+      : await checkRange(context, chain, { strategy, ...stretch }, options);
   if (outcome.kind !== 'rejected')
     return provenAnswer(
-      SOURCE,
+      GENERATED,
       { ...provenResult(chain, outcome, options), question: options.question },
       options.first,
       options.why,
@@ -74,30 +76,32 @@ export async function checkGeneratedChain(
     at: undefined,
     ...explainRejection(outcome, model),
   };
-  const result = { file: SOURCE, diagnostic, model, links: outcome.index - 1 };
+  const result = { file: GENERATED, diagnostic, model, links: outcome.index - 1 };
   return firstFaultAnswer(result, { rejected: outcome });
 }
 
-async function chainOf(context: Context, options: CheckOptions): Promise<Chain> {
-  const { processes, faulty, strategy = 'textbook' } = options;
-  if (processes === undefined || faulty === undefined)
+/** Checks a chain that a search has found, which is short. @throws CommandError */
+function checkSearched(chain: Chain, stretch: Stretch, options: CheckOptions): Similar | Rejected {
+  // To confirm a shard, `merge` would have to repeat the search.
+  if ((options.shard ?? options.result) !== undefined)
     throw usageError(
-      'nothing to check: pass a file, or -n and -f',
-      'use - for standard input, as in "sameview generate -n 3 -f 1 | sameview check -"',
+      '--shard and --result cannot be used with --strategy shortest',
+      'remove them, because only the search takes long, and it cannot be split',
     );
-  const model = withRequiredProblem(modelOf({ ...options, processes, faulty }), options);
-  return model.problem ? problemChain(context, model, strategy) : chainFor(strategy, model);
+  const check = new StretchCheck(chain, stretch, undefined);
+  return check.advance(Number(check.left)) ?? check.known;
 }
 
 /** Checks a range of links, skipping those that an earlier run checked, and saves the result. */
 async function checkRange(
   context: Context,
   chain: Chain,
-  stretch: StretchTask,
-  origin: Origin,
+  generated: Omit<StretchTask, 'kind' | 'model'>,
   options: CheckOptions,
 ): Promise<Similar | Rejected> {
-  const { result, resume, checkpoint } = options;
+  const { result, resume, checkpoint, shard = WHOLE } = options;
+  const origin = { tool: version(), model: chain.model, shard, generated };
+  const stretch = { kind: 'stretch', model: chain.model, ...generated } as const;
   const file = result === undefined ? undefined : await context.files.resultFile(result);
   const resumed = file && resume ? await earlierResult(context, file, origin, chain) : undefined;
   if (resumed?.kind === 'complete') return resumed;

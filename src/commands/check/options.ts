@@ -4,8 +4,8 @@ import type { Shard } from '../../lower-bound/check/shard/shard.js';
 import type { Hints } from '../../lower-bound/faults/explain-fault.js';
 import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import type { Answer } from '../../report/answer.js';
-import type { Context } from '../framework/context.js';
-import type { InputFile } from '../framework/input.js';
+import type { Context } from '../framework/host/context.js';
+import type { InputFile } from '../framework/input/input.js';
 import type { ModelOptions } from '../options/model.js';
 import type { RequirementOptions } from '../options/requirements.js';
 import type { Reporter } from '../reporters/report.js';
@@ -14,7 +14,7 @@ export interface CheckOptions extends Partial<ModelOptions>, RequirementOptions 
   /** One n of a range. It replaces the n of a chain's model line. */
   readonly size?: number | undefined;
   readonly claim?: Claim | undefined;
-  readonly strategy?: Strategy | undefined;
+  readonly strategy?: Strategy | 'shortest' | undefined;
   readonly shard?: Shard | undefined;
   /** The file in which to save the result for `merge`. */
   readonly result?: string | undefined;

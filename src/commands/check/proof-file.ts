@@ -1,6 +1,6 @@
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
-import { assertApplicable } from '../framework/option-rules.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
 import { assertTextbookAnswers } from '../options/problem.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
 import type { CheckFile } from './options.js';

@@ -3,10 +3,10 @@ import type { Model } from '../../kernel/model/model.js';
 import type { ReadShardResult } from '../../lower-bound/check/shard/read.js';
 import { type ShardOutcome, WHOLE } from '../../lower-bound/check/shard/shard.js';
 import type { ProvenChain } from '../../report/chain/conclusion.js';
-import type { Context } from '../framework/context.js';
-import type { InputFile } from '../framework/input.js';
-import { otherCommand } from '../framework/other-command.js';
-import { version } from '../framework/version.js';
+import type { Context } from '../framework/host/context.js';
+import { version } from '../framework/host/version.js';
+import type { InputFile } from '../framework/input/input.js';
+import { otherCommand } from '../framework/input/other-command.js';
 import type { CheckOptions } from './options.js';
 
 /** With `--result`, saves what a file proves, or why it was rejected, for `merge`. */

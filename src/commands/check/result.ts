@@ -1,5 +1,5 @@
 import type { Facts } from '../../report/answer.js';
-import { DIAGNOSTICS, type ResultOf, reportOf, selected } from '../framework/result.js';
+import { DIAGNOSTICS, type ResultOf, reportOf, selected } from '../framework/declare/result.js';
 
 /** What each file proves. Another proof of the same theorem has the same result. */
 export const CHECK_RESULT: ResultOf = (answer) => {

@@ -7,7 +7,7 @@ import { readSimplices, type SimplexSink } from '../../lower-bound/set-agreement
 import { faultAnswer } from '../../report/chain/check-answer.js';
 import { simplicesAnswer } from '../../report/set-agreement/conclusion.js';
 import { grouped } from '../../text/count.js';
-import { assertApplicable } from '../framework/option-rules.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
 import { assertSimplicesAnswer } from '../options/problem.js';
 import type { CheckFile } from './options.js';
 

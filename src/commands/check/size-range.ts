@@ -5,9 +5,10 @@ import { MAX_LINE_BYTES, tooLong } from '../../input/lines.js';
 import { parseSizeRange, type SizeRange, sizeRangeFault } from '../../model/size-range.js';
 import { capitalize } from '../../text/capitalize.js';
 import { CommandError } from '../framework/command-error.js';
-import type { InputFile } from '../framework/input.js';
+import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../options/model.js';
 import { processCount } from '../options/number.js';
+import type { FoundProof } from '../proof/find-proof.js';
 import type { CheckOptions } from './options.js';
 
 /* `check -n 3..20`, which checks a file once for each number of processes. */
@@ -23,11 +24,11 @@ export function processCountOrRange(text: string): number | SizeRange {
 
 /** The options for one size. For a chain in text, the size asks nothing of the other fields. */
 export function withSize(
-  options: OrByzantine<CheckOptions>,
+  { processes: _, ...options }: OrByzantine<CheckOptions>,
   size: number,
-  file: InputFile | undefined,
+  found: FoundProof<unknown>,
 ): OrByzantine<CheckOptions> {
-  const isText = file && !file.input.isJson && (file.input.format?.name ?? 'chain') === 'chain';
+  const isText = found.kind === 'chain' && !found.file.input.isJson;
   const isRequired = !isText || options.faulty !== undefined;
   return { ...options, size, ...(isRequired && { processes: size }) };
 }

@@ -6,7 +6,7 @@ import { chainAnimation } from '../../report/pictures/chain-animation.js';
 import { PICTURE_FORMATS } from '../../report/pictures/render.js';
 import { pixels } from '../../report/pictures/width.js';
 import { usageError } from '../framework/command-error.js';
-import { tooLarge } from '../framework/drawable.js';
+import { tooLarge } from '../framework/output/drawable.js';
 import { formatOf } from '../options/output.js';
 import type { PictureSize } from '../options/picture.js';
 import type { DrawOptions } from './options.js';

@@ -3,12 +3,12 @@ import type { Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { forgeriesIn } from '../../model/failures/adversary.js';
+import { executionFault } from '../../model/failures/execution-fault.js';
 import { quotedNamed } from '../../model/notation/notation.js';
-import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import { visible } from '../../text/escape.js';
 import { usageError } from '../framework/command-error.js';
-import { assertChainDrawable } from '../framework/drawable.js';
-import { assertApplicable } from '../framework/option-rules.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import { assertChainDrawable } from '../framework/output/drawable.js';
 import { parseArguments } from '../options/execution.js';
 import { inferredModel } from '../options/inferred-model.js';
 import { algorithmModelOf } from '../options/model.js';
@@ -39,7 +39,7 @@ export function byzantinePicture(
     throw usageError('the two executions have different numbers of processes');
   const model = algorithmModelOf({ ...size, faulty: faulty ?? size.faulty, processes });
   for (const { execution, errorAt } of read) {
-    const fault = adversaryOf(model).validate(execution);
+    const fault = executionFault(model, execution);
     if (fault) throw errorAt(fault, model);
   }
   assertChainDrawable(model, read.length);

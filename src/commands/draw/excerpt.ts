@@ -12,11 +12,15 @@ import { formatNamed } from '../../model/notation/notation.js';
 import { textbookNameIn } from '../../model/notation/parse.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
-import type { InputFile } from '../framework/input.js';
-import { assertApplicable } from '../framework/option-rules.js';
-import { perform } from '../framework/perform.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import { perform } from '../framework/host/perform.js';
+import type { InputFile } from '../framework/input/input.js';
+import {
+  assertChainDrawable,
+  MAX_EXECUTIONS,
+  tooManyExecutions,
+} from '../framework/output/drawable.js';
 import { modelFor, parseArguments } from '../options/execution.js';
 import { inferredModel } from '../options/inferred-model.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
@@ -125,7 +129,7 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
     const name = comment || (showsNotation ? notations[i] : undefined);
     return { index: BigInt(i), execution, witness: undefined, name, isNotation: !comment };
   });
-  return { model, steps };
+  return { model, steps, isList: true };
 }
 
 /** What diagnostics call the executions on the command line. */

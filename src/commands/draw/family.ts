@@ -12,11 +12,15 @@ import { formatPattern } from '../../model/notation/pattern.js';
 import { quote } from '../../text/json.js';
 import { LimitReached } from '../../work.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
-import type { InputFile } from '../framework/input.js';
-import { assertApplicable } from '../framework/option-rules.js';
-import { perform } from '../framework/perform.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import { perform } from '../framework/host/perform.js';
+import type { InputFile } from '../framework/input/input.js';
+import {
+  assertChainDrawable,
+  MAX_EXECUTIONS,
+  tooManyExecutions,
+} from '../framework/output/drawable.js';
 import { modelRequirements } from '../options/requirements.js';
 import type { FileExcerpt } from './excerpt.js';
 import { stepsIn } from './named.js';
@@ -47,7 +51,11 @@ export async function familyExcerpt(
   const members = texts.flatMap((text) => executionsIn(text, definitions));
   assertChainDrawable(definitions.model, members.length);
   const steps = members.map((it, i) => ({ witness: undefined, ...it, index: BigInt(i) }));
-  return { excerpt: { model: definitions.model, steps, definitions, hasLabels: true }, checked };
+  const isList = texts.every((it) => stepsIn(it).length === 1);
+  return {
+    excerpt: { model: definitions.model, steps, definitions, hasLabels: true, isList },
+    checked,
+  };
 }
 
 type Member = Pick<NumberedStep, 'execution' | 'name'> & Partial<Pick<NumberedStep, 'witness'>>;

@@ -17,12 +17,12 @@ import {
 import { isGeneratedComment, isStaleLabel, ownNamesOf } from '../../report/pictures/step-titles.js';
 import { groupedCount } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
-import { type DescribedChain, describedChain, isProof } from '../chain/described-chain.js';
+import { type DescribedChain, describedChain } from '../chain/described-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { assertChainDrawable } from '../framework/drawable.js';
-import type { InputFile } from '../framework/input.js';
+import type { Context } from '../framework/host/context.js';
+import { assertChainDrawable } from '../framework/output/drawable.js';
 import { highlightedProcess } from '../options/picture.js';
+import type { ProofFile } from '../proof/find-proof.js';
 import { type DrawOptions, drawnNames } from './options.js';
 
 /** Beyond these, the diagrams are too small to read on any page. */
@@ -88,17 +88,21 @@ export function drawLevels(
 /** @throws CommandError if the chain, sketch or proof in the file is invalid */
 export async function drawFileLevels(
   context: Context,
-  file: InputFile,
+  found: ProofFile,
   options: DrawOptions,
 ): Promise<DrawnLevels> {
-  const described = await describedChain(context, file, { ...options, values: options.valueCount });
-  if (!('chain' in described)) throw new CommandError(described, file.name);
+  const described = await describedChain(context, found, {
+    ...options,
+    values: options.valueCount,
+  });
+  if (!('chain' in described)) throw new CommandError(described, found.file.name);
   const { chain, status, first } = described;
   const names = drawnNames(chain.model, { ...options, first });
   const steps = described.steps.filter(({ label }) => !isStaleLabel(label, names, first));
-  const derivation = isProof(file)
-    ? chain.derivation
-    : groupSteps(chain.start, children(chain.derivation));
+  const derivation =
+    found.kind === 'lemmas'
+      ? chain.derivation
+      : groupSteps(chain.start, children(chain.derivation));
   const drawn = drawLevels(
     { ...chain, derivation, ownNames: ownNamesOf(steps) },
     { ...options, first },

@@ -20,10 +20,10 @@ import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { assertChainDrawable } from '../framework/drawable.js';
-import { exists } from '../framework/files.js';
-import { assertApplicable } from '../framework/option-rules.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import { exists } from '../framework/host/files.js';
+import { assertChainDrawable } from '../framework/output/drawable.js';
 import { noExecutionError } from '../options/execution.js';
 import { itemsOf } from '../options/list.js';
 import { parsePlace, type Selection, type SelectionOptions, selectionOf } from './options.js';
@@ -74,10 +74,10 @@ export function namedExcerpt(
       throw usageError(`${name} has too many failures for f=${model.f}`);
     return { index: BigInt(i), execution: found.execution, witness: undefined, name };
   });
-  return { model, steps };
+  return { model, steps, isList: true };
 }
 
-/** The members of a family such as α_j^1, in the order of the chain. Other names stand alone. */
+/** The members of a family such as α^i or α_j^1, in the order of the chain, or a single name. */
 function familyMembers(
   text: string,
   n: number,
@@ -89,6 +89,11 @@ function familyMembers(
       'give i as a number, as in alpha_2^1, or alpha_j^1 for every j',
     );
   const pattern = { start, failures: [], variables: variablesOf(indicesOf(start)), at: 0 };
+  if (pattern.variables.join() === 'i') {
+    // α^n has no process left to crash or to change its input, so other families end earlier.
+    const length = start.letter === 'α' && start.lower.length === 0 ? n + 1 : n;
+    return Array.from({ length }, (_, i) => ({ pattern, variables: { i } }));
+  }
   if (start.lower[0]?.text !== 'j') return [{ pattern, variables: {} }];
   const members = Array.from({ length: n }, (_, j) => ({ pattern, variables: { j } }));
   return start.letter === 'α' ? members : members.reverse();

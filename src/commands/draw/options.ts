@@ -25,7 +25,7 @@ export interface DrawOptions
   /** `--values`, whose usual name belongs to `--no-values` here. */
   readonly valueCount?: number | undefined;
   readonly first?: number | undefined;
-  readonly strategy?: Strategy | undefined;
+  readonly strategy?: Strategy | 'shortest' | undefined;
   readonly format?: PictureFormat | undefined;
   readonly output: string;
 }

@@ -2,6 +2,7 @@ import { describeSearch } from '../../explorer/algorithm/describe-search.js';
 import { type AlgorithmSubject, MAX_EXPLORED } from '../../explorer/algorithm/place.js';
 import { explorerPage } from '../../explorer/html.js';
 import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
+import { refutedAlgorithm } from '../../explorer/subject/refuted-algorithm.js';
 import { diagnosticOf } from '../../input/diagnostic.js';
 import { isExternal } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
@@ -15,7 +16,7 @@ import { ordinaryExecution } from '../../refute/stages/overview.js';
 import { visible } from '../../text/escape.js';
 import { algorithmError, runSearch } from '../algorithm/run-search.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
+import type { Context } from '../framework/host/context.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 import { parseArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
@@ -94,7 +95,9 @@ async function pageOf(
 ): Promise<string> {
   const names = { first: options.firstProcess ?? options.first };
   const isOnChain = refuted?.found.method === 'proof' && hasChain(options);
-  const chain = isOnChain ? generatedChainSubject(model, 'textbook', refuted, names) : undefined;
+  const chain = isOnChain
+    ? generatedChainSubject(model, 'textbook', refuted && refutedAlgorithm(refuted, names), names)
+    : undefined;
   const assets = await context.pageAssets();
   const error = tooLarge(model);
   if (error) {

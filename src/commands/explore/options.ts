@@ -11,7 +11,7 @@ export interface SubjectOptions
     LogFileOptions {
   readonly first?: number | undefined;
   readonly firstProcess?: number | undefined;
-  readonly strategy?: Strategy | undefined;
+  readonly strategy?: Strategy | 'shortest' | undefined;
   readonly algorithm?: string | undefined;
   readonly assumeStateless?: true | undefined;
   readonly header?: string | undefined;

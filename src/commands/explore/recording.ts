@@ -3,7 +3,7 @@ import { replayIsolated } from '../../isolation/isolate.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Names } from '../../text/names.js';
 import { algorithmError, performIsolated } from '../algorithm/run-search.js';
-import type { Context } from '../framework/context.js';
+import type { Context } from '../framework/host/context.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 
 /**

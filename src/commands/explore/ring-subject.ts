@@ -3,13 +3,13 @@ import type { RingSubject } from '../../explorer/subject/subject.js';
 import { windowsConclusion } from '../../lower-bound/byzantine/explain.js';
 import { statedProblem } from '../../model/problem/question.js';
 import { ringOf, windowsOf } from '../byzantine.js';
-import type { InputFile } from '../framework/input.js';
+import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../options/model.js';
-import type { SubjectOptions } from './options.js';
+import type { ProofPageOptions } from './proof-options.js';
 
 /** The page for the proof that Byzantine agreement needs n > 3f. @throws CommandError */
 export async function ringSubject(
-  options: OrByzantine<SubjectOptions>,
+  options: OrByzantine<ProofPageOptions>,
   file?: InputFile,
 ): Promise<RingSubject> {
   const checked = await windowsOf(options, file);

@@ -8,7 +8,7 @@ import { writeProof } from '../../lower-bound/proof/format/write.js';
 import { shellWord } from '../../text/shell.js';
 import { modelArguments } from '../options/model.js';
 import { modelRequirements } from '../options/requirements.js';
-import type { SubjectOptions } from './options.js';
+import type { ProofPageOptions } from './proof-options.js';
 
 /** The editor is not meant for longer texts. */
 const MAX_BYTES = 1_000_000;
@@ -22,7 +22,7 @@ export async function withText(
   isChain: boolean,
 ): Promise<{ input: Input; text?: string }> {
   const { format, isJson, fault, head, rest, reading } = given;
-  if (fault || (isChain ? isJson : format?.name !== 'proof')) return { input: given };
+  if (fault || (isChain && isJson)) return { input: given };
   const buffer = new GrowingBuffer();
   let chunk: Uint8Array | undefined = head;
   while (chunk) {
@@ -42,7 +42,7 @@ export function editorSource(
   path: string,
   text: string | undefined,
   { model, lemmas }: GivenChain,
-  options: SubjectOptions,
+  options: ProofPageOptions,
 ): ChainSource | undefined {
   if (text === undefined) return undefined;
   const { first } = options;
@@ -54,7 +54,7 @@ export function editorSource(
     first && !lemmas && `--first ${first}`,
   ];
   const line = words.filter(Boolean).join(' ');
-  // A size in the options replaces the one in a proof, but only has to match the one in a chain.
+  // A size in the options replaces the whole model of a proof, but at most the n of a chain.
   return {
     file,
     text,

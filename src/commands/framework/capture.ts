@@ -2,12 +2,12 @@ import { once } from '../../collections/lazy.js';
 import { readableText } from '../../input/bytes.js';
 import type { Chunks } from '../../input/input.js';
 import type { Finding } from '../../report/answer.js';
-import type { System } from './context.js';
-import { type CommandHost, EXIT, type Stream } from './host.js';
-import { MemorySink } from './memory-files.js';
+import { reportOf } from './declare/result.js';
+import type { System } from './host/context.js';
+import { type CommandHost, EXIT, type Stream } from './host/host.js';
+import { MemorySink } from './host/memory-files.js';
+import { FILE_SCREEN } from './output/write-answer.js';
 import { type FileNote, respond } from './respond.js';
-import { reportOf } from './result.js';
-import { FILE_SCREEN } from './write-answer.js';
 
 /** The result of a command line, and what it would print in a shell. */
 export interface Captured {
@@ -43,7 +43,8 @@ export async function capture(
     const output = new MemorySink('standard output');
     const stdout: Stream = { ...FILE_SCREEN, write: (text) => output.write(text) };
     const streams = { stdin: printed ? [printed] : stdin, stdinIsTerminal: false, stdout, stderr };
-    responses.push(await respond(argv, { ...hostFor(argv), ...streams }));
+    const peekStdin = printed && (() => 'pipe' as const);
+    responses.push(await respond(argv, { ...hostFor(argv), ...streams, peekStdin }));
     printed = output.bytes;
     // A truncated chain is still a valid chain, so the next command must not receive it.
     if (output.isFull) break;

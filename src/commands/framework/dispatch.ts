@@ -10,16 +10,16 @@ import { quote } from '../../text/json.js';
 import { COMMANDS } from '../command-list.js';
 import { checkExtension, formatIn } from '../options/output.js';
 import { CommandError, usageError } from './command-error.js';
-import type { Context } from './context.js';
-import type { CommandAnswer, Declare, OutputForm, Reply, ToAction } from './declaration.js';
-import { quotedFor } from './examples.js';
-import { GET_STARTED, groupOptions, HELP_LAYOUT, useShortHelp } from './help.js';
-import { type CommandHost, needsShell } from './host.js';
-import { ignoredOptionNotes } from './ignored-options.js';
-import { option, pathsOf, traitsOf } from './option.js';
-import { checkOptions } from './option-rules.js';
-import type { UsageContext } from './suggestion.js';
-import { versionText } from './version.js';
+import type { CommandAnswer, Declare, OutputForm, Reply, ToAction } from './declare/declaration.js';
+import { ignoredOptionNotes } from './declare/ignored-options.js';
+import { option, pathsOf, traitsOf } from './declare/option.js';
+import { checkOptions } from './declare/option-rules.js';
+import { quotedFor } from './help/examples.js';
+import { GET_STARTED, groupOptions, HELP_LAYOUT, useShortHelp } from './help/help.js';
+import type { Context } from './host/context.js';
+import { type CommandHost, needsShell } from './host/host.js';
+import { versionText } from './host/version.js';
+import type { UsageContext } from './usage/suggestion.js';
 
 /**
  * Parses a command line and runs its command. Returns the answers to write, with the main answer
@@ -34,7 +34,7 @@ export async function dispatch(
   if (argv.length === 0) return topLevelAnswers({ outcome: 'invalid', error: () => FIRST_STEPS });
   if (argv[0] === 'version') return dispatch(['--version'], context, hostCommands);
   if (argv[0] === 'help' && argv[1] === 'notation') {
-    const { NOTATION_HELP } = await import('./notation-help.js');
+    const { NOTATION_HELP } = await import('./help/notation-help.js');
     return topLevelAnswers({
       outcome: 'holds',
       document: withExamplesFor(context.shell, NOTATION_HELP),
@@ -90,7 +90,7 @@ export async function dispatch(
       return topLevelAnswers({ outcome: 'holds', document: help });
     if (error instanceof CommanderError && error.code === 'commander.help')
       return topLevelAnswers({ outcome: 'invalid', error: () => help });
-    const { explainFailure } = await import('./usage.js');
+    const { explainFailure } = await import('./usage/usage.js');
     const called = program.commands.find((it) => it.name() === argv[0]);
     throw await explainFailure(error, failed ?? called ?? program, usage);
   }
@@ -116,7 +116,7 @@ async function dryRun(
     const lacksValue = Object.values(command.opts()).some(
       (it) => typeof it === 'string' && /^--?[a-z]/.test(it),
     );
-    const { overwritesOther } = await import('./overwrite.js');
+    const { overwritesOther } = await import('./usage/overwrite.js');
     operands = lacksValue || (await overwritesOther(command, context)) ? undefined : command.args;
   };
   try {
@@ -175,7 +175,7 @@ async function rejectFileAsCommand(context: Context, word = ''): Promise<void> {
   // A project may well have a folder with a name such as "test".
   const status = await context.files.status(word).catch(() => undefined);
   if (status !== undefined && status.kind !== 'folder') {
-    await (await import('./input.js')).openFor(context, word);
+    await (await import('./input/input.js')).openFor(context, word);
     throw usageError(
       `${word} is not a command, and its file format is unknown`,
       COMMAND_FIRST_HINT,
@@ -212,7 +212,12 @@ async function withoutHelpCommand(
   for (const name of path) {
     const command = parent.commands.find((it) => it.name() === name);
     if (command === undefined)
-      throw await (await import('./usage.js')).unknownCommand(parent, name, ['--help'], context);
+      throw await (await import('./usage/usage.js')).unknownCommand(
+        parent,
+        name,
+        ['--help'],
+        context,
+      );
     parent = command;
   }
   return [...path, '--help'];

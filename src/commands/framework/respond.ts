@@ -1,15 +1,16 @@
 import { Reading, type ReadingNote } from '../../input/reading.js';
 import { visible } from '../../text/escape.js';
 import { CommandError } from './command-error.js';
-import type { Context } from './context.js';
-import type { CommandAnswer } from './declaration.js';
+import type { CommandAnswer } from './declare/declaration.js';
 import { dispatch } from './dispatch.js';
-import type { CommandHost } from './host.js';
-import { STDIN } from './input.js';
-import { upgradeArguments } from './legacy-arguments.js';
-import { performOnStream } from './perform.js';
-import { Sources } from './sources.js';
-import { wrapped, writeAnswer } from './write-answer.js';
+import type { Context } from './host/context.js';
+import type { CommandHost } from './host/host.js';
+import { performOnStream } from './host/perform.js';
+import { STDIN } from './input/input.js';
+import { Sources } from './input/sources.js';
+import { wrapped, writeAnswer } from './output/write-answer.js';
+import { withOwnJsonOption } from './usage/json-spellings.js';
+import { upgradeArguments } from './usage/legacy-arguments.js';
 
 /** A note on a correction made by lenient parsing, with the file that it applies to. */
 export interface FileNote extends ReadingNote {
@@ -29,7 +30,7 @@ export interface Responded extends CommandAnswer {
  * @throws the reason of the host's signal
  */
 export async function respond(given: readonly string[], host: CommandHost): Promise<Responded> {
-  const argv = upgradeArguments(given);
+  const argv = withOwnJsonOption(upgradeArguments(given));
   const sources = new Sources(host.files);
   const context = contextOf(host, argv, sources);
   try {
@@ -67,15 +68,11 @@ export function contextOf(
   argv: readonly string[] = [],
   sources = new Sources(host.files),
 ): Context & { notes(): FileNote[]; numberings(): ReadonlyMap<string, number> } {
-  const { files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, stderr } = host;
+  const { stdout: _, stderr, ...system } = host;
   const readings: (readonly [string, Reading])[] = [];
   return {
-    ...{ files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, argv },
-    developerTools: host.developerTools,
-    scratch: host.scratch,
-    recordScenario: host.recordScenario,
-    printed: host.printed,
-    isPage: host.isPage,
+    ...system,
+    argv,
     stdin: () =>
       sources.record(
         STDIN,

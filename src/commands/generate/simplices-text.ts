@@ -11,9 +11,9 @@ import type { Pieces } from '../../report/answer.js';
 import { groupedCount } from '../../text/count.js';
 import { LimitReached } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { assertApplicable } from '../framework/option-rules.js';
-import { performWithinLimit } from '../framework/perform.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import { performWithinLimit } from '../framework/host/perform.js';
 import type { GenerateOptions } from './options.js';
 
 /**

@@ -14,7 +14,7 @@ import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import { runCommand } from '../../report/refute/reproduce.js';
 import type { Names } from '../../text/names.js';
-import type { Context, ScratchSpace } from '../framework/context.js';
+import type { Context, ScratchSpace } from '../framework/host/context.js';
 import { checkPython, checkRules, pythonVersion } from './preflight.js';
 
 /*

@@ -5,7 +5,7 @@ import { changesFrom, withManualEdits } from '../../exercises/gradebook/manual-e
 import type { PlatformGradebook } from '../../exercises/gradebook/platform-gradebook.js';
 import type { Gradebook } from '../../exercises/grading/grade.js';
 import { list } from '../../text/list.js';
-import type { Files } from '../framework/files.js';
+import type { Files } from '../framework/host/files.js';
 import { backUp } from './outputs.js';
 
 /**

@@ -4,9 +4,9 @@ import type { Gradebook } from '../../exercises/grading/grade.js';
 import { type ClassSubmissions, gradeClass } from '../../exercises/grading/grade-class.js';
 import type { Names } from '../../text/names.js';
 import { usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { needsShell } from '../framework/host.js';
-import { perform } from '../framework/perform.js';
+import type { Context } from '../framework/host/context.js';
+import { needsShell } from '../framework/host/host.js';
+import { perform } from '../framework/host/perform.js';
 
 interface RunOptions {
   /** The path of the assignment file. */

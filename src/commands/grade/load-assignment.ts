@@ -8,10 +8,10 @@ import {
 } from '../../exercises/grading/sheet-assignment.js';
 import { LANGUAGES } from '../../exercises/texts/languages.js';
 import { usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { exists } from '../framework/files.js';
-import { openFor } from '../framework/input.js';
-import { assertApplicable } from '../framework/option-rules.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import { exists } from '../framework/host/files.js';
+import { openFor } from '../framework/input/input.js';
 import { throwIfInvalid } from '../options/roster.js';
 import { type SheetChoice, sheetsFor } from '../options/sheet.js';
 

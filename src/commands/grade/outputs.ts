@@ -4,7 +4,7 @@ import { fileNames } from '../../exercises/class/student.js';
 import { feedbackMarkdown, feedbackPage } from '../../exercises/gradebook/feedback.js';
 import type { Gradebook } from '../../exercises/grading/grade.js';
 import { bytesOf, readableText } from '../../input/bytes.js';
-import { exists, type Files, reasonOf, unreadable } from '../framework/files.js';
+import { exists, type Files, reasonOf, unreadable } from '../framework/host/files.js';
 import { pathsIn } from './student-files.js';
 
 /** Writes one feedback file per student: Markdown in a folder, or HTML in a zip for Moodle. */

@@ -11,7 +11,7 @@ import { diagnose } from '../../refute/algorithm/diagnose.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { ReplaySetting } from '../../refute/replay.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { ScratchSpace } from '../framework/context.js';
+import type { ScratchSpace } from '../framework/host/context.js';
 
 type CheckLimits = Pick<Limits, 'python' | 'rules' | 'signal' | 'log'>;
 

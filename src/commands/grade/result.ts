@@ -1,4 +1,4 @@
-import { type ResultOf, reportOf } from '../framework/result.js';
+import { type ResultOf, reportOf } from '../framework/declare/result.js';
 
 interface ReportedStudent {
   readonly name: string;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { foldCase } from '../../exercises/class/student.js';
-import { type Files, reasonOf, unwritable } from '../framework/files.js';
+import { type Files, reasonOf, unwritable } from '../framework/host/files.js';
 
 /** Creates a folder for per-student files and returns their paths. Rejects symbolic links. */
 export async function pathsIn(

@@ -4,7 +4,7 @@ import { GrowingBuffer } from '../../input/bytes.js';
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { grouped } from '../../text/count.js';
 import { CommandError } from '../framework/command-error.js';
-import { type Files, type FolderEntry, reasonOf, unreadable } from '../framework/files.js';
+import { type Files, type FolderEntry, reasonOf, unreadable } from '../framework/host/files.js';
 import { type ZipEntry, zipEntries } from './zip.js';
 
 /** The files in a folder or an archive. Throws CommandError if it is neither. */

@@ -10,9 +10,9 @@ import { grouped } from '../../text/count.js';
 import type { Names } from '../../text/names.js';
 import { LimitReached } from '../../work.js';
 import type { CommandError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { tooLarge } from '../framework/drawable.js';
-import { performWithinLimit } from '../framework/perform.js';
+import type { Context } from '../framework/host/context.js';
+import { performWithinLimit } from '../framework/host/perform.js';
+import { tooLarge } from '../framework/output/drawable.js';
 
 /**
  * With more nodes than this, the figure blurs. Each node is a facet, which groups the executions in

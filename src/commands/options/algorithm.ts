@@ -10,7 +10,7 @@ import {
 import type { FullSetting } from '../../refute/algorithm/setting.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { usageError } from '../framework/command-error.js';
-import { option, pathArgument } from '../framework/option.js';
+import { option, pathArgument } from '../framework/declare/option.js';
 import { withCompletions } from './completions.js';
 import { type AlgorithmModelOptions, agreementOption, valuesOption } from './model.js';
 import { numberBetween, parseWholeNumber } from './number.js';

@@ -1,24 +1,12 @@
 import type { Command, OptionValues } from '@commander-js/extra-typings';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
-import {
-  notBuilt,
-  STRATEGIES,
-  STRATEGY_NAMES,
-  type Strategy,
-} from '../../lower-bound/generate/strategy.js';
+import { notBuilt, STRATEGIES, type Strategy } from '../../lower-bound/generate/strategy.js';
 import { CommandError } from '../framework/command-error.js';
-import { option } from '../framework/option.js';
-import { ALWAYS_WHOLE } from '../framework/subjects.js';
+import { option } from '../framework/declare/option.js';
+import { ALWAYS_WHOLE } from '../framework/declare/subjects.js';
 import { modelArguments } from './model.js';
 import { parseBigInt } from './number.js';
-
-export function strategyOption() {
-  return option('--strategy <strategy>', 'how to build the chain (default: textbook)', {
-    group: 'chain',
-    notFor: ['file', 'assignment'],
-  }).choices(STRATEGY_NAMES);
-}
 
 /** Which executions of a chain to write, and whether to include their names. */
 export interface ExecutionOptions {

@@ -1,4 +1,4 @@
-import { option } from '../framework/option.js';
+import { option } from '../framework/declare/option.js';
 
 export function claimOption() {
   return option(

@@ -5,8 +5,8 @@ import {
   type OptionValues,
 } from '@commander-js/extra-typings';
 import type { LogOptions } from '../../events/format/log/read-log.js';
-import { option } from '../framework/option.js';
-import { ONLY_FOR_FILES } from '../framework/subjects.js';
+import { option } from '../framework/declare/option.js';
+import { ONLY_FOR_FILES } from '../framework/declare/subjects.js';
 
 /** Parses an option that is a regular expression. */
 function regularExpression(text: string): RegExp {

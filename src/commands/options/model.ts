@@ -18,8 +18,8 @@ import { ALGORITHM_FAILURES, FAILURES } from '../../model/failures/failure-kinds
 import { explainModelFault } from '../../model/notation/explain-execution.js';
 import { normalizeModel } from '../../model/variant.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import { option } from '../framework/option.js';
-import { WITH_OWN_SIZE } from '../framework/subjects.js';
+import { option } from '../framework/declare/option.js';
+import { WITH_OWN_SIZE } from '../framework/declare/subjects.js';
 import { parseWholeNumber, processCount } from './number.js';
 
 /** The model options from the command line. */

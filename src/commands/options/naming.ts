@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import type { Names } from '../../text/names.js';
-import { option } from '../framework/option.js';
-import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';
+import { option } from '../framework/declare/option.js';
+import { ALL_BUT_CHAIN_FILES } from '../framework/declare/subjects.js';
 import { itemsOf } from './list.js';
 import { numberBetween } from './number.js';
 

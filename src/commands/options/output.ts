@@ -3,8 +3,8 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import { usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { option } from '../framework/option.js';
+import { option } from '../framework/declare/option.js';
+import type { Context } from '../framework/host/context.js';
 
 /** The formats that each file extension selects. A command supports at most one of them. */
 const EXTENSIONS: Readonly<Record<string, string | readonly string[]>> = {

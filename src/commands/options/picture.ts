@@ -9,8 +9,8 @@ import type { PictureTheme } from '../../draw/render/svg-style.js';
 import { type PictureWidth, parseWidth } from '../../report/pictures/width.js';
 import { range } from '../../text/count.js';
 import { usageError } from '../framework/command-error.js';
-import { IMAGES, LAID_OUT, LATEX } from '../framework/ignored-options.js';
-import { option } from '../framework/option.js';
+import { IMAGES, LAID_OUT, LATEX } from '../framework/declare/ignored-options.js';
+import { option } from '../framework/declare/option.js';
 import {
   firstProcessOption,
   type NamingOptions,

@@ -18,7 +18,7 @@ import {
   statedProblem,
 } from '../../model/problem/question.js';
 import { type CommandError, usageError } from '../framework/command-error.js';
-import { option } from '../framework/option.js';
+import { option } from '../framework/declare/option.js';
 import { itemsOf } from './list.js';
 import { modelError } from './model.js';
 import { parseWholeNumber } from './number.js';

@@ -1,4 +1,4 @@
-import { option } from '../framework/option.js';
+import { option } from '../framework/declare/option.js';
 import { parseWholeNumber } from './number.js';
 
 export function seedOption(description = 'seed for reproducible results (default: random)') {

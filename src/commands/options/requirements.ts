@@ -1,5 +1,4 @@
 import type { Command, OptionValues } from '@commander-js/extra-typings';
-import type { FormatName } from '../../input/format.js';
 import { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
@@ -9,10 +8,10 @@ import type {
   ChainRequest,
   ChainRequirements,
 } from '../../lower-bound/requirements/requirements.js';
-import { option, withTraits } from '../framework/option.js';
-import { ALL_BUT_CHAIN_FILES } from '../framework/subjects.js';
+import { option, withTraits } from '../framework/declare/option.js';
+import { ALL_BUT_CHAIN_FILES } from '../framework/declare/subjects.js';
 import { parseArgument } from './execution.js';
-import { type ModelOptions, modelOf, type OrByzantine } from './model.js';
+import { type ModelOptions, modelOf } from './model.js';
 import { firstOption } from './naming.js';
 import { parseWholeNumber } from './number.js';
 import { type QuestionOptions, requiredProblem } from './problem.js';
@@ -65,11 +64,13 @@ export function requirementsFrom(
   options: RequirementOptions & Partial<ModelOptions>,
 ): Pick<ChainRequest, 'requirements' | 'ends'> {
   const { first, requireWitnesses: witnesses, minLinks: links } = options;
-  const { model, problem } = modelRequirements(options);
+  const required = modelRequirements(options);
+  const { model } = required;
   // What the options do not say about n, f or r has to wait for the chain's own model.
   const endpoint = (key: 'from' | 'to', own?: Model): Execution | undefined => {
     const text = options[key];
-    const read = readExecution(text ?? '', {
+    if (text === undefined) return undefined;
+    const read = readExecution(text, {
       model: model ?? {},
       reading: new Reading(false, first),
     });
@@ -78,32 +79,21 @@ export function requirementsFrom(
     return parseEndpoint(text, `--${key}`, first, needsOwn ? own : model);
   };
   return {
-    requirements: { model, problem, from: endpoint('from'), to: endpoint('to'), witnesses, links },
+    requirements: { ...required, from: endpoint('from'), to: endpoint('to'), witnesses, links },
     ends: (own) => ({ from: endpoint('from', own), to: endpoint('to', own) }),
   };
-}
-
-/**
- * The options for reading a file with `--failures byzantine`, which is parsed as `lying`. A bound
- * for crashes also holds for Byzantine failures, so a chain or proof is read as one for crashes.
- * Returns undefined for any other file, which must be a proof for n ≤ 3f (see `byzantine.ts`).
- */
-export function optionsForFile<O extends OrByzantine<Pick<ModelOptions, 'rounds'>>>(
-  given: O,
-  format: FormatName | undefined,
-): (Omit<O, 'failures'> & Pick<ModelOptions, 'failures'>) | undefined {
-  const { failures, rounds } = given;
-  if (failures !== 'lying') return { ...given, failures };
-  if (format === 'proof') return { ...given, failures: undefined };
-  const isChain = format === 'chain' || (format === undefined && rounds !== undefined);
-  return isChain ? { ...given, failures: 'crash' } : undefined;
 }
 
 /** The model and the problem with which a command reads a chain file, as `check` does. */
 export function modelRequirements(
   options: QuestionOptions & Partial<ModelOptions>,
 ): ChainRequirements {
-  return { model: requiredModel(options), problem: requiredProblem(options) };
+  return {
+    model: requiredModel(options),
+    problem: requiredProblem(options),
+    ...(options.processes !== undefined && { replacesN: true }),
+    ...(options.question.isByzantine && { isByzantine: true }),
+  };
 }
 
 /** The required fields of the model. `rounds` defaults to f if f is given. */

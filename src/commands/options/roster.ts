@@ -4,7 +4,7 @@ import { GrowingBuffer } from '../../input/bytes.js';
 import type { Invalid } from '../../input/diagnostic.js';
 import { tooLong } from '../../input/lines.js';
 import { CommandError } from '../framework/command-error.js';
-import { type Files, reasonOf, unreadable } from '../framework/files.js';
+import { type Files, reasonOf, unreadable } from '../framework/host/files.js';
 import type { SheetChoice } from './sheet.js';
 
 /** Maximum table size in bytes. Moodle's grading worksheet includes online text submissions. */

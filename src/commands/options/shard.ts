@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { parseShard, type Shard } from '../../lower-bound/check/shard/shard.js';
-import { option } from '../framework/option.js';
-import { ALWAYS_WHOLE } from '../framework/subjects.js';
+import { option } from '../framework/declare/option.js';
+import { ALWAYS_WHOLE } from '../framework/declare/subjects.js';
 
 export function shardOption(description: string) {
   return option('--shard <i/k>', description, {

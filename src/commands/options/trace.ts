@@ -1,10 +1,10 @@
 import { readTraceHeader } from '../../replication/trace/check.js';
 import type { TraceHeader } from '../../replication/trace/event.js';
 import { CommandError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { openFile } from '../framework/input.js';
-import { option } from '../framework/option.js';
-import { ONLY_FOR_FILES } from '../framework/subjects.js';
+import { option } from '../framework/declare/option.js';
+import { ONLY_FOR_FILES } from '../framework/declare/subjects.js';
+import type { Context } from '../framework/host/context.js';
+import { openFile } from '../framework/input/input.js';
 
 export function headerOption() {
   return option(

@@ -5,8 +5,8 @@ import { checkingProof, explainVerdict } from '../../lower-bound/proof/check.js'
 import type { ReadProof } from '../../lower-bound/proof/format/result.js';
 import type { NotAccepted } from '../../report/chain/check-answer.js';
 import { CommandError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { perform } from '../framework/perform.js';
+import type { Context } from '../framework/host/context.js';
+import { perform } from '../framework/host/perform.js';
 import { modelOf } from '../options/model.js';
 
 /** Checks a proof in a model, one case at a time. `file` is its name in diagnostics. */

@@ -7,11 +7,11 @@ import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
 import { shellWord } from '../../text/shell.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import { exists } from '../framework/files.js';
-import { type InputFile, openFor } from '../framework/input.js';
-import { assertNoOutputAmong, JoinedLogs } from '../framework/joined-input.js';
-import { pathArgument } from '../framework/option.js';
+import { pathArgument } from '../framework/declare/option.js';
+import type { Context } from '../framework/host/context.js';
+import { exists } from '../framework/host/files.js';
+import { type InputFile, openFor } from '../framework/input/input.js';
+import { assertNoOutputAmong, JoinedLogs } from '../framework/input/joined-input.js';
 import { type LogFileOptions, logOptions, withLogOptions } from '../options/log.js';
 
 /** A subcommand that takes a run from a file, which may be a log with vector clocks. */

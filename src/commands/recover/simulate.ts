@@ -11,12 +11,12 @@ import { type ComparisonOptions, compare } from '../../rollback-recovery/compare
 import { POLICIES, type PolicyName, simulate } from '../../rollback-recovery/simulate.js';
 import { workload } from '../../rollback-recovery/workload.js';
 import { usageError } from '../framework/command-error.js';
-import type { Context } from '../framework/context.js';
-import type { Declare } from '../framework/declaration.js';
-import { type HelpExample, withExamples } from '../framework/examples.js';
-import { option } from '../framework/option.js';
-import { perform } from '../framework/perform.js';
-import { reportFields } from '../framework/result.js';
+import type { Declare } from '../framework/declare/declaration.js';
+import { option } from '../framework/declare/option.js';
+import { reportFields } from '../framework/declare/result.js';
+import { type HelpExample, withExamples } from '../framework/help/examples.js';
+import type { Context } from '../framework/host/context.js';
+import { perform } from '../framework/host/perform.js';
 import { withCompletions } from '../options/completions.js';
 import { itemsOf } from '../options/list.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';

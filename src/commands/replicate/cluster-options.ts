@@ -2,7 +2,7 @@ import type { Command } from '@commander-js/extra-typings';
 import { type Instance, usualInstance } from '../../replication/protocol/instance.js';
 import { BREAKABLE_RULES, type BreakableRule } from '../../replication/protocol/rule.js';
 import { usageError } from '../framework/command-error.js';
-import { option } from '../framework/option.js';
+import { option } from '../framework/declare/option.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';
 
 export function serversOption(min: number, max: number) {

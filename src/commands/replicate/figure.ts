@@ -2,8 +2,8 @@ import type { Recording } from '../../replication/protocol/run-recorder.js';
 import type { Drawable } from '../../report/pictures/render.js';
 import type { Account } from '../../report/replication/phases/phase-picture.js';
 import { type MessagesChoice, messagePicture } from '../../report/replication/picture.js';
-import { assertDrawable } from '../framework/drawable.js';
-import { option } from '../framework/option.js';
+import { option } from '../framework/declare/option.js';
+import { assertDrawable } from '../framework/output/drawable.js';
 
 export function messagesOption() {
   return option(

@@ -1,10 +1,10 @@
 import { stableLeader } from '../../replication/search/stable-leader.js';
 import { livenessText } from '../../report/replication/exploration.js';
 import { livenessFinding } from '../../report/replication/findings.js';
-import type { Declare } from '../framework/declaration.js';
-import { type HelpExample, withExamples } from '../framework/examples.js';
-import { perform } from '../framework/perform.js';
-import { reportFields } from '../framework/result.js';
+import type { Declare } from '../framework/declare/declaration.js';
+import { reportFields } from '../framework/declare/result.js';
+import { type HelpExample, withExamples } from '../framework/help/examples.js';
+import { perform } from '../framework/host/perform.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { reporterOption } from '../reporters/report.js';
 import { instanceCommand, instanceOf } from './cluster-options.js';

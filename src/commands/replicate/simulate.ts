@@ -1,11 +1,11 @@
 import { svg } from '../../draw/render/svg.js';
 import { BACK_OFFS, runContests } from '../../replication/search/backoff.js';
 import { contestPlot, contestsText } from '../../report/replication/contests.js';
-import type { Declare } from '../framework/declaration.js';
-import { type HelpExample, withExamples } from '../framework/examples.js';
-import { option } from '../framework/option.js';
-import { perform } from '../framework/perform.js';
-import { reportFields } from '../framework/result.js';
+import type { Declare } from '../framework/declare/declaration.js';
+import { option } from '../framework/declare/option.js';
+import { reportFields } from '../framework/declare/result.js';
+import { type HelpExample, withExamples } from '../framework/help/examples.js';
+import { perform } from '../framework/host/perform.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { themeOption } from '../options/picture.js';

@@ -1,12 +1,13 @@
+import type { SlotHistory } from '../../draw/slots/slot-history.js';
 import { slotText } from '../../draw/slots/slot-text.js';
 import type { Answer } from '../../report/answer.js';
 import { framedText } from '../../report/pictures/render.js';
-import { MAX_TABLES, type SlotHistory, slotTables } from '../../report/replication/slot-grid.js';
+import { MAX_TABLES, slotTables } from '../../report/replication/slot-grid.js';
 import { slotColours } from '../../report/replication/story.js';
 import { groupedCount, plural } from '../../text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { OutputForm } from '../framework/declaration.js';
-import { option } from '../framework/option.js';
+import type { OutputForm } from '../framework/declare/declaration.js';
+import { option } from '../framework/declare/option.js';
 import { parseWholeNumber } from '../options/number.js';
 
 /*

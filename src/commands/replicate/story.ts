@@ -14,11 +14,11 @@ import { slotsByEvent, slotsByStage } from '../../report/replication/story-slots
 import { count, groupedCount } from '../../text/count.js';
 import { DEFAULT_NAMES } from '../../text/names.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { Declare, OutputForm } from '../framework/declaration.js';
-import { type HelpExample, withExamples } from '../framework/examples.js';
-import { type InputFile, openFor, sourceName } from '../framework/input.js';
-import { option, pathArgument } from '../framework/option.js';
-import { reportFields } from '../framework/result.js';
+import type { Declare, OutputForm } from '../framework/declare/declaration.js';
+import { option, pathArgument } from '../framework/declare/option.js';
+import { reportFields } from '../framework/declare/result.js';
+import { type HelpExample, withExamples } from '../framework/help/examples.js';
+import { type InputFile, openFor, sourceName } from '../framework/input/input.js';
 import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';

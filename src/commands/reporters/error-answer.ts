@@ -3,8 +3,8 @@ import type { Answer } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { REFUTATION, RUN_RESULT, VALENCE } from '../../report/refute/formats.js';
 import type { CommandError } from '../framework/command-error.js';
-import type { CommandAnswer } from '../framework/declaration.js';
-import { DIAGNOSTICS, reportFields } from '../framework/result.js';
+import type { CommandAnswer } from '../framework/declare/declaration.js';
+import { DIAGNOSTICS, reportFields } from '../framework/declare/result.js';
 import { isReporter, type Reporter } from './report.js';
 
 /** The JSON headers of the commands for which `--json` is short for `--reporter json`. */

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../input/diagnostic.js';
 import { EARLIER_CODES } from '../../input/earlier-codes.js';
 import type { Report } from '../../report/answer.js';
 import { jsonDocument } from '../../text/json.js';
-import { option } from '../framework/option.js';
+import { option } from '../framework/declare/option.js';
 import { github } from './github.js';
 import { gradescope } from './gradescope.js';
 import { junit } from './junit.js';

@@ -3,8 +3,8 @@ import { CODES } from '../../input/codes.js';
 import { EARLIER_CODES } from '../../input/earlier-codes.js';
 import type { Finding, Report } from '../../report/answer.js';
 import { jsonDocument } from '../../text/json.js';
-import { STDIN } from '../framework/input.js';
-import { version } from '../framework/version.js';
+import { version } from '../framework/host/version.js';
+import { STDIN } from '../framework/input/input.js';
 
 /**
  * The findings as SARIF 2.1.0, for code scanning tools. Only errors are results, because GitHub is

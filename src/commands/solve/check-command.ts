@@ -4,8 +4,8 @@ import { problemName } from '../../model/problem/describe.js';
 import { type ProblemQuestion, problemOptions } from '../../model/problem/question.js';
 import type { Impossibility } from '../../refute/solve/evidence.js';
 import { modelPhrase } from '../../report/chain/conclusion.js';
-import { commandLine } from '../framework/command-line.js';
-import type { Context } from '../framework/context.js';
+import type { Context } from '../framework/host/context.js';
+import { commandLine } from '../framework/usage/command-line.js';
 
 /**
  * The `check` command that verifies the file of `solve --chain`. If the file is checked in another

@@ -7,8 +7,8 @@ import { unpagedSvg } from '../../exercises/print/sheet-figure.js';
 import { type SheetStyle, wholeForm } from '../../exercises/print/sheet-text.js';
 import type { Worksheet } from '../../exercises/worksheet.js';
 import { render } from '../../report/pictures/render.js';
-import type { Reply } from '../framework/declaration.js';
-import type { Files } from '../framework/files.js';
+import type { Reply } from '../framework/declare/declaration.js';
+import type { Files } from '../framework/host/files.js';
 
 export const FORMATS = ['markdown', 'latex', 'html', 'pdf', 'moodle', 'form'] as const;
 export type SheetFormat = (typeof FORMATS)[number];

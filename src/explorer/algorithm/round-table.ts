@@ -9,8 +9,8 @@ import { type Names, processName } from '../../text/names.js';
 import { shortened } from '../../text/shortened.js';
 import { type Child, fill, h, headerRow } from '../browser/dom.js';
 import { textButton } from '../browser/widgets/controls.js';
+import { withCrash, withMessageToggled, withNextInput, withRevived } from '../editing/edits.js';
 import type { ByzantineControls } from './byzantine-controls.js';
-import { withCrash, withMessageToggled, withNextInput, withRevived } from './edits.js';
 
 const HEADERS = ['Process', 'Sends', 'Receives', 'New state', 'Decides'];
 

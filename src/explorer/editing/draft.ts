@@ -13,9 +13,9 @@ import { suppliedModel } from '../../lower-bound/requirements/requirements.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
-import { withMessageToggled, withNextInput } from '../algorithm/edits.js';
 import type { ChainOptions } from '../editable-text.js';
 import { applyMove } from '../lesson/move.js';
+import { withMessageToggled, withNextInput } from './edits.js';
 
 /** A chain that is being written: every execution that can be read, whether it is linked or not. */
 export interface Draft {

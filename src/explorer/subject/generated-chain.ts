@@ -1,4 +1,3 @@
-import type { Decisions } from '../../draw/model/execution-diagram.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
@@ -12,10 +11,6 @@ import {
   shortestPath,
   similarityGraph,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
-import { formatExecution } from '../../model/notation/notation.js';
-import type { Outcome } from '../../refute/algorithm/outcome.js';
-import { brokenProperty, explainRefutation, violationClause } from '../../refute/explanation.js';
-import type { Refuted } from '../../refute/plan/refutation.js';
 import { impossibility } from '../../report/chain/conclusion.js';
 import { capitalize } from '../../text/capitalize.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
@@ -29,7 +24,7 @@ import type { ExecutionGraph, GeneratedChain, RefutedAlgorithm } from './subject
 export function generatedChainSubject(
   model: Model,
   strategy: Strategy,
-  refuted: Refuted | undefined,
+  algorithm: RefutedAlgorithm | undefined,
   names: Names,
 ): GeneratedChain {
   return {
@@ -37,45 +32,10 @@ export function generatedChainSubject(
     strategy,
     model,
     theorem: capitalize(impossibility(model)),
-    algorithm: refuted && refutedAlgorithm(refuted, names),
+    algorithm,
     graph: executionGraph(STRATEGIES[strategy](model)),
     names,
   };
-}
-
-function refutedAlgorithm(refuted: Refuted, names: Names): RefutedAlgorithm {
-  const { algorithm, found, counterexample } = refuted;
-  const { tipping, samples = [] } =
-    found.method === 'proof' ? found : { tipping: undefined, samples: [] };
-  return {
-    name: algorithm,
-    verdict: `${algorithm} violates ${brokenProperty(counterexample.violation)}`,
-    words: explainRefutation(refuted, names),
-    samples: samples.map(({ index, decides }) => ({
-      index: String(index),
-      decides: decides === 'broken' ? decides : decides === 0 ? '0' : '1',
-    })),
-    tipping: tipping && {
-      link: String(tipping.index),
-      before: decisionsOf(tipping.before),
-      after: decisionsOf(tipping.after),
-    },
-    counterexample: counterexampleOf(refuted, names),
-  };
-}
-
-/** The shrunk counterexample. */
-function counterexampleOf({ shrunk }: Refuted, names: Names): RefutedAlgorithm['counterexample'] {
-  const { counterexample } = shrunk;
-  return {
-    execution: formatExecution(counterexample.execution),
-    decisions: decisionsOf(counterexample),
-    violation: `${violationClause(counterexample, names)}.`,
-  };
-}
-
-function decisionsOf({ decisions }: Outcome): Decisions {
-  return decisions.map((it) => (it === undefined ? null : { value: it.value, round: it.round }));
 }
 
 /**

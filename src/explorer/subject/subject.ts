@@ -1,5 +1,6 @@
 import type { Ring } from '../../draw/layout/ring.js';
 import type { Decisions } from '../../draw/model/execution-diagram.js';
+import type { SlotHistory, SlotStep } from '../../draw/slots/slot-history.js';
 import type { Run } from '../../events/run.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
@@ -7,7 +8,6 @@ import type { Proof } from '../../kernel/proof/proof.js';
 import type { ProvenCase } from '../../kernel/proof/verdict.js';
 import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import type { GraphComponent } from '../../lower-bound/similarity-graph/component.js';
-import type { SlotHistory, SlotStep } from '../../report/replication/slot-grid.js';
 import type { Names } from '../../text/names.js';
 
 /**

@@ -1,8 +1,8 @@
+import type { SlotStep } from '../../draw/slots/slot-history.js';
 import type { Prefix } from '../../events/causal.js';
 import { recordStory, runOf } from '../../replication/story/run-of.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
-import type { SlotStep } from '../../report/replication/slot-grid.js';
 import { slotsByEvent } from '../../report/replication/story-slots.js';
 import { SAFETY_WORDS, violationText } from '../../report/replication/text.js';
 import { traceConclusion } from '../../report/replication/trace-answer.js';

@@ -10,6 +10,8 @@ export interface Excerpt {
   readonly steps: readonly NumberedStep[];
   /** Whether the names are the labels of a file, instead of sameview's own wording. */
   readonly hasLabels?: true;
+  /** Whether the executions were only listed, so that nobody claims a link between them. */
+  readonly isList?: boolean;
   /** For a single link: what the statement that it comes from calls its executions. */
   readonly statedNames?: readonly (string | undefined)[] | undefined;
   /** The names that the file can use. */

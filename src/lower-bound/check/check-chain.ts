@@ -1,6 +1,8 @@
 import { openInput, type TextSource } from '../../input/input.js';
 import { Reading } from '../../input/reading.js';
-import { lookAhead } from '../read/look-ahead.js';
+import { explainFault } from '../faults/explain-fault.js';
+import { faultyChain } from '../faults/faults.js';
+import { type ChainPreview, lookAhead } from '../read/look-ahead.js';
 import type { ChainHeader } from '../read/step.js';
 import { RequirementCheck } from '../requirements/requirement-check.js';
 import { settleQuestion, suppliedModel } from '../requirements/requirements.js';
@@ -19,10 +21,12 @@ import { StepCheck } from './step-check.js';
  */
 export async function checkChain(
   source: TextSource,
-  options: ChainCheckOptions,
+  asked: ChainCheckOptions,
 ): Promise<CheckedChain> {
-  // 1. The start of the text shows whether it is a plain chain, or has statements.
-  const preview = await lookAhead(await openInput(source), suppliedModel(options));
+  // 1. The start of the text shows whether it has statements, and whether it can have another size.
+  const asWritten = withOwnSize(asked);
+  const preview = await lookAhead(await openInput(source), suppliedModel(asWritten));
+  const options = (await canBeResized(preview, asked)) ? asked : asWritten;
 
   // 2. Either kind gives a header and steps, each of which goes through the parts below.
   const read = await readAndCheck(preview, options, startCheck);
@@ -47,6 +51,26 @@ export function startCheck(header: ChainHeader, options: ChainCheckOptions): Ste
     kept: options.keep && new KeptSteps(options.keep(model, header.definitions)),
   };
   return new StepCheck(header, parts, options.all ?? false);
+}
+
+function withOwnSize(options: ChainCheckOptions): ChainCheckOptions {
+  const { replacesN, ...requirements } = options.requirements ?? {};
+  return replacesN ? { ...options, requirements } : options;
+}
+
+/** Whether the text states another n than the required one, but its executions fit any n. */
+async function canBeResized(
+  { model, whole, input: { reading } }: ChainPreview,
+  { requirements = {}, perform }: ChainCheckOptions,
+): Promise<boolean> {
+  const processes = requirements.model?.n;
+  if (!requirements.replacesN || !whole || !model || model.n === processes) return false;
+  const input = await openInput(whole, new Reading(reading.isStrict, reading.first));
+  const trial = { requirements, processes, perform, gaps: 'decide' } as const;
+  const read = await readAndCheck(await lookAhead(input, suppliedModel(trial)), trial, startCheck);
+  if (read.faults.isEmpty) return true;
+  const [fault] = faultyChain(read, model, read.first, false).faults;
+  return explainFault(fault, model, requirements, 'few').code !== 'execution.inputs-length';
 }
 
 /** Whether every step of a text would hold if its processes were numbered from p1. */

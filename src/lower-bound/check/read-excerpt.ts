@@ -75,6 +75,11 @@ export async function readExcerpt(
   return { kind: 'excerpt', excerpt, checked };
 }
 
+/** Whether a fault only says that a valid execution is no suitable end of the chain. */
+export function isAboutEnd(fault: ChainFault): boolean {
+  return fault.kind === 'demand' && ['claim.start', 'claim.end'].includes(fault.fault.code);
+}
+
 /** Keeps the requested executions, and then reads on for a while to learn the chain's status. */
 class ExcerptKeeper implements StepKeeper {
   readonly steps: KeptStep[] = [];
@@ -121,8 +126,9 @@ class ExcerptKeeper implements StepKeeper {
   fault(fault: ChainFault): boolean {
     if (this.isComplete) return false;
     const isLink = fault.kind === 'rejected' && fault.rejected.fault.code.startsWith('link.');
-    if (!isLink) this.obstacle = fault;
-    return isLink;
+    const canBeShown = isLink || isAboutEnd(fault);
+    if (!canBeShown) this.obstacle = fault;
+    return canBeShown;
   }
 
   /** Why the kept executions are not the requested ones, once the reading has ended. */

@@ -29,6 +29,7 @@ export class StepCheck implements StepConsumer {
   /** The number of executions so far, including invalid ones. */
   #count = 0;
   #validLinks = 0;
+  #startAt: Position | undefined;
   /** The last execution, unless it was unreadable, with the text of its latest spelling. */
   #last: Pick<ReadStep, 'execution' | 'text'> | undefined;
 
@@ -66,6 +67,7 @@ export class StepCheck implements StepConsumer {
     kept?.flush();
     if (this.isOver) return false;
     const index = this.#count++;
+    if (index === 0) this.#startAt = step.at;
     const joint = links.check(step, index);
     kept?.add(step, index, joint);
     const fault =
@@ -143,8 +145,11 @@ export class StepCheck implements StepConsumer {
       this.#add({ kind: 'rejected', at, rejected: verdict });
       return undefined;
     }
-    const fault = requirements.checkEnd(end, index);
-    if (fault) this.#add({ kind: 'demand', at, fault });
+    const fault =
+      requirements.checkEnd(end, index) ??
+      (verdict && requirements.checkVerdict(verdict, this.header.definitions.first));
+    if (fault)
+      this.#add({ kind: 'demand', at: fault.code === 'claim.start' ? this.#startAt! : at, fault });
     return verdict;
   }
 }

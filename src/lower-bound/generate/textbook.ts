@@ -8,10 +8,12 @@ import { onePerRound } from './one-per-round.js';
 import { notProvable, whyNotBuildable } from './provable.js';
 
 /**
- * Builds the textbook chain from α^0 to α^n for the model's kind of failures.
+ * Builds the textbook chain from α^0 to α^n for the model's kind of failures. By default, the
+ * model has f rounds.
  * @throws RangeError if there is no such chain; call `notBuilt` first
  */
-export function textbook(model: Model): IterableChain {
+export function textbook(given: Omit<Model, 'rounds'> & Partial<Model>): IterableChain {
+  const model: Model = { ...given, rounds: given.rounds ?? given.f };
   const refused = notProvable(model) ?? whyNotBuildable('textbook', model);
   if (refused) throw new RangeError(refused.message);
   return iterable(CONSTRUCTIONS[failuresOf(model).construction](model));

@@ -1,7 +1,9 @@
+import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { hasSameMessages, isSame } from '../../model/notation/same-execution.js';
 import type { Step } from '../chain/chain.js';
+import { faultyVote } from './faulty-vote.js';
 import type { ChainRequirements, RequirementFault } from './requirements.js';
 
 /**
@@ -54,6 +56,11 @@ export class RequirementCheck {
     return mostLinks !== undefined && index > mostLinks
       ? { code: 'claim.links', path: [], found: index }
       : undefined;
+  }
+
+  /** Checks that what a valid chain proves also answers the question. */
+  checkVerdict({ start, end }: Accepted, first: number): RequirementFault | undefined {
+    return this.required.isByzantine ? faultyVote(this.model, start, end, first) : undefined;
   }
 
   #isSame(one: Execution, other: Execution): boolean {

@@ -29,6 +29,13 @@ export interface ChainRequirements {
   readonly model?: Partial<Model> | undefined;
   /** Like `model.problem`, but without a requirement on the rest of the model. */
   readonly problem?: AgreementProblem | undefined;
+  /**
+   * Whether the required n replaces the one in the model line. A chain whose executions have
+   * another fixed size is still rejected for its model.
+   */
+  readonly replacesN?: boolean | undefined;
+  /** Whether a bound for crashes must also hold for Byzantine failures. */
+  readonly isByzantine?: boolean | undefined;
   readonly from?: Execution | undefined;
   readonly to?: Execution | undefined;
   /** Every link must name its witness. */
@@ -105,7 +112,8 @@ export interface ChainRequest {
 export function suppliedModel({ requirements = {}, processes }: ChainRequest): SuppliedModel {
   const { problem: stated, ...size } = requirements.model ?? {};
   const problem = chainProblem(stated ?? requirements.problem);
-  const override = processes !== undefined && { n: processes, overridesN: true };
+  const n = processes ?? (requirements.replacesN ? size.n : undefined);
+  const override = n !== undefined && { n, overridesN: true };
   const defaultProblem = requirements.problem ?? stated;
   return { ...size, ...(problem && { problem }), ...override, defaultProblem };
 }

@@ -1,4 +1,4 @@
-import { EXIT } from '../../commands/framework/host.js';
+import { EXIT } from '../../commands/framework/host/host.js';
 import type { RunnerOffer } from '../../explorer/algorithm/runner.js';
 import { set } from '../../explorer/browser/dom.js';
 import type { FileRemark } from '../../explorer/browser/editing/source-editor.js';

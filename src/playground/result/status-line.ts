@@ -1,4 +1,4 @@
-import { EXIT } from '../../commands/framework/host.js';
+import { EXIT } from '../../commands/framework/host/host.js';
 import { fill, h, set } from '../../explorer/browser/dom.js';
 import { textButton } from '../../explorer/browser/widgets/controls.js';
 import { capitalize } from '../../text/capitalize.js';

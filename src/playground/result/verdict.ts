@@ -1,5 +1,5 @@
 import type { Captured } from '../../commands/framework/capture.js';
-import { EXIT } from '../../commands/framework/host.js';
+import { EXIT } from '../../commands/framework/host/host.js';
 import { missingFrom, UNFINISHED } from '../../explorer/editing/status.js';
 
 /** The verdicts whose JSON value is not what a reader would call them. */

@@ -4,7 +4,7 @@ import type { SizeRange } from '../../model/size-range.js';
 import { capitalize } from '../../text/capitalize.js';
 import { abbreviated } from '../../text/count.js';
 import { type Answer, combineAnswers, type Screen } from '../answer.js';
-import { verdictHead } from './check-answer.js';
+import { verdictHead, withOrigin, withSizeNamed } from './check-answer.js';
 import { askedModel, byzantineCorollary, impossibility } from './conclusion.js';
 
 /** The fields of `check`'s JSON that say what a file shows for one size. */
@@ -26,14 +26,7 @@ export function sizesAnswer(
   sizes: SizeRange,
   { question, why }: { readonly question: ProblemQuestion; readonly why?: true | undefined },
 ): Answer {
-  const named = answers.map((answer, i): Answer => {
-    const size = `n=${sizes.from + i}`;
-    return {
-      ...answer,
-      text: (screen) => answer.text?.({ ...screen, size }) ?? '',
-      findings: (answer.findings ?? []).map((it) => ({ ...it, name: `${it.source} (${size})` })),
-    };
-  });
+  const named = answers.map((answer, i) => withSizeNamed(answer, sizes.from + i));
   const [head, ...others] = named as [Answer, ...Answer[]];
   const combined = combineAnswers([head, ...others]);
   const reports = answers.map((it) => it.data as SizeReport);
@@ -54,7 +47,7 @@ export function sizesAnswer(
     const [fewest, most] = [first, reports.at(-1)!].map((it) => abbreviated(BigInt(it.links!)));
     const proven = { model: first.model!, question };
     const lines = [
-      `a proof for ${each}, with ${fewest} to ${most} links`,
+      withOrigin(`a proof for ${each}, with ${fewest} to ${most} links`, first.file),
       capitalize(impossibility(askedModel(proven), sizes)),
       ...byzantineCorollary(proven),
     ];

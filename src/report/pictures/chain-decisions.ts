@@ -32,7 +32,7 @@ export interface ChainDecisions {
 }
 
 export function chainDecisions(
-  { model, steps, forced, isSketch }: Excerpt,
+  { model, steps, forced, isSketch, isList }: Excerpt,
   { decisions: isWanted = true, values = true, blank, names }: DecisionOptions,
 ): ChainDecisions {
   const tracker = isWanted && values && !blank ? new DecisionTracker(model) : undefined;
@@ -56,8 +56,10 @@ export function chainDecisions(
     ...(decisions[0]?.reason === 'link'
       ? [`Validity and the links before this excerpt force the decision ${decisions[0].value}.`]
       : []),
-    ...linkRule(model),
-    ...(isBroken ? ['The decision is not carried across ≁, which is an invalid link.'] : []),
+    ...(isList && !decisions.some((it) => it?.reason === 'link') ? [] : linkRule(model)),
+    ...(isBroken && !isList
+      ? ['The decision is not carried across ≁, which is an invalid link.']
+      : []),
     ...(to < 0 ? [] : [contradictionText(model, isSketch)]),
   ];
   return {

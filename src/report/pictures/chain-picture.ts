@@ -129,7 +129,13 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
     const marked = hasBlanks(options)
       ? step
       : withEarlyDecisions(step, excerpt, i, decisions[i]?.value);
-    steps.push({ ...marked, name, blank, decision: decisions[i] });
+    steps.push({
+      ...marked,
+      name,
+      relation: claimedRelation(step, excerpt),
+      blank,
+      decision: decisions[i],
+    });
     yield 0;
   }
   const cells = yield* stripCells(steps, excerpt, options);
@@ -142,7 +148,8 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   ]
     .filter(Boolean)
     .join(' ');
-  const chain = { caption: caption || undefined, isChain: true, hasRoomToDraw };
+  const isChain = steps.every((it, i) => i === 0 || it.relation !== undefined);
+  const chain = { caption: caption || undefined, isChain, hasRoomToDraw };
   if (hasBlanks(options)) {
     const asked = withBlanks(steps, excerpt, options);
     const askedCells = yield* stripCells(asked, excerpt, options);
@@ -155,7 +162,16 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
     const all = linksOf(excerpt, decisions, options).map((it) => withStatus(it, excerpt));
     return [...all, ...(conclusion ? [conclusion] : [])];
   };
-  return { ...stripOf(named(steps), cells, options), ...chain, links };
+  return { ...stripOf(named(steps), cells, options), ...chain, ...(isChain && { links }) };
+}
+
+function claimedRelation({ relation }: DrawnStep, excerpt: Excerpt): DrawnStep['relation'] {
+  return isMereList(excerpt) && relation?.kind === 'different' ? undefined : relation;
+}
+
+/** Two executions are listed to compare them, but more need not be meant as a chain. */
+export function isMereList({ isList, steps }: Excerpt): boolean {
+  return isList === true && steps.length > 2;
 }
 
 function* stripCells(

@@ -1,3 +1,4 @@
+import type { Learned, SlotHistory, SlotState, SlotStep } from '../../draw/slots/slot-history.js';
 import { type RaftEvent, showValue, type TraceValue } from '../../replication/trace/event.js';
 import type {
   RaftHistory,
@@ -8,7 +9,6 @@ import type { RaftState } from '../../replication/trace/raft/state.js';
 import { showVoters, voterSets } from '../../replication/trace/raft/voters.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import type { Names } from '../../text/names.js';
-import type { Learned, SlotHistory, SlotState, SlotStep } from './slot-grid.js';
 import { loggedName } from './text.js';
 
 /*

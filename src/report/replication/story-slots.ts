@@ -1,3 +1,4 @@
+import type { Learned, SlotHistory, SlotState, SlotStep } from '../../draw/slots/slot-history.js';
 import { shortValue } from '../../replication/protocol/command.js';
 import type { PaxosEvent, ProposalReason } from '../../replication/protocol/reaction.js';
 import { atSlot, type Server } from '../../replication/protocol/server.js';
@@ -6,13 +7,7 @@ import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { type Names, processName } from '../../text/names.js';
-import {
-  type Learned,
-  PAXOS_WORDS,
-  type SlotHistory,
-  type SlotState,
-  type SlotStep,
-} from './slot-grid.js';
+import { PAXOS_WORDS } from './slot-grid.js';
 import { describeSlots, ranges, storyEventText, violationText } from './text.js';
 
 /*

@@ -1,15 +1,10 @@
+import type { Learned, SlotHistory, SlotState, SlotStep } from '../../draw/slots/slot-history.js';
 import type { WrittenEvent } from '../../replication/trace/event.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import { shortName } from '../../replication/trace/trace-of.js';
 import type { Names } from '../../text/names.js';
 import { raftSlots } from './raft-slots.js';
-import {
-  type Learned,
-  PAXOS_WORDS,
-  type SlotHistory,
-  type SlotState,
-  type SlotStep,
-} from './slot-grid.js';
+import { PAXOS_WORDS } from './slot-grid.js';
 import { loggedName, traceEventText } from './text.js';
 
 /** How the servers' logs change in a Raft log or Paxos trace. */

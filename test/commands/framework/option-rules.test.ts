@@ -1,6 +1,6 @@
 import { readdirSync, symlinkSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { traitsOf } from '../../../src/commands/framework/option.js';
+import { traitsOf } from '../../../src/commands/framework/declare/option.js';
 import { sameview } from '../../cli/sameview.js';
 import { sharedFolder } from '../../folder.js';
 import { posixTest } from '../../law.js';

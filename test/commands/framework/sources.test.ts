@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Files } from '../../../src/commands/framework/files.js';
-import { Sources } from '../../../src/commands/framework/sources.js';
+import type { Files } from '../../../src/commands/framework/host/files.js';
+import { Sources } from '../../../src/commands/framework/input/sources.js';
 import { bytesOf } from '../../../src/input/bytes.js';
 import { PLAIN } from '../../../src/report/style.js';
 import { sameview } from '../../cli/sameview.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Interrupted } from '../../../src/commands/framework/context.js';
+import { Interrupted } from '../../../src/commands/framework/host/context.js';
 import { sameview } from '../../cli/sameview.js';
 import { ROOT } from '../../folder.js';
 import { slowTest } from '../../law.js';

@@ -39,7 +39,7 @@ test('TeX compiles a standalone figure to a single page as wide as the figure', 
   }
 });
 
-test('every picture fits on the letter pages of an article, also at half and at twice its size', (context) => {
+test('every picture fits on an article’s letter pages, also at half and double size', (context) => {
   const pdflatex = tool('LaTeX', context);
   const pictures = [
     ...Object.values(PICTURES).map((it) => render(it, { format: 'tikz' })),

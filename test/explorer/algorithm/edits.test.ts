@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { withMessageToggled } from '../../../src/explorer/algorithm/edits.js';
 import { hashOf, placeAt } from '../../../src/explorer/algorithm/place.js';
+import { withMessageToggled } from '../../../src/explorer/editing/edits.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { FAILURES } from '../../../src/model/failures/failure-kinds.js';
 

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withMessageToggled, withRevived } from '../../../src/explorer/algorithm/edits.js';
 import {
   nextChoice,
   withByzantineToggled,
@@ -9,6 +8,7 @@ import {
 } from '../../../src/explorer/algorithm/forgeries.js';
 import { honestMessages, knownMessages } from '../../../src/explorer/algorithm/messages.js';
 import { hashOf, inModel, placeAt, readRun } from '../../../src/explorer/algorithm/place.js';
+import { withMessageToggled, withRevived } from '../../../src/explorer/editing/edits.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { failureFields } from '../../../src/model/failures/adversary.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';

@@ -126,7 +126,7 @@ describe.each(NAMED.filter(([, { n, f, rounds, values }]) => n * f * rounds < 7 
   (_, model) => {
     const graph = runToEnd(similarityGraph(model));
 
-    test('that represents a graph node is accepted by the kernel and maps back to that node', () => {
+    test('that represents a graph node is accepted by the kernel and maps back to it', () => {
       const pattern = new PackedExecution(model);
       for (let facet = 0; facet < graph.facetCount; facet++) {
         const execution = executionWith(graph, facet);

@@ -58,7 +58,7 @@ test('a search result is discarded if a direct run of the code sends a different
   });
 });
 
-test('there is no proof if direct runs contradict the search and executions are too many to run', () => {
+test('there is no proof if direct runs contradict the search and cannot cover everything', () => {
   const louder = {
     ...floodmin,
     send: (v: number) => v + 0.125,
@@ -119,7 +119,7 @@ test.each([
   });
 });
 
-test('an imported package’s variable adds a caveat to "proven", and is per process in a replay', async () => {
+test('a package’s variable adds a caveat, and is per process in a replay', async () => {
   const parts = { store: 'kept', place: 'package', decision: 'get(s) ? 1 : least' } as const;
   const unused = await loadedFrom(folder, { ...parts, init: 'if (v > 1) set(s, 1)' });
   expect(refute(unused, { n: 3, f: 1 })).toMatchObject({
@@ -131,7 +131,7 @@ test('an imported package’s variable adds a caveat to "proven", and is per pro
   });
 });
 
-test('a state that is a closure adds a caveat to "proven", and a bug in it is still found', async () => {
+test('a closure as the state adds a caveat, and a bug in it is still found', async () => {
   const source = (isWrong: string) => `
     const start = (input) => {
       const heard = new Set();

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { slotFrames } from '../../../src/draw/slots/slot-figure.js';
+import type { SlotHistory, SlotStep } from '../../../src/draw/slots/slot-history.js';
 import { Random } from '../../../src/random.js';
 import { commandsOf } from '../../../src/replication/protocol/command.js';
 import { newServer, type Server } from '../../../src/replication/protocol/server.js';
@@ -12,8 +13,6 @@ import { render } from '../../../src/report/pictures/render.js';
 import {
   changingSteps,
   PAXOS_WORDS,
-  type SlotHistory,
-  type SlotStep,
   slotTables,
 } from '../../../src/report/replication/slot-grid.js';
 import { slotTable } from '../../../src/report/replication/story.js';

@@ -3,9 +3,9 @@ import { readdir, stat } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, relative } from 'node:path';
 import { CommandError } from '../../../commands/framework/command-error.js';
-import type { Context } from '../../../commands/framework/context.js';
-import { reasonOf, unreadable } from '../../../commands/framework/files.js';
-import { openFor } from '../../../commands/framework/input.js';
+import type { Context } from '../../../commands/framework/host/context.js';
+import { reasonOf, unreadable } from '../../../commands/framework/host/files.js';
+import { openFor } from '../../../commands/framework/input/input.js';
 import { diagnosticOf } from '../../../input/diagnostic.js';
 import { isWithin } from '../../../scenario/permissions.js';
 import type { BrokenScenario, FoundScenario } from '../../../scenario/replay.js';
@@ -51,7 +51,7 @@ async function manifests(paths: readonly string[]): Promise<readonly string[]> {
     code: 'file.unreadable',
     at: undefined,
     message: `no ${MANIFEST} in ${paths.join(', ')}`,
-    hint: `give a folder that contains a ${MANIFEST} file`,
+    hint: 'record one with "sameview new scenario FOLDER -- check FILE"',
   });
 }
 

@@ -1,0 +1,47 @@
+import { fstatSync, readFileSync, readSync, statfsSync } from 'node:fs';
+
+/* What the shell has connected to the standard streams. */
+
+/** Enough for a header below a long comment. */
+const PEEKED_BYTES = 1 << 16;
+
+/** Implements `System.peekStdin`. Programs that start sameview connect a socket, and not a pipe. */
+export function peekStdin(): Uint8Array | 'pipe' | undefined {
+  return ifAvailable(() => {
+    const status = fstatSync(0);
+    if (!status.isFile()) return status.isFIFO() ? 'pipe' : undefined;
+    const start = new Uint8Array(PEEKED_BYTES);
+    // Reading at an explicit position leaves the shell's own position in the file unchanged.
+    return start.subarray(0, readSync(0, start, 0, start.length, inputPosition()));
+  });
+}
+
+/** How much of a redirected file has been read already. Only Linux reveals that. */
+function inputPosition(): number {
+  const information = ifAvailable(() => readFileSync('/proc/self/fdinfo/0', 'utf8')) ?? '';
+  return Number(/^pos:\s*(\d+)/.exec(information)?.[1] ?? 0);
+}
+
+/** The free bytes on the disk to which standard output is redirected, if it goes to a file. */
+export function spaceForStdout(): bigint | undefined {
+  if (!ifAvailable(() => fstatSync(1).isFile())) return undefined;
+  // Other systems do not say where the file is, and most likely it is in the working directory.
+  return freeBytesAt(process.platform === 'linux' ? '/proc/self/fd/1' : '.');
+}
+
+/** The free bytes on the disk that has this path. */
+export function freeBytesAt(path: string): bigint | undefined {
+  const disk = ifAvailable(() => statfsSync(path, { bigint: true }));
+  // Some virtual file systems report no blocks. `bfree` includes those that only root may use.
+  return disk === undefined || disk.blocks === 0n ? undefined : disk.bfree * disk.bsize;
+}
+
+/** Undefined if a system call fails, for example because the stream is closed. */
+function ifAvailable<T>(ask: () => T): T | undefined {
+  try {
+    return ask();
+  } catch (error) {
+    if (error instanceof Error && 'code' in error) return undefined;
+    throw error;
+  }
+}

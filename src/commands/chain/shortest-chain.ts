@@ -1,0 +1,44 @@
+import type { Model } from '../../kernel/model/model.js';
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import { chainFromSteps } from '../../lower-bound/chain/changes-between.js';
+import { notBuilt } from '../../lower-bound/generate/strategy.js';
+import {
+  canUseSymmetry,
+  MAX_PROCESSES,
+  shortest,
+} from '../../lower-bound/similarity-graph/survey.js';
+import { describeModel } from '../../model/variant.js';
+import { grouped } from '../../text/count.js';
+import { LimitReached } from '../../work.js';
+import { CommandError } from '../framework/command-error.js';
+import type { Context } from '../framework/host/context.js';
+import { performWithinLimit } from '../framework/host/perform.js';
+
+/** This many states take a few gigabytes. */
+const STATE_LIMIT = 40_000_000;
+
+/**
+ * Finds a shortest chain. The model must have a chain.
+ * @throws CommandError if the search takes too much memory
+ */
+export async function shortestChain(context: Context, model: Model): Promise<Chain> {
+  if (model.n > MAX_PROCESSES) throw tooLarge(model, `n exceeds ${MAX_PROCESSES}`);
+  const search = shortest(model, { isRenamed: canUseSymmetry(model), limit: STATE_LIMIT });
+  const steps = await performWithinLimit(context, { doing: 'searching' }, search);
+  if (steps instanceof LimitReached)
+    throw tooLarge(model, `more than ${grouped(STATE_LIMIT)} states`);
+  if (steps === undefined) throw new Error('no chain in a model in which the bound can be proven');
+  return chainFromSteps(model, steps);
+}
+
+function tooLarge(model: Model, why: string): CommandError {
+  const size = describeModel(model);
+  return new CommandError({
+    code: 'chain.too-large',
+    at: undefined,
+    message: `too many executions to search for a shortest chain for ${size}: ${why}`,
+    hint: notBuilt('textbook', model)
+      ? 'use fewer processes or rounds'
+      : 'use --strategy textbook, which needs no search',
+  });
+}

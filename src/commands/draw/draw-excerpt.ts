@@ -1,0 +1,89 @@
+import type { ChainAnimation } from '../../draw/layout/animation.js';
+import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
+import type { Facts } from '../../report/answer.js';
+import { asksSimilarity } from '../../report/pictures/blanks.js';
+import {
+  type Arrangement,
+  brokenLink,
+  chainPicture,
+  endsPicture,
+  isMereList,
+  whyBroken,
+} from '../../report/pictures/chain-picture.js';
+import type { Drawable } from '../../report/pictures/drawable.js';
+import { excerptFacts } from '../../report/pictures/facts.js';
+import {
+  MAX_LABEL_LENGTH,
+  omittedLabels,
+  withLabels,
+  withoutStaleLabels,
+} from '../../report/pictures/step-titles.js';
+import { usageError } from '../framework/command-error.js';
+import type { Context } from '../framework/host/context.js';
+import { perform } from '../framework/host/perform.js';
+import { highlightedProcess } from '../options/picture.js';
+import { animationOf } from './animation.js';
+import { blankIndicesIn, withAskedNames } from './named.js';
+import { type DrawOptions, drawnNames } from './options.js';
+
+export type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimation }) & {
+  readonly takesBlanks?: boolean;
+  readonly facts: () => Facts;
+  /** Says that the chain in a file is no finished proof. */
+  readonly note?: string;
+};
+
+/**
+ * Draws the user's executions, whose links may be invalid. By default, two are compared and more
+ * form a row.
+ */
+export async function drawGiven(
+  context: Context,
+  excerpt: Excerpt,
+  options: Omit<DrawOptions, 'failures'>,
+  arrangement: Arrangement = (['single', 'link'] as const)[excerpt.steps.length - 1] ?? 'strip',
+): Promise<Drawn> {
+  const drawn = await drawExcerpt(context, withLabels(excerpt), arrangement, options);
+  for (const index of omittedLabels(excerpt))
+    await context.note(
+      `note: execution ${index}'s label is left out, ` +
+        `because it has more than ${MAX_LABEL_LENGTH} characters\n`,
+    );
+  const { output, format = 'text', blankExecutions, blankWitnesses } = options;
+  const isOnScreen = output === '-' && (format === 'text' || format === 'ascii');
+  const isEvident = isOnScreen && (blankExecutions ?? blankWitnesses) === undefined;
+  const broken = isEvident || isMereList(excerpt) ? undefined : brokenLink(excerpt);
+  if (broken !== undefined) {
+    const reason = whyBroken(excerpt, broken, { first: options.first });
+    await context.note(`note: link ${broken} is invalid, because ${reason}\n`);
+  }
+  return drawn;
+}
+
+/**
+ * Draws consecutive executions. `arrangement` selects one diagram (`single`), a pair to compare
+ * (`link`) or a row (`strip`), unless --animate or --ends is given.
+ */
+export async function drawExcerpt(
+  context: Context,
+  given: Excerpt,
+  arrangement: Arrangement,
+  options: Omit<DrawOptions, 'failures'>,
+): Promise<Drawn> {
+  const facts = (): Facts => excerptFacts(given, options);
+  const names = drawnNames(given.model, options);
+  const excerpt = withoutStaleLabels(withAskedNames(given, options), names, options.first);
+  const style = { ...options, names, highlight: highlightedProcess(options, given.model.n) };
+  const broken = options.ends && brokenLink(excerpt);
+  if (broken !== undefined)
+    throw usageError(`--ends: link ${broken} is invalid`, 'draw it without --ends to see why');
+  if (options.animate) return { animation: animationOf(excerpt, style), facts };
+  if (options.ends) return { picture: endsPicture(excerpt, style), facts };
+  const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
+  const listed = options.blankExecutions;
+  const blankIndices = listed === undefined ? undefined : blankIndicesIn(excerpt, listed);
+  const work = chainPicture(excerpt, arrangement, { ...style, blankIndices });
+  const picture = await perform(context, task, work);
+  const isQuestion = asksSimilarity(excerpt, { ...options, blankIndices });
+  return { picture, takesBlanks: arrangement === 'strip' || isQuestion, facts };
+}

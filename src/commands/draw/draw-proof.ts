@@ -1,0 +1,148 @@
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import { length } from '../../lower-bound/chain/derivation.js';
+import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
+import { inNames } from '../../lower-bound/chain/name.js';
+import type { CheckedChain } from '../../lower-bound/check/checked-chain.js';
+import { isAboutEnd } from '../../lower-bound/check/read-excerpt.js';
+import { placeOf, statusNote } from '../../report/chain/status.js';
+import { renderDiagnostic } from '../../report/diagnostic.js';
+import { brokenLink, lemmasOf, MAX_STRIP_LINKS } from '../../report/pictures/chain-picture.js';
+import { ringFacts } from '../../report/pictures/facts.js';
+import { exactNumber } from '../../text/json.js';
+import { generatedChain } from '../chain/generated-chain.js';
+import { CommandError, usageError } from '../framework/command-error.js';
+import type { Context } from '../framework/host/context.js';
+import type { InputFile } from '../framework/input/input.js';
+import { figureNames } from '../options/figure-names.js';
+import type { OrByzantine } from '../options/model.js';
+import { findProof, type ProofFile } from '../proof/find-proof.js';
+import { assertShort } from './animation.js';
+import { type Drawn, drawExcerpt, drawGiven } from './draw-excerpt.js';
+import { fileExcerpt, generatedExcerpt } from './excerpt.js';
+import { assertNames, rangeIn } from './named.js';
+import { type DrawOptions, drawnNames, selectionOf } from './options.js';
+
+/**
+ * Draws a proof in any form.
+ * @param names the arguments after a file, which select executions that it defines
+ */
+export async function drawProof(
+  context: Context,
+  argument: string | undefined,
+  names: readonly string[],
+  given: OrByzantine<DrawOptions>,
+): Promise<Drawn> {
+  assertNames(names);
+  // A mistake in the options is reported before any input is read.
+  selectionOf(given);
+  const found = await findProof(context, 'draw', argument, given);
+  if (found.kind === 'other') throw new CommandError(found.diagnostic, found.file.name);
+  if (found.kind === 'none') throw nothingToDraw(given);
+  if (names.length > 0 && found.kind !== 'chain') {
+    const proof = found.kind === 'windows' ? 'a Byzantine proof' : 'a proof with lemmas';
+    throw usageError(`${proof} has no named executions`, 'pass only the file');
+  }
+  if (found.kind === 'windows') return drawByzantineProof(context, given, found.file);
+  if (found.kind === 'generated') {
+    const chain = await generatedChain(context, { ...found.options, values: given.valueCount });
+    return drawChain(context, chain, found.options);
+  }
+  const { file, options } = found;
+  if (names.length > 0) {
+    const { familyExcerpt } = await import('./family.js');
+    const { excerpt, checked } = await familyExcerpt(context, file, names, options);
+    return drawGiven(context, excerpt, { ...options, first: checked.first });
+  }
+  if (options.levels) return (await import('./levels.js')).drawFileLevels(context, found, options);
+  return found.kind === 'lemmas'
+    ? drawLemmas(context, found, options)
+    : drawChainFile(context, file, options);
+}
+
+function nothingToDraw({ processes }: OrByzantine<DrawOptions>): CommandError {
+  return processes === undefined
+    ? usageError(
+        'nothing to draw',
+        'pass an execution such as "0000 p0@1-p3", a chain file, or -n and -f',
+      )
+    : usageError('-n requires -f', 'add the maximum number of faulty processes, such as -f 1');
+}
+
+/** Draws the proof that Byzantine agreement needs n > 3f (see `byzantine.ts`). */
+async function drawByzantineProof(
+  context: Context,
+  options: OrByzantine<DrawOptions>,
+  file?: InputFile,
+): Promise<Drawn> {
+  const { ringOf, windowsOf } = await import('../byzantine.js');
+  const checked = await windowsOf(options, file);
+  const [picture, { fault }] = [ringOf(checked, file?.name, figureNames(options)), checked];
+  if (fault) await context.note((style) => `${renderDiagnostic(fault, file?.name, style)}\n`);
+  return { picture, facts: () => ringFacts(picture, fault === undefined) };
+}
+
+/** Draws a valid chain whose executions are computed on demand, so that it may have any length. */
+async function drawChain(context: Context, chain: Chain, options: DrawOptions): Promise<Drawn> {
+  if (options.levels) return (await import('./levels.js')).drawLevels(chain, options);
+  const { model } = chain;
+  const selection = selectionOf(options);
+  const names = drawnNames(model, options);
+  const last = length(chain.derivation);
+  const [from, to] = selection ? rangeIn(chain, selection, options.first) : [0n, last];
+  if (options.animate) assertShort(to - from);
+  if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS)
+    return {
+      picture: lemmasOf(chain.derivation, names),
+      facts: () => ({ model, links: exactNumber(last) }),
+    };
+  const excerpt = generatedExcerpt(inNames(chain, names), from, to);
+  return drawExcerpt(context, excerpt, selection?.arrangement ?? 'strip', options);
+}
+
+/** @throws CommandError if the proof is false, because it then describes no chain */
+async function drawLemmas(
+  context: Context,
+  found: ProofFile,
+  options: DrawOptions,
+): Promise<Drawn> {
+  const { describedChain } = await import('../chain/described-chain.js');
+  const described = await describedChain(context, found, {
+    ...options,
+    values: options.valueCount,
+  });
+  if (!('chain' in described)) throw new CommandError(described, found.file.name);
+  const { chain, status, first } = described;
+  const drawn = await drawChain(context, chain, { ...options, first });
+  return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note: statusNote(status) };
+}
+
+/** Draws a chain as it is written, even if a link is invalid. */
+async function drawChainFile(
+  context: Context,
+  file: InputFile,
+  options: DrawOptions,
+): Promise<Drawn> {
+  const { arrangement = 'strip', from = 0n, to } = selectionOf(options) ?? {};
+  const { excerpt, checked } = await fileExcerpt(context, file, { from, to }, options);
+  const { status, first } = checked;
+  // The decision before the excerpt would appear out of nowhere in a single execution or link.
+  const shown = arrangement === 'strip' ? excerpt : { ...excerpt, forced: undefined };
+  const style = { ...options, first, ...(hasWrongEnd(checked) && { decisions: false }) };
+  const drawn = await drawGiven(context, shown, style, arrangement);
+  const isEvident = status === 'rejected' && !options.blank && brokenLink(excerpt) !== undefined;
+  const note =
+    (isEvident ? '' : statusNote(status, placeOf(checked))) + lengthNote(excerpt, options);
+  return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note };
+}
+
+/** Whether validity does not force the decision at an end, so the figure must not show one. */
+function hasWrongEnd(checked: CheckedChain): boolean {
+  return checked.status === 'rejected' && checked.faulty.faults.some(isAboutEnd);
+}
+
+/** Suggests other figures if a whole chain is too long to take in. */
+function lengthNote({ steps }: Excerpt, options: Omit<DrawOptions, 'failures'>): string {
+  if (selectionOf(options) || options.ends || steps.length - 1 <= MAX_STRIP_LINKS) return '';
+  const advice = 'use --levels to draw its structure, or --strip to draw a part';
+  return `note: this chain has ${steps.length - 1} links; ${advice}\n`;
+}

@@ -1,0 +1,125 @@
+import { explorerPage } from '../../explorer/html.js';
+import { commandOf } from '../../isolation/load/modules.js';
+import { isAdversary } from '../../model/failures/adversary.js';
+import type { Answer } from '../../report/answer.js';
+import { shellWord } from '../../text/shell.js';
+import { type CommandError, usageError } from '../framework/command-error.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import { type InputFile, openFile, openFor } from '../framework/input/input.js';
+import { logOptions } from '../options/log.js';
+import type { AlgorithmModelOptions, OrByzantine } from '../options/model.js';
+import { findProof, proofIn } from '../proof/find-proof.js';
+import { pageFacts } from './facts.js';
+import type { SubjectOptions } from './options.js';
+import { proofPage } from './proof-page.js';
+
+/* The one place that chooses among the subjects of `explore`: an algorithm, a run or a proof. */
+
+const RUN_FORMATS: readonly unknown[] = ['run', 'spans', 'replication', 'replication-trace'];
+
+/**
+ * The page that a command line asks for.
+ * @param isBare whether it has no option but -o. Without a proof, it then asks for the lesson
+ * @throws CommandError
+ */
+export async function choosePage(
+  context: Context,
+  path: string | undefined,
+  given: GivenOptions,
+  { isBare }: { readonly isBare: boolean },
+): Promise<Answer & { readonly isLesson?: boolean }> {
+  if (given.algorithm === undefined) assertApplicable(given, 'proofPage');
+  else if (path === undefined) return pageOfAlgorithm(context, given.algorithm, given);
+  const options = proofOptions(given);
+  const log = path === undefined ? undefined : await logAt(context, path, options);
+  if (log) return pageOfRun(context, log, options);
+  const asked = await findProof(context, 'explore', path, options);
+  const { file } = asked;
+  if (file && RUN_FORMATS.includes(file.input.format?.name))
+    return pageOfRun(context, file, options);
+  if (file && options.crash !== undefined) throw usageError('--crash requires a run file');
+  const isLesson = isBare && file === undefined;
+  const found = isLesson ? proofIn(undefined, 'explore', { ...options, ...LESSON }) : asked;
+  if (found.kind === 'none') throw missingSizeError(context, given);
+  const { subject, source } = await proofPage(context, found, options);
+  const page = explorerPage(subject, await context.pageAssets(), { source });
+  return { outcome: 'holds', page, facts: file && (() => pageFacts(subject)), isLesson };
+}
+
+/** Opens the file if an option says that it is a log. @throws CommandError for an algorithm */
+async function logAt(
+  context: Context,
+  path: string,
+  options: OrByzantine<SubjectOptions>,
+): Promise<InputFile | undefined> {
+  if (/\.(py|[cm]?[jt]s)$/.test(path))
+    throw usageError(
+      'this file is an algorithm, but explore expects a chain, a proof, a run or a log',
+      'test it with "sameview refute FILE -n 4 -f 2", or step through it with --algorithm FILE',
+    );
+  if (options.header !== undefined) return openFile(context, path);
+  return logOptions(options) ? openFor(context, path, 'explore --log') : undefined;
+}
+
+const LESSON = { processes: 4, faulty: 2, opensOn: 'lesson' } as const;
+
+async function pageOfAlgorithm(
+  context: Context,
+  algorithm: string,
+  given: GivenOptions,
+): Promise<Answer> {
+  const { processes, faulty } = given;
+  if (processes === undefined || faulty === undefined) throw missingSizeError(context, given);
+  assertApplicable(given, 'generated');
+  const { algorithmPage } = await import('./algorithm-page.js');
+  return {
+    outcome: 'holds',
+    page: await algorithmPage(context, algorithm, { ...given, processes, faulty }),
+  };
+}
+
+async function pageOfRun(
+  context: Context,
+  file: InputFile,
+  options: OrByzantine<SubjectOptions>,
+): Promise<Answer> {
+  const subject = await (await import('./run-subject.js')).runSubject(context, file, options);
+  const page = explorerPage(subject, await context.pageAssets());
+  return { outcome: 'holds', page, facts: () => pageFacts(subject) };
+}
+
+type GivenOptions = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'failures'>;
+
+/**
+ * The options for a page without an algorithm, in which Byzantine failures are called `lying`.
+ * @throws CommandError
+ */
+function proofOptions({ failures, ...others }: GivenOptions): OrByzantine<SubjectOptions> {
+  if (failures === 'byzantine') return { ...others, failures: 'lying' };
+  if (failures !== undefined && isAdversary(failures))
+    throw usageError(
+      `--failures ${failures} requires --algorithm`,
+      'the lower bound does not hold in this failure model, so there is no chain to show',
+    );
+  return { ...others, failures };
+}
+
+/** Names whichever of -n and -f is missing, and completes the command with a size that works. */
+function missingSizeError({ shell }: Context, options: GivenOptions): CommandError {
+  // An option that needs a file is the more likely mistake.
+  assertApplicable(options, 'generated');
+  const { processes, faulty, rounds, failures = 'crash', algorithm } = options;
+  const missing = [processes === undefined && '-n', faulty === undefined && '-f'].filter(Boolean);
+  const f = faulty ?? Math.max(1, (processes ?? 4) - 2);
+  const program = commandOf(algorithm ?? '');
+  const option = program === undefined ? '--algorithm' : '--exec';
+  const words = [
+    'sameview explore',
+    algorithm !== undefined && `${option} ${shellWord(program ?? algorithm, shell)}`,
+    `-n ${processes ?? f + 2} -f ${f}`,
+    rounds !== undefined && `-r ${rounds}`,
+    failures !== 'crash' && `--failures ${failures}`,
+  ];
+  return usageError(`missing ${missing.join(' and ')}`, `try: ${words.filter(Boolean).join(' ')}`);
+}

@@ -1,0 +1,14 @@
+import type { GeneratedChain } from '../../explorer/subject/subject.js';
+import type { Strategy } from '../../lower-bound/generate/strategy.js';
+import type { FigureNameOptions } from '../options/figure-names.js';
+import type { ModelOptions } from '../options/model.js';
+import type { QuestionOptions } from '../options/problem.js';
+
+/** The options of a page that shows a proof. */
+export interface ProofPageOptions
+  extends Partial<ModelOptions>,
+    QuestionOptions,
+    FigureNameOptions {
+  readonly strategy?: Strategy | 'shortest' | undefined;
+  readonly opensOn?: GeneratedChain['opensOn'];
+}

@@ -1,0 +1,142 @@
+import { basename } from 'node:path';
+import type { ChainSource } from '../../explorer/editable-text.js';
+import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
+import { givenChainSubject } from '../../explorer/subject/given-chain.js';
+import { givenProofSubject } from '../../explorer/subject/given-proof.js';
+import type { GeneratedChain, PageSubject } from '../../explorer/subject/subject.js';
+import type { Model } from '../../kernel/model/model.js';
+import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
+import { length } from '../../lower-bound/chain/derivation.js';
+import { textbookModelFor } from '../../lower-bound/generate/construction.js';
+import { readProof } from '../../lower-bound/proof/format/read.js';
+import { TextWriter } from '../../lower-bound/write/text-writer.js';
+import { problemName } from '../../model/problem/describe.js';
+import { impossibility } from '../../report/chain/conclusion.js';
+import { capitalize } from '../../text/capitalize.js';
+import { groupedCount } from '../../text/count.js';
+import { DEFAULT_NAMES, type Names } from '../../text/names.js';
+import { assertExpandable } from '../chain/described-chain.js';
+import { type GeneratorOptions, generatedChain } from '../chain/generated-chain.js';
+import { CommandError } from '../framework/command-error.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import type { InputFile } from '../framework/input/input.js';
+import { figureNames } from '../options/figure-names.js';
+import type { OrByzantine } from '../options/model.js';
+import { modelOf } from '../options/model.js';
+import {
+  assertSameProblem,
+  assertTextbookAnswers,
+  withRequiredProblem,
+} from '../options/problem.js';
+import { modelRequirements } from '../options/requirements.js';
+import { checkProof, proofModel } from '../proof/check-proof.js';
+import type { FoundProof } from '../proof/find-proof.js';
+import type { ProofPageOptions } from './proof-options.js';
+import { ringSubject } from './ring-subject.js';
+import { editorSource, withText } from './source-text.js';
+
+/**
+ * The page for a proof in any form.
+ * @throws CommandError if the page cannot show it
+ */
+export async function proofPage(
+  context: Context,
+  found: Exclude<FoundProof<OrByzantine<ProofPageOptions>>, { readonly kind: 'none' }>,
+  given: OrByzantine<ProofPageOptions>,
+): Promise<{ readonly subject: PageSubject; readonly source?: ChainSource | undefined }> {
+  if (found.kind === 'other') throw new CommandError(found.diagnostic, found.file.name);
+  if (found.kind === 'windows') return { subject: await ringSubject(given, found.file) };
+  if (found.kind === 'generated')
+    return { subject: await generatedSubject(context, found.options) };
+  const { kind, file, options } = found;
+  assertApplicable(options, 'file');
+  const { input, text } = await withText(file.input, kind === 'chain');
+  const subject = await (kind === 'chain'
+    ? chainSubject({ ...file, input }, options)
+    : proofSubject(context, { ...file, input }, options));
+  if (subject.kind !== 'given') return { subject };
+  if (kind === 'chain') assertSameProblem(subject.model, given.question);
+  return { subject, source: editorSource(file.path, text, subject, options) };
+}
+
+async function chainSubject(
+  { name, input }: InputFile,
+  options: ProofPageOptions,
+): Promise<PageSubject> {
+  const result = await givenChainSubject(
+    input,
+    basename(name),
+    modelRequirements(options),
+    options,
+  );
+  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, name);
+  return result.subject;
+}
+
+/** The maximum number of links on a page. */
+const MAX_LINKS = 19_999n;
+
+/** @throws CommandError if the proof is not accepted */
+async function proofSubject(
+  context: Context,
+  { name, input }: InputFile,
+  options: ProofPageOptions,
+): Promise<PageSubject> {
+  assertTextbookAnswers(options.question, 'this file');
+  assertApplicable(options, 'proofFile');
+  const read = await readProof(input);
+  if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
+  const result = await checkProof(context, name, read, proofModel(read.model, options, name));
+  if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
+  assertExpandable(result.verdict.model);
+  const names = figureNames({
+    ...options,
+    first: options.first ?? (input.reading.first || undefined),
+  });
+  return givenProofSubject(basename(name), read.proof, result.verdict, names);
+}
+
+/**
+ * The page builds the constructions for plain consensus on demand, and holds any other chain in
+ * full. If that is too long, it is replaced by the textbook chain, which proves the same.
+ * @throws CommandError
+ */
+async function generatedSubject(
+  context: Context,
+  options: ProofPageOptions & GeneratorOptions,
+): Promise<PageSubject> {
+  assertApplicable(options, 'generated');
+  const { strategy = 'textbook', opensOn = 'proof' } = options;
+  const names = figureNames(options);
+  const model = withRequiredProblem(modelOf(options), options);
+  const chain = await generatedChain(context, options, model);
+  const links = length(chain.derivation);
+  if (strategy !== 'shortest') {
+    const constructed = (it: Model): GeneratedChain =>
+      generatedChainSubject(it, strategy, undefined, names ?? DEFAULT_NAMES);
+    if (!model.problem) return { ...constructed(model), opensOn };
+    const textbookModel = links > MAX_LINKS && textbookModelFor(model, strategy);
+    if (textbookModel)
+      return { ...constructed(textbookModel), theorem: capitalize(impossibility(model)) };
+  }
+  if (links > MAX_LINKS) {
+    const message = `this chain has ${groupedCount(links, 'link')}, too many for a page`;
+    const hint = 'use fewer processes, or pipe "sameview generate … --count 1000" to "explore -"';
+    throw new CommandError({ code: 'chain.too-large', at: undefined, message, hint });
+  }
+  const result = await givenChainSubject(chainBytes(chain, names), problemName(model));
+  if (result.kind === 'invalid') throw new Error(result.diagnostic.message);
+  return result.subject;
+}
+
+function* chainBytes(chain: Chain, names: Names | undefined): Generator<Uint8Array> {
+  const writer = new TextWriter(names?.first);
+  writer.begin(chain.model);
+  for (const { execution, witness } of stepsFrom(chain)) {
+    writer.execution(execution, witness, undefined);
+    yield writer.take().slice();
+  }
+  writer.end();
+  yield writer.take();
+}

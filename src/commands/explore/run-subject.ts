@@ -1,0 +1,59 @@
+import { basename } from 'node:path';
+import { recoverySubject } from '../../explorer/subject/recovery.js';
+import type { PageSubject, SubjectResult } from '../../explorer/subject/subject.js';
+import { replicationSubject, traceSubject } from '../../explorer/subject/trace.js';
+import { recordTrace } from '../../replication/trace/recorded-trace.js';
+import { CommandError, usageError } from '../framework/command-error.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import type { InputFile } from '../framework/input/input.js';
+import { logOptions } from '../options/log.js';
+import type { OrByzantine } from '../options/model.js';
+import { assertTextbookAnswers } from '../options/problem.js';
+import { headerIn } from '../options/trace.js';
+import { crashedRun } from '../recover/names.js';
+import { readNamedRun } from '../recover/run-file.js';
+import { playStoryFile } from '../replicate/story.js';
+import type { SubjectOptions } from './options.js';
+
+/**
+ * Reads a file that holds no proof as the subject of a page:
+ * - a `run`, tracing `spans` or a vector-clock log is shown as a rollback recovery;
+ * - a `replication-trace` (recorded) or a `replication` story (scripted) is shown as Multi-Paxos.
+ * @throws CommandError if the page cannot show it
+ */
+export async function runSubject(
+  context: Context,
+  file: InputFile,
+  options: OrByzantine<SubjectOptions>,
+): Promise<PageSubject> {
+  assertApplicable(options, 'file');
+  assertTextbookAnswers(options.question, 'this file');
+  assertApplicable(options, 'runFile');
+  const result = await subjectOf(context, file, options);
+  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
+  return result.subject;
+}
+
+async function subjectOf(
+  context: Context,
+  file: InputFile,
+  options: OrByzantine<SubjectOptions>,
+): Promise<SubjectResult> {
+  const name = basename(file.name);
+  const header = await headerIn(context, options.header);
+  if (header && logOptions(options))
+    throw usageError('--header cannot be used with a vector-clock log');
+  const format = header ? 'replication-trace' : file.input.format?.name;
+  if (logOptions(options) || format === 'run' || format === 'spans') {
+    const run = await readNamedRun(context, [file], options);
+    return recoverySubject(
+      options.crash === undefined ? run : crashedRun(run, options.crash),
+      name,
+    );
+  }
+  if (options.crash !== undefined) throw usageError('--crash requires a run file');
+  if (format === 'replication') return replicationSubject(await playStoryFile(file), name);
+  const trace = await recordTrace(file.input, { header });
+  return trace.kind === 'invalid' ? trace : traceSubject(trace, name);
+}

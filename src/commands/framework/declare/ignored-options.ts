@@ -1,0 +1,79 @@
+/*
+ * Some options apply only to some outputs, as `--theme` does. Giving one for another output causes
+ * a note and not an error, so that existing command lines keep working.
+ */
+
+import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { list } from '../../../text/list.js';
+import { type OptionUse, traitsOf } from './option.js';
+import { inapplicableOptionNotes } from './option-rules.js';
+
+export const IMAGES = ['svg', 'png', 'pdf'];
+export const LATEX = ['tikz', 'beamer'];
+export const LAID_OUT = ['text', 'ascii', ...IMAGES, ...LATEX];
+
+const DIAGRAM_FORMATS = [...LAID_OUT, 'mermaid'];
+
+type Answered = Omit<OptionUse, 'options'>;
+
+/** Notes on the options that the user gave, but that had no effect on these answers. */
+export async function ignoredOptionNotes(
+  command: CommandUnknownOpts,
+  answers: readonly Answered[],
+): Promise<readonly string[]> {
+  const drawn = command.getOptionValue('animate') ? ['svg'] : answers.flatMap(diagramFormat);
+  const flagsByReason = new Map<string, string[]>();
+  for (const option of command.options.filter((it) => isGiven(command, it))) {
+    const { group, formats = DIAGRAM_FORMATS, whyIgnored } = traitsOf(option);
+    const reason = whyIgnored
+      ? whyIgnored({ ...answers.at(-1)!, options: command.opts() })
+      : group === 'diagram' &&
+        (whyNotDrawn(formats, drawn) ?? (await whyNotSupported(option, answers)));
+    if (reason) flagsByReason.set(reason, [...(flagsByReason.get(reason) ?? []), option.long!]);
+  }
+  const notes = Array.from(flagsByReason, ([reason, flags]) => {
+    return `note: ${list(flags)} ${flags.length === 1 ? 'has' : 'have'} no effect ${reason}\n`;
+  });
+  return [...inapplicableOptionNotes(command.opts()), ...notes];
+}
+
+function isGiven(command: CommandUnknownOpts, option: Option): boolean {
+  const name = option.attributeName();
+  // An option shares its value with its negation, as --caption does with --no-caption.
+  const isNegated = command.getOptionValue(name) === false;
+  return command.getOptionValueSource(name) === 'cli' && option.negate === isNegated;
+}
+
+/** The format of an answer's diagram or page, if it is written as one. */
+function diagramFormat({ answer, form }: Answered): readonly string[] {
+  const { format = 'text', reporter = 'human' } = form;
+  if (reporter !== 'human') return [];
+  if (answer.page !== undefined) return ['html'];
+  const isReport = format === 'text' && (answer.text !== undefined || !answer.picture);
+  return DIAGRAM_FORMATS.includes(format) && (!isReport || answer.textHasPicture) ? [format] : [];
+}
+
+function whyNotDrawn(formats: readonly string[], drawn: readonly string[]): string | undefined {
+  const [format] = drawn;
+  if (format === undefined) return 'without a diagram; add -o FILE.svg';
+  if (drawn.some((it) => formats.includes(it))) return undefined;
+  return format === 'html' ? 'on a page' : `on the format ${format}`;
+}
+
+/** Names the kind of figure that is drawn, if it does not support the option. */
+async function whyNotSupported(
+  { long }: Option,
+  answers: readonly Answered[],
+): Promise<string | undefined> {
+  const { KIND_OPTIONS, kindOf } = await import('../../../report/pictures/drawable.js');
+  const flag = KIND_OPTIONS.find((it) => it === long);
+  const picture = answers.find((it) => diagramFormat(it).length > 0)?.answer.picture;
+  if (flag === undefined || picture === undefined) return undefined;
+  const { options, noun } = kindOf(picture());
+  return options.includes(flag) ? undefined : `on ${noun}`;
+}
+
+/** For an option that has no effect if the answer is a figure. */
+export function onFigure({ answer }: OptionUse): string | undefined {
+  return answer.picture && 'on a figure';
+}

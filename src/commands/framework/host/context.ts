@@ -1,0 +1,89 @@
+import type { PageAssets } from '../../../explorer/html.js';
+import type { Reading } from '../../../input/reading.js';
+import type { CheckPool } from '../../../lower-bound/check/parallel/task.js';
+import type { Answer } from '../../../report/answer.js';
+import type { Style } from '../../../report/style.js';
+import type { UserShell } from '../../../text/shell.js';
+import type { TaskDescription } from '../../../work.js';
+import type { Files } from './files.js';
+
+/** Files and supervision, as the terminal, the library and the playground each provide them. */
+export interface System {
+  readonly files: Files;
+  /** Stops the work, which then throws the signal's reason. */
+  readonly signal: AbortSignal;
+  readonly progress: (task: TaskDescription) => Progress;
+  /** Until the returned function is called, Ctrl-C only aborts `signal`, so work can be saved. */
+  readonly holdInterrupts: () => () => Promise<void>;
+  readonly pageAssets: () => Promise<PageAssets>;
+  /** Threads for checking a long chain, by default one per core. Absent if the host has none. */
+  readonly checkPool?: ((jobs?: number) => Promise<CheckPool | undefined>) | undefined;
+  /** The shell for which printed commands are quoted. The default is a POSIX shell. */
+  readonly shell?: UserShell | undefined;
+  /** Set in a web page, where hints do not suggest a command that prints the answer. */
+  readonly isPage?: true | undefined;
+  /** Set while a scenario is compared with a recording in which every ellipsis was a gap. */
+  readonly ellipsesAreGaps?: boolean | undefined;
+  /** Receives what the user's algorithm prints. By default, that goes to standard error. */
+  readonly printed?: ((text: string) => void) | undefined;
+  /**
+   * Looks at standard input without consuming it or waiting for it. Gives the start of a redirected
+   * file, `pipe` for a shell's pipe, and otherwise undefined.
+   */
+  readonly peekStdin?: (() => Uint8Array | 'pipe' | undefined) | undefined;
+  /** Absent if the host has no disk. */
+  readonly scratch?: (() => Promise<ScratchSpace>) | undefined;
+  /** Absent if the host cannot start programs. */
+  readonly recordScenario?: ((request: ScenarioRequest) => Promise<Answer>) | undefined;
+}
+
+/** A command whose result is to be saved as the scenario in `folder`. */
+export interface ScenarioRequest {
+  readonly folder: string;
+  readonly words: readonly string[];
+  readonly trust?: true | undefined;
+  readonly force?: true | undefined;
+}
+
+/** Temporary folders, for running several programs side by side. */
+export interface ScratchSpace {
+  readonly cores: number;
+  /** Calls `work` with a new folder that has these files, and then deletes the folder. */
+  withCopy<T>(
+    files: ReadonlyMap<string, Uint8Array>,
+    work: (directory: string) => Promise<T>,
+  ): Promise<T>;
+}
+
+/** Receives a task's progress. Awaiting it gives signal handlers a chance to run. */
+export interface Progress {
+  /** @param done the number of units done, or a complete progress line */
+  at(done: number | string): Promise<void>;
+  /** Leaves a line above the progress line. Absent if the host cannot show one. */
+  keep?(line: string): Promise<void>;
+  end(): Promise<void>;
+}
+
+/** Everything that a command can use to compute its answer. */
+export interface Context extends System {
+  /** The user's command line, without the program name. Hints are built from it. */
+  readonly argv: readonly string[];
+  /** The bytes of the file `-`. */
+  readonly stdin: () => AsyncIterable<Uint8Array>;
+  readonly stdinIsTerminal: boolean;
+  /** How to read the file that messages call `source`. Its notes are added to the answer. */
+  readonly reading: (source: string) => Reading;
+  /** Lets diagnostics quote a text that is in no file, such as an argument. */
+  readonly addSource: (source: string, text: string) => void;
+  /** Prints a note immediately, before the answer is ready. */
+  readonly note: (words: string | ((style: Style) => string)) => Promise<void>;
+}
+
+/** A signal such as Ctrl-C arrived while interrupts were held. */
+export class Interrupted extends Error {
+  readonly time = performance.now();
+
+  constructor(readonly signal: 'SIGINT' | 'SIGTERM' | 'SIGHUP' = 'SIGINT') {
+    super(signal);
+  }
+}

@@ -1,0 +1,88 @@
+import { diagnosticOf } from '../../../input/diagnostic.js';
+import type { Chunks } from '../../../input/input.js';
+import { CommandError } from '../command-error.js';
+
+/**
+ * A command's file system, on disk or in memory. Methods that read throw an error for `reasonOf`;
+ * all others throw CommandError.
+ */
+export interface Files {
+  /** The base directory for relative paths. */
+  readonly directory: string;
+  /** Follows symbolic links. */
+  status(path: string): Promise<{ readonly kind: FolderEntry['kind']; readonly size: number }>;
+  /** Resolves the symbolic links in a path that need not exist. Absent if there can be none. */
+  realPath?(path: string): Promise<string>;
+  list(folder: string): Promise<readonly FolderEntry[]>;
+  /**
+   * Reads an input in chunks. The command may not overwrite the file afterwards. With
+   * `reusesBuffer`, which is for regular files, a chunk is valid only until the next one is
+   * requested.
+   */
+  read(path: string, reusesBuffer?: boolean): Chunks;
+  readWhole(path: string): Promise<Uint8Array>;
+  /** The file appears only after `produce` has written all of it. */
+  write(path: string, produce: (sink: Sink) => Promise<void>): Promise<void>;
+  /** Fails early, before a long task, if its output file cannot be written. */
+  assertWritable(path: string): Promise<void>;
+  /** The number of bytes that a new file could hold. Undefined if unknown, or for a device. */
+  freeSpace?(path: string): Promise<bigint | undefined>;
+  /** Rejects user code that may not run. `source` is the file or package in `reference`. */
+  assertRunnable(reference: string, source: string): Promise<void>;
+  makeFolder(path: string): Promise<void>;
+  /** Opens a result file. What other commands write to it after the first call is protected. */
+  resultFile(path: string): Promise<ResultFile>;
+}
+
+export interface FolderEntry {
+  readonly name: string;
+  readonly kind: 'file' | 'folder' | 'link' | 'other';
+}
+
+/** Accepts text as a string or as UTF-8 bytes. After `write`, the caller may reuse the bytes. */
+export interface Sink {
+  write(text: string | Uint8Array): Promise<void>;
+}
+
+/** The file to which a long task periodically saves its result. */
+export interface ResultFile {
+  readonly path: string;
+  /** Reads what an earlier command saved. This command may then replace it. */
+  read(): Promise<Uint8Array | undefined>;
+  write(text: string): Promise<void>;
+}
+
+export function exists(files: Files, path: string): Promise<boolean> {
+  return files.status(path).then(
+    () => true,
+    () => false,
+  );
+}
+
+export function unreadable(path: string, reason: string): CommandError {
+  return new CommandError({
+    code: 'file.unreadable',
+    at: undefined,
+    message: `cannot read ${path}: ${reason}`,
+  });
+}
+
+/** Describes an operating system error. */
+export function reasonOf(error: unknown): string {
+  const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+  const reasons: Readonly<Record<string, string>> = {
+    ENOENT: 'no such file or folder',
+    EACCES: 'permission denied',
+    EISDIR: 'it is a folder',
+    ENOTDIR: 'part of the path is not a folder',
+    EFBIG: 'file too large',
+    ENOSPC: 'no space left on device',
+    EROFS: 'the file system is read-only',
+  };
+  return reasons[code] ?? (error instanceof Error ? error.message : String(error));
+}
+
+export function unwritable(path: string, reason: string, hint?: string): CommandError {
+  const message = `cannot write ${path}: ${reason}`;
+  return new CommandError(diagnosticOf('file.unwritable', undefined, message, hint));
+}

@@ -1,0 +1,50 @@
+import type { Model } from '../../../kernel/model/model.js';
+import { grouped, groupedCount } from '../../../text/count.js';
+import { CommandError } from '../command-error.js';
+
+/** Beyond these numbers of messages or diagrams, a drawing of a run is unreadable. */
+const [MAX_MESSAGES, MAX_PICTURES] = [1500, 400];
+/** Each diagram redraws every message, so the total is limited to keep drawing fast. */
+const MAX_DRAWN = 100_000;
+
+/** A chain's diagram shows only the relevant messages, so its limits are higher. */
+export const MAX_EXECUTIONS = 5000;
+const MAX_CHAIN_MESSAGES = 2_500_000;
+
+/** Throws CommandError if the run is too large to draw this many times. */
+export function assertDrawable(
+  { messages }: { readonly messages: readonly unknown[] },
+  pictures = 1,
+  hint = 'use --format json, which has no size limit',
+): void {
+  assertAtMost(MAX_MESSAGES, messages.length, 'message', hint);
+  assertAtMost(MAX_PICTURES, pictures, 'diagram', hint);
+  const drawn = pictures * messages.length;
+  if (drawn > MAX_DRAWN)
+    throw tooLarge(
+      `cannot draw ${groupedCount(messages.length, 'message')} in each of ${pictures} diagrams ` +
+        `(the limit is ${grouped(MAX_DRAWN)} in total)`,
+      hint,
+    );
+}
+
+/** Throws CommandError if this many executions do not fit in one diagram. */
+export function assertChainDrawable({ n, rounds }: Model, executions: number): void {
+  if (executions > MAX_EXECUTIONS) throw tooManyExecutions();
+  const messages = executions * n * (n - 1) * rounds;
+  assertAtMost(MAX_CHAIN_MESSAGES, messages, 'message', 'draw fewer or smaller executions');
+}
+
+export function tooManyExecutions(): CommandError {
+  const hint = 'draw part of the chain with --strip, --link or --at';
+  return tooLarge(`cannot draw more than ${MAX_EXECUTIONS} executions`, hint);
+}
+
+function assertAtMost(max: number, found: number, noun: string, hint: string): void {
+  if (found > max)
+    throw tooLarge(`cannot draw ${groupedCount(found, noun)} (the limit is ${grouped(max)})`, hint);
+}
+
+export function tooLarge(message: string, hint: string): CommandError {
+  return new CommandError({ code: 'picture.too-large', at: undefined, message, hint });
+}

@@ -1,0 +1,40 @@
+import { bytesOf } from '../../input/bytes.js';
+import { openInput } from '../../input/input.js';
+import { plainNotation } from '../../lower-bound/read/markup.js';
+import { termsOf } from '../../lower-bound/read/terms.js';
+import { isExecution } from '../../model/notation/parse.js';
+import { shellWord } from '../../text/shell.js';
+import type { Context } from '../framework/host/context.js';
+import { exists } from '../framework/host/files.js';
+import { type InputFile, openFile, readFrom } from '../framework/input/input.js';
+
+/** What diagnostics call a chain on the command line. */
+const ARGUMENT = 'the chain';
+
+/** Opens a file, or else the chain that the argument itself is, such as `α^0 ≈ α^1`. */
+export async function openFileOrChain(
+  context: Context,
+  path: string,
+  { reusesBuffer }: { readonly reusesBuffer: boolean },
+): Promise<InputFile> {
+  // Compiling the patterns of `isChain` takes longer than checking a small file, so it comes last.
+  if (path === '-' || (await exists(context.files, path)) || !isChain(path))
+    return openFile(context, path, readFrom(context, path, reusesBuffer));
+  const name = context.argv.filter(isChain).length > 1 ? path : ARGUMENT;
+  context.addSource(name, path);
+  const reading = Object.assign(context.reading(name), { expectsHeader: false });
+  const input = await openInput(bytesOf(path), reading);
+  return { path: '-', name, quoted: shellWord(path, context.shell), input };
+}
+
+/** Whether a text has a sign between two executions, on one line or across a line break. */
+export function isChain(text: string): boolean {
+  const lines = text.split(/\r?\n/);
+  return [lines.join(' '), ...lines].some(hasStep);
+}
+
+function hasStep(line: string): boolean {
+  const terms = [...termsOf(plainNotation(line))];
+  const executions = terms.map((it) => it.text).filter((it) => it !== '…');
+  return executions.some((it, i) => i > 0 && isExecution(it) && isExecution(executions[i - 1]!));
+}

@@ -1,0 +1,34 @@
+import { leadingSpaces } from '../../input/bytes.js';
+import type { FormatName } from '../../input/format.js';
+import { openInput } from '../../input/input.js';
+import type { Context } from '../framework/host/context.js';
+import { type InputFile, openFile } from '../framework/input/input.js';
+
+/* When a command reads its proof from standard input without being given `-`. */
+
+/** For a command that has nothing else to work on. Undefined if it is a terminal, or empty. */
+export async function standardInput(context: Context): Promise<InputFile | undefined> {
+  if (context.stdinIsTerminal) return undefined;
+  const file = await openFile(context, '-');
+  const { head, fault } = file.input;
+  return fault || leadingSpaces(head) < head.length ? file : undefined;
+}
+
+/**
+ * For a command that could generate its proof. Scripts run those inside `while read`, so they must
+ * neither consume other input nor wait for it. Only a redirected file allows a harmless look.
+ */
+export async function redirectedProof(
+  context: Context,
+  { notesUnread }: { readonly notesUnread: boolean },
+): Promise<InputFile | undefined> {
+  const start = context.peekStdin?.();
+  if (start === undefined) return undefined;
+  const format = start === 'pipe' ? undefined : (await openInput(start)).format;
+  if (format?.isDeclared && PROOF_FORMATS.includes(format.name)) return openFile(context, '-');
+  if (notesUnread)
+    await context.note('note: standard input was not read; to check it, add the argument -\n');
+  return undefined;
+}
+
+const PROOF_FORMATS: readonly FormatName[] = ['chain', 'proof', 'simplices', 'windows'];
