@@ -3,14 +3,20 @@ import type { CommandError } from '../commands/framework/command-error.js';
 import { Interrupted } from '../commands/framework/host/context.js';
 import { reasonOf, unreadable, unwritable } from '../commands/framework/host/files.js';
 import { EXIT, type Exit } from '../commands/framework/host/host.js';
-import { reportError, respond } from '../commands/framework/respond.js';
-import { REPORT_VARIABLE } from '../scenario/permissions.js';
+import { type Responded, reportError, respond } from '../commands/framework/respond.js';
 import { yieldToEventLoop } from './interrupts.js';
 import { BrokenOutput, ClosedPipe, type Io } from './io.js';
 import { shellHost } from './node-host.js';
 
-/** Runs a command line (without the program's name) and returns its exit code. Never throws. */
-export async function run(argv: readonly string[], baseIo: Io): Promise<Exit> {
+/**
+ * Runs a command line (without the program's name) and returns its exit code. Never throws.
+ * @param onAnswer gets the answer after it has been written
+ */
+export async function run(
+  argv: readonly string[],
+  baseIo: Io,
+  onAnswer?: (answered: Responded) => Promise<void>,
+): Promise<Exit> {
   const produces = COMMANDS.find(({ name }) => name === argv[0])?.produces;
   const isProducer = produces === 'always' || (produces !== undefined && argv.includes(produces));
   const io = isProducer
@@ -19,8 +25,7 @@ export async function run(argv: readonly string[], baseIo: Io): Promise<Exit> {
   const host = await shellHost(io, argv);
   try {
     const answered = await respond(argv, host);
-    const reportFile = io.env[REPORT_VARIABLE];
-    if (reportFile) await (await import('./scenario-report.js')).writeReport(reportFile, answered);
+    await onAnswer?.(answered);
     await yieldToEventLoop();
     io.signal.throwIfAborted();
     return EXIT[answered.answer.outcome];

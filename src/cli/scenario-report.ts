@@ -1,20 +1,22 @@
-import { writeFile } from 'node:fs/promises';
-import { STDIN } from '../commands/framework/input/input.js';
 import type { Responded } from '../commands/framework/respond.js';
 import { couldNotRun } from '../input/code-kinds.js';
+import type { Answer, Facts } from '../report/answer.js';
 import type { CommandReport } from '../scenario/pipeline.js';
 import { jsonDocument } from '../text/json.js';
 import { recordedFacts } from './scenario-facts.js';
 
-/** Tells the scenario that runs this command about its answer, whatever the command has printed. */
-export async function writeReport(
-  file: string,
-  { answer, result, paths = [], sources, numberings }: Responded,
-): Promise<void> {
+/** What a command tells the scenario that runs it about its answer. */
+export async function scenarioReport({
+  answer,
+  result,
+  paths = [],
+  sources,
+  numberings,
+}: Responded): Promise<CommandReport> {
   const errors = (answer.findings ?? []).flatMap((it) => ('diagnostic' in it ? it : []));
   // A student's program that cannot run is part of a grade, which is a result.
   const own = answer.outcome === 'invalid' ? errors : [];
-  const cause = errors.find((it) => it.diagnostic.at && it.source !== STDIN && !it.score);
+  const cause = errors.find((it) => !it.score && (it.diagnostic.at || !own.includes(it)));
   const declared = result?.(answer);
   const files: readonly { readonly file: string }[] | undefined = Object(answer.data).files;
   const report: CommandReport = {
@@ -22,9 +24,19 @@ export async function writeReport(
     earlierFacts: { diagnostics: declared?.['diagnostics'], files: declared?.['files'] },
     numberings: files?.map((it) => numberings.get(it.file) ?? 0) ?? [...numberings.values()],
     failure: own.find((it) => couldNotRun(it.diagnostic.code))?.diagnostic,
+    shortfall: shortfallOf(answer),
     cause: cause && { source: cause.source, diagnostic: cause.diagnostic },
     inputs: paths.filter((it) => it.kind !== 'output').map((it) => it.value),
     outputs: paths.filter((it) => it.kind === 'output').map((it) => it.value),
   };
-  return writeFile(file, jsonDocument(report));
+  // The facts are compared with those in a JSON file, so they take the same form.
+  return JSON.parse(jsonDocument(report));
+}
+
+/** The conclusion of the first chain that is valid, but is only a sketch or unfinished. */
+function shortfallOf({ data, findings = [] }: Answer): string | undefined {
+  const whole = Object(data) as Facts;
+  const files = (whole['files'] ?? [whole]) as readonly (Facts | undefined)[];
+  const finding = findings[files.findIndex((it) => it?.['claim'] === 'similar')];
+  return finding && 'conclusion' in finding ? finding.conclusion : undefined;
 }

@@ -2,17 +2,19 @@ import type { Command } from '@commander-js/extra-typings';
 import { type SizeRange, sizesIn } from '../model/size-range.js';
 import { type Answer, combineAnswers } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
+import { shellWord } from '../text/shell.js';
 import { checkChainFile } from './check/chain-file.js';
 import type { CheckOptions } from './check/options.js';
 import { CHECK_RESULT } from './check/result.js';
 import { processCountOrRange, rereadable, withSize } from './check/size-range.js';
-import { usageError } from './framework/command-error.js';
+import { CommandError, usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { option, pathArgument } from './framework/declare/option.js';
 import { assertApplicable } from './framework/declare/option-rules.js';
 import { ALL_BUT_CHAIN_FILES } from './framework/declare/subjects.js';
 import { type HelpExample, withExamples } from './framework/help/examples.js';
 import type { Context } from './framework/host/context.js';
+import { unreadable } from './framework/host/files.js';
 import type { InputFile } from './framework/input/input.js';
 import { claimOption, whyOption } from './options/claim.js';
 import {
@@ -152,7 +154,7 @@ async function check(
   } as OrByzantine<CheckOptions>;
   const answers: Answer[] = [];
   for (const path of paths.length > 0 ? paths : [undefined]) {
-    if (path !== undefined) await prepareForFile(context, options);
+    if (path !== undefined) await prepareForFile(context, options, path);
     const found = await findProof(context, 'check', path, options);
     if (path === undefined && found.file) await prepareForFile(context, options);
     answers.push(
@@ -178,8 +180,17 @@ function assertShardable(paths: readonly string[], options: GivenOptions): void 
   if (paths.length > 1) throw usageError('--shard and --result accept only one input file');
 }
 
-async function prepareForFile({ files }: Context, options: GivenOptions): Promise<void> {
+async function prepareForFile(
+  { files, shell }: Context,
+  options: GivenOptions,
+  path = '-',
+): Promise<void> {
   assertApplicable(options, 'file');
+  if (path !== '-' && (await files.status(path).catch(() => undefined))?.kind === 'folder') {
+    const replay = `sameview scenarios ${shellWord(path, shell)}`;
+    const hint = `name the files in it, or if it holds scenarios, run: ${replay}`;
+    throw new CommandError({ ...unreadable(path, 'it is a folder').diagnostic, hint });
+  }
   if (options.result === undefined) return;
   await files.assertWritable(options.result);
   // Opening it now reveals whether another command writes to it during this check.

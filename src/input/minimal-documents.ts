@@ -19,7 +19,7 @@ const FIELDS: Partial<Record<FormatName, object>> = {
   replication: { servers: 3, steps: [{ campaign: 0 }, { deliver: 'all' }] },
   'replication-trace': { servers: ['a', 'b', 'c'] },
   assignment: { title: 'Homework', parts: [{ name: 'proof', model: MODEL, claim: 'bound' }] },
-  scenario: { title: 'One round is too few', run: 'check -n 3 -f 1', expect: { exit: 0 } },
+  scenario: { run: 'check -n 3 -f 1', expect: { exit: 0 } },
 };
 
 /** A small valid document, for the hint about missing fields. */

@@ -1,11 +1,9 @@
-import { isAbsolute, join } from 'node:path';
-import type { Position } from '../input/diagnostic.js';
 import type { Answer, Finding } from '../report/answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import type { Style } from '../report/style.js';
 import { count } from '../text/count.js';
 import { visible } from '../text/escape.js';
-import type { PipelineResult } from './pipeline.js';
+import { besidesCause, type FailureCause, failureCause } from './cause.js';
 import { isMishap } from './record.js';
 import type { BrokenScenario, FoundScenario, ScenarioOutcome } from './replay.js';
 import type { Scenario } from './scenario.js';
@@ -16,25 +14,40 @@ export interface ReplayedScenario {
   readonly outcome: ScenarioOutcome;
 }
 
-/** The combined result of all scenarios. */
+/**
+ * The combined result of all scenarios.
+ * @param ownFolders is set if no path was given. It names the project's folders that were left out
+ */
 export function scenariosAnswer(
   replayed: readonly ReplayedScenario[],
   broken: readonly BrokenScenario[],
-  isUpdating = false,
+  {
+    isUpdating,
+    ownFolders,
+  }: { readonly isUpdating?: boolean | undefined } & Pick<Totals, 'ownFolders'>,
 ): Answer {
   const all = replayed.length + broken.length;
   const differing = replayed.filter(({ outcome }) => isFailure(outcome));
   const updated = replayed.filter(({ outcome }) => outcome.isUpdated).length;
   const mayUpdate =
-    !isUpdating && differing.some(({ outcome: { result } }) => result && !isMishap(result));
+    !isUpdating &&
+    !ownFolders &&
+    differing.some(({ outcome: { result } }) => result && !isMishap(result));
   const failed = differing.length + broken.length;
   return {
     outcome: replayed.length === 0 ? 'invalid' : failed === 0 ? 'holds' : 'fails',
-    text: ({ style }) => totalText({ found: all, failed, updated, mayUpdate }, style),
+    text: ({ style }) => totalText({ found: all, failed, updated, mayUpdate, ownFolders }, style),
     data: {
-      scenarios: replayed.map(({ found: { name, manifest, scenario }, outcome }) => {
+      scenarios: replayed.map(({ found, outcome }) => {
+        const {
+          name,
+          manifest,
+          scenario: { title },
+          group,
+        } = found;
+        const cause = causeOf(found, outcome);
         const { differences, seconds, isUpdated: updated } = outcome;
-        return { name, manifest, title: scenario.title, differences, seconds, updated };
+        return { name, manifest, title, group: group?.name, differences, cause, seconds, updated };
       }),
       broken,
     },
@@ -49,6 +62,10 @@ function isFailure({ differences, isUpdated }: ScenarioOutcome): boolean {
   return differences.length > 0 && !isUpdated;
 }
 
+function causeOf(found: FoundScenario, outcome: ScenarioOutcome): FailureCause | undefined {
+  return isFailure(outcome) && outcome.result ? failureCause(outcome.result, found) : undefined;
+}
+
 /**
  * A failure points to the error that the command found, if there is one, or else to the scenario.
  */
@@ -56,26 +73,12 @@ function findingOf({ found, outcome }: ReplayedScenario): Finding {
   const { manifest, scenario } = found;
   if (!isFailure(outcome))
     return { source: manifest, conclusion: scenario.title, verdict: 'as expected' };
-  const cause = outcome.result && causeIn(outcome.result, found);
-  const differences = firstLines(outcome.differences).join('; ');
+  const cause = causeOf(found, outcome);
+  const differences = firstLines(besidesCause(outcome.differences, cause)).join('; ');
   const message = cause ? `${cause.message} (${manifest}: ${differences})` : differences;
-  const hint = `the command was: ${scenario.run}`;
+  const hint = `${cause?.hint ? `${cause.hint}; ` : ''}the command was: ${scenario.run}`;
   const diagnostic = { code: 'scenario.differs', at: cause?.at ?? START, message, hint } as const;
   return { source: cause?.file ?? manifest, name: manifest, diagnostic };
-}
-
-/** The first error that a command found in an input file, with the file's path from here. */
-function causeIn(
-  { reports }: PipelineResult,
-  { folder, scenario: { directory = '.' } }: FoundScenario,
-): { readonly file: string; readonly at: Position; readonly message: string } | undefined {
-  const { source, diagnostic } = reports.find((it) => it.cause)?.cause ?? {};
-  if (source === undefined || diagnostic?.at === undefined) return undefined;
-  const file = [directory, source].reduce(
-    (from, to) => (isAbsolute(to) ? to : join(from, to)),
-    folder,
-  );
-  return { file, at: diagnostic.at, message: `${diagnostic.code}: ${diagnostic.message}` };
 }
 
 const START = { line: 1, column: 1 };
@@ -88,26 +91,29 @@ export function scenarioText(
   style: Style,
 ): string {
   const { name, scenario } = found;
-  const { differences, printed, needsOutput, result, isUpdated, seconds } = outcome;
+  const { differences, printed, needsOutput, isUpdated, seconds } = outcome;
   const fails = isFailure(outcome);
   const mark = fails ? style.bad('FAIL') : isUpdated ? style.warning('new ') : style.good('ok  ');
   const time = style.faint(`(${seconds.toFixed(1)} s)`);
   const lines = isUpdated
     ? changeLines(scenario, differences)
-    : [...(fails && result ? reasonLines(result, found) : []), ...firstLines(differences)];
+    : failureLines(differences, causeOf(found, outcome));
   const details = lines.map((it) => `      ${visible(it)}\n`).join('');
   const shown = needsOutput && fails ? excerpt(printed) : '';
   const heading = `${mark}  ${visible(name).padEnd(width)}  ${visible(scenario.title)}`;
   return `${heading} ${time}\n${details}${shown}`;
 }
 
-/** What the command itself says about a result that is not the expected one. */
-function reasonLines(result: PipelineResult, found: FoundScenario): readonly string[] {
-  const cause = causeIn(result, found);
-  if (cause) return [`${cause.file}:${cause.at.line}: ${cause.message}`];
-  const { verdict, claim, start, end } = result.reports.at(-1)?.facts ?? {};
-  const isUnfinished = verdict === 'accepted' && claim === 'similar';
-  return isUnfinished ? [`a valid chain from ${start} to ${end}, but not the lower bound`] : [];
+function failureLines(
+  differences: readonly string[],
+  cause: FailureCause | undefined,
+): readonly string[] {
+  const place = cause?.at ? `${cause.file}:${cause.at.line}: ` : '';
+  return [
+    ...(cause ? [place + cause.message] : []),
+    ...(cause?.hint ? `hint: ${cause.hint}`.split('\n') : []),
+    ...firstLines(besidesCause(differences, cause)),
+  ];
 }
 
 /** The differences of an updated scenario, whose expectation used to be that of `earlier`. */
@@ -145,15 +151,34 @@ interface Totals {
   readonly failed: number;
   readonly updated: number;
   readonly mayUpdate: boolean;
+  readonly ownFolders: readonly string[] | undefined;
+}
+
+/** Says whose scenarios are replayed if no path is given, since they always pass. */
+export function bundledNotice(ownFolders: readonly string[]): string {
+  return `These are the scenarios that are bundled with sameview.\n${ownHint(ownFolders)}`;
+}
+
+function ownHint(folders: readonly string[] = []): string {
+  if (folders.length === 0) return '';
+  return `hint: to replay your own instead, run: sameview scenarios ${folders.join(' ')}\n`;
 }
 
 /** The summary line. */
-function totalText({ found, failed, updated, mayUpdate }: Totals, style: Style): string {
+function totalText(
+  { found, failed, updated, mayUpdate, ownFolders }: Totals,
+  style: Style,
+): string {
   const total = count(found, 'scenario');
   const rewritten = updated > 0 ? `${style.warning('updated')}: ${updated} of ${total}\n` : '';
   const hint = mayUpdate
     ? `${style.hint('hint:')} to accept an intended change, add --update\n`
     : '';
-  if (failed > 0) return `${hint}${rewritten}${style.bad(`${failed} of ${total} failed`)}\n`;
-  return rewritten || `${style.good('all as expected')}: ${total}\n`;
+  if (failed === 0 && updated > 0) return rewritten;
+  const verdict =
+    failed > 0
+      ? style.bad(`${failed} of ${total} failed`)
+      : `${style.good('all as expected')}: ${total}`;
+  const origin = ownFolders ? ' (bundled with sameview)' : '';
+  return `${hint}${ownHint(ownFolders)}${rewritten}${verdict}${origin}\n`;
 }

@@ -20,9 +20,6 @@ const PERMISSIONS_VARIABLE = 'SAMEVIEW_SCENARIO';
 /** The variable that is set if a command's output files are discarded. */
 export const DISCARD_VARIABLE = 'SAMEVIEW_SCENARIO_DISCARD';
 
-/** The variable that names the file for a command's `CommandReport`. */
-export const REPORT_VARIABLE = 'SAMEVIEW_SCENARIO_REPORT';
-
 export const ELLIPSES_VARIABLE = 'SAMEVIEW_SCENARIO_ELLIPSES';
 
 type Environment = Readonly<Record<string, string | undefined>>;

@@ -3,13 +3,17 @@ import { resolve } from 'node:path';
 import type { Diagnostic } from '../input/diagnostic.js';
 import { commandsOf } from './command-line.js';
 import { differences } from './differences.js';
-import { realPathOf, type ScenarioPermissions } from './permissions.js';
-import { type PipelineResult, PipelineStopped, runPipeline } from './pipeline.js';
+import type { ScenarioGroup } from './groups.js';
+import { environmentOf, realPathOf, type ScenarioPermissions } from './permissions.js';
+import { type PipelineResult, PipelineStopped } from './pipeline.js';
 import type { Scenario } from './scenario.js';
+import { ScenarioWorker } from './worker.js';
 
 /** A scenario, and the folder in which it was found and is replayed. */
 export interface FoundScenario {
   readonly name: string;
+  /** Set for a bundled scenario. */
+  readonly group?: ScenarioGroup | undefined;
   readonly folder: string;
   /** Whether it may run code and write files. */
   readonly isTrusted: boolean;
@@ -23,21 +27,33 @@ export interface BrokenScenario {
   readonly diagnostic: Diagnostic;
 }
 
-/** Replays all scenarios, one per core at a time. The outcomes are in input order. */
-export function replayAll(
+/** Replays the scenarios with one worker for each core, and yields their outcomes in order. */
+export async function* replayAll(
   found: readonly FoundScenario[],
   seconds: number,
-  signal: AbortSignal,
-): readonly Promise<ScenarioOutcome>[] {
-  const last: Promise<unknown>[] = [];
-  return found.map(({ scenario, folder, isTrusted }, i) => {
-    const lane = i % availableParallelism();
-    const outcome = (last[lane] ?? Promise.resolve()).then(() =>
-      replay(scenario, { folder, isTrusted }, seconds, signal),
-    );
-    last[lane] = outcome;
-    return outcome;
-  });
+  interrupt: AbortSignal,
+): AsyncGenerator<ScenarioOutcome> {
+  const end = new AbortController();
+  const settle: ((outcome: Promise<ScenarioOutcome>) => void)[] = [];
+  const outcomes = found.map(() => new Promise<ScenarioOutcome>((resolve) => settle.push(resolve)));
+  // The workers share this iterator, so each takes the next scenario as soon as it is free.
+  const queue = found.entries();
+  const work = async (): Promise<void> => {
+    const worker = new ScenarioWorker();
+    const signal = AbortSignal.any([interrupt, end.signal]);
+    for (const [i, { scenario, folder, isTrusted }] of queue) {
+      settle[i]!(replay(scenario, { folder, isTrusted }, { worker, seconds, signal }));
+      await Promise.allSettled([outcomes[i]]);
+    }
+    await worker.stop();
+  };
+  const working = Array.from({ length: availableParallelism() }, work);
+  try {
+    yield* outcomes;
+  } finally {
+    end.abort();
+    await Promise.all(working);
+  }
 }
 
 /**
@@ -56,12 +72,18 @@ export interface ScenarioOutcome {
   readonly seconds: number;
 }
 
-/** Runs a scenario. It times out after `seconds`. */
+interface Supervision {
+  readonly worker: ScenarioWorker;
+  /** The time limit. */
+  readonly seconds: number;
+  readonly signal: AbortSignal;
+}
+
+/** Runs a scenario, and compares its result with the expected one. */
 export async function replay(
   scenario: Scenario,
   { folder, isTrusted }: ScenarioPermissions,
-  seconds: number,
-  signal: AbortSignal,
+  { worker, seconds, signal }: Supervision,
 ): Promise<ScenarioOutcome> {
   if (signal.aborted) return { differences: ['interrupted'], printed: '', seconds: 0 };
   const start = performance.now();
@@ -70,8 +92,14 @@ export async function replay(
     scenario.directory && resolve(await realPathOf(resolve(folder)), scenario.directory);
   const permissions = { folder, isTrusted, directory };
   try {
-    const run = (ellipsesAreGaps: boolean): Promise<PipelineResult> =>
-      runPipeline(commandsOf(scenario.run), { ...permissions, ellipsesAreGaps }, seconds, signal);
+    const run = (ellipsesAreGaps: boolean): Promise<PipelineResult> => {
+      const pipeline = {
+        commands: commandsOf(scenario.run),
+        directory: directory ?? resolve(folder),
+        environment: environmentOf({ ...permissions, ellipsesAreGaps }),
+      };
+      return worker.run(pipeline, seconds, signal);
+    };
     const result = await run(false);
     const own = differences(result, scenario.expect);
     // A recorded sketch may have become a proof only because its ellipses now state their links.

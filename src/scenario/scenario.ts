@@ -15,7 +15,11 @@ export const scenarioSchema = {
   properties: {
     format: { const: 'sameview/scenario' },
     version: { const: 1 },
-    title: { type: 'string', minLength: 1, description: 'What the scenario shows, in a sentence.' },
+    title: {
+      type: 'string',
+      minLength: 1,
+      description: 'What the scenario shows, in a sentence (default: its command line).',
+    },
     run: {
       type: 'string',
       minLength: 1,
@@ -31,7 +35,7 @@ export const scenarioSchema = {
     expect: {
       type: 'object',
       properties: {
-        exit: { type: 'integer', description: 'The exit code of the last command.' },
+        exit: { type: 'integer', description: 'The exit code of the last command (default: 0).' },
         result: {
           type: 'object',
           description: 'Facts that the last command declares as its result. Each must be equal.',
@@ -52,11 +56,10 @@ export const scenarioSchema = {
           description: 'Strings that standard error must contain.',
         },
       },
-      required: ['exit'],
       additionalProperties: false,
     },
   },
-  required: ['format', 'version', 'title', 'run', 'expect'],
+  required: ['run', 'expect'],
   additionalProperties: false,
 } as const;
 
@@ -74,6 +77,12 @@ export interface Scenario {
   };
 }
 
+/** A file may leave out the fields that have defaults. */
+interface WrittenScenario extends Omit<Scenario, 'title' | 'expect'> {
+  readonly title?: string;
+  readonly expect: Partial<Scenario['expect']>;
+}
+
 export type ScenarioResult = { readonly kind: 'scenario'; readonly scenario: Scenario } | Invalid;
 
 const readDocument = documentReader('scenario', scenarioSchema);
@@ -86,7 +95,9 @@ export function readScenario(chunks: Chunks): Promise<ScenarioResult> {
 function parseScenario(bytes: Uint8Array): ScenarioResult {
   const json = readDocument(bytes);
   if (json.kind === 'invalid') return json;
-  const scenario = json.value as Scenario;
+  const written = json.value as WrittenScenario;
+  const { title = written.run, expect } = written;
+  const scenario = { title, ...written, expect: { exit: 0, ...expect } };
   const fault = commandLineFault(scenario.run);
   return fault === undefined
     ? { kind: 'scenario', scenario }

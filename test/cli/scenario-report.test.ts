@@ -1,8 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { shellHost } from '../../src/cli/node-host.js';
-import { writeReport } from '../../src/cli/scenario-report.js';
+import { scenarioReport } from '../../src/cli/scenario-report.js';
 import { respond } from '../../src/commands/framework/respond.js';
 import type { Facts } from '../../src/report/answer.js';
 import { differences } from '../../src/scenario/differences.js';
@@ -17,9 +15,7 @@ const file = writerIn(folder);
 async function reportOn(line: string, text: string): Promise<CommandReport> {
   const path = file('a.chain', text);
   const words = line.split(' ').map((it) => (it === 'FILE' ? path : it));
-  const report = join(folder, 'report.json');
-  await writeReport(report, await respond(words, await shellHost(testIo())));
-  return JSON.parse(readFileSync(report, 'utf8'));
+  return scenarioReport(await respond(words, await shellHost(testIo())));
 }
 
 async function differencesFrom(result: Facts, line: string, text: string): Promise<string[]> {

@@ -72,7 +72,7 @@ test('a scenario’s output is shown if it differs from the expected output', as
 test.each([
   ['{"format":"sameview/scenario"', 'format.syntax'],
   [{ expect: { exit: 0 }, extra: 1 }, 'format.schema'],
-  [{ expect: {} }, 'format.schema'],
+  [{}, 'format.schema'],
   [{ run: "view '000 -f 1", expect: { exit: 0 } }, "format.syntax: unclosed quote '"],
   [
     { run: 'generate -n 3 -f 1 > a', expect: { exit: 0 } },
@@ -181,12 +181,13 @@ describe('an untrusted scenario', () => {
   });
 
   test('fails without affecting the others if its command cannot start', async () => {
+    manifest('moved', { directory: 'nowhere', expect: {} });
     manifest('nul', { run: 'check a\0b', expect: { exit: 2 } });
     manifest('long', { run: `check ${'a'.repeat(200_000)}`, expect: { exit: 2 } });
     manifest('right', { expect: { exit: 0 } });
     const { exit, stdout } = await replay(folder);
-    expect([exit, stdout]).toEqual([1, expect.stringContaining('2 of 3 scenarios failed')]);
-    expect(stdout.match(/could not start: /g)).toHaveLength(2);
+    expect([exit, stdout]).toEqual([1, expect.stringContaining('1 of 4 scenarios failed')]);
+    expect(stdout.match(/could not start: /g)).toHaveLength(1);
   });
 
   test('is stopped after --timeout', async () => {

@@ -48,7 +48,7 @@ const HARMLESS = new Set(
   (
     'textbackslash textasciicircum textasciitilde textless textgreater textbar texttt mathdollar ' +
     'dots cdots to sim not approx cdot times ll gg circ pm le ge ne ' +
-    'in bot langle rangle hat tilde bar mathcal ' +
+    'in bot langle rangle hat tilde bar mathcal emptyset ' +
     'alpha beta gamma delta epsilon zeta eta theta iota ' +
     'kappa lambda mu nu xi pi rho varsigma sigma tau upsilon phi chi psi omega ' +
     'Gamma Delta Theta Lambda Xi Pi Sigma Upsilon Phi Psi Omega'

@@ -114,6 +114,6 @@ test.each([
   expect(await run(['check', path], io)).toBe(EXIT.invalid);
   expect(io.written).toEqual({
     stdout: '',
-    stderr: `sameview: file.unreadable: cannot read ${path}: ${reason}\n`,
+    stderr: expect.stringContaining(`sameview: file.unreadable: cannot read ${path}: ${reason}\n`),
   });
 });

@@ -1,39 +1,74 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
 /*
- * `npm run bench -- baseline [PAIRS]` compares `check` with version 1.4.0, which it builds from the
- * history. A comparison with the previous release alone would let small losses add up.
+ * `npm run bench -- baseline [check|scenarios] [PAIRS]` compares a command with a fixed earlier
+ * version, which it builds from the history. A comparison with the previous release alone would let
+ * small losses add up.
  */
 
-const BASELINE = 'c5d25f18';
-const MODELS = ['-n 3 -f 1', '-n 7 -f 5'];
-const pairs = Number(process.argv[2] ?? 15);
+interface Comparison {
+  readonly version: string;
+  readonly commit: string;
+  readonly pairs: number;
+  /** The command lines to time, by name. Their inputs are prepared in the earlier checkout. */
+  readonly jobs: (checkout: string) => Readonly<Record<string, readonly string[]>>;
+}
+
+const CHECK: Comparison = {
+  version: '1.4.0',
+  commit: 'c5d25f18',
+  pairs: 15,
+  jobs: (checkout) => ({
+    'n=3, f=1': checkOfFile(join(checkout, 'small.chain'), '-n 3 -f 1'),
+    'n=7, f=5': checkOfFile(join(checkout, 'large.chain'), '-n 7 -f 5'),
+  }),
+};
+
+const SCENARIOS: Comparison = {
+  version: '1.6.0',
+  commit: 'c3d97dc9',
+  pairs: 3,
+  jobs: (checkout) => {
+    const names = readdirSync(join(checkout, 'scenarios')).filter((it) => it !== 'README.md');
+    return {
+      'one scenario': ['scenarios', 'slides-n3-by-hand'],
+      'one pipeline': ['scenarios', 'generated-f4'],
+      [`${names.length} scenarios`]: ['scenarios', ...names],
+    };
+  },
+};
+
+const comparison = process.argv[2] === 'scenarios' ? SCENARIOS : CHECK;
+const pairs = Number(process.argv[3] ?? comparison.pairs);
 
 const baseline = mkdtempSync(join(tmpdir(), 'sameview-'));
 try {
   execFileSync('git', ['clone', '--quiet', '--no-checkout', '.', baseline]);
-  execFileSync('git', ['checkout', '--quiet', BASELINE], { cwd: baseline });
+  execFileSync('git', ['checkout', '--quiet', comparison.commit], { cwd: baseline });
   symlinkSync(resolve('node_modules'), join(baseline, 'node_modules'), 'junction');
-  execFileSync(process.execPath, ['tools/build/run.js', 'code'], { cwd: baseline });
-  console.table(Object.fromEntries(MODELS.map((model) => [model, compared(model)])));
+  execFileSync(process.execPath, ['tools/build/run.js', 'code', 'pages'], { cwd: baseline });
+  const jobs = Object.entries(comparison.jobs(baseline));
+  console.table(Object.fromEntries(jobs.map(([name, words]) => [name, compared(words)])));
 } finally {
   rmSync(baseline, { recursive: true });
 }
 
-/** The median wall times of checking the model's chain from a file, and the median ratio. */
-function compared(model: string): Readonly<Record<string, number>> {
-  const file = join(baseline, 'bench.chain');
+function checkOfFile(file: string, model: string): readonly string[] {
   secondsOf('.', ['generate', ...model.split(' '), '-o', file]);
-  const check = ['check', '--jobs', '1', file];
+  return ['check', '--jobs', '1', file];
+}
+
+/** The median wall times of both versions, which take turns, and the median ratio. */
+function compared(words: readonly string[]): Readonly<Record<string, number>> {
   const times = Array.from({ length: pairs }, () => ({
-    before: secondsOf(baseline, check),
-    now: secondsOf('.', check),
+    before: secondsOf(baseline, words),
+    now: secondsOf('.', words),
   }));
   return {
-    '1.4.0 (s)': median(times.map((it) => it.before)),
+    [`${comparison.version} (s)`]: median(times.map((it) => it.before)),
     'now (s)': median(times.map((it) => it.now)),
     ratio: median(times.map((it) => it.now / it.before)),
   };

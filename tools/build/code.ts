@@ -39,7 +39,7 @@ const OPTIONS = {
   metafile: true,
 } satisfies BuildOptions;
 
-const PROGRAM = ['src/cli/main.ts', 'src/cli/index.ts'];
+const PROGRAM = ['src/cli/main.ts', 'src/cli/index.ts', 'src/cli/scenario-worker.ts'];
 /** Most commands need most of what `check` needs: inputs, models, executions, diagnostics. */
 const COMMON = ['src/cli/run.ts', 'src/commands/check.ts'];
 const ENTRIES = Object.values(exports).flatMap(

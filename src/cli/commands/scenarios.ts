@@ -4,21 +4,28 @@ import type { Declare } from '../../commands/framework/declare/declaration.js';
 import { option } from '../../commands/framework/declare/option.js';
 import { NO_RESULT } from '../../commands/framework/declare/result.js';
 import { type HelpExample, withExamples } from '../../commands/framework/help/examples.js';
+import type { Context } from '../../commands/framework/host/context.js';
 import type { Stream } from '../../commands/framework/host/host.js';
 import { withCompletions } from '../../commands/options/completions.js';
 import { numberBetween } from '../../commands/options/number.js';
-import { reporterOption } from '../../commands/reporters/report.js';
+import { type Reporter, reporterOption } from '../../commands/reporters/report.js';
+import type { Answer } from '../../report/answer.js';
 import {
   brokenText,
+  bundledNotice,
   type ReplayedScenario,
   scenariosAnswer,
   scenarioText,
 } from '../../scenario/answer.js';
+import { SCENARIO_GROUPS } from '../../scenario/groups.js';
+import { groupHeading, listAnswer } from '../../scenario/listing.js';
 import { type FoundScenario, replayAll } from '../../scenario/replay.js';
 import type { Io } from '../io.js';
 import { assertNoScenario } from '../scenario-guard.js';
-import { bundledScenarios, findScenarios, MANIFEST } from './scenarios/find.js';
+import { bundledScenarios } from './scenarios/bundled.js';
+import { findScenarios, projectFolders } from './scenarios/find.js';
 import { DEFAULT_TIMEOUT, updateScenario } from './scenarios/save.js';
+import { MANIFEST } from './scenarios/search.js';
 
 const HELP = `
 Record a scenario with "sameview new scenario FOLDER -- COMMAND".
@@ -27,6 +34,8 @@ Run "sameview schema scenario" for the format of ${MANIFEST}.`;
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Replay all bundled scenarios', 'scenarios'],
+  ['Replay the lecture, slide by slide', 'scenarios slides'],
+  ['List the bundled groups and their scenarios', 'scenarios --list'],
   ['Replay one bundled scenario', 'scenarios drawn-omission'],
 ];
 
@@ -42,9 +51,10 @@ export const declareScenarios =
         withCompletions(
           new Argument(
             '[path...]',
-            `folders, ${MANIFEST} files or names of bundled scenarios (default: all bundled ones)`,
+            'folders, JSON files, or names of bundled scenarios or groups ' +
+              '(default: all bundled scenarios)',
           ),
-          bundledScenarios,
+          () => [...SCENARIO_GROUPS.map(({ name }) => name), ...bundledScenarios()],
         ),
       )
       .addOption(
@@ -64,24 +74,51 @@ export const declareScenarios =
           { group: 'other' },
         ),
       )
+      .addOption(
+        option('--list', 'show the titles without running anything', { group: 'output' }).conflicts(
+          'update',
+        ),
+      )
       .addOption(reporterOption())
       .addHelpText('after', HELP)
       .action(
-        toAction(NO_RESULT, async (paths, { timeout, trust, update, reporter }) => {
-          assertNoScenario(io);
-          if (update && paths.length === 0)
-            throw usageError('--update requires a folder', 'name the folder with your scenarios');
-          const { found, broken } = await findScenarios(context, paths, trust);
-          const liveOutput = reporter === 'human' ? stdout : undefined;
-          for (const it of broken) await liveOutput?.write(brokenText(it, liveOutput.screen.style));
-          // Each command leads its own process group, which Ctrl-C at a terminal does not reach.
-          const release = io.holdInterrupts();
-          const options = { timeout, update, liveOutput };
-          const replayed = await replayEach(io, found, options).finally(release);
-          return scenariosAnswer(replayed, broken, update);
-        }),
+        toAction(NO_RESULT, (paths, options) => answerTo({ io, stdout, context }, paths, options)),
       );
   };
+
+interface ScenariosOptions {
+  readonly timeout: number;
+  readonly trust?: true;
+  readonly update?: true;
+  readonly list?: true;
+  readonly reporter: Reporter;
+}
+
+async function answerTo(
+  { io, stdout, context }: { readonly io: Io; readonly stdout: Stream; readonly context: Context },
+  paths: readonly string[],
+  { timeout, trust, update, list, reporter }: ScenariosOptions,
+): Promise<Answer> {
+  assertNoScenario(io);
+  if (update && paths.length === 0)
+    throw usageError('--update requires a folder', 'name the folder with your scenarios');
+  const { found, broken } = await findScenarios(context, paths, trust);
+  // A list in a format for CI could be taken for a report of success.
+  if (list && reporter !== 'human' && reporter !== 'json')
+    throw usageError(`--list cannot be used with --reporter ${reporter}`);
+  if (list) return listAnswer(found, broken);
+  const ownFolders = paths.length === 0 ? await projectFolders() : undefined;
+  const liveOutput = reporter === 'human' ? stdout : undefined;
+  const notice = ownFolders && bundledNotice(ownFolders);
+  if (notice) await (liveOutput ? liveOutput.write(notice) : context.note(notice));
+  for (const it of broken) await liveOutput?.write(brokenText(it, liveOutput.screen.style));
+  // Each command leads its own process group, which Ctrl-C at a terminal does not reach.
+  const release = io.holdInterrupts();
+  const options = { timeout, update, liveOutput };
+  const replayed = await replayEach(io, found, options).finally(release);
+  const answer = scenariosAnswer(replayed, broken, { isUpdating: update, ownFolders });
+  return notice && !liveOutput ? { ...answer, error: () => notice } : answer;
+}
 
 interface ReplayOptions {
   readonly timeout: number;
@@ -97,8 +134,9 @@ async function replayEach(
 ): Promise<readonly ReplayedScenario[]> {
   const width = Math.max(...scenarios.map((it) => it.name.length));
   const replayed: ReplayedScenario[] = [];
-  for (const [i, pending] of replayAll(scenarios, timeout, io.signal).entries()) {
-    const [found, first] = [scenarios[i]!, await pending];
+  for await (const first of replayAll(scenarios, timeout, io.signal)) {
+    const found = scenarios[replayed.length]!;
+    await liveOutput?.write(groupHeading(scenarios, replayed.length, liveOutput.screen.style));
     io.signal.throwIfAborted();
     const outcome = update ? await updateScenario(io, found, first) : first;
     replayed.push({ found, outcome });

@@ -1,22 +1,17 @@
-import { existsSync, readdirSync } from 'node:fs';
-import { readdir, stat } from 'node:fs/promises';
-import { createRequire } from 'node:module';
-import { basename, dirname, join, relative } from 'node:path';
+import { realpathSync, statSync } from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { CommandError } from '../../../commands/framework/command-error.js';
 import type { Context } from '../../../commands/framework/host/context.js';
-import { reasonOf, unreadable } from '../../../commands/framework/host/files.js';
 import { openFor } from '../../../commands/framework/input/input.js';
 import { diagnosticOf } from '../../../input/diagnostic.js';
+import { commandsOf } from '../../../scenario/command-line.js';
+import { groupOf, SCENARIO_GROUPS } from '../../../scenario/groups.js';
 import { isWithin } from '../../../scenario/permissions.js';
 import type { BrokenScenario, FoundScenario } from '../../../scenario/replay.js';
 import { readScenario } from '../../../scenario/scenario.js';
-import { closest } from '../../../text/closest.js';
-
-const PACKAGE = createRequire(import.meta.url).resolve('sameview/package.json');
-const BUNDLED = join(dirname(PACKAGE), 'scenarios');
-
-/** The name of a scenario's manifest. */
-export const MANIFEST = 'scenario.json';
+import { visible } from '../../../text/escape.js';
+import { BUNDLED, bundledNamed, bundledScenarios } from './bundled.js';
+import { MANIFEST, type ScenarioFile, scenarioFilesAt } from './search.js';
 
 /** The valid and invalid scenarios that a search found. */
 interface Scenarios {
@@ -25,7 +20,7 @@ interface Scenarios {
 }
 
 /**
- * Finds the scenarios in the given folders or manifests. Without paths, it returns the bundled
+ * Finds the scenarios in the given folders, files or groups. Without paths, it returns the bundled
  * scenarios, which are always trusted.
  */
 export async function findScenarios(
@@ -33,68 +28,91 @@ export async function findScenarios(
   paths: readonly string[],
   isTrusted = false,
 ): Promise<Scenarios> {
-  const found: FoundScenario[] = [];
-  const broken: BrokenScenario[] = [];
-  for (const manifest of await manifests(paths.length === 0 ? [BUNDLED] : paths)) {
-    const scenario = await scenarioIn(context, manifest, isTrusted);
-    if ('diagnostic' in scenario) broken.push(scenario);
-    else found.push(scenario);
-  }
-  return { found, broken };
+  const files = await filesOf(paths);
+  const read = new Map<ScenarioFile, FoundScenario | BrokenScenario>();
+  for (const file of files.filter(({ kind }) => kind !== 'similar'))
+    read.set(file, await scenarioIn(context, file, isTrusted));
+  const inputs = inputsOf([...read.values()].filter((it) => 'scenario' in it));
+  const own = files.filter(({ kind, path }) => kind === 'manifest' || !inputs.has(resolve(path)));
+  for (const { path } of own.filter(({ kind }) => kind === 'similar'))
+    await context.note(
+      `${visible(path)}: note: this looks like a scenario, but it is not replayed; ` +
+        `add "format": "sameview/scenario", or name it ${MANIFEST}\n`,
+    );
+  const rank = (it: FoundScenario | BrokenScenario): number =>
+    'group' in it && it.group ? SCENARIO_GROUPS.indexOf(it.group) : -1;
+  const all = own.flatMap((file) => read.get(file) ?? []).sort((a, b) => rank(a) - rank(b));
+  if (all.length > 0)
+    return {
+      found: all.filter((it) => 'scenario' in it),
+      broken: all.filter((it) => 'diagnostic' in it),
+    };
+  const hint = 'record one with "sameview new scenario FOLDER -- check FILE"';
+  throw new CommandError(
+    diagnosticOf('file.unreadable', undefined, `no ${MANIFEST} in ${paths.join(', ')}`, hint),
+  );
 }
 
-async function manifests(paths: readonly string[]): Promise<readonly string[]> {
-  const found = await Promise.all(paths.map(manifestsIn));
-  const all = [...new Set(found.flat())].sort();
-  if (all.length > 0) return all;
-  throw new CommandError({
-    code: 'file.unreadable',
-    at: undefined,
-    message: `no ${MANIFEST} in ${paths.join(', ')}`,
-    hint: 'record one with "sameview new scenario FOLDER -- check FILE"',
+/** The usual folders of the current project that hold scenarios of its own. */
+export async function projectFolders(): Promise<readonly string[]> {
+  const folders: string[] = [];
+  for (const folder of ['scenarios', 'checks'])
+    if ((await hasScenario(folder)) && realpathSync(folder) !== BUNDLED) folders.push(folder);
+  return folders;
+}
+
+async function hasScenario(folder: string): Promise<boolean> {
+  const isFolder = statSync(folder, { throwIfNoEntry: false })?.isDirectory() ?? false;
+  return isFolder && (await scenarioFilesAt(folder)).length > 0;
+}
+
+/** A path that holds a scenario wins over a bundled scenario or group of the same name. */
+async function filesOf(paths: readonly string[]): Promise<readonly ScenarioFile[]> {
+  const bundled = (name: string): ScenarioFile => ({
+    path: join(BUNDLED, name, MANIFEST),
+    kind: 'manifest',
   });
-}
-
-/** The names of the scenarios that come with the program. */
-export function bundledScenarios(): readonly string[] {
-  return readdirSync(BUNDLED).filter((name) => name !== 'README.md');
-}
-
-async function manifestsIn(given: string): Promise<readonly string[]> {
-  const isName = !existsSync(given) && bundledScenarios().includes(given);
-  const path = isName ? join(BUNDLED, given) : given;
-  try {
-    if (!(await stat(path)).isDirectory()) return [path];
-    const entries = await readdir(path, { recursive: true });
-    return entries
-      .filter((entry) => isManifest(basename(entry)) && !entry.includes('node_modules'))
-      .map((entry) => join(path, entry));
-  } catch (error) {
-    throw unreadable(path, reasonOf(error));
+  if (paths.length === 0) return bundledScenarios().map(bundled);
+  const files = new Map<string, ScenarioFile>();
+  for (const path of paths.toSorted()) {
+    const names = bundledNamed(path);
+    const isName = names.length > 0 && !(await hasScenario(path));
+    for (const file of isName ? names.map(bundled) : await scenarioFilesAt(path))
+      if (file.kind === 'manifest' || !files.has(file.path)) files.set(file.path, file);
   }
+  return [...files.values()];
 }
 
-/** Whether a file is a manifest, or was probably meant to be one. */
-function isManifest(name: string): boolean {
-  const [, stem] = /^(.*)\.json$/i.exec(name) ?? [];
-  return stem !== undefined && closest(stem, ['scenario']) !== undefined;
+/** The paths that scenarios name in their commands. One that is named itself hides no others. */
+function inputsOf(scenarios: readonly FoundScenario[]): ReadonlySet<string> {
+  const named = ({
+    folder,
+    scenario: { run, directory = '.' },
+  }: FoundScenario): readonly string[] =>
+    commandsOf(run)
+      .flat()
+      .map((word) => resolve(folder, directory, word.replace(/^--[\w-]+=/, '')));
+  const all = new Set(scenarios.flatMap(named));
+  return new Set(scenarios.filter(({ manifest }) => !all.has(resolve(manifest))).flatMap(named));
 }
 
 async function scenarioIn(
   context: Context,
-  manifest: string,
+  { path: manifest, kind }: ScenarioFile,
   isTrusted: boolean,
 ): Promise<FoundScenario | BrokenScenario> {
-  if (isManifest(basename(manifest)) && basename(manifest) !== MANIFEST)
-    return { manifest, diagnostic: MISSPELLED_MANIFEST };
+  if (kind === 'misspelled') return { manifest, diagnostic: MISSPELLED_MANIFEST };
   try {
     const { input } = await openFor(context, manifest, 'scenarios');
     const result = await readScenario(input);
     if (result.kind === 'invalid') return { manifest, diagnostic: result.diagnostic };
     const folder = dirname(manifest);
     const isBundled = isWithin(BUNDLED, folder);
+    const path = kind === 'declared' ? manifest : folder;
+    const name = isBundled ? relative(BUNDLED, path).replaceAll(sep, '/') : path;
     return {
-      name: isBundled ? relative(BUNDLED, folder) : folder,
+      name,
+      group: isBundled ? groupOf(name) : undefined,
       folder,
       isTrusted: isBundled || isTrusted,
       manifest,

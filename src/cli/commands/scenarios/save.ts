@@ -12,12 +12,13 @@ import type { CommandReport } from '../../../scenario/pipeline.js';
 import { expectationOf, formatScenario, isMishap } from '../../../scenario/record.js';
 import { type FoundScenario, replay, type ScenarioOutcome } from '../../../scenario/replay.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { ScenarioWorker } from '../../../scenario/worker.js';
 import { visible } from '../../../text/escape.js';
 import { shellOf, shellWord } from '../../../text/shell.js';
 import { DiskFiles } from '../../disk-files.js';
 import type { Io } from '../../io.js';
 import { assertNoScenario } from '../../scenario-guard.js';
-import { MANIFEST } from './find.js';
+import { MANIFEST } from './search.js';
 
 /** The time limit of a scenario, in seconds. */
 export const DEFAULT_TIMEOUT = 120;
@@ -30,7 +31,10 @@ export async function recordScenario(io: Io, request: ScenarioRequest): Promise<
   if (existsSync(manifest) && !force)
     throw unwritable(manifest, 'the file already exists', 'choose another name, or add --force');
   const release = io.holdInterrupts();
-  const { scenario, hasOutputs } = await scenarioFor(io, request).finally(release);
+  const worker = new ScenarioWorker();
+  const { scenario, hasOutputs } = await scenarioFor(io, request, worker)
+    .finally(() => worker.stop())
+    .finally(release);
   await new DiskFiles(io).makeFolder(folder);
   await save(io, manifest, scenario);
   const { expect } = scenario;
@@ -57,11 +61,16 @@ function commandsIn(words: readonly string[]): readonly (readonly string[])[] {
 async function scenarioFor(
   io: Io,
   { folder, words, trust }: ScenarioRequest,
+  worker: ScenarioWorker,
 ): Promise<{ readonly scenario: Scenario; readonly hasOutputs: boolean }> {
   const permissions = { folder, isTrusted: trust ?? false };
   const typed = commandsIn(words);
   const tryOut = async (scenario: Scenario): Promise<ScenarioOutcome> => {
-    const outcome = await replay(scenario, permissions, DEFAULT_TIMEOUT, io.signal);
+    const outcome = await replay(scenario, permissions, {
+      worker,
+      seconds: DEFAULT_TIMEOUT,
+      signal: io.signal,
+    });
     io.signal.throwIfAborted();
     return outcome;
   };

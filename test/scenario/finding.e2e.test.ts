@@ -1,0 +1,107 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { bundledNamed } from '../../src/cli/commands/scenarios/bundled.js';
+import { sameview } from '../cli/sameview.js';
+import { emptyFolder, ROOT, writerIn } from '../folder.js';
+import { law } from '../law.js';
+
+const folder = emptyFolder();
+const write = writerIn(folder);
+
+const MINIMAL = { run: 'check -n 3 -f 1', expect: {} };
+const DECLARED = { format: 'sameview/scenario', version: 1, ...MINIMAL };
+
+const place = fc
+  .tuple(
+    fc.constantFrom('', 'a/', 'a/b/', '.hidden/', 'with space/'),
+    fc.constantFrom('scenario.json', 'second.json', 'THIRD.JSON', 'senario.json'),
+  )
+  .map((parts) => parts.join(''));
+
+const spelling = fc.constantFrom(
+  JSON.stringify(DECLARED),
+  JSON.stringify(MINIMAL),
+  JSON.stringify({ ...MINIMAL, version: 1, format: DECLARED.format }, null, 2),
+  JSON.stringify({ ...DECLARED, version: 2 }),
+  JSON.stringify(DECLARED).slice(0, -10),
+  `\uFEFF${JSON.stringify(DECLARED, null, 2).replaceAll('\n', '\r\n')}`,
+);
+
+law([fc.dictionary(place, spelling, { minKeys: 1 })])(
+  'each file that may be a scenario is listed, rejected or noted',
+  async (files) => {
+    const root = mkdtempSync(join(folder, 'project-'));
+    for (const [path, text] of Object.entries(files)) writerIn(root)(path, text);
+    const { stdout, stderr } = await sameview(['scenarios', root, '--list', '--reporter', 'json']);
+    for (const [path, text] of Object.entries(files)) {
+      const isDeclared = text.includes(DECLARED.format);
+      expect(isDeclared ? stdout : stdout + stderr).toContain(join(root, path));
+    }
+  },
+);
+
+test('a scenario with another name is replayed, unless one takes it as input', async () => {
+  write('second.json', { ...DECLARED, expect: { exit: 1 } });
+  write('scenario.json', MINIMAL);
+  expect(await sameview(['scenarios', folder])).toMatchObject({
+    exit: 1,
+    stdout: expect.stringMatching(/FAIL .*second\.json[\s\S]*1 of 2 scenarios failed/),
+  });
+  write('scenario.json', { run: 'check second.json', expect: { exit: 2 } });
+  expect((await sameview(['scenarios', folder])).stdout).toContain('all as expected: 1 scenario\n');
+});
+
+test('a scenario without an exit code expects 0', async () => {
+  write('scenario.json', { run: 'similar 000 111 -f 1', expect: {} });
+  expect((await sameview(['scenarios', folder])).stdout).toContain('exit 1, expected 0');
+});
+
+test('check points to scenarios if it is given their folder', async () => {
+  write('a/scenario.json', MINIMAL);
+  const { stdout, stderr } = await sameview(['check', folder]);
+  expect(stdout + stderr).toContain(`sameview scenarios ${folder}`);
+});
+
+describe('a bundled group', () => {
+  const listed = () =>
+    spawnSync(process.execPath, [`${ROOT}bin/sameview.js`, 'scenarios', 'slides', '--list'], {
+      cwd: folder,
+      encoding: 'utf8',
+    }).stdout;
+
+  test('is found by its name, even next to a folder of that name', () => {
+    write('slides/notes.json', {});
+    const [heading, ...rows] = listed().trimEnd().split('\n');
+    expect(heading).toBe('The lecture, slide by slide (slides)');
+    expect(rows.map((it) => it.split(' ')[0])).toEqual(bundledNamed('slides'));
+  });
+
+  test('gives way to a folder of that name that holds a scenario', () => {
+    write('slides/mine/scenario.json', MINIMAL);
+    expect(listed()).toBe('slides/mine  check -n 3 -f 1\n');
+  });
+});
+
+test.each(['human', 'json', 'github', 'junit', 'sarif'])(
+  'the %s reporter gives the cause of each failure with its hint',
+  async (reporter) => {
+    const expected = { result: { verdict: 'accepted', claim: 'bound', errors: [] } };
+    const mistakes = {
+      witness: 'α_j^i ~p_i α_{j+1}^i',
+      link: 'α_j^i ~ α_{j+1}^i\nβ_j^i ~ β_{j+1}^i',
+    };
+    for (const [name, text] of Object.entries(mistakes)) {
+      write(`${name}/a.chain`, `sameview/chain 1\nn=4 f=1\n${text}\n`);
+      write(`${name}/scenario.json`, { run: 'check a.chain', expect: expected });
+    }
+    const { exit, stdout } = await sameview(['scenarios', folder, '--reporter', reporter]);
+    expect(exit).toBe(1);
+    expect(stdout).toContain('use p1 or p2 as the witness');
+    expect(stdout).toContain('no statement gives α_3^0 ~ β_3^0');
+    // JSON also lists every difference as data.
+    if (reporter !== 'json') expect(stdout).not.toContain('/errors/0');
+  },
+);

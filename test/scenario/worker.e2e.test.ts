@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterAll, expect, test } from 'vitest';
+import { BUNDLED, bundledScenarios } from '../../src/cli/commands/scenarios/bundled.js';
+import { replay } from '../../src/scenario/replay.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
+import { ScenarioWorker } from '../../src/scenario/worker.js';
+import { emptyFolder, writerIn } from '../folder.js';
+import { sampled } from '../law.js';
+
+const folder = emptyFolder();
+const write = writerIn(folder);
+
+// All tests share this worker, so each also shows that the one before it has left nothing behind.
+const worker = new ScenarioWorker();
+afterAll(() => worker.stop());
+const { signal } = new AbortController();
+
+function outcomeOf(run: string, { seconds = 600, isTrusted = true } = {}) {
+  const scenario = { title: run, run, expect: { exit: 0 } };
+  return replay(scenario, { folder, isTrusted }, { worker, seconds, signal });
+}
+
+async function expectWorkerToAnswer(): Promise<void> {
+  expect((await outcomeOf('check -n 3 -f 1')).printed).toContain('accepted');
+}
+
+test('a timeout costs only its own scenario', async () => {
+  const { differences } = await outcomeOf('graph -n 7 -f 4', { seconds: 1 });
+  expect(differences).toEqual(['timed out after 1 s']);
+  await expectWorkerToAnswer();
+});
+
+test('a lost worker costs only its own scenario', async () => {
+  write('kill.mjs', "process.kill(process.ppid, 'SIGKILL');");
+  const { differences } = await outcomeOf('run ./kill.mjs 000 -f 1');
+  expect(differences).toEqual(["the command's process ended unexpectedly (SIGKILL)"]);
+  await expectWorkerToAnswer();
+});
+
+test('the permissions of one scenario do not pass to the next', async () => {
+  const writes = 'generate -n 3 -f 1 -o a.chain';
+  expect((await outcomeOf(writes)).differences).toEqual([]);
+  const { result } = await outcomeOf(writes, { isTrusted: false });
+  expect(result?.stderr).toContain('this scenario writes the file a.chain');
+});
+
+test('a pipeline streams, so its writer stops when its reader has seen enough', async () => {
+  const { result } = await outcomeOf('generate -n 20 -f 10 | check - -n 3 -f 1');
+  expect(result?.exit).toBe(1);
+  expect(result?.stdout).toContain('n=20');
+});
+
+const names = [...sampled(bundledScenarios())];
+const shuffled = fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), 1).flat();
+
+test.each(shuffled)('%s passes in a shuffled order', async (name) => {
+  const own = join(BUNDLED, name);
+  const scenario: Scenario = JSON.parse(readFileSync(join(own, 'scenario.json'), 'utf8'));
+  const supervision = { worker, seconds: 600, signal };
+  const { differences } = await replay(scenario, { folder: own, isTrusted: true }, supervision);
+  expect(differences).toEqual([]);
+});
