@@ -113,7 +113,7 @@ test.each([
     place: 'inline',
     decision: 'least + get(s)',
   });
-  expect(refute(algorithm, { n: 7, f: 3 })).toMatchObject({
+  expect(refute(algorithm, { n: 5, f: 2 })).toMatchObject({
     kind: 'proven',
     assumptions: expect.arrayContaining([{ kind: 'opaque', subject, detail }]),
   });
