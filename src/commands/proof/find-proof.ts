@@ -117,5 +117,5 @@ function kindOf({ format, head }: Input): 'chain' | 'lemmas' | 'simplices' | 'wi
 /** Either format may lack its header. A chain may have a "lemma" too, but it also has signs. */
 function hasLemmas(text: string): boolean {
   const hasSign = (line: string): boolean => /^[^#]*[~≈]/.test(plainNotation(line));
-  return /^[>\s]*(?:lemma|theorem)\b/m.test(text) && !text.split('\n').some(hasSign);
+  return /^[> \t]*(?:lemma|theorem)\b/m.test(text) && !text.split('\n').some(hasSign);
 }
