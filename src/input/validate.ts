@@ -62,9 +62,12 @@ function describeError(error: ErrorObject): string {
         'or',
       )}`;
     case 'required': {
-      const fields = missingFields(error.parentSchema as FieldsSchema, error.data).map((it) =>
-        quote(it),
-      );
+      // Without its kind, nothing says which other fields a value needs.
+      const missing =
+        params['missingProperty'] === 'kind'
+          ? ['kind']
+          : missingFields(error.parentSchema as FieldsSchema, error.data);
+      const fields = missing.map((it) => quote(it));
       return `is missing the ${plural(fields.length, 'field')} ${list(fields)}`;
     }
     case 'type':

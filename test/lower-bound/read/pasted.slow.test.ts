@@ -179,9 +179,9 @@ test.each([
   expect(JSON.parse(stdout)).toMatchObject({ verdict: 'sketch', model });
 });
 
-test('a single -n must match the model line, and names in --from and --to use its n', async () => {
+test('names in --from and --to use the n of the model line, unless -n replaces it', async () => {
   const text = 'n=3 f=1\nα^0 ~ α_1^0';
-  expect((await check(['-', '-n', '4'], text)).stdout).toContain('claim.model');
+  expect((await check(['-', '-n', '4', '--to', 'α^n'], text)).stdout).toContain('not at 1111');
   expect((await check(['-', '--from', 'α^0', '--to', 'α_1^0'], text)).exit).toBe(0);
   expect((await check(['-', '--to', 'α^n'], text)).stdout).toContain('not at 111');
 });
