@@ -1,9 +1,22 @@
 import type { Position } from './diagnostic.js';
 
-/** A correction that lenient parsing made to the input. */
+/** A choice between two plausible readings of a text, where the other would change the outcome. */
+export interface ReadingGuess {
+  readonly at: Position;
+  /** What the reader has assumed, and why that matters. */
+  readonly assumed: string;
+  /** How to write the text so that it has only one reading. */
+  readonly remedy: string;
+  /** Whether an error on a line may be due to it. */
+  readonly touches: (line: number) => boolean;
+}
+
+/** A correction that lenient parsing made to the input, or a guess. */
 export interface ReadingNote {
   readonly at: Position;
   readonly message: string;
+  /** For a guess: what was assumed, and how to write the text so that it has only one reading. */
+  readonly guess?: { readonly assumed: string; readonly remedy: string };
 }
 
 /**
@@ -12,6 +25,7 @@ export interface ReadingNote {
  */
 export class Reading {
   readonly #notes = new Map<string, ReadingNote>();
+  readonly #guesses: ReadingGuess[] = [];
 
   /** Whether a missing header is worth a note. It is not in a command-line argument. */
   expectsHeader = true;
@@ -25,9 +39,28 @@ export class Reading {
     public first = 0,
   ) {}
 
+  /** The same mode, for a trial whose notes are not shown. */
+  withoutNotes(): Reading {
+    const { isStrict, first, ellipsesAreGaps } = this;
+    return Object.assign(new Reading(isStrict, first), { ellipsesAreGaps });
+  }
+
   /** The first note of each kind, in the order they were recorded. */
   get notes(): readonly ReadingNote[] {
     return [...this.#notes.values()];
+  }
+
+  get guesses(): readonly ReadingGuess[] {
+    return this.#guesses;
+  }
+
+  /** Records a guess as a note. A text that is read for several sizes keeps the first wording. */
+  guess(guess: ReadingGuess): void {
+    const { at, assumed, remedy } = guess;
+    const key = `${at.line}:${at.column}: ${remedy}`;
+    if (this.#notes.has(key)) return;
+    this.#notes.set(key, { at, message: `${assumed}; ${remedy}`, guess: { assumed, remedy } });
+    this.#guesses.push(guess);
   }
 
   /** Records a correction, unless a note with the same message already exists. */

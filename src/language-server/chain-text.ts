@@ -1,6 +1,7 @@
 import type { Position, Range, TextDocument } from 'vscode-languageserver-textdocument';
 import { openInput } from '../input/input.js';
 import { typedSpan } from '../input/lines.js';
+import { Reading } from '../input/reading.js';
 import { type Similarity, similarity } from '../kernel/chain/similarity.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { checkChain } from '../lower-bound/check/check-chain.js';
@@ -21,8 +22,12 @@ import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
 /* A document as the parser and the checker see it. Lines and columns count from 0, as in LSP. */
 
 /** Checks a whole chain. The links in its gaps are only counted, and `check` checks them. */
-export function checkText(text: string, signal: AbortSignal): Promise<CheckedChain> {
-  return checkChain(timeSlicedChunks(text, signal), {
+export async function checkText(
+  text: string,
+  signal: AbortSignal,
+  reading = new Reading(),
+): Promise<CheckedChain> {
+  return checkChain(await openInput(timeSlicedChunks(text, signal), reading), {
     gaps: 'decide',
     all: true,
     perform: (_, work) => runTimeSliced(work, signal),

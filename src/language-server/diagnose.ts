@@ -5,7 +5,7 @@ import { type Diagnostic, namingInstance } from '../input/diagnostic.js';
 import { type Input, openInput } from '../input/input.js';
 import { Reading } from '../input/reading.js';
 import { checkWindows } from '../lower-bound/byzantine/format.js';
-import { diagnosticsOf } from '../lower-bound/check/checked-chain.js';
+import { type CheckedChain, diagnosticsOf } from '../lower-bound/check/checked-chain.js';
 import { explainLinkFault, isLinkFault } from '../lower-bound/faults/explain-rejection.js';
 import { checkingProof, explainVerdict } from '../lower-bound/proof/check.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
@@ -20,6 +20,11 @@ const CHECKS = {
   windows: diagnoseWindows,
 } as const;
 
+/** A diagnostic, or a guess that the reader has made. */
+interface EditorFinding extends Omit<Diagnostic, 'code'> {
+  readonly code: Diagnostic['code'] | 'guess';
+}
+
 type EditedFormat = keyof typeof CHECKS | 'chain';
 
 const FORMATS = ['chain', ...Object.keys(CHECKS)] as readonly EditedFormat[];
@@ -32,15 +37,23 @@ export async function diagnose(
   text: string,
   format: EditedFormat,
   signal: AbortSignal,
-): Promise<readonly Diagnostic[]> {
+): Promise<readonly EditorFinding[]> {
   if (format === 'chain') return diagnoseChain(text, signal);
   const input = await openInput(timeSlicedChunks(text, signal), new Reading(true));
   return CHECKS[format](input, signal);
 }
 
+async function diagnoseChain(text: string, signal: AbortSignal): Promise<readonly EditorFinding[]> {
+  const reading = new Reading();
+  const errors = await errorsAndGapsIn(await checkText(text, signal, reading));
+  const guesses = reading.guesses.map(
+    ({ at, assumed, remedy }) => ({ code: 'guess', at, message: assumed, hint: remedy }) as const,
+  );
+  return [...errors, ...guesses];
+}
+
 /** A gap that a chain fills gets a warning. Its links are only counted, and `check` checks them. */
-async function diagnoseChain(text: string, signal: AbortSignal): Promise<readonly Diagnostic[]> {
-  const checked = await checkText(text, signal);
+async function errorsAndGapsIn(checked: CheckedChain): Promise<readonly Diagnostic[]> {
   if (checked.status === 'undecided') return [checked.diagnostic];
   if (checked.status === 'sketch')
     return writtenGaps(checked.sketch).map((instances) => {
@@ -81,7 +94,7 @@ async function diagnoseWindows(input: Input): Promise<readonly Diagnostic[]> {
 
 /** Converts a diagnostic for the editor, with a range that extends to the end of the word. */
 export function toLspDiagnostic(
-  { code, at = { line: 1, column: 1 }, message, hint }: Diagnostic,
+  { code, at = { line: 1, column: 1 }, message, hint }: EditorFinding,
   document: TextDocument,
 ): EditorDiagnostic {
   const line = at.line - 1;
@@ -95,7 +108,10 @@ export function toLspDiagnostic(
       start: { line, character: from },
       end: { line, character: Math.max(start + word.length, from + 1) },
     },
-    severity: code === 'claim.gap' ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error,
+    severity:
+      code === 'claim.gap' || code === 'guess'
+        ? DiagnosticSeverity.Warning
+        : DiagnosticSeverity.Error,
     code,
     source: 'sameview',
     message: hint === undefined ? message : `${message}\n${hint}`,

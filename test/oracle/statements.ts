@@ -47,7 +47,13 @@ export function judged(setting: Setting, lines: readonly string[]): Judgement {
     signs.map((sign, i) => {
       const pairs = all[k]!.flatMap(({ values, executions: own }) =>
         sign === '~ … ~'
-          ? familyPairs(terms[i]!, terms[i + 1]!, values, file.definitions, setting)
+          ? familyPairs(
+              opposite(terms[i + 1]!, terms[i]!),
+              opposite(terms[i]!, terms[i + 1]!),
+              values,
+              file.definitions,
+              setting,
+            )
           : [[own[i], own[i + 1]]],
       );
       const holds = ([a, b]: Pair) => a && b && (sign === '=' ? key(a) === key(b) : isLink(a, b));
@@ -84,6 +90,14 @@ function familyPairs(
   });
   const valid = members.map((it) => (it && isValid(it, setting) ? it : undefined));
   return valid.slice(1).map((it, i) => [valid[i], it]);
+}
+
+/** α^i is α_0^i opposite α_j^i, and α^{i+1} is β_0^i opposite β_j^i. */
+function opposite(member: string, name: string): string {
+  const [, letter, i] = /^([αβ])_\{.*\}\^\{(\S*)\}$/.exec(member) ?? [];
+  const [, own] = /^α\^\{(\S*)\}$/.exec(name) ?? [];
+  const isEnd = i && own && isSameSum(own, letter === 'α' ? i : `${i}+1`);
+  return isEnd ? `${letter}_{0}^{${i}}` : name;
 }
 
 function isSameSum(one: string, other: string): boolean {

@@ -121,7 +121,7 @@ function statementsOf(described: DescribedChain): DrawnStatements | undefined {
   const file = statements?.file;
   const [one, another] = file?.lists ?? [];
   if (!file || !(another || one?.statement.variables.length)) return undefined;
-  const definitions = file.text.runs.flat().filter((it) => it.definition);
+  const definitions = file.text.groups.flat().filter((it) => it.definition);
   const { first: start, last: end } = new ProofLevel(chain);
   const examples = examplesOf(
     file,

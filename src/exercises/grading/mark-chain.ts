@@ -11,7 +11,8 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainSink } from '../../lower-bound/check/chain-sink.js';
 import type { RejectedChain } from '../../lower-bound/check/checked-chain.js';
 import { readChain } from '../../lower-bound/check/library.js';
-import type { ChainFault, FaultyChain } from '../../lower-bound/faults/faults.js';
+import type { FaultyChain } from '../../lower-bound/faults/faults.js';
+import { codeOf } from '../../lower-bound/faults/faults.js';
 import { plainNotation } from '../../lower-bound/read/markup.js';
 import type { ChainRequirements } from '../../lower-bound/requirements/requirements.js';
 import { claimOf } from '../../lower-bound/requirements/requirements.js';
@@ -24,6 +25,7 @@ import type { Attempt } from '../submissions/attempt.js';
 import { MAX_TEXT_LENGTH } from '../submissions/sections.js';
 import type { ChainTask } from './assignment.js';
 import { chainFeedback } from './chain-feedback.js';
+import { isOneEllipsis, mayFailByGuess } from './doubtful-chain.js';
 import { type Marking, simpleMarking } from './grade.js';
 import {
   type AnswerJudgement,
@@ -101,6 +103,8 @@ async function markJudged(
     return simpleMarking('open', checked.diagnostic.code, checked.diagnostic.message);
   if (checked.status !== 'rejected') {
     const { links } = checked.verdict;
+    if (links > 1 && checked.definitions?.size === 0 && isOneEllipsis(text))
+      return simpleMarking('open', 'answer.unclear', RESTATES_QUESTION);
     return {
       status: 'right',
       faults: () => [],
@@ -127,7 +131,10 @@ async function markFaulty(
     return { ...tooShort(requirements), tally: { unit: 'links', right, of: links } };
   // Counting valid links says little about how far statements get.
   const needsJudgement = isPartial && (isResized || statements?.isOneChain === false);
-  const isOpen = needsJudgement || (!reading.isStrict && isUnreadable(faulty, text));
+  const isOpen =
+    needsJudgement ||
+    mayFailByGuess(faulty, reading.guesses) ||
+    (!reading.isStrict && isUnreadable(faulty, text));
   const earned =
     isPartial && !isOpen && model && !codes.some((it) => OTHER_TASK.test(it))
       ? await credit(model)
@@ -151,6 +158,10 @@ function provenBy(chain: Accepted, first: number): readonly string[] {
   return [`a valid chain of ${count(links, 'link')} ${ends}.`];
 }
 
+const RESTATES_QUESTION =
+  'the answer is true, but it is a single ellipsis over the built-in names, which only restates ' +
+  'the question';
+
 const WHICH_VALIDITY = {
   title: 'the chain needs standard validity, but the part names no problem',
   action: 'add "problem": "consensus" or "validity": "weak" to the part, and grade again',
@@ -158,11 +169,6 @@ const WHICH_VALIDITY = {
 
 const OTHER_TASK = /^claim\.(?:model|start)$/;
 const INCOMPLETE = /^(?:claim\.(?:start|end|links|witness)|chain\.empty|format\.syntax)$/;
-
-function codeOf(it: ChainFault): string {
-  if (it.kind === 'unreadable') return it.diagnostic.code;
-  return it.kind === 'rejected' ? it.rejected.fault.code : it.fault.code;
-}
 
 function tooShort({ links = 0 }: ChainRequirements): Marking {
   const message =

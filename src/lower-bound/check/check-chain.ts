@@ -31,13 +31,15 @@ export async function checkChain(
   // 2. Either kind gives a header and steps, each of which goes through the parts below.
   const read = await readAndCheck(preview, options, startCheck);
 
+  const { reading } = preview.input;
+  for (const guess of read.check?.parts.gaps.guesses.values() ?? []) reading.guess(guess);
   // 3. The gaps were only collected so far. Each is now found to be true, false or undecided.
   const gaps = await decideGapsOf(read, options);
 
   // 4. The faults and the gaps give the status. For a sketch, the kernel checks the filled gaps.
   return statusOf(read, gaps, options, async () => {
-    const { whole, input } = preview;
-    return read.first === 0 && whole !== undefined && holdsFromOne(whole, input.reading, options);
+    const { whole } = preview;
+    return read.first === 0 && whole !== undefined && holdsFromOne(whole, reading, options);
   });
 }
 

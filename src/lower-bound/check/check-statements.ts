@@ -2,20 +2,23 @@ import { once } from '../../collections/lazy.js';
 import type { Reading } from '../../input/reading.js';
 import type { Work } from '../../work.js';
 import { Connector } from '../connect/connector.js';
+import { codeOf } from '../faults/faults.js';
 import { claimOf } from '../requirements/requirements.js';
 import { wantedEnds } from '../statements/chain-ends.js';
 import { type FileInstances, instancesOf } from '../statements/file-instances.js';
 import {
-  checkInstances,
   findPath,
   linksSuffice,
   type PathChain,
   type PathRequest,
 } from '../statements/find-path.js';
+import { FileGuesses } from '../statements/guesses/guesses.js';
 import { breakOffText } from '../statements/missing-link.js';
 import type { StatementText } from '../statements/read-statements.js';
 import { chainInOrder, passChain, type StatedChain } from '../statements/stated-chain.js';
 import type { StatedLinks } from '../statements/stated-links.js';
+import { checkInstances } from '../statements/stated-links.js';
+import { StatementTrials } from '../statements/trials.js';
 import { valuesOf } from '../statements/values.js';
 import type { StatementsSummary } from './checked-chain.js';
 import type { StepCheck, StepFindings } from './step-check.js';
@@ -49,17 +52,28 @@ export function* checkStatements(
 ): Work<CheckedStatements> {
   const { model, required: requirements } = check.parts.requirements;
   const connector = new Connector(model);
-  const file = yield* instancesOf(text, reading);
-  if ('kind' in file) return { check, findings: check.finish(file), statements: NONE, connector };
+  const trials = new StatementTrials(text.definitions, reading, connector);
+  const written = yield* instancesOf(text, trials);
+  if ('kind' in written)
+    return { check, findings: check.finish(written), statements: NONE, connector };
+  const guesses = new FileGuesses(written, trials);
+  yield* guesses.recordHiddenClaims();
   const { allowsGaps } = check.parts.gaps;
   const request = { connector, reading, requirements, all: check.all, allowsGaps };
-  const inOrder = chainInOrder(file);
-  const choice = inOrder
-    ? yield* betterOf(yield* attempt(inOrder, trial()), file, request, trial)
-    : yield* onlyPath(file, request, check);
-  const isFinal = choice.check === check || check.parts.kept === undefined;
-  const final: Attempt = isFinal ? choice : yield* attempt(choice.chain!, check);
-  const { stated, path } = choice;
+  const inOrder = chainInOrder(written);
+  // Only a file with a single candidate for its chain can go straight into the caller's check.
+  const hasRivals = written.wider ?? written.longEllipsis;
+  const first = inOrder
+    ? yield* betterOf(yield* attempt(inOrder, trial()), written, request, trial)
+    : yield* onlyPath(written, request, hasRivals ? trial() : check);
+  const choice = written.wider ? yield* betterOf(first, written.wider, request, trial) : first;
+  const file = choice.chain === first.chain ? written : written.wider!;
+  if (file.longEllipsis && lacksLinks(choice))
+    return { check, findings: check.finish(file.longEllipsis), statements: NONE, connector };
+  if (rankOf(choice) !== PROOF) yield* guesses.recordObstacles(requirements);
+  const { chain, stated, path } = choice;
+  const isFinal = !chain || choice.check === check || check.parts.kept === undefined;
+  const final: Attempt = isFinal ? choice : yield* attempt(chain, check);
   const ends = wantedEnds(model, requirements);
   const statements: StatementsSummary = {
     file,
@@ -67,7 +81,7 @@ export function* checkStatements(
     isOneChain: inOrder !== undefined && file.lists.length === 1 && text.definitions.size === 0,
     isPath: inOrder === undefined || choice.chain !== inOrder,
     hasArbitraryEnds: path?.hasArbitraryEnds ?? false,
-    hasUndecided: path?.hasUndecided ?? false,
+    summary: path?.summary,
     breakOff: once(() => stated && ends && breakOffText(file, stated.graph, ends, model)),
   };
   return { ...final, statements, connector };
@@ -78,7 +92,6 @@ const NONE: StatementsSummary = {
   isOneChain: false,
   isPath: false,
   hasArbitraryEnds: false,
-  hasUndecided: false,
   breakOff: () => undefined,
 };
 
@@ -94,7 +107,7 @@ function* attempt(chain: StatedChain, check: StepCheck): Work<Attempt> {
 
 function* onlyPath(file: FileInstances, request: PathRequest, check: StepCheck): Work<Choice> {
   if (file.tooLarge) return { check, findings: check.finish(file.tooLarge) };
-  const stated = yield* checkInstances(file, request);
+  const stated = yield* checkInstances([file], request.connector.model, request.all);
   const isComplete = stated.faults.isEmpty;
   const path = yield* findPath(file, stated, request);
   if (path === undefined)
@@ -103,21 +116,21 @@ function* onlyPath(file: FileInstances, request: PathRequest, check: StepCheck):
   return { ...(yield* attempt(path, check)), stated, path };
 }
 
-/** A path replaces the instances in order if it alone meets the requirements or is a proof. */
+/** A path replaces an earlier choice if it alone meets the requirements or is a proof. */
 function* betterOf(
-  inOrder: Attempt,
+  earlier: Choice,
   file: FileInstances,
   request: PathRequest,
   trial: () => StepCheck,
 ): Work<Choice> {
-  const rank = rankOf(inOrder);
-  if (rank === PROOF || file.tooLarge || file.lists.length === 0) return inOrder;
-  const stated = yield* checkInstances(file, { ...request, all: false });
-  if (!stated.faults.isEmpty) return inOrder;
+  const rank = rankOf(earlier);
+  if (rank === PROOF || file.tooLarge || file.lists.length === 0) return earlier;
+  const stated = yield* checkInstances([file], request.connector.model);
+  if (!stated.faults.isEmpty) return earlier;
   const mayBeBetter = rank === REJECTED || linksSuffice(stated, request.requirements);
   const path = mayBeBetter ? yield* findPath(file, stated, request) : undefined;
   const other = path && (yield* attempt(path, trial()));
-  if (!other || rankOf(other) <= rank) return { ...inOrder, stated };
+  if (!other || rankOf(other) <= rank) return { ...earlier, stated };
   path.addNotes();
   return { ...other, stated, path };
 }
@@ -130,4 +143,10 @@ function rankOf({ check, findings: { faults, verdict } }: Attempt): number {
   if (!faults.isEmpty || verdict === undefined) return REJECTED;
   const isBound = claimOf(verdict.model, verdict.start, verdict.end) === 'bound';
   return isBound && check.parts.gaps.gaps.length === 0 ? PROOF : VALID;
+}
+
+/** Whether the chain has gaps, or is rejected for one. */
+function lacksLinks({ check, findings }: Attempt): boolean {
+  if (findings.faults.isEmpty) return check.parts.gaps.gaps.length > 0;
+  return findings.faults.faults(true).faults.every((it) => codeOf(it) === 'claim.gap');
 }

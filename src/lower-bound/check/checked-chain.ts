@@ -47,8 +47,8 @@ export interface StatementsSummary {
   readonly isPath: boolean;
   /** Whether the path only joins the ends of the last statement, for want of better ones. */
   readonly hasArbitraryEnds: boolean;
-  /** Whether a ≈ that the path does not need could be neither proven nor refuted. */
-  readonly hasUndecided: boolean;
+  /** For a path, what is known about all statements, such as "every statement holds". */
+  readonly summary?: string | undefined;
   /** How far the stated links lead and which link is missing there, if they break off. */
   readonly breakOff: () => string | undefined;
 }
@@ -98,6 +98,6 @@ export async function diagnosticsOf(
 }
 
 /** Whether a missing statement may be the cause of an error. */
-export function mayLackLink({ code }: Diagnostic): boolean {
+export function mayLackLink({ code }: { readonly code: string }): boolean {
   return code === 'claim.start' || code === 'claim.end' || code === 'claim.gap';
 }

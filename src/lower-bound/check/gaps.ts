@@ -1,3 +1,4 @@
+import type { ReadingGuess } from '../../input/reading.js';
 import { Checker } from '../../kernel/chain/checker.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Gap } from '../connect/fill-gaps.js';
@@ -7,6 +8,8 @@ import type { ReadStep } from '../read/step.js';
 /** Collects the gaps of a sketch, which are decided once the whole text has been read. */
 export class GapList {
   readonly gaps: Gap[] = [];
+  /** One for each rejected ellipsis that its author may have meant to state links, by its line. */
+  readonly guesses = new Map<number, ReadingGuess>();
 
   constructor(
     readonly model: Model,
@@ -26,22 +29,34 @@ export class GapList {
     ] as const;
     const named = written.at.variables && { names };
     const gap = { ...named, ...written, from: before.execution, to: step.execution, index };
-    if (!this.allowsGaps) return this.#forbidden(gap);
-    this.gaps.push(gap);
-    return undefined;
+    if (this.allowsGaps) return void this.gaps.push(gap);
+    // If the inputs change, then the ellipsis leaves out the heart of the proof.
+    if (gap.obstacle && gap.from.inputs.every((input, p) => input === gap.to.inputs[p]))
+      this.guesses.set(gap.at.line, ellipsisGuess(gap));
+    return this.#forbidden(gap);
   }
 
-  #forbidden({ at, from, to, index, ends, names, isStatement, isEllipsis }: Gap): ChainFault {
+  #forbidden({ at, from, to, index, ends, names, isStatement, obstacle }: Gap): ChainFault {
     const fault = { code: 'claim.gap', path: [] } as const;
     if (isStatement) {
-      const message = `no stated links connect ${(names ?? ends).join(' to ')}`;
+      const why = obstacle ? `; the ellipsis states none, because ${obstacle}` : '';
+      const message = `no stated links connect ${(names ?? ends).join(' to ')}${why}`;
       const hint = 'gaps are not allowed here, so state the links between these executions';
       return { kind: 'demand', at, fault: { ...fault, explanation: { message, hint } } };
     }
-    if (isEllipsis) return { kind: 'demand', at, fault };
+    if (obstacle) return { kind: 'demand', at, fault: { ...fault, obstacle } };
     // A ≈ could have been a single link, so the kernel says why it is not.
     const checker = new Checker(this.model);
     checker.push(from);
     return { kind: 'rejected', at, rejected: { ...checker.push(to)!, index }, isGap: true };
   }
+}
+
+function ellipsisGuess({ at: { line, column }, obstacle }: Gap): ReadingGuess {
+  return {
+    at: { line, column },
+    assumed: `the ellipsis on line ${line} was read as a gap, because ${obstacle}`,
+    remedy: 'write out its links, or state them with a variable',
+    touches: (other) => other === line,
+  };
 }

@@ -54,6 +54,11 @@ export function isUnparsed({ faults: [fault] }: FaultyChain): boolean {
   return fault.kind === 'unreadable' && !fault.diagnostic.code.startsWith('execution.');
 }
 
+export function codeOf(it: ChainFault): string {
+  if (it.kind === 'unreadable') return it.diagnostic.code;
+  return it.kind === 'rejected' ? it.rejected.fault.code : it.fault.code;
+}
+
 export function unreadableFault({ diagnostic, cause }: Unreadable): ChainFault {
   return { kind: 'unreadable', diagnostic, ...(cause && { cause }) };
 }

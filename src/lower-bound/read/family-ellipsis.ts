@@ -1,6 +1,6 @@
 import { Checker } from '../../kernel/chain/checker.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { type Definitions, indicesOf } from '../../model/notation/definitions.js';
+import { type Definitions, indicesOf, isTextbookName } from '../../model/notation/definitions.js';
 import { IndexSum, type IndexValues, modelValues } from '../../model/notation/index-expression.js';
 import { executionOf } from '../../model/notation/instantiate.js';
 import {
@@ -24,13 +24,15 @@ export class FamilyEllipsis {
 
   /** Returns undefined for any other ellipsis. */
   static between(
-    [from, ellipsis, to]: readonly [ParsedTerm, ParsedTerm, ParsedTerm],
+    from: ParsedTerm,
+    to: ParsedTerm,
     variables: IndexValues | undefined,
     definitions: Definitions,
   ): FamilyEllipsis | undefined {
-    const first = bareName(from);
-    const last = bareName(to);
-    if (!first || !last || ellipsis.sign === '≈') return undefined;
+    const [one, other] = [bareName(from), bareName(to)];
+    if (!one || !other) return undefined;
+    const first = inFamilyOf(other, one, definitions);
+    const last = inFamilyOf(one, other, definitions);
     if (first.letter !== last.letter || first.lower.length !== last.lower.length) return undefined;
     if (first.upper.length !== last.upper.length) return undefined;
     const differs = (it: IndexSum, i: number): boolean =>
@@ -65,6 +67,15 @@ export class FamilyEllipsis {
     return { start, failures: [], variables: [], at: 0 };
   }
 
+  /** Whether a process is a witness of the first link, if the members are linked. */
+  startsWithWitness(witness: IndexSum): boolean {
+    const { values, definitions } = this;
+    const [before, after] = [0, 1].map((it) => executionOf(this.member(it), values, definitions));
+    const checker = new Checker(definitions.model);
+    checker.push(before!);
+    return checker.push(after!, witness.valueIn(values) - definitions.first) === undefined;
+  }
+
   /** Why the ellipsis states no links, if it does not. */
   obstacle(test: LinkTest): string | undefined {
     const name = (links: number): string => formatPattern(this.member(links), this.values);
@@ -86,13 +97,18 @@ function bareName({ value }: ParsedTerm): NamePattern | undefined {
   return start?.kind === 'name' && failures?.length === 0 ? start : undefined;
 }
 
+/** Opposite α_j^i, the name α^i counts as α_0^i. Opposite β_j^i, so does α^{i+1} as β_0^i. */
+function inFamilyOf(member: NamePattern, name: NamePattern, definitions: Definitions): NamePattern {
+  const areBuiltIn = [member, name].every((it) => isTextbookName(it) && !definitions.isOwn(it));
+  if (!areBuiltIn || name.letter !== 'α' || name.lower.length >= member.lower.length) return name;
+  const distance = constantDifference(name.upper[0]!.sum, member.upper[0]!.sum);
+  const isEnd = distance === (member.letter === 'β' ? 1 : 0);
+  return isEnd ? { ...member, lower: [new IndexSum('0')] } : name;
+}
+
 function isLinked(before: Execution, after: Execution, test: LinkTest): boolean {
   const isLink = test.isLink(before, after, undefined);
   if (isLink !== undefined) return isLink;
   const checker = new Checker(test.model);
   return (checker.push(before) ?? checker.push(after)) === undefined;
-}
-
-export function gapNote(obstacle: string): string {
-  return `this ellipsis was read as ≈, because ${obstacle}`;
 }

@@ -31,7 +31,7 @@ export interface LineContext {
 
 const MODEL_FIELD = /^\s*(?:rounds|failures|values|first|validity|uniform|deadline)\s*=/;
 
-const ONLY_ELLIPSIS = new RegExp(`^${ELLIPSIS}$`);
+export const ONLY_ELLIPSIS = new RegExp(`^${ELLIPSIS}$`);
 
 /** The terms of a longer line are parsed a second time instead of being kept in memory. */
 const MAX_KEPT_TERMS = 1000;
@@ -49,7 +49,7 @@ export function parseLine(line: TextLine, context: LineContext): Iterable<Parsed
 function* parseTerms(line: TextLine, context: LineContext): Generator<ParsedTerm | Unreadable> {
   let { count } = context;
   for (const term of termsOf(line.text)) {
-    const value = wordAsName(term, line) ?? valueIn(term, context);
+    const value = wordAsName(term, line) ?? valueIn(term, line.number, context);
     const isLast = term.textAt + term.text.length >= line.text.length;
     const fault =
       count === context.count &&
@@ -84,12 +84,13 @@ function wordAsName({ text, textAt }: LineTerm, line: TextLine): TermValue | und
 
 function valueIn(
   { sign, text, textAt }: LineTerm,
+  line: number,
   { model, first }: Pick<LineContext, 'model' | 'first'>,
 ): TermValue {
   if (sign === 'for') {
     const clause = parseClause(text, textAt);
     if (clause instanceof PatternFault) return { kind: 'invalid', fault: clause };
-    return { kind: 'clause', conditions: clause };
+    return { kind: 'clause', conditions: clause.map((it) => ({ ...it, line })) };
   }
   return ONLY_ELLIPSIS.test(text) ? { kind: 'ellipsis' } : parseTyped(text, textAt, model.n, first);
 }

@@ -8,12 +8,11 @@ import type { Path } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { LinkTest } from '../link/link-test.js';
 import type { ChainReader, LinkSyntax, StepsRequest } from './chain-reader.js';
-import { gapNote } from './family-ellipsis.js';
 import { LabelReader } from './labels.js';
 import { parseLine } from './parse-line.js';
 import { pass, type ReadResult, type StepConsumer, type Unreadable } from './step.js';
-import { StepBuilder } from './step-builder.js';
-import { locateIn, positionIn } from './step-text.js';
+import { type EllipsisRule, StepBuilder } from './step-builder.js';
+import { locateIn } from './step-text.js';
 import type { ParsedTerm } from './terms.js';
 import { type ChainBody, ChainGrammar } from './text.js';
 import { TextScanner } from './text-scanner.js';
@@ -72,11 +71,8 @@ class PlainChain<Consumer extends StepConsumer>
   ) {
     const test = once(() => new LinkTest(definitions.model));
     this.#labels = new LabelReader(consumer);
-    this.#builder = new StepBuilder(definitions, reading, this.#labels, (ellipsis, end) => {
-      const obstacle = ellipsis.obstacle(test());
-      if (obstacle) reading.note(positionIn(end, end.signAt, undefined), gapNote(obstacle));
-      return obstacle === undefined;
-    });
+    const rule: EllipsisRule = (ellipsis) => ellipsis.obstacle(test()) ?? true;
+    this.#builder = new StepBuilder(definitions, reading, this.#labels, rule);
   }
 
   get count(): number {

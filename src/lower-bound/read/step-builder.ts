@@ -25,8 +25,13 @@ import type { ParsedTerm } from './terms.js';
 /** A text has statements if a definition or a variable occurs within this many steps. */
 export const FIRST_STEPS = 10_000;
 
-/** Whether an ellipsis over a family, which ends at this term, stands for its members' links. */
-export type EllipsisRule = (ellipsis: FamilyEllipsis, end: ParsedTerm) => boolean;
+/**
+ * Whether an ellipsis over a family, which ends at this term, stands for its members' links. A text
+ * says why it does not.
+ */
+export type EllipsisRule = (ellipsis: FamilyEllipsis, end: ParsedTerm) => boolean | string;
+
+const NO_FAMILY = 'its ends are not two names of one family that differ in one index';
 
 /**
  * Turns the terms of one chain into steps. It resolves names, verifies each `=`, and joins an
@@ -41,6 +46,8 @@ export class StepBuilder {
   /** Where an ellipsis starts that still lacks its next execution. */
   #ellipsisAt: Position | undefined;
   #ellipsisTerm: ParsedTerm | undefined;
+  /** Why that ellipsis states no links. */
+  #obstacle = NO_FAMILY;
 
   constructor(
     readonly definitions: Definitions,
@@ -75,12 +82,18 @@ export class StepBuilder {
     variables: IndexValues | undefined,
   ): FamilyEllipsis | undefined {
     const from = this.#ellipsisAt && this.#last?.text?.term;
-    const isLink = term.sign === '~' || term.sign === undefined;
+    const isLink = term.sign === '~' || term.sign === '≈' || term.sign === undefined;
     if (!from || !isLink || this.reading.ellipsesAreGaps) return undefined;
     if (!variables && !this.#hasMeaning(term)) return undefined;
-    const terms = [from, this.#ellipsisTerm!, term] as const;
-    const family = FamilyEllipsis.between(terms, variables, this.definitions);
-    return family && this.statesLinks(family, term) ? family : undefined;
+    const family = FamilyEllipsis.between(from, term, variables, this.definitions);
+    const verdict = family && this.statesLinks(family, term);
+    if (typeof verdict !== 'string') return verdict ? family : undefined;
+    this.#obstacle = verdict;
+    if (term.sign !== '≈' && this.#ellipsisTerm!.sign !== '≈') {
+      const at = positionIn(term, term.signAt, undefined);
+      this.reading.note(at, `this ellipsis was read as ≈, because ${verdict}`);
+    }
+    return undefined;
   }
 
   /**
@@ -94,9 +107,10 @@ export class StepBuilder {
     const { length } = family;
     // A witness before the ellipsis is that of the first link, and one after it that of the last.
     const before = this.#ellipsisTerm!.witness;
-    const last = { ...end, witness: end.witness ?? (length === 1 ? before : undefined) };
-    if (length === 1 && before?.text !== last.witness?.text)
-      this.#ignoreWitness(this.#ellipsisTerm!, variables);
+    // A single link may have both. It gets the first if that is wrong, so that it is reported.
+    const takesFirst = length === 1 && before && !(end.witness && family.startsWithWitness(before));
+    const last = takesFirst ? { ...end, witness: before } : end;
+    if (length === 0) this.#noteUnknownWitnesses([this.#ellipsisTerm!, end], variables);
     const stepAfter = (links: number): ReadStep | Unreadable => {
       const pattern = family.member(links);
       const between = {
@@ -114,6 +128,18 @@ export class StepBuilder {
       return this.append(stepTo(text, { sign: links === 0 ? '=' : '…', witness, label }));
     };
     return length === 0 ? [stepAfter(0)] : Array.from({ length }, (_, i) => stepAfter(i + 1));
+  }
+
+  /** An ellipsis of no links has no use for its witnesses, but a mistyped one deserves a note. */
+  #noteUnknownWitnesses(terms: readonly ParsedTerm[], variables: IndexValues | undefined): void {
+    const { first, model } = this.definitions;
+    for (const term of terms) {
+      const number = Number(term.witness?.text);
+      if (number < first || number >= first + model.n) {
+        const at = positionIn(term, term.signAt + 1, variables);
+        this.reading.note(at, `there is no witness p${number}, but this ellipsis has no links`);
+      }
+    }
   }
 
   /** Makes a step the last one. */
@@ -186,9 +212,10 @@ export class StepBuilder {
   #ellipsis(term: ParsedTerm, variables: IndexValues | undefined): Invalid | undefined {
     const at = positionIn(term, term.signAt, variables);
     if (this.count === 0 || term.sign === '=') return looseEllipsis(at);
-    if (!this.#ellipsisAt || term.sign === '≈') this.#ellipsisTerm = term;
-    else this.#ignoreWitness(term, variables);
-    this.#ellipsisAt ??= at;
+    if (this.#ellipsisAt) return this.#ignoreWitness(term, variables);
+    this.#ellipsisTerm = term;
+    this.#ellipsisAt = at;
+    this.#obstacle = NO_FAMILY;
     return undefined;
   }
 
@@ -226,6 +253,7 @@ export class StepBuilder {
     if (last === undefined) return undefined;
     return {
       isEllipsis: this.isInEllipsis,
+      ...(this.isInEllipsis && { obstacle: this.#obstacle }),
       at: this.#ellipsisAt ?? text.locate([]),
       end: text.at(text.term.textAt),
       ends: [last.text?.spelling ?? this.#notation(last.execution), text.spelling],

@@ -45,6 +45,8 @@ export interface ReadStep extends Step {
 /** A step that claims a chain instead of one link: a ≈ without a witness, or `~ … ~`. */
 export interface WrittenGap {
   readonly isEllipsis: boolean;
+  /** For an ellipsis, why it states no links, as a clause without "because". */
+  readonly obstacle?: string;
   /** Where its sign starts, and where the execution after it starts. */
   readonly at: Position;
   readonly end: Position;

@@ -74,7 +74,7 @@ export type RequirementFault = {
     }
   | { readonly code: 'claim.witness'; readonly link: number }
   | { readonly code: 'claim.links'; readonly found: number }
-  | { readonly code: 'claim.gap' }
+  | { readonly code: 'claim.gap'; readonly obstacle?: string }
   /** A sketch requires a chain for each of its gaps. */
   | ({ readonly code: 'chain.not-connected' } & Explanation)
 );
@@ -196,8 +196,10 @@ export function explainRequirement(
       };
     case 'claim.links':
       return { message: linksText(fault.found, requirements) };
-    case 'claim.gap':
-      return { message: 'this ellipsis leaves out links', hint: NO_GAPS };
+    case 'claim.gap': {
+      const why = fault.obstacle ? `, because ${fault.obstacle}` : '';
+      return { message: `this ellipsis leaves out links${why}`, hint: NO_GAPS };
+    }
     case 'chain.not-connected':
       return { message: fault.message, ...(fault.hint && { hint: fault.hint }) };
   }

@@ -1,6 +1,7 @@
 import { areForcedApart, forcedValue } from '../../kernel/chain/problem.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { isSame } from '../../model/notation/same-execution.js';
 import { textbookExecution } from '../../model/notation/textbook-name.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
 import type { StatedGraph } from './stated-graph.js';
@@ -10,7 +11,8 @@ export type EndNodes = readonly [starts: readonly number[], ends: readonly numbe
 
 /**
  * The ends to try, the best first: the required ones, then ones that would prove the bound, and
- * then those of the last statement's first instance. A file's names have no say in this.
+ * then those of the last statement's first instance. A file's names have no say in this. If one end
+ * is required, stated links may also prove the bound backwards.
  */
 export function endsToTry(
   graph: StatedGraph,
@@ -23,16 +25,22 @@ export function endsToTry(
   const where = (holds: (execution: Execution) => boolean): readonly number[] =>
     graph.nodes.flatMap(({ execution }, node) => (holds(execution) ? node : []));
   if (from && to) return [[nodeOf(from), nodeOf(to)]];
-  const bound: EndNodes = [
-    from
-      ? nodeOf(from)
-      : where((it) => (to ? areForcedApart(model, it, to) : forcedValue(model, it) === 0)),
-    to
-      ? nodeOf(to)
-      : where((it) => (from ? areForcedApart(model, from, it) : forcedValue(model, it) === 1)),
-  ];
-  if (claim === 'bound' || last === undefined) return [bound];
-  return [bound, [nodeOf(from ?? last[0]), nodeOf(to ?? last[1])]];
+  const given = from ?? to;
+  if (given === undefined) {
+    const forced = (value: number): readonly number[] =>
+      where((it) => forcedValue(model, it) === value);
+    const own = claim === 'bound' || !last ? [] : [[nodeOf(last[0]), nodeOf(last[1])] as const];
+    return [[forced(0), forced(1)], ...own];
+  }
+  const ordered = <End>(known: End, other: End): [End, End] =>
+    from ? [known, other] : [other, known];
+  const linked = new Set(nodeOf(given).flatMap((it) => graph.reachedFrom(it)));
+  const forwards = where((it) => areForcedApart(model, ...ordered(given, it)));
+  const backwards = where((it) => areForcedApart(model, ...ordered(it, given)));
+  const bound = ordered(nodeOf(given), [...forwards, ...backwards.filter((it) => linked.has(it))]);
+  // A path of no links would meet the requirement whatever the statements say.
+  const other = last && ordered(last[1], last[0]).find((it) => !isSame(it, given, model.rounds));
+  return claim === 'bound' || !other ? [bound] : [bound, ordered(nodeOf(given), nodeOf(other))];
 }
 
 /** The ends between which to look for a missing link. Some problems have no obvious ones. */

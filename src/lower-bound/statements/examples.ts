@@ -33,7 +33,7 @@ export interface StatementWords {
 }
 
 export interface StatementExample extends StatementWords {
-  /** The value of each variable. The variable of a run has several, in the order of the steps. */
+  /** The value of each variable. That of a series has several, in the order of the steps. */
   readonly values: Readonly<Record<string, readonly number[]>>;
   readonly steps: readonly ExampleStep[];
 }
@@ -72,18 +72,20 @@ function exampleOf(
   const withGap = new Set(gaps.filter((it) => lines.has(it.line)).map(valuesKey));
   const gapped = own.instances.filter((it) => withGap.has(valuesKey(it)));
   const candidates = nearestToMiddle(gapped.length > 0 ? gapped : own.instances);
-  const along = statement.variables.find((it) => runOf(candidates[0]!, it, own, read).length > 1);
-  const { run, steps } = candidates
+  const along = statement.variables.find(
+    (it) => seriesOf(candidates[0]!, it, own, read).length > 1,
+  );
+  const { series, steps } = candidates
     .map((instance) => {
-      const run = along ? runOf(instance, along, own, read) : [instance];
-      const steps = run.flatMap((it, i) => shown(it).slice(i === 0 ? 0 : 1));
-      return { run, steps, changes: visibleChanges(steps, model) };
+      const series = along ? seriesOf(instance, along, own, read) : [instance];
+      const steps = series.flatMap((it, i) => shown(it).slice(i === 0 ? 0 : 1));
+      return { series, steps, changes: visibleChanges(steps, model) };
     })
     .reduce((best, it) => (it.changes > best.changes ? it : best));
   const values = Object.fromEntries(
     statement.variables.map((it) => [
       it,
-      [...new Set(run.map(({ variables }) => variables![it]!))],
+      [...new Set(series.map(({ variables }) => variables![it]!))],
     ]),
   );
   return { ...wordsOf(statement), values, steps };
@@ -207,7 +209,7 @@ export function wordsOf({ terms, patterns, clauses, comments }: ChainStatement):
 }
 
 /** The instance of a single step, between the instances that lead to it and on from it. */
-function runOf(
+function seriesOf(
   typical: StatementInstance,
   variable: string,
   { statement, instances }: InstanceList,
@@ -226,9 +228,9 @@ function runOf(
   const step = continues(at, at + 1) || continues(at - 1, at) ? 1 : -1;
   let first = at;
   while (continues(first - step, first)) first -= step;
-  const run = [family[first]!.instance];
-  for (let i = first; continues(i, i + step); i += step) run.push(family[i + step]!.instance);
-  return run;
+  const series = [family[first]!.instance];
+  for (let i = first; continues(i, i + step); i += step) series.push(family[i + step]!.instance);
+  return series;
 }
 
 function nearestToMiddle(instances: readonly StatementInstance[]): readonly StatementInstance[] {

@@ -1,100 +1,103 @@
 import type { Invalid } from '../../input/diagnostic.js';
-import type { Reading } from '../../input/reading.js';
-import type { Definitions } from '../../model/notation/definitions.js';
+import { Reading } from '../../input/reading.js';
 import { indicesOf, isTextbookName } from '../../model/notation/definitions.js';
 import { formatName } from '../../model/notation/pattern.js';
 import { LimitReached, type Work } from '../../work.js';
-import { LinkTest } from '../link/link-test.js';
-import { gapNote } from '../read/family-ellipsis.js';
-import { LabelReader } from '../read/labels.js';
-import type { StepConsumer } from '../read/step.js';
-import { type EllipsisRule, StepBuilder } from '../read/step-builder.js';
-import { positionIn } from '../read/step-text.js';
-import type { ParsedTerm } from '../read/terms.js';
+import { Connector } from '../connect/connector.js';
+import { settleScope } from './clause-scope.js';
+import { type ReadableInstances, withEllipses } from './instance-steps.js';
 import {
   constraintsOf,
   type InstanceList,
   type InstanceRoom,
   type StatementInstance,
-  stepsOf,
   tooManyExecutions,
-  USUAL_SIZE,
   variablesIn,
   wholeRoom,
 } from './instances.js';
+import { instancesByLine, joined } from './line-groups.js';
 import { descendingList, processZero } from './no-instance.js';
 import { placeOf, type StatementText } from './read-statements.js';
-import { instancesOfRun } from './runs.js';
+import { settleEmptyLists } from './reversed-lists.js';
 import type { ChainStatement } from './statement.js';
+import { StatementTrials } from './trials.js';
 
 /** What a file's statements stand for. */
-export interface FileInstances {
+export interface FileInstances extends ReadableInstances {
   readonly text: StatementText;
-  /** One for each statement that is no definition. */
-  readonly lists: readonly InstanceList[];
+  /** The instances of each statement before the lines of a group are joined. */
+  readonly lines: readonly InstanceList[];
   /** Set if the executions do not all fit in memory, so that they can only be streamed. */
   readonly tooLarge: Invalid | undefined;
-  /** Starts a chain whose steps are those of some instances. */
-  readonly builder: (consumer: Pick<StepConsumer, 'labels'>) => StepBuilder;
+  /** The same file with all links of the statements that hold without a neighbour's clause. */
+  readonly wider?: FileInstances;
 }
 
-/** Finds the instances of all statements, and notes where the author may have meant others. */
-export function* instancesOf(text: StatementText, reading: Reading): Work<FileInstances | Invalid> {
-  const { runs, definitions } = text;
-  const lists: InstanceList[] = [];
-  const room = wholeRoom();
+/** Finds the instances of all statements that are no definitions. */
+export function* instancesOf(
+  text: StatementText,
+  trials: StatementTrials,
+): Work<FileInstances | Invalid> {
+  const { groups, definitions } = text;
+  const { reading } = trials;
+  const all: GroupInstances[] = [];
+  const room = wholeRoom(definitions.assignments);
   let tooLarge: Invalid | undefined;
-  for (const run of runs) {
-    const found = yield* listsOf(run, text, room);
+  for (const group of groups) {
+    const found = yield* instancesOfGroup(group, text, room, trials);
     if ('kind' in found) return found;
-    if (room.executions < 0) tooLarge ??= tooManyExecutions(run[0]!);
-    for (const list of found) lists.push(list);
+    if (room.executions < 0) tooLarge ??= tooManyExecutions(group[0]!);
+    all.push(found);
   }
-  noteCaps(lists, reading);
   noteRoundIndex(text, reading);
   noteOtherFont(text, reading);
-  const linked = new Set<ParsedTerm>();
-  for (const list of lists)
-    for (const term of yield* linkedEllipses(list, definitions, reading, room)) linked.add(term);
-  const rule: EllipsisRule = (_, term) => linked.has(term);
-  const builder: FileInstances['builder'] = (consumer) =>
-    new StepBuilder(definitions, reading, new LabelReader(consumer), rule);
-  return { text, lists, tooLarge, builder };
+  const lists = all.flatMap((it) => it.lists);
+  const instances = yield* withEllipses(lists, definitions, reading, { ...room });
+  const file = { ...instances, text, lines: all.flatMap((it) => it.lines), tooLarge };
+  if (!all.some((it) => it.wider)) return file;
+  const widest = all.flatMap((it) => it.wider ?? it.lists);
+  const wider = yield* withEllipses(widest, definitions, reading.withoutNotes(), room);
+  return { ...file, wider: { ...file, ...wider } };
 }
 
-function* listsOf(
-  run: readonly ChainStatement[],
-  { runs, definitions }: StatementText,
+interface GroupInstances extends Pick<FileInstances, 'lines' | 'lists'> {
+  readonly wider?: readonly InstanceList[];
+}
+
+function* instancesOfGroup(
+  group: readonly ChainStatement[],
+  { groups, definitions, layout }: StatementText,
   room: InstanceRoom,
-): Work<readonly InstanceList[] | Invalid> {
-  const descending = run.map((it) => descendingList(it, definitions)).find((it) => it);
+  trials: StatementTrials,
+): Work<GroupInstances | Invalid> {
+  const descending = group.map((it) => descendingList(it, definitions)).find((it) => it);
   if (descending) return descending;
-  const found = run[0]!.definition ? [] : yield* instancesOfRun(run, definitions, room);
-  const hasNoInstance = 'kind' in found && found.diagnostic.code === 'format.syntax';
-  return (hasNoInstance && processZero(runs.flat(), definitions)) || found;
+  const given = group[0]!.definition ? [] : yield* instancesByLine(group, definitions, room);
+  if ('kind' in given) return given;
+  const lines: InstanceList[] = [];
+  const wider: InstanceList[] = [];
+  for (const [i, found] of given.entries()) {
+    const { list, widest } = yield* settleScope(group[i]!, found, layout, trials);
+    if ('kind' in list) return processZero(groups.flat(), definitions) ?? list;
+    lines.push(yield* settleEmptyLists(list, trials));
+    wider.push(...(widest ?? lines.slice(-1)));
+  }
+  const isWider = wider.some((it, i) => it !== lines[i]);
+  return { lines, lists: joined(lines), ...(isWider && { wider }) };
 }
 
-function noteCaps(lists: readonly InstanceList[], reading: Reading): void {
-  for (const { statement, capped } of lists)
-    for (const { variable, cap } of capped) {
-      const at = placeOf(statement.terms[0]!);
-      const message = `${variable} could take infinitely many values on line ${at.line}, so only`;
-      reading.note(at, `${message} those up to ${cap} were checked`);
-    }
-}
-
-function noteRoundIndex({ runs, definitions }: StatementText, reading: Reading): void {
+function noteRoundIndex({ groups, definitions }: StatementText, reading: Reading): void {
   const { rounds } = definitions.model;
   const found = definitions.all.find((it) => indicesOf(it.name).some(({ text }) => text === 'r'));
   if (rounds <= 1 || found === undefined) return;
-  const terms = runs.flat().flatMap((it) => it.terms);
+  const terms = groups.flat().flatMap((it) => it.terms);
   const at = terms.map(placeOf).find((it) => it.line === found.line)!;
   const meaning = `${formatName(found.name)} is only defined for r=${rounds}`;
   reading.note(at, `r is the number of rounds, so ${meaning}; for any round, use another letter`);
 }
 
-function noteOtherFont({ runs, definitions }: StatementText, reading: Reading): void {
-  for (const { terms, patterns } of runs.flat())
+function noteOtherFont({ groups, definitions }: StatementText, reading: Reading): void {
+  for (const { terms, patterns } of groups.flat())
     for (const [i, pattern] of patterns.entries()) {
       const name = pattern?.start;
       if (name?.kind !== 'name' || isTextbookName(name) || definitions.isOwn(name)) continue;
@@ -103,47 +106,24 @@ function noteOtherFont({ runs, definitions }: StatementText, reading: Reading): 
     }
 }
 
-/** The ellipses of a statement that run over linked members in all its instances. */
-function* linkedEllipses(
-  { statement, instances }: InstanceList,
-  definitions: Definitions,
-  reading: Reading,
-  room: InstanceRoom,
-): Work<readonly ParsedTerm[]> {
-  if (!statement.terms.some((it) => it.value.kind === 'ellipsis')) return [];
-  const test = new LinkTest(definitions.model);
-  const isLinked = new Map<ParsedTerm, boolean>();
-  const labels = new LabelReader({ labels: 'none' });
-  for (const instance of instances) {
-    const rule: EllipsisRule = (ellipsis, term) => {
-      if (isLinked.get(term) === false) return false;
-      const size = ellipsis.length * Math.max(1, (2 * definitions.model.n) / USUAL_SIZE);
-      const obstacle = size > room.executions ? 'they are too many' : ellipsis.obstacle(test);
-      if (obstacle) reading.note(positionIn(term, term.signAt, undefined), gapNote(obstacle));
-      else room.executions -= size;
-      isLinked.set(term, obstacle === undefined);
-      return false;
-    };
-    for (const _ of stepsOf(instance, new StepBuilder(definitions, reading, labels, rule))) yield 0;
-  }
-  return [...isLinked].flatMap(([term, holds]) => (holds ? term : []));
-}
-
 /**
  * The first instance of the statement or definition that reaches to a line. A statement comes with
  * all its instances, unless they are in error.
  */
 export function* exampleAt(
-  { runs, definitions }: StatementText,
+  text: StatementText,
   line: number,
 ): Work<{ readonly instance: StatementInstance; readonly list?: InstanceList } | undefined> {
+  const { groups, definitions } = text;
   const startsAbove = ({ terms }: ChainStatement): boolean => terms[0]!.line.number <= line;
-  const run = runs.findLast(([first]) => startsAbove(first!));
-  if (run === undefined) return undefined;
-  const found = run[0]!.definition ? [] : yield* instancesOfRun(run, definitions, wholeRoom());
-  const list = 'kind' in found ? undefined : found.findLast((it) => startsAbove(it.statement));
+  const group = groups.findLast(([first]) => startsAbove(first!));
+  if (group === undefined) return undefined;
+  const trials = new StatementTrials(definitions, new Reading(), new Connector(definitions.model));
+  const found = yield* instancesOfGroup(group, text, wholeRoom(definitions.assignments), trials);
+  const list =
+    'kind' in found ? undefined : found.lists.findLast((it) => startsAbove(it.statement));
   if (list) return { instance: list.instances[0]!, list };
-  const statement = run.findLast(startsAbove)!;
+  const statement = group.findLast(startsAbove)!;
   try {
     for (const first of definitions.assignments.of(constraintsOf(statement, definitions))) {
       if (first === undefined) yield 0;

@@ -6,13 +6,13 @@ import type { Connector } from '../connect/connector.js';
 import type { ChainRequirements, RequirementFault } from '../requirements/requirements.js';
 import { type EndNodes, endsToTry, milestone } from './chain-ends.js';
 import type { FileInstances } from './file-instances.js';
-import { executionAt, PAUSE_INTERVAL, stepsOf } from './instances.js';
+import { executionAt } from './instances.js';
 import { pathSteps } from './path-steps.js';
 import { placeOf } from './read-statements.js';
 import type { StatedChain } from './stated-chain.js';
 import { addGaps, type DecidedStatedGaps, decideStatedGaps } from './stated-gaps.js';
 import type { EdgeKind, StatedEdge, StatedGraph, StatedPath } from './stated-graph.js';
-import { StatedLinks } from './stated-links.js';
+import type { StatedLinks } from './stated-links.js';
 
 export interface PathRequest {
   /** It has the model in which links are checked. */
@@ -27,28 +27,11 @@ export interface PathRequest {
 export interface PathChain extends StatedChain {
   /** Whether the ends are only those of the last statement, for want of better ones. */
   readonly hasArbitraryEnds: boolean;
-  /** Whether a ≈ of the file could be neither proven nor refuted. */
-  readonly hasUndecided: boolean;
+  /** What is known about all statements, such as "every statement holds". */
+  readonly summary: string;
   /** Records the notes that apply if this is the file's chain. */
   readonly addNotes: () => void;
 }
-
-/** Checks each instance as a chain of its own, which gives the graph of the stated links. */
-export function* checkInstances(
-  { lists, builder }: FileInstances,
-  { connector, all }: PathRequest,
-): Work<StatedLinks> {
-  const stated = new StatedLinks(connector.model, all);
-  const instances = lists.flatMap((it) => it.instances);
-  for (const [i, instance] of instances.entries()) {
-    if (!stated.add(stepsOf(instance, builder(NO_LABELS)))) return stated;
-    if (i % PAUSE_INTERVAL === 0 || instance.statement.terms.length > 8) yield i / instances.length;
-  }
-  stated.finish();
-  return stated;
-}
-
-const NO_LABELS = { labels: 'none' } as const;
 
 /** Whether the stated links alone connect the required ends, or ends that prove the bound. */
 export function linksSuffice({ graph, model }: StatedLinks, required: ChainRequirements): boolean {
@@ -74,9 +57,9 @@ export function* findPath(
   const candidates = endsToTry(graph, model, requirements, own);
   const ends = candidates.find((it) => areConnected(it, gaps.components));
   const path = ends && (yield* pathBetween(ends, graph, gaps, request));
-  const hasUndecided = gaps.undecided.length > 0;
+  const summary = summaryOf(gaps, reading);
   if (path === undefined) {
-    const fault = unreachedEnd(request, definitions.first, hasUndecided);
+    const fault = unreachedEnd(request, definitions.first, summary);
     faults.add({ kind: 'demand', at: placeOf(last.statement.terms.at(-1)!), fault }, 0);
     return undefined;
   }
@@ -85,12 +68,17 @@ export function* findPath(
     size: path.edges.length + 1,
     steps: ({ labels }) => pathSteps(path, labels !== 'none'),
     hasArbitraryEnds: ends !== candidates[0] && !requirements.from && !requirements.to,
-    hasUndecided,
+    summary,
     addNotes() {
       if (unused)
         reading.note(unused.gap.at, 'this ≈ cannot be decided, but the chain does not need it');
     },
   };
+}
+
+function summaryOf({ undecided }: DecidedStatedGaps, { guesses }: Reading): string {
+  if (undecided.length > 0) return 'no statement was found to be false';
+  return guesses.length > 0 ? 'the statements hold as they were read' : 'every statement holds';
 }
 
 function areConnected([starts, ends]: EndNodes, components: UnionFind): boolean {
@@ -125,14 +113,13 @@ function* pathBetween(
 function unreachedEnd(
   { connector, requirements }: PathRequest,
   first: number,
-  hasUndecided: boolean,
+  summary: string,
 ): RequirementFault {
   const { model } = connector;
   const { from, to } = requirements;
   const [start, end] = [from, to].map((it) => it && briefExecution(it, first));
   const ends = [start && ` from ${start}`, end && ` to ${end}`].filter(Boolean).join('');
-  const all = hasUndecided ? 'no statement was found to be false' : 'every statement holds';
-  const message = `${all}, but together they ${
+  const message = `${summary}, but together they ${
     ends ? `give no chain${ends}` : 'do not prove the lower bound'
   }`;
   const [found, wanted] = [from ?? milestone(model, 0), to ?? milestone(model, model.n)];

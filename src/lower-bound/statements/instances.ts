@@ -1,11 +1,13 @@
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type {
+  Assignments,
   CappedVariable,
   Constraints,
   VariableAssignment,
 } from '../../model/notation/assignments.js';
 import type { ClauseCondition } from '../../model/notation/clause.js';
+import { conditionOn } from '../../model/notation/clause.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { processRegion } from '../../model/notation/existence.js';
 import {
@@ -50,12 +52,13 @@ export interface InstanceList {
 
 /** What is left of the limits on a file. */
 export interface InstanceRoom {
+  readonly assignments: Assignments;
   instances: number;
   executions: number;
 }
 
-export function wholeRoom(): InstanceRoom {
-  return { instances: MAX_EXECUTIONS / 2, executions: MAX_EXECUTIONS };
+export function wholeRoom(assignments: Assignments): InstanceRoom {
+  return { assignments, instances: MAX_EXECUTIONS / 2, executions: MAX_EXECUTIONS };
 }
 
 /** Finds the instances of a statement, and builds their executions. */
@@ -64,7 +67,7 @@ export function* instancesWithin(
   statement: ChainStatement,
   definitions: Definitions,
 ): Work<InstanceList | Invalid> {
-  const { assignments } = definitions;
+  const { assignments } = room;
   const instances: StatementInstance[] = [];
   try {
     for (const found of assignments.of(constraintsOf(statement, definitions))) {
@@ -81,7 +84,7 @@ export function* instancesWithin(
   const { capped } = assignments;
   return instances.length > 0
     ? { statement, instances, capped }
-    : noInstance(statement, definitions);
+    : noInstance(statement, definitions, assignments);
 }
 
 export function variablesIn(
@@ -98,12 +101,8 @@ export function variablesIn(
  */
 export function constraintsOf(statement: ChainStatement, definitions: Definitions): Constraints {
   const { terms, patterns, variables, conditions, inherited } = statement;
-  const isBounded = variables.every((variable) =>
-    (['lower', 'upper'] as const).every((side) =>
-      conditions.some((it) => it[side].includes(variable)),
-    ),
-  );
-  if (isBounded) return { variables, conditions, patterns: [] };
+  if (variables.every((it) => isBounded(it, conditions)))
+    return { variables, conditions, patterns: [] };
   const witnesses = terms.flatMap(({ witness }) =>
     witness?.variables.length ? witnessExists(witness, definitions) : [],
   );
@@ -114,17 +113,19 @@ export function constraintsOf(statement: ChainStatement, definitions: Definition
   };
 }
 
+/** Whether conditions bound a variable on both sides. */
+export function isBounded(variable: string, conditions: readonly ClauseCondition[]): boolean {
+  const sides = ['lower', 'upper'] as const;
+  return sides.every((side) => conditions.some((it) => it[side].includes(variable)));
+}
+
 function witnessExists(witness: IndexSum, { model, first }: Definitions): ClauseCondition {
+  const isProcess = (values: IndexValues): boolean =>
+    witness.valueIn(values) >= first && witness.valueIn(values) < first + model.n;
   return {
-    variables: witness.variables,
-    at: witness.at,
-    holds: (values) =>
-      witness.valueIn(values) >= first && witness.valueIn(values) < first + model.n,
+    ...conditionOn(witness.variables, isProcess),
     whyNot: (values) => `there is no witness p${witness.valueIn(values)}`,
     region: processRegion(witness, first),
-    lower: [],
-    upper: [],
-    lists: [],
   };
 }
 

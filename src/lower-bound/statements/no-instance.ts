@@ -1,5 +1,6 @@
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { typedPosition } from '../../input/lines.js';
+import type { Assignments } from '../../model/notation/assignments.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { regionsOf } from '../../model/notation/existence.js';
 import { type IndexSum, modelValues } from '../../model/notation/index-expression.js';
@@ -23,8 +24,9 @@ import type { ChainStatement } from './statement.js';
 export function noInstance(
   { terms, variables, clauses }: ChainStatement,
   definitions: Definitions,
+  assignments: Assignments,
 ): Invalid {
-  const { model, assignments } = definitions;
+  const { model } = definitions;
   const { pattern, instance, values } = assignments.missing ?? {};
   const term = terms.find((it) => it.value.kind === 'pattern' && it.value.pattern === pattern);
   const message = `this statement has no instance with n=${model.n}`;

@@ -3,7 +3,7 @@ import type { Input } from '../../input/input.js';
 import { typedPosition } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
 import { TextReader } from '../../input/text-reader.js';
-import { MAX_ASSIGNMENTS } from '../../model/notation/assignments.js';
+import { type CappedVariable, MAX_ASSIGNMENTS } from '../../model/notation/assignments.js';
 import type { ClauseCondition } from '../../model/notation/clause.js';
 import {
   type Definition,
@@ -28,6 +28,7 @@ import { looseEllipsis } from '../read/step-builder.js';
 import { undefinedName } from '../read/syntax-hint.js';
 import type { ParsedTerm } from '../read/terms.js';
 import { type ChainBody, ChainGrammar } from '../read/text.js';
+import { ClauseLayout } from './layout.js';
 import {
   type ChainStatement,
   followsDirectly,
@@ -53,8 +54,11 @@ const MAX_COMMENT_LINES = 20;
 export interface StatementText {
   readonly kind: 'statements';
   readonly definitions: Definitions;
-  /** In a run, each statement starts by repeating the last execution of the one before it. */
-  readonly runs: readonly (readonly ChainStatement[])[];
+  /** In a group, each statement starts by repeating the last execution of the one before it. */
+  readonly groups: readonly (readonly ChainStatement[])[];
+  readonly layout: ClauseLayout;
+  /** The definitions whose test for an overlap with earlier ones stopped at a variable's cap. */
+  readonly cappedDefinitions: ReadonlyMap<NamePattern, CappedVariable>;
   /** The position of the end of the text. */
   readonly end: Position;
 }
@@ -77,8 +81,10 @@ class StatementReader implements ChainBody<StatementText> {
   readonly definitions: Definitions;
   /** The number of steps so far. */
   count = 0;
-  readonly #runs: (readonly ChainStatement[])[] = [];
-  /** The run that the next line may continue. */
+  readonly #groups: (readonly ChainStatement[])[] = [];
+  readonly #layout = new ClauseLayout();
+  readonly #capped = new Map<NamePattern, CappedVariable>();
+  /** The group that the next line may continue. */
   #open: WrittenStatement[] = [];
   /** The comment lines since the last line with terms. */
   #comments: string[] = [];
@@ -101,6 +107,7 @@ class StatementReader implements ChainBody<StatementText> {
       if (++this.count > MAX_STATEMENT_STEPS) return tooManySteps(placeOf(term));
       terms.push(term);
     }
+    this.#layout.add(terms);
     if (terms.length === 0) return undefined;
     const isDetached = this.#isDetached(terms);
     const { number, wraps = 0 } = terms.at(-1)!.line;
@@ -116,14 +123,25 @@ class StatementReader implements ChainBody<StatementText> {
     if (line === this.#formulaEnd + 1) this.#formulaEnd = line;
   }
 
-  /** Whether a line is a clause that is apart from the statement above, and ends no sentence. */
+  /**
+   * Whether a line is a clause that is apart from the statement above, and ends no sentence:
+   *
+   *     # Lemma 2
+   *     for j ≥ 1
+   */
   #isDetached(terms: readonly ParsedTerm[]): boolean {
     const isApart = this.#detached.length > 0 || terms[0]!.line.number > this.#formulaEnd + 1;
     const isClause = terms.every((it) => it.value.kind === 'clause' && !it.text.endsWith('.'));
     return isClause && isApart && Boolean(this.#open.at(-1)?.terms.length);
   }
 
-  /** Such a clause belongs to a statement directly below it, unless that lacks its variables. */
+  /**
+   * Such a clause belongs to a statement directly below it, unless that lacks its variables. So
+   * this one goes to the statement above instead:
+   *
+   *     for j ≥ 1
+   *     α^i ~ α_1^i
+   */
   #placeDetached(next: readonly ParsedTerm[]): Invalid | undefined {
     const clauses = this.#detached;
     if (clauses.length === 0) return undefined;
@@ -149,6 +167,7 @@ class StatementReader implements ChainBody<StatementText> {
   }
 
   comment(text: string): void {
+    this.#layout.add([]);
     if (this.#comments.length < MAX_COMMENT_LINES) this.#comments.push(text);
   }
 
@@ -157,15 +176,27 @@ class StatementReader implements ChainBody<StatementText> {
     const fault = this.#placeDetached([]) ?? this.#close();
     if (fault) return fault;
     // Unlike a definition, a statement may use the definitions below it.
-    const unknown = this.#runs
+    const unknown = this.#groups
       .flat()
       .flatMap((it) => it.terms)
       .find((it) => !this.#isKnown(it));
     if (unknown) return undefinedName(patternOf(unknown)!, placeOf(unknown), definitions);
-    return { kind: 'statements', definitions, runs: this.#runs, end };
+    return {
+      kind: 'statements',
+      definitions,
+      groups: this.#groups,
+      layout: this.#layout,
+      cappedDefinitions: this.#capped,
+      end,
+    };
   }
 
-  /** Whether a line continues the last statement, repeats its last execution, or does neither. */
+  /**
+   * Whether a line continues the last statement, repeats its last execution, or does neither:
+   *
+   *     A ~ B        A ~ B        A ~ B
+   *       ~ C        B ~ C        C ~ D
+   */
   #relationOf([first, second]: readonly ParsedTerm[]): 'continues' | 'repeats' | 'new' {
     const terms = this.#open.at(-1)?.terms;
     if (terms === undefined || leadsStatement(first!, this.#open.at(-1)!)) return 'new';
@@ -193,11 +224,11 @@ class StatementReader implements ChainBody<StatementText> {
     });
   }
 
-  /** Ends the current run. */
+  /** Ends the current group. */
   #close(): Invalid | undefined {
-    const run = this.#open;
+    const group = this.#open;
     this.#open = [];
-    const { terms, clauses, comments } = merged(run);
+    const { terms, clauses, comments } = merged(group);
     if (terms.length === 0) return clauses[0] && error(clauses[0], 'this clause has no statement');
     const ellipsis = [terms[0]!, terms.at(-1)!].find((it) => it.value.kind === 'ellipsis');
     if (ellipsis) return looseEllipsis(placeOf(ellipsis));
@@ -212,11 +243,17 @@ class StatementReader implements ChainBody<StatementText> {
       if (fault) return fault;
     }
     const definition = terms.length === 2 ? this.definitions.all[before] : undefined;
-    this.#runs.push(separateStatements(run) ?? [{ ...whole, definition }]);
+    this.#groups.push(separateStatements(group) ?? [{ ...whole, definition }]);
     return undefined;
   }
 
-  /** Records the definition that a step makes, if it makes one. */
+  /**
+   * Records the definition that a step makes, if it makes one. An = defines a name that has no
+   * meaning yet, so here the first line defines C_k, and the second is checked:
+   *
+   *     C_k = 1^k 0^{n-k}
+   *     C_k = α^k
+   */
   #define(
     left: ParsedTerm,
     right: ParsedTerm,
@@ -265,6 +302,9 @@ class StatementReader implements ChainBody<StatementText> {
       return invalid('format.too-long', placeOf(bodyTerm), message, 'write this execution out');
     }
     this.#depths.set(name.letter, depth);
+    // If the family exists already, the latest search was the one for an overlap.
+    const [capped] = this.definitions.isOwn(name) ? this.definitions.assignments.capped : [];
+    if (capped) this.#capped.set(name, capped);
     this.definitions.add(definition);
     return undefined;
   }

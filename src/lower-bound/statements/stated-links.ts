@@ -2,11 +2,14 @@ import { Checker } from '../../kernel/chain/checker.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import type { Work } from '../../work.js';
 import { type ChainFault, FaultList, type FaultTally, unreadableFault } from '../faults/faults.js';
 import { LinkTest } from '../link/link-test.js';
 import type { ReadStep, Unreadable, WrittenGap } from '../read/step.js';
 import type { StepText } from '../read/step-text.js';
 import type { ParsedTerm } from '../read/terms.js';
+import type { ReadableInstances } from './instance-steps.js';
+import { PAUSE_INTERVAL, stepsOf } from './instances.js';
 import { StatedGraph, type StatedStep } from './stated-graph.js';
 
 /** A ≈ or an ellipsis in one instance. */
@@ -20,6 +23,27 @@ interface PlacedNode {
   readonly text: StepText;
   readonly node: number;
 }
+
+/** Checks each instance as a chain of its own, which gives the graph of the stated links. */
+export function* checkInstances(
+  parts: readonly ReadableInstances[],
+  model: Model,
+  all = false,
+): Work<StatedLinks> {
+  const stated = new StatedLinks(model, all);
+  for (const { lists, builder } of parts) {
+    const instances = lists.flatMap((it) => it.instances);
+    for (const [i, instance] of instances.entries()) {
+      if (!stated.add(stepsOf(instance, builder(NO_LABELS)))) return stated;
+      const isLong = instance.statement.terms.length > 8;
+      if (i % PAUSE_INTERVAL === 0 || isLong) yield i / instances.length;
+    }
+  }
+  stated.finish();
+  return stated;
+}
+
+const NO_LABELS = { labels: 'none' } as const;
 
 /** Checks each ~ in the instances of statements, and builds the graph of the stated links. */
 export class StatedLinks implements FaultTally {

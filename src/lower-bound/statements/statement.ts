@@ -1,5 +1,6 @@
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { typedPosition, typedSpan } from '../../input/lines.js';
+import type { ReadingGuess } from '../../input/reading.js';
 import type { ClauseCondition } from '../../model/notation/clause.js';
 import type { Definition } from '../../model/notation/definitions.js';
 import { variablesOf } from '../../model/notation/index-expression.js';
@@ -20,10 +21,10 @@ export interface ChainStatement {
   readonly clauses: readonly ParsedTerm[];
   /** Those of its own clauses, and those of other lines that lack the condition's variables. */
   readonly conditions: readonly ClauseCondition[];
-  /** Those that it gets from a clause further down in its run. */
+  /** Those that narrow it without asking for an instance, such as those of a clause below it. */
   readonly inherited: readonly ClauseCondition[];
   /**
-   * Whether it follows the previous statement of its run without a blank line, comment or title.
+   * Whether it follows the previous statement of its group without a blank line, comment or title.
    */
   readonly isDirectlyBelow: boolean;
   /** The comment lines between it and the previous statement, and those at its lines' ends. */
@@ -47,11 +48,58 @@ export function statementOf(
   const variables = variablesOf(
     terms.flatMap((it, i) => [it.witness ?? [], patterns[i] ?? []].flat()),
   );
-  const conditions = clauses.flatMap(({ value }) =>
-    value.kind === 'clause' ? value.conditions : [],
-  );
+  const conditions = conditionsIn(clauses);
   const isDirectlyBelow = terms[0] !== undefined && followsDirectly(terms[0], endsOf(previous));
   return { ...written, patterns, variables, conditions, inherited: [], isDirectlyBelow };
+}
+
+export function conditionsIn(terms: readonly ParsedTerm[]): readonly ClauseCondition[] {
+  return terms.flatMap(({ value }) => (value.kind === 'clause' ? value.conditions : []));
+}
+
+/** The conditions among these that have no other variables than the statement. */
+export function applicable(
+  conditions: readonly ClauseCondition[],
+  { variables }: ChainStatement,
+): readonly ClauseCondition[] {
+  return conditions.filter((it) => it.variables.every((letter) => variables.includes(letter)));
+}
+
+/** The statement with other patterns in its terms. */
+export function withPatterns(
+  statement: ChainStatement,
+  change: (pattern: ExecutionPattern) => ExecutionPattern,
+): ChainStatement {
+  const terms = statement.terms.map(({ value, ...term }) => ({
+    ...term,
+    value: value.kind === 'pattern' ? { ...value, pattern: change(value.pattern) } : value,
+  }));
+  return { ...statement, terms, patterns: terms.map(patternOf) };
+}
+
+/** A guess about a statement. It may be the cause of any error in that statement. */
+export function guessAbout(
+  statement: ChainStatement,
+  assumed: string,
+  remedy: string,
+): ReadingGuess {
+  const { line, textAt } = statement.terms[0]!;
+  return {
+    at: typedPosition(line, textAt),
+    assumed,
+    remedy,
+    touches: (it) => isOnLine(statement, it),
+  };
+}
+
+export function isOnLine(statement: ChainStatement, line: number): boolean {
+  const { number, wraps = 0 } = statement.terms.at(-1)!.line;
+  return firstLineOf(statement) <= line && line <= number + wraps;
+}
+
+/** The number of the line on which a statement starts. */
+export function firstLineOf({ terms }: ChainStatement): number {
+  return terms[0]!.line.number;
 }
 
 export function merged(parts: readonly WrittenStatement[]): WrittenStatement {
@@ -62,18 +110,23 @@ export function merged(parts: readonly WrittenStatement[]): WrittenStatement {
   };
 }
 
-/** The statements of a run's lines, or undefined if they are all one statement. */
+/** The statements of a group's lines, or undefined if they are all one statement. */
 export function separateStatements(
-  run: readonly WrittenStatement[],
+  group: readonly WrittenStatement[],
 ): readonly ChainStatement[] | undefined {
-  const lines = withoutLoneLines(run).map((it, i, all) => statementOf(it, all[i - 1]));
+  const lines = withoutLoneLines(group).map((it, i, all) => statementOf(it, all[i - 1]));
   return lines.length > 1 ? withPlacedConditions(lines) : undefined;
 }
 
-/** A line with a single execution claims nothing, so it becomes part of its neighbour. */
-function withoutLoneLines(run: readonly WrittenStatement[]): readonly WrittenStatement[] {
+/**
+ * A line with a single execution claims nothing, so it becomes part of its neighbour:
+ *
+ *     α^i ~ α_1^i
+ *     α_1^i
+ */
+function withoutLoneLines(group: readonly WrittenStatement[]): readonly WrittenStatement[] {
   const groups: WrittenStatement[][] = [];
-  for (const line of run) {
+  for (const line of group) {
     const last = groups.at(-1);
     const isLone = line.terms.length < 2 || last?.every((it) => it.terms.length < 2);
     if (last && isLone) last.push(line);
@@ -83,7 +136,12 @@ function withoutLoneLines(run: readonly WrittenStatement[]): readonly WrittenSta
 }
 
 /**
- * Gives each condition to the nearest line that has its variables, preferably one above it.
+ * Gives each condition to the nearest line that has its variables, preferably one above it. Here,
+ * `j ≥ 1` goes to the first line:
+ *
+ *     α_j^i ≈ α_{n-1}^i
+ *     α_{n-1}^i ~ β_{n-1}^i for j ≥ 1
+ *
  * Returns undefined if a condition relates several lines, which makes them one statement.
  */
 function withPlacedConditions(
@@ -112,7 +170,13 @@ export function followsDirectly({ line }: ParsedTerm, above: readonly ParsedTerm
   );
 }
 
-/** A clause on a line of its own ends the statement above it, unless it starts a sentence. */
+/**
+ * A clause on a line of its own ends the statement above it, as on the left, unless it starts a
+ * sentence, as on the right:
+ *
+ *     A_j ~ B_j        A_j ~ B_j
+ *     for j ≥ 1        For j ≥ 1,
+ */
 export function leadsStatement(first: ParsedTerm, above: WrittenStatement): boolean {
   const { isLeading, sign, line, text, textAt } = first;
   if (isLeading || sign !== 'for') return isLeading === true;

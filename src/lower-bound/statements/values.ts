@@ -67,7 +67,7 @@ export function whySkipped(
   const values = { ...modelValues(definitions.model), ...variables };
   const failed = constraintsOf(statement, definitions).conditions.find((it) => !it.holds(values));
   const { inherited } = statement;
-  const clause = inherited.includes(failed!) ? 'the clause on a line below' : 'the clause';
+  const clause = inherited.includes(failed!) ? `the clause on line ${failed!.line}` : 'the clause';
   if (failed) return failed.whyNot?.(values) ?? `${clause} excludes it`;
   for (const pattern of statement.patterns) {
     const instance = pattern && instantiate(pattern, values, definitions);

@@ -47,6 +47,7 @@ interface Prefix {
   readonly shorter: Prefix | undefined;
   readonly variables: readonly string[];
   instance?: ExistingInstance;
+  hasFailed?: true;
 }
 
 /** The constraints that can be tried once another variable has its value. */
@@ -81,7 +82,10 @@ interface AssignmentContext extends PatternContext {
  * the work.
  */
 export class Assignments {
-  /** The first execution that did not exist in the latest search, and the values at that time. */
+  /**
+   * The execution at which the latest search failed when it got furthest, and the values at that
+   * time. If the search found nothing, this is the one to blame.
+   */
   missing:
     | {
         readonly pattern: ExecutionPattern;
@@ -186,7 +190,10 @@ export class Assignments {
         ? withFailure(shorter!.instance!, failure(values))
         : startOf(pattern, values, this.context);
       if (instance.kind === 'missing') {
-        this.missing ??= { pattern, instance, values: { ...values } };
+        // A prefix without an instance has never been passed, so no attempt has got further.
+        if (!this.missing || !(prefix.instance || prefix.hasFailed))
+          this.missing = { pattern, instance, values: { ...values } };
+        prefix.hasFailed = true;
         return false;
       }
       prefix.instance = instance;

@@ -1,6 +1,7 @@
 import { INDEX_TERM, IndexSum, type IndexValues, variablesOf } from './index-expression.js';
-import { addEllipsis, addTerm, type ListedRange, stepTo } from './index-list.js';
+import { parseList } from './index-list.js';
 import { PatternFault } from './parse-pattern.js';
+import type { IndexRange } from './pattern.js';
 import { ascending, EVERYWHERE, plus, type Region } from './region.js';
 import { type ClauseSign, clauseSign, ELLIPSIS } from './signs.js';
 
@@ -9,6 +10,10 @@ export interface ClauseCondition {
   readonly variables: readonly string[];
   /** The offset in its line. */
   readonly at: number;
+  /** The number of that line, if the condition is written in a file. */
+  readonly line?: number;
+  /** Set to `i` for the bound on i in `for all i, j ≥ 1`, which may be meant for j alone. */
+  readonly sharedWith?: string | undefined;
   readonly holds: (values: IndexValues) => boolean;
   /** Why some values do not satisfy it, if the author has not written it. */
   readonly whyNot?: (values: IndexValues) => string;
@@ -37,6 +42,30 @@ export function parseClause(
     if (error instanceof PatternFault) return error;
     throw error;
   }
+}
+
+/** The condition that an index is in a list. */
+export function amongRanges(subject: IndexSum, listed: readonly IndexRange[]): ClauseCondition {
+  const ranges = listed.map(({ from, to = from, hasOneTerm }) => ({ from, to, hasOneTerm }));
+  const isIn = (value: number, values: IndexValues): boolean =>
+    ranges.some(({ from, to }) => from.valueIn(values) <= value && value <= to.valueIn(values));
+  return {
+    variables: variablesOf([subject, ...ranges.flatMap((it) => [it.from, it.to])]),
+    at: subject.at,
+    holds: (values) => isIn(subject.valueIn(values), values),
+    region: ranges.flatMap(({ from, to }) => ascending(from.sum, subject.sum, to.sum)),
+    lists: ranges.flatMap((it) => (it.hasOneTerm ? { ...it, subject } : [])),
+    lower: [subject.text],
+    upper: [subject.text],
+  };
+}
+
+/** A condition that no clause states, and that bounds no variable. */
+export function conditionOn(
+  variables: readonly string[],
+  holds: ClauseCondition['holds'],
+): ClauseCondition {
+  return { variables, at: 0, holds, region: EVERYWHERE, lists: [], lower: [], upper: [] };
 }
 
 type Relation = Exclude<ClauseSign, 'for'>;
@@ -69,6 +98,7 @@ const NEXT_VALUE = token(
   String.raw`,(?=\s*${INDEX_TERM}(?: *[+−–-] *${INDEX_TERM})*\s*(?:$|[,;]|\\?\}|\.\.|and|with))`,
 );
 
+const STEPS_OF_ONE = 'a list that goes up or down in steps of one';
 const CLAUSE_HINT = 'write a clause as in "for 0 ≤ i < n", "for i = 1, …, n" or "for q ≠ k"';
 
 /** Whether `next` is one more variable of a list, unlike in `i with j < n` or `i, 0 < j`. */
@@ -91,21 +121,25 @@ class ClauseParser {
   clause(): readonly ClauseCondition[] {
     // In `i, j < n`, the i waits for the relation after j.
     let waiting: IndexSum[] = [];
+    const shared = new Map<number, string>();
     let separator: string | undefined = '';
     while (separator !== undefined) {
-      this.#take(QUANTIFIER);
+      const isNewClause = this.#take(QUANTIFIER) !== undefined;
       const next = this.#sum();
-      if (!continuesList(waiting, separator, next)) {
-        for (const index of waiting) this.#requireVariable([index]);
+      if (isNewClause || !continuesList(waiting, separator, next)) {
+        this.#requireEachVariable(waiting);
         waiting = [];
       }
       waiting.push(next);
-      if (this.#chain(waiting)) waiting = [];
+      if (this.#chain(waiting)) {
+        for (const index of waiting.slice(0, -1)) shared.set(index.at, index.text);
+        waiting = [];
+      }
       separator = this.#take(SEPARATOR);
     }
     if (this.#at < this.text.length) throw this.#fault('a comparison, or the end of the line');
-    for (const index of waiting) this.#requireVariable([index]);
-    return this.#conditions;
+    this.#requireEachVariable(waiting);
+    return this.#conditions.map((it) => ({ ...it, sharedWith: shared.get(it.at) }));
   }
 
   /** Parses comparisons such as `≤ i, j < n`. Returns false if there is none. */
@@ -149,41 +183,23 @@ class ClauseParser {
   /** Parses the values after `=` or `∈`, as in `0, 1` or `{1, …, n}`. */
   #list(subjects: readonly IndexSum[]): true {
     const hasBraces = this.#take(OPEN) !== undefined;
-    const listed: ListedRange[] = [];
-    do this.#addItem(listed);
-    while (this.#take(NEXT_VALUE));
-    const ranges = listed.map(({ from, to = from, hasOneTerm }) => ({ from, to, hasOneTerm }));
+    const listed = parseList({
+      term: () => this.#sum(),
+      rangeSign: () => this.#take(TO),
+      comma: () => this.#take(NEXT_VALUE) !== undefined,
+    });
+    const skipping = listed.find((it) => it.skipsFrom);
+    if (skipping) throw new PatternFault(skipping.from.at + 1, STEPS_OF_ONE, CLAUSE_HINT);
     if (hasBraces && !this.#take(CLOSE)) throw this.#fault('a closing brace');
     for (const subject of subjects) {
       this.#requireVariable([subject]);
-      const isIn = (value: number, values: IndexValues): boolean =>
-        ranges.some(({ from, to }) => from.valueIn(values) <= value && value <= to.valueIn(values));
-      this.#conditions.push({
-        variables: variablesOf([subject, ...ranges.flatMap((it) => [it.from, it.to])]),
-        at: subject.at,
-        holds: (values) => isIn(subject.valueIn(values), values),
-        region: ranges.flatMap(({ from, to }) => ascending(from.sum, subject.sum, to.sum)),
-        lists: ranges.flatMap((it) => (it.hasOneTerm ? { ...it, subject } : [])),
-        lower: [subject.text],
-        upper: [subject.text],
-      });
+      this.#conditions.push(amongRanges(subject, listed));
     }
     return true;
   }
 
-  /** Parses a value or a range of a list. `0, 2, …, n` must not be read as a range. */
-  #addItem(list: ListedRange[]): void {
-    const from = this.#sum();
-    const sign = this.#take(TO);
-    if (sign === undefined) addTerm(list, from);
-    else if (/^(?:\.\.|to)$/.test(sign)) list.push({ from, to: this.#sum(), hasOneTerm: true });
-    else if (Math.abs(stepTo(list, from) ?? 1) === 1) addEllipsis(list, from, this.#sum());
-    else
-      throw new PatternFault(
-        from.at + 1,
-        'a list that goes up or down in steps of one',
-        CLAUSE_HINT,
-      );
+  #requireEachVariable(indices: readonly IndexSum[]): void {
+    for (const index of indices) this.#requireVariable([index]);
   }
 
   #requireVariable(indices: readonly IndexSum[]): void {

@@ -272,7 +272,7 @@ function valuesOf({ lower, upper }: NamePattern, values: IndexValues): readonly 
 
 const FAMILIES = new WeakMap<NamePattern, string>();
 
-function familyOf(name: NamePattern): string {
+export function familyOf(name: NamePattern): string {
   const known = FAMILIES.get(name);
   if (known !== undefined) return known;
   const family = `${name.letter}_${name.lower.length}^${name.upper.length}`;

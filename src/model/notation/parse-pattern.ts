@@ -1,7 +1,7 @@
 import { EditedText } from '../../input/edited-text.js';
 import { FAILURE_SIGN } from '../failures/omissions.js';
 import { INDEX, INDEX_TERM, IndexSum, variablesOf } from './index-expression.js';
-import { addEllipsis, addTerm, type ListedRange } from './index-list.js';
+import { parseList } from './index-list.js';
 import { NAME_LETTER, plainLetter, withPlainScripts } from './letters.js';
 import {
   type ExecutionPattern,
@@ -27,10 +27,12 @@ export class PatternFault {
  * Parses an execution that has a name, a run, a range or a letter for a number. Returns undefined
  * if the text has none of these before its first error, because it is then plain notation.
  * @param offset the number of columns before `text` in its line
+ * @param first the number of the first process
  */
 export function parsePattern(
   text: string,
   offset = 0,
+  first = 0,
 ): ExecutionPattern | PatternFault | undefined {
   // The textbook's names have some spellings of their own, such as `a^i`.
   const name = parseTextbookName(text);
@@ -39,7 +41,7 @@ export function parsePattern(
     const upper = [new IndexSum(name.i, offset)];
     return patternOf({ kind: 'name', letter: name.letter, lower, upper }, [], offset);
   }
-  const parser = new PatternParser(withPlainScripts(new EditedText(text)), offset);
+  const parser = new PatternParser(withPlainScripts(new EditedText(text)), offset, first);
   try {
     const pattern = parser.pattern();
     return parser.isGeneral ? pattern : undefined;
@@ -58,16 +60,15 @@ function patternOf(
 }
 
 /** `p_j,…,p_1` and `p_{n-1},…,p_{n-j}` count down, because they have no room upwards. */
-function withDirection({ from, to, hasOneTerm }: ListedRange): IndexRange {
-  if (!hasOneTerm) return { from, to };
-  const { 1: constant = 0, ...letters } = plus(to!.sum, from.sum, -1);
+function lacksRoomUpwards(from: IndexSum, to: IndexSum): boolean {
+  const { 1: constant = 0, ...letters } = plus(to.sum, from.sum, -1);
   const factors = Object.values(letters);
   // `p_{k+1},…,p_2` has room upwards, because p2 is never the first process.
-  const room = Math.max(constant, constantDifference(to!.sum, {}) ?? 0);
+  const room = Math.max(constant, constantDifference(to.sum, {}) ?? 0);
   const canRise = factors.some((it) => it > 0) || (factors.length > 0 ? room > 1 : constant >= 0);
   const startsAtLast =
     letters['n'] === -1 && [0, -1].includes(constantDifference(from.sum, { n: 1 })!);
-  return canRise && !startsAtLast ? { from, to } : { from: to!, to: from };
+  return !canRise || startsAtLast;
 }
 
 const sticky = (source: string): RegExp => new RegExp(source, 'uy');
@@ -90,6 +91,7 @@ class PatternParser {
   constructor(
     readonly edited: EditedText,
     readonly offset: number,
+    readonly first: number,
   ) {}
 
   pattern(): ExecutionPattern {
@@ -147,27 +149,33 @@ class PatternParser {
     const process = this.#process('a failure, as in "p_k@1:p_1..p_j", or a sign such as ~');
     const sign = this.#take(FAILURE_MARKER);
     if (sign === undefined) throw this.#fault('"@" and the round of the crash');
-    const from = this.#index();
-    if (sign === '@' && this.#sees(TO)) throw this.#fault('the single round of the crash');
-    const rounds = { from, to: this.#takeRange() ? this.#index() : undefined };
+    const rounds = this.#rounds(sign === '@');
     // Mathematics has spaces around the sign, and braces around a set.
     const listSign = this.#take(/ *[:-] *(?=\\?\{|[pP][^\s@!?/]*(?![^\s,]))|[:-]/y)?.trim() ?? '';
     const hasList = listSign === ':' || (listSign === '-' && this.#sees(/\S/y));
     return { process, sign, rounds, listSign, listed: hasList ? this.#list() : [] };
   }
 
+  #rounds(isCrash: boolean): IndexRange {
+    const rangeSign = (): string | undefined => {
+      if (isCrash && this.#sees(TO)) throw this.#fault('the single round of the crash');
+      return this.#takeRange();
+    };
+    return parseList({ term: () => this.#index(), rangeSign, comma: () => false })[0]!;
+  }
+
   #list(): readonly IndexRange[] {
     const isSet = this.#take(/\\?\{ */y) !== undefined;
-    const listed: ListedRange[] = [];
-    do {
-      const from = this.#process();
-      const sign = this.#takeRange();
-      if (sign === undefined) addTerm(listed, from);
-      else if (sign.trim() === '..') listed.push({ from, to: this.#process() });
-      else addEllipsis(listed, from, this.#process());
-    } while (this.#take(/, */y));
+    const listed = parseList({
+      term: () => this.#process(),
+      rangeSign: () => this.#takeRange(),
+      comma: () => this.#take(/, */y) !== undefined,
+      // If the processes start at p1, then `p_1,…,p_0` can only be the empty list.
+      countsDown: (from, to) =>
+        !(this.first === 1 && from.text === '1' && to.text === '0') && lacksRoomUpwards(from, to),
+    });
     if (isSet && !this.#take(/ *\\?\}/y)) throw this.#fault('a comma or a closing brace');
-    return listed.map(withDirection);
+    return listed;
   }
 
   /** Returns the sign of a range, if one follows. */

@@ -25,7 +25,7 @@ export function parseTyped(
   first = 0,
 ): ExecutionSyntax {
   const plain = parseExecution(text, offset, processes, first);
-  const pattern = plain.kind === 'parsed' ? undefined : parsePattern(text, offset);
+  const pattern = plain.kind === 'parsed' ? undefined : parsePattern(text, offset, first);
   if (pattern instanceof PatternFault) return { kind: 'invalid', fault: pattern };
   return pattern ? { kind: 'pattern', pattern } : plain;
 }

@@ -39,6 +39,12 @@ interface LiteralStart {
 export interface IndexRange {
   readonly from: IndexSum;
   readonly to?: IndexSum | undefined;
+  /** Set if no second term has shown the direction of the range, so that it was guessed. */
+  readonly hasOneTerm?: boolean;
+  /** Set if it was guessed to count down, so that its author wrote `to` first. */
+  readonly isReversed?: boolean;
+  /** The term before an ellipsis that suggests a larger step, as the 1 does in `1, 3, …, n`. */
+  readonly skipsFrom?: IndexSum;
 }
 
 export interface FailureTemplate {

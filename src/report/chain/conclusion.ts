@@ -49,11 +49,9 @@ export function conclusion(
   const { model, links, start, end, shard } = proven;
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
   if (proven.statements?.hasArbitraryEnds && !needsStandardValidity(proven)) {
-    const { hasUndecided } = proven.statements;
-    const all = hasUndecided ? 'no statement was found to be false' : 'every statement holds';
     const last = `The last one gives ${lengthText(proven)} from ${from} to ${to}.`;
     return [
-      `${all}, but together they do not prove the lower bound.`,
+      `${proven.statements.summary}, but together they do not prove the lower bound.`,
       BigInt(links) === 0n ? 'They do not form a chain.' : last,
     ];
   }

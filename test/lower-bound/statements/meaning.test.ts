@@ -32,7 +32,6 @@ describe('a ≈', () => {
     ['only some instances are links', lines('α_j^i ≈ α_k^i', BETAS, FLIP), '2'],
     ['it is no link, in instances that continue one another', TURN, '2'],
     ['it is an ellipsis between families', lines(ALPHAS, BETAS, FLIP.replace('~', '~ … ~')), '4'],
-    ['an ellipsis is between ≈', lines('α_j^i ≈ … ≈ α_{j+1}^i', BETAS, FLIP), '2'],
     ['a longer claim would cover it', lines('α^0 ≈ α^n', ALPHAS, FLIP, 'β^i ≈ β_2^i'), '5'],
     ['it is the later of two', lines('β_2^i ≈ β^i', ALPHAS, 'β^k ≈ β_2^k', FLIP), '4'],
   ])('is a gap if %s', async (_, text, gaps) => {

@@ -14,42 +14,54 @@ import {
 import type { ChainStatement } from './statement.js';
 
 /*
- * A run is a sequence of lines that each repeat the last execution of the line above. Each line is
- * a statement of its own, so that none loses an instance to another. Two rules keep a proof with
- * one step per line working: a clause also covers the lines above it, and lines that agree on their
- * instances are joined.
+ * In a proof with one step per line, each line repeats the last execution of the line above. Such
+ * lines form a group:
+ *
+ *     α_j^i ~ β_j^i
+ *     β_j^i ~ β_{j-1}^i for j = n-1
+ *
+ * Each line is a statement of its own, so that none loses an instance to another. But the author
+ * may mean them as one. So the clause also covers the first line, and the two are then joined.
  */
 
-export function* instancesOfRun(
-  run: readonly ChainStatement[],
+/** The instances of each line of a group. Only a limit is an error of the whole group. */
+export function* instancesByLine(
+  group: readonly ChainStatement[],
   definitions: Definitions,
   room: InstanceRoom,
-): Work<readonly InstanceList[] | Invalid> {
-  const lines: InstanceList[] = [];
+): Work<readonly (InstanceList | Invalid)[] | Invalid> {
+  const lines: (InstanceList | Invalid)[] = [];
   /** The line further down whose clause reaches up to here. */
   let clause: InstanceList | undefined;
-  for (const statement of run.toReversed()) {
-    const hasClause = statement.clauses.length > 0;
+  for (const statement of group.toReversed()) {
     const covered: InstanceList | undefined =
-      clause && !hasClause ? yield* coveredBy(clause, statement, definitions, room) : undefined;
+      clause && (yield* coveredBy(clause, statement, definitions, room));
     const own: InstanceList | Invalid =
       covered ?? (yield* instancesWithin(room, statement, definitions));
-    if ('kind' in own) return own;
+    if ('kind' in own && own.diagnostic.code === 'chain.too-large') return own;
     lines.push(own);
-    if (hasClause || statement.conditions.length > 0) clause = own;
-    if (!statement.isDirectlyBelow || !(clause === own || covered)) clause = undefined;
+    if ('kind' in own || !statement.isDirectlyBelow) clause = undefined;
+    else if (statement.clauses.length + statement.conditions.length > 0) clause = own;
+    else clause = covered && clause;
   }
-  return joined(lines.reverse());
+  return lines.reverse();
 }
 
-/** A line's instances under a later clause, unless it has none for one of that clause's values. */
+/**
+ * A line's instances under a later clause, unless it has a clause itself, or lacks an instance for
+ * one of the values. Here, the first line has none for j=0, so the clause is not meant for it:
+ *
+ *     α_{j-1}^i ~ α_j^i
+ *     α_j^i ≈ β_j^i for j ≤ 1
+ */
 function* coveredBy(
   clause: InstanceList,
   statement: ChainStatement,
   definitions: Definitions,
   room: InstanceRoom,
 ): Work<InstanceList | undefined> {
-  const { variables } = statement;
+  const { variables, clauses } = statement;
+  if (clauses.length > 0) return undefined;
   const conditions = [...clause.statement.conditions, ...clause.statement.inherited];
   const inherited = conditions.flatMap((it) => restricted(it, variables, clause));
   const covered = { ...statement, inherited };
@@ -63,7 +75,13 @@ function* coveredBy(
   return found;
 }
 
-/** For a line without k, `j < k` requires that of some k in the instances of the clause's line. */
+/**
+ * A condition for a line that lacks some of its variables. Here, the first line has no k, so it
+ * gets each j that is less than some k of the second line:
+ *
+ *     A_j ~ B_j
+ *     B_j ~ C_{j,k} for j < k
+ */
 function restricted(
   condition: ClauseCondition,
   variables: readonly string[],
@@ -78,8 +96,14 @@ function restricted(
   return [{ ...condition, variables: own, holds, region: EVERYWHERE, lists: [] }];
 }
 
-/** Joins neighbouring lines for as long as every instance of each is part of a joint one. */
-function joined(lines: readonly InstanceList[]): readonly InstanceList[] {
+/**
+ * Joins neighbouring lines for as long as every instance of each is part of a joint one. These two
+ * have the same values of i, so they become `α^i ~ α_1^i ~ α_2^i`:
+ *
+ *     α^i ~ α_1^i
+ *     α_1^i ~ α_2^i
+ */
+export function joined(lines: readonly InstanceList[]): readonly InstanceList[] {
   const groups: { lines: InstanceList[]; rows: readonly IndexValues[]; terms: number }[] = [];
   for (const line of lines) {
     const last = groups.at(-1);

@@ -1,0 +1,32 @@
+import type { ReadingGuess } from '../../input/reading.js';
+import { mayLackLink } from '../../lower-bound/check/checked-chain.js';
+import { codeOf, type FaultyChain, positionOf } from '../../lower-bound/faults/faults.js';
+import { plainNotation } from '../../lower-bound/read/markup.js';
+import { ONLY_ELLIPSIS } from '../../lower-bound/read/parse-line.js';
+import { termsOf } from '../../lower-bound/read/terms.js';
+import { ELLIPSIS } from '../../model/notation/signs.js';
+
+/* Answers whose verdict a person should confirm. */
+
+/** Whether each error is a missing link, or is on a line whose reading was guessed. */
+export function mayFailByGuess({ faults }: FaultyChain, guesses: readonly ReadingGuess[]): boolean {
+  return faults.every((fault) => {
+    const line = positionOf(fault)?.line ?? 0;
+    return guesses.some((it) => mayLackLink({ code: codeOf(fault) }) || it.touches(line));
+  });
+}
+
+/** Whether the only step in a text is an ellipsis, as in `α^0 ~ … ~ α_3^0`. */
+export function isOneEllipsis(text: string): boolean {
+  if (!new RegExp(ELLIPSIS).test(text)) return false;
+  const lines = text.replace(/[#%].*/g, '').split('\n');
+  const steps = lines
+    .flatMap((line) => [...termsOf(plainNotation(line))])
+    .filter((it) => it.sign !== 'for');
+  const isEllipsis = (i: number): boolean => ONLY_ELLIPSIS.test(steps[i]?.text ?? '');
+  const ellipses = steps.filter((_, i) => isEllipsis(i) && !isEllipsis(i - 1));
+  const links = steps.filter(
+    ({ sign }, i) => (sign === '~' || sign === '≈') && !isEllipsis(i) && !isEllipsis(i - 1),
+  );
+  return ellipses.length === 1 && links.length === 0;
+}

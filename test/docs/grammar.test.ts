@@ -1,0 +1,66 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { textLine } from '../../src/input/lines.js';
+import { Reading } from '../../src/input/reading.js';
+import { ChainGrammar } from '../../src/lower-bound/read/text.js';
+import { ROOT } from '../folder.js';
+import { draws, law } from '../law.js';
+import { guessesIn } from '../lower-bound/statements/guessed.js';
+import { languageOf } from './ebnf.js';
+
+const read = (path: string) => readFileSync(ROOT + path, 'utf8');
+const filesIn = (folder: string, extension: string) =>
+  readdirSync(ROOT + folder, { recursive: true, encoding: 'utf8' })
+    .filter((it) => it.endsWith(extension))
+    .map((it) => `${folder}/${it}`);
+
+const [, grammar] = /```text\n(line .*?)```/s.exec(read('docs/reference/statements.md'))!;
+const line = languageOf(grammar!, 'line', {
+  digit: '0123456789',
+  variable: 'abcdeghijklmoqstuvwxyz',
+  letter: 'ABCDEFGHIJKLMNOQRSTUVWXYZαβγδεζηθικλμνξπρστυφχψωΓΔΘΛΞΠΣΦΨΩ',
+});
+
+/** The syntax error in a line, apart from what its names and numbers mean. */
+function syntaxErrorIn(text: string): string | undefined {
+  const reader = new ChainGrammar({ n: 4, f: 1, rounds: 1 }, new Reading(), ({ definitions }) => ({
+    definitions,
+    count: 0,
+    mayStandAlone: true,
+    add: (terms) => ('kind' in terms ? terms : undefined),
+    end: () => undefined,
+  }));
+  const { code, message } = Object(reader.line(textLine(text, 1)!)).diagnostic ?? {};
+  return code?.startsWith('format.') && !message.includes('steps of one') ? message : undefined;
+}
+
+law([line.text], { numRuns: draws(1000) })('the reader takes every line of the grammar', (text) => {
+  expect(syntaxErrorIn(text)).toBeUndefined();
+});
+
+const isLine = (text: string) => new RegExp(`^${line.source}$`).test(text);
+
+test.each(['A ~', 'P_k := 00', 'A p_k@1..2 ~ A', 'A_{2k} ~ A', 'A ~ B for k <'])(
+  'neither the grammar nor the reader takes %j',
+  (text) => {
+    expect([isLine(text), syntaxErrorIn(text)]).toEqual([false, expect.any(String)]);
+  },
+);
+
+const inPages = ['README.md', ...filesIn('docs/tutorials', '.md')].flatMap((page) =>
+  [...read(page).matchAll(/^```\w+ \S+\.chain\n(sameview.*?)```/gms)].map(([, text]) => text!),
+);
+const inFiles = ['examples', 'scenarios/slides'].flatMap((it) => filesIn(it, '.chain')).map(read);
+const shown = [...new Set([...inPages, ...inFiles])];
+
+test('the grammar has every statement that the manual and the examples show', () => {
+  const lines = shown
+    .flatMap((it) => it.replace(/ *#.*/g, '').split('\n'))
+    .filter((it) => /^[^\s~≈=].* (?:~|≈|:=)/.test(it));
+  expect(lines.length).toBeGreaterThan(20);
+  expect(lines.filter((it) => !isLine(it))).toEqual([]);
+});
+
+test('none of those files needs a guess', async () => {
+  for (const text of shown) expect((await guessesIn(text)).guesses, text).toEqual([]);
+});

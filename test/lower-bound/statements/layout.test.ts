@@ -1,0 +1,41 @@
+import fc from 'fast-check';
+import { expect } from 'vitest';
+import { draws, law } from '../../law.js';
+import { judged } from '../../oracle/statements.js';
+import { gradeOf, guessesIn } from './guessed.js';
+import { forOracle, laidOut, type Meant, meaning, styles } from './layouts.js';
+
+const SETTING = { n: 4, f: 1, rounds: 1, first: 0, largest: 5 };
+const options = { numRuns: draws(400) };
+
+const isProof = (all: readonly Meant[]) => judged(SETTING, all.map(forOracle)) === 'proof';
+const isFalse = (one: Meant) => judged(SETTING, [forOracle(one)]) === 'false';
+
+law([fc.noBias(meaning).filter(isProof), fc.noBias(styles)], options)(
+  'in any layout, a true proof gets its points, or stays open for a guess or for its syntax',
+  async (statements, style) => {
+    const text = `n=4 f=1${laidOut(statements, style)}`;
+    const { status, codes, guesses } = await gradeOf(text);
+    expect(status, text).not.toBe('wrong');
+    if (status === 'open' && guesses.length === 0) expect(codes, text).toContain('format.syntax');
+  },
+);
+
+law([fc.noBias(meaning).filter((it) => it.some(isFalse)), fc.noBias(styles)], options)(
+  'in any layout, a false statement is rejected or gets a note at its line',
+  async (statements, style) => {
+    const text = `n=4 f=1${laidOut(statements, style)}`;
+    const { status, guesses } = await guessesIn(text);
+    const noted = guesses.map(({ at }) => text.split('\n')[at.line - 1]).join('\n');
+    if (status !== 'rejected')
+      for (const { chain } of statements.filter(isFalse)) expect(noted, text).toContain(chain);
+  },
+);
+
+law([fc.noBias(meaning).filter(isProof)], options)(
+  'a true proof with each clause on its own statement’s line is accepted without a guess',
+  async (statements) => {
+    const text = statements.map(forOracle).join('\n');
+    expect(await guessesIn(text), text).toEqual({ status: 'proof', guesses: [] });
+  },
+);
