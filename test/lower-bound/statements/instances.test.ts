@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { checkChain } from '../../../src/lower-bound/check/check-chain.js';
 import { diagnosticsOf } from '../../../src/lower-bound/check/checked-chain.js';
+import { isBounded } from '../../../src/lower-bound/statements/instances.js';
 import { draws, law } from '../../law.js';
 
 /* Each generated part of a statement comes with its meaning, as a function of the variables. */
@@ -106,6 +107,10 @@ law([execution, execution, fc.array(condition, { maxLength: 2 })], { numRuns: dr
     const file = `n=${N} f=1\n${DEFINITIONS}\n${text}`;
     const checked = await checkChain(file, { requirements: {}, gaps: 'decide' });
     const [found] = checked.statements!.values();
+    // Variables that only bound each other, as in `i ≤ j ≤ i`, stop at their cap with a note.
+    const [list] = checked.statements!.file?.lists ?? [];
+    if (list?.capped.length && ['i', 'j'].every((it) => isBounded(it, list.statement.conditions)))
+      return expect(solutions(conditions).flat(), text).toContain(VALUES.at(-1));
     if (checked.status !== 'rejected')
       return expect(found, text).toMatchObject(summaryOf(expected));
     const message = (await diagnosticsOf(checked))[0]!.message;
