@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { chooseAlgorithm } from '../../src/isolation/load/choose-algorithm.js';
 import { loadAlgorithm } from '../../src/isolation/load/load.js';
@@ -9,6 +10,7 @@ import { inStrictMode } from '../../src/isolation/node/import-module.js';
 import { shapeFault } from '../../src/refute/algorithm/algorithm.js';
 import { floodset } from '../../src/refute/bundled/crash/floodset.js';
 import { sharedFolder } from '../folder.js';
+import { law } from '../law.js';
 
 const MODULES = fileURLToPath(new URL('modules', import.meta.url));
 
@@ -119,6 +121,7 @@ beforeAll(() => {
   for (const file of [
     'mine.cjs',
     'later.cjs',
+    'again.cjs',
     'node_modules/old/one.js',
     'node_modules/old/two.js',
   ])
@@ -134,6 +137,28 @@ test('an algorithm’s CommonJS files load in strict mode, but its packages do n
   expect(await isStrict('node_modules/old', 'old/two.js')).toBe(true);
   expect(load('./later.cjs')).toBe(false);
 });
+
+law([fc.shuffledSubarray([0, 1, 2], { minLength: 3 })], { numRuns: 20 })(
+  'if loads overlap, strict mode lasts until the last one ends, and no longer',
+  async (order) => {
+    const load = createRequire(join(folder, 'any.js'));
+    const isStrict = () => {
+      delete load.cache[load.resolve('./again.cjs')];
+      return load('./again.cjs');
+    };
+    const finish: ((value: unknown) => void)[] = [];
+    const loads = order.map(() =>
+      inStrictMode(join(folder, 'mine.cjs'), () => new Promise((end) => finish.push(end))),
+    );
+    const modes = [];
+    for (const i of order) {
+      finish[i]!(undefined);
+      await loads[i];
+      modes.push(isStrict());
+    }
+    expect(modes).toEqual([true, true, false]);
+  },
+);
 
 describe('in a folder where sameview is not installed', () => {
   const folder = sharedFolder();

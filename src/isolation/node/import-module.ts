@@ -164,26 +164,42 @@ interface Compiler {
   _compile(code: string, file: string, ...rest: readonly unknown[]): unknown;
 }
 
+/** The loads in progress. They may overlap and end in any order, so they share one hook. */
+const strictLoads = new Set<{ readonly algorithmPackage: string | undefined }>();
+let removeStrictHook: (() => void) | undefined;
+
 /**
  * Compiles CommonJS in strict mode while `load` runs, like ES modules. In sloppy mode a write to a
  * frozen message fails silently, so an algorithm that modifies its inbox would go undetected. Other
  * packages are left alone, since some need sloppy mode.
  */
 export async function inStrictMode<T>(file: string, load: () => Promise<T>): Promise<T> {
-  const compiler = Module.prototype as unknown as Compiler;
-  const compile = compiler._compile;
-  const algorithmPackage = packageOf(file);
-  compiler._compile = function (code, from, ...rest) {
-    const name = packageOf(from);
-    const isUserCode = name === undefined || name === algorithmPackage;
-    const strict = isUserCode ? `'use strict';${code.replace(/^#!/, '//')}` : code;
-    return compile.call(this, strict, from, ...rest);
-  };
+  const entry = { algorithmPackage: packageOf(file) };
+  if (strictLoads.size === 0) removeStrictHook = installStrictHook();
+  strictLoads.add(entry);
   try {
     return await load();
   } finally {
-    compiler._compile = compile;
+    strictLoads.delete(entry);
+    if (strictLoads.size === 0) removeStrictHook?.();
   }
+}
+
+/** Returns a function that removes the hook again. */
+function installStrictHook(): () => void {
+  const compiler = Module.prototype as unknown as Compiler;
+  const compile = compiler._compile;
+  compiler._compile = function (code, from, ...rest) {
+    const name = packageOf(from);
+    const isUserCode = [...strictLoads].some(
+      ({ algorithmPackage }) => name === undefined || name === algorithmPackage,
+    );
+    const strict = isUserCode ? `'use strict';${code.replace(/^#!/, '//')}` : code;
+    return compile.call(this, strict, from, ...rest);
+  };
+  return () => {
+    compiler._compile = compile;
+  };
 }
 
 /** The installed package that a file belongs to. */
