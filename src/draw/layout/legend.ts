@@ -45,7 +45,7 @@ const SYMBOLS = {
   changed: ['differs', line(LEFT, RIGHT, 'process', 'changed')],
   affected: ['affected', arrow(LEFT, RIGHT, 'lit')],
   wrong: ['wrong decision', contradiction({ at: MIDDLE, width: 13, height: 13 })],
-  unchanged: ['unchanged', arrow(LEFT, RIGHT, 'muted')],
+  unchanged: ['other message', arrow(LEFT, RIGHT, 'muted')],
   cause: ['causes this step', arrow(LEFT, RIGHT, 'changed')],
   orphan: ['orphan message', arrow(LEFT, RIGHT, 'changed')],
   rollback: [
@@ -159,7 +159,8 @@ function hasChangedLine({ arrows, rows }: Diagram): boolean {
  *   and `muted` parts are outside its view.
  * - In a rollback, `lit` parts are kept and `muted` parts are undone. A `changed` message is an
  *   orphan if all the steps (`rollbacks`) are drawn, and otherwise the cause of the current step.
- * - Elsewhere, `changed` parts differ from the other execution, and `muted` parts do not.
+ * - Elsewhere, `changed` parts differ from the other execution. A `muted` message is not marked,
+ *   although its contents may differ too.
  *
  * `cut` is the recovery line. A spot's side is `middle` only in a run without rounds.
  */

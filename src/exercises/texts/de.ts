@@ -88,7 +88,7 @@ export const de: SheetTexts = {
     checkpoint: 'Checkpoint',
     decide: 'Entscheidung',
     changed: 'anders',
-    unchanged: 'unverändert',
+    unchanged: 'andere Nachricht',
     cause: 'Ursache',
     orphan: 'verwaiste Nachricht',
     rollback: 'Rücksetzen, der Reihe nach',

@@ -30,7 +30,7 @@ const DRAWN_AS = {
   lost: /"sv lost/,
   crash: /"sv crash/,
   differs: / changed/,
-  unchanged: /message muted head/,
+  'other message': /message muted head/,
   'same view': /"sv sign lit"/,
   notices: /<path class="sv sign changed"/,
 };
