@@ -18,8 +18,8 @@ export interface PageFragment {
   readonly process?: number | undefined;
   /** Defaults to the tab with both executions. */
   readonly tab?: string | undefined;
-  /** Selects a stop of the tour instead, counted from 0. Infinity is the last one. */
-  readonly stop?: number | undefined;
+  /** Selects a stop of the tour instead, by name or counted from 0. Infinity is the last one. */
+  readonly stop?: number | string | undefined;
 }
 
 /** The URL fragment, such as `#link=77&process=p3&tab=process`. */
@@ -27,7 +27,7 @@ export function formatFragment(fragment: PageFragment): string {
   const { link, level = [], process, tab, stop } = fragment;
   const place = link === undefined ? `level=${level.join('.')}` : `link=${link}`;
   const parts = [
-    stop === undefined ? place : `stop=${stop + 1}`,
+    stop === undefined ? place : `stop=${typeof stop === 'number' ? stop + 1 : stop}`,
     ...(process === undefined ? [] : [`process=p${process}`]),
     ...(tab === undefined ? [] : [`tab=${tab}`]),
   ];
@@ -38,7 +38,6 @@ export function formatFragment(fragment: PageFragment): string {
 export function parseFragment(hash: string): PageFragment {
   const parts = new URLSearchParams(hash.replace(/^#/, ''));
   const link = /^\d{1,1000}$/.exec(parts.get('link') ?? '')?.[0];
-  const stop = /^[1-9]\d{0,3}$/.exec(parts.get('stop') ?? '')?.[0];
   const process = /^p(\d{1,4})$/.exec(parts.get('process') ?? '')?.[1];
   return {
     level: parts.has('level') ? (parts.get('level')!.match(/\d+/g) ?? []).map(Number) : undefined,
@@ -46,8 +45,13 @@ export function parseFragment(hash: string): PageFragment {
     process: process === undefined ? undefined : Number(process),
     tab: /^[a-z-]{1,40}$/.exec(parts.get('tab') ?? '')?.[0],
     // Earlier releases had a switch for what the last stop shows.
-    stop: parts.has('extra-round') ? Infinity : stop === undefined ? undefined : Number(stop) - 1,
+    stop: parts.has('extra-round') ? Infinity : parseStop(parts.get('stop') ?? ''),
   };
+}
+
+function parseStop(text: string): PageFragment['stop'] {
+  if (/^[1-9]\d{0,3}$/.test(text)) return Number(text) - 1;
+  return /^[a-z]{1,20}(-\d{1,4})?$/.exec(text)?.[0];
 }
 
 /** Maps the tour steps and exercises of earlier releases to the scenes that replace them. */

@@ -29,8 +29,8 @@ const PICTURES: readonly Picture[] = [
   },
   {
     name: 'explorer-link',
-    line: ['-n', '5', '-f', '3'],
-    hash: '#level=1.0.2',
+    line: ['-n', '4', '-f', '2'],
+    hash: '#stop=lose-1',
     colorScheme: 'light',
     viewport: { width: 1280, height: 760 },
     complete: '.check[data-done]',

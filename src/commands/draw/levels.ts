@@ -4,12 +4,12 @@ import { children } from '../../lower-bound/chain/derivation.js';
 import type { KeptStep } from '../../lower-bound/check/kept-steps.js';
 import { groupSteps } from '../../lower-bound/levels/group-steps.js';
 import { ProofLevel } from '../../lower-bound/levels/level.js';
-import { examplesOf, wordsOf } from '../../lower-bound/statements/examples.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import type { Facts } from '../../report/answer.js';
 import { statusNote } from '../../report/chain/status.js';
 import { levelRowFacts } from '../../report/pictures/facts.js';
 import { levelsPicture, mostLabelled } from '../../report/pictures/levels-picture.js';
+import { fileStatements } from '../../report/pictures/statement-rows.js';
 import {
   type DrawnStatements,
   statementsPicture,
@@ -115,20 +115,12 @@ export async function drawFileLevels(
   return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note: statusNote(status) };
 }
 
-/** A file that only names the executions of one chain has no statements to speak of. */
 function statementsOf(described: DescribedChain): DrawnStatements | undefined {
   const { chain, status, statements, gaps = [], first = 0 } = described;
-  const file = statements?.file;
-  const [one, another] = file?.lists ?? [];
-  if (!file || !(another || one?.statement.variables.length)) return undefined;
-  const definitions = file.text.groups.flat().filter((it) => it.definition);
   const { first: start, last: end } = new ProofLevel(chain);
-  const examples = examplesOf(
-    file,
-    [start, end],
-    gaps.map((it) => it.at),
-  );
-  return { ...examples, definitions: definitions.map(wordsOf), status, first };
+  const positions = gaps.map((it) => it.at);
+  const stated = fileStatements(statements?.file, [start, end], positions);
+  return stated && { ...stated, status, first };
 }
 
 /** The first label that the author gave to each execution, by the execution's notation. */

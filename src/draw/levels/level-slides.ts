@@ -2,15 +2,8 @@ import { flow, padded, space, stack } from '../layout/arrange.js';
 import type { Block, Figure } from '../layout/figure.js';
 import type { Room } from '../layout/geometry.js';
 import { METRICS } from '../layout/metrics.js';
-import {
-  executionsWithin,
-  figureOf,
-  type LevelStyle,
-  legendFor,
-  paragraph,
-  partsWithin,
-  wordsAbove,
-} from './level-blocks.js';
+import { figureOf, legendFor, paragraph, wordsAbove } from './level-blocks.js';
+import { executionsWithin, type LevelStyle, partsWithin } from './level-row.js';
 import type { LevelRow, ProofLevels } from './proof-levels.js';
 
 /** 8.25 points, and the size of a text that has an overlay to itself. */

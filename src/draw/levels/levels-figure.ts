@@ -3,16 +3,8 @@ import type { Block, Figure } from '../layout/figure.js';
 import { box, line } from '../layout/items.js';
 import { METRICS } from '../layout/metrics.js';
 import { asRows } from '../layout/pages.js';
-import {
-  executionsWithin,
-  figureOf,
-  type LevelStyle,
-  legendFor,
-  minWidth,
-  paragraph,
-  partsWithin,
-  wordsAbove,
-} from './level-blocks.js';
+import { figureOf, legendFor, paragraph, wordsAbove } from './level-blocks.js';
+import { executionsWithin, type LevelStyle, minWidth, partsWithin } from './level-row.js';
 import type { LevelCell, LevelRow, ProofLevels } from './proof-levels.js';
 
 /** The width of the text on an A4 page with margins of 2 cm. */

@@ -33,4 +33,6 @@ export interface LevelCell extends PictureCell {
   readonly isOpened: boolean;
   /** Whether the step is a ≈ for which the author states no links. */
   readonly isGap?: boolean;
+  /** A few words below the diagram. */
+  readonly footnote?: string | undefined;
 }

@@ -15,13 +15,12 @@ import { explainLinkFault, isLinkFault } from '../../lower-bound/faults/explain-
 import { isUnparsed } from '../../lower-bound/faults/faults.js';
 import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
 import { type ChainRequirements, claimOf } from '../../lower-bound/requirements/requirements.js';
-import { linkOf } from '../../lower-bound/statements/examples.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
 import { sketchConclusion } from '../../report/chain/sketch.js';
 import { ownNamesOf } from '../../report/pictures/step-titles.js';
-import { list } from '../../text/list.js';
-import { type GivenChain, MAX_OWN_STOPS, refused, type SubjectResult } from './subject.js';
+import { statedRows } from './stated-rows.js';
+import { type GivenChain, refused, type SubjectResult } from './subject.js';
 
 /** The maximum number of executions on a page, and their maximum total length in characters. */
 const [MAX_KEPT, MAX_CHARACTERS] = [20_000, 6_000_000];
@@ -68,9 +67,11 @@ export async function givenChainSubject(
   const model = checked.model!;
   const ownNames = ownNamesOf(kept.steps);
   const named = Object.keys(ownNames).length > 0 && { ownNames };
+  const end = kept.lasts.at(-1)?.execution;
+  const written = end && { model, steps: kept.steps, end, numberOf: numbering(checked) };
   const statements =
-    checked.status === 'rejected' ? [] : statementLinks(checked, kept.steps, model);
-  const stated = statements.length > 0 && { statements };
+    written && checked.status !== 'rejected' ? statedRows(checked, written, names) : undefined;
+  const stated = statements && { statements };
   return {
     kind: 'subject',
     subject: {
@@ -156,25 +157,14 @@ function sketchPart(
   return { verdict, from: 0, total, gaps, filled: filledSpans(checked), shown: onPage(steps) };
 }
 
-/** A link of each statement. One more than the tour visits shows that it skips some. */
-function statementLinks(
-  checked: ChainContents,
-  steps: readonly KeptStep[],
-  model: Model,
-): NonNullable<GivenChain['statements']> {
+/** Gives a written execution the number that it has once all gaps are filled. */
+function numbering(checked: ChainContents): (step: KeptStep) => bigint {
   const spans = filledSpans(checked);
-  const lists = checked.statements?.file?.lists.slice(0, MAX_OWN_STOPS + 1) ?? [];
-  return lists
-    .flatMap((it) => linkOf(it, steps, model) ?? [])
-    .map(({ line, title = `Line ${line}`, text, comment, step, isBackwards }) => {
-      const gap = checked.gaps.findLastIndex((it) => it.index <= step.index);
-      const added = gap < 0 ? 0n : BigInt(spans[gap]![1]) - BigInt(checked.gaps[gap]!.index);
-      const values = list(Object.entries(step.at.variables ?? {}).map((it) => it.join('=')));
-      const claim =
-        `${text}${comment ? ` (${comment.replace(/\.$/, '')})` : ''}. This is one link of it` +
-        `${values && `, for ${values}`}${isBackwards ? ', taken from right to left' : ''}:`;
-      return { title, claim, link: String(BigInt(step.index) + added) };
-    });
+  const filled = checked.gaps.filter((it) => it.connection?.kind === 'connected');
+  return ({ index }) => {
+    const gap = filled.findLastIndex((it) => it.index <= index);
+    return BigInt(index) + (gap < 0 ? 0n : BigInt(spans[gap]![1]) - BigInt(filled[gap]!.index));
+  };
 }
 
 function filledSpans({ gaps }: ChainContents): NonNullable<GivenChain['filled']> {

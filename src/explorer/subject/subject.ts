@@ -71,13 +71,35 @@ export interface GivenChain {
   readonly gaps?: readonly number[];
   /** The numbers of the executions at both ends of each gap, once all gaps are filled. */
   readonly filled?: readonly (readonly [from: string, to: string])[];
-  /** For each statement that the chain uses: its text and comment, and one of its links. */
-  readonly statements?: readonly Readonly<Record<'title' | 'claim' | 'link', string>>[];
+  readonly statements?: readonly StatedRow[] | undefined;
   /** A proof with lemmas has no `executions`, because the page expands it on demand. */
   readonly lemmas?: {
     readonly proof: Proof<number>;
     readonly cases: readonly (Omit<ProvenCase, 'links'> & { readonly links: string })[];
   };
+}
+
+/** A statement of a file, with the instance that `draw --levels` shows for it. */
+export interface StatedRow {
+  /** The author's title, or else the statement's number. */
+  readonly title: string;
+  readonly text: string;
+  /** The author's comment, and the values of the variables. */
+  readonly explanation: string;
+  /** What its names mean, and any notation that no earlier statement has used. */
+  readonly definitions: readonly string[];
+  readonly steps: readonly StatedRowStep[];
+}
+
+/** An execution, and the step that leads to it. Only a link has a witness. */
+export interface StatedRowStep {
+  readonly execution: string;
+  readonly name: string | undefined;
+  readonly witness?: number | undefined;
+  readonly words: string | undefined;
+  readonly isGap?: boolean | undefined;
+  /** The numbers of the executions between which the chain takes this step, if it does. */
+  readonly span?: readonly [from: string, to: string] | undefined;
 }
 
 /** The checker's verdict on a chain, in words. */

@@ -28,7 +28,7 @@ export function actionOf(level: ProofLevel, names: Names): string {
 /** The place of a ≈ in the textbook's induction. */
 export function claimName(level: ProofLevel, names: Names): string {
   const { action, chain } = level;
-  if (!levelPlan(level, names) || !('round' in action)) return 'Claim';
+  if (chain.model.rounds === 1 || !levelPlan(level, names) || !('round' in action)) return 'Claim';
   if ('to' in action) return `Induction step, assuming the lemma for k=${action.round + 1}`;
   return action.round === chain.model.rounds ? 'Lemma (base case)' : 'Lemma';
 }
@@ -50,22 +50,28 @@ export function claimText(level: ProofLevel, names: Names): string {
     : `If ${p} is silenced from round ${action.round}, ${same}.`;
 }
 
-/** The textbook's lemma with a level's own processes filled in, if the level is an instance. */
+/**
+ * The textbook's lemma. It usually assumes that no process crashes in round k or later. The
+ * diagrams draw a process that is silent from round k as crashing in that round, so this wording
+ * speaks of messages instead.
+ */
+export const LEMMA =
+  'If fewer than k processes crash, and none of them sends anything in round k or later, we can ' +
+  'silence one more from round k without changing the decision.';
+
+/** The lemma with a level's own processes filled in, if the level is an instance. */
 export function lemmaText(level: ProofLevel, names: Names): string | undefined {
   const { action, first, chain } = level;
-  const crashed = [...faultyIn(first)];
   if (action.kind !== 'silence' || !levelPlan(level, names)) return undefined;
+  const { crashes, omissions = [] } = first;
+  const k = action.round;
+  const areSilent = crashes.every((it) => it.round < k || (it.round === k && !it.reaches.length));
+  if (crashes.length >= k || !areSilent || omissions.length > 0) return undefined;
   // The lemma needs a crash for each round, so it is false with more than f rounds.
-  if (crashed.length >= action.round || chain.model.rounds > chain.model.f) return undefined;
-  const who = crashed.length === 0 ? 'none' : processNames(crashed, names);
-  const remark =
-    action.round === 1 && chain.model.rounds > 1
-      ? 'We prove this by induction, backwards from the last round.'
-      : 'The condition leaves a crash for each remaining round.';
-  return (
-    'If fewer than k processes have crashed before round k, we can silence one more from round k ' +
-    `without changing the decision. ${remark} Here k=${action.round} (crashed so far: ${who}).`
-  );
+  // With one round, the claim is simpler without k.
+  if (chain.model.rounds > chain.model.f || chain.model.rounds === 1) return undefined;
+  const who = crashes.length === 0 ? 'none' : processNames([...faultyIn(first)], names);
+  return `${LEMMA} Here k=${k} (crashed so far: ${who}).`;
 }
 
 /** How a ≈ follows from its parts or, without a known plan, why it is not a single link. */

@@ -143,52 +143,6 @@ interface ShownStep {
   readonly values: StatementValues | undefined;
 }
 
-/** An execution of the file's chain, with its number there and its position in the text. */
-type PlacedStep = Pick<ReadStep, 'execution' | 'at'> & { readonly index: number };
-
-/** A link of the file's chain that a statement gives. */
-export interface StatementLink extends StatementWords {
-  /** The step that the link leads to. */
-  readonly step: PlacedStep;
-  /** Whether the chain takes the link from right to left. */
-  readonly isBackwards: boolean;
-}
-
-/**
- * The most telling of a statement's links near their middle, if the chain uses any. It changes an
- * input if possible, or else something visible, and preferably in the statement's direction.
- */
-export function linkOf(
-  { statement, instances }: InstanceList,
-  steps: readonly PlacedStep[],
-  model: Model,
-): StatementLink | undefined {
-  const words = wordsOf(statement);
-  const last = placeOf(statement.terms.at(-1)!).line;
-  const own = steps.filter(
-    ({ at, index }) => index > 0 && words.line <= at.line && at.line <= last,
-  );
-  const flips = own.filter(
-    (it) => String(it.execution.inputs) !== String(steps[it.index - 1]!.execution.inputs),
-  );
-  const all = flips.length > 0 ? flips : own;
-  const links = all
-    .slice(Math.max(0, (all.length - CANDIDATES) >> 1))
-    .slice(0, CANDIDATES)
-    .map((step) => {
-      const before = steps[step.index - 1]!;
-      const written =
-        instances.find((it) => valuesKey(it) === valuesKey(step.at))?.executions ?? [];
-      const [from, to] = [before, step].map(({ execution }) =>
-        written.findIndex((it) => it && isSame(it, execution, model.rounds)),
-      );
-      const isBackwards = 0 <= to! && to! < from!;
-      const rank = 2 * visibleChanges([before, step], model) + Number(!isBackwards);
-      return { ...words, step, isBackwards, rank };
-    });
-  return links.sort((a, b) => b.rank - a.rank)[0];
-}
-
 /** The text of a statement or definition, without any markup. */
 export function wordsOf({ terms, patterns, clauses, comments }: ChainStatement): StatementWords {
   const steps = terms.map(({ sign, witness, text }, i) => {

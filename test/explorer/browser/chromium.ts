@@ -137,9 +137,9 @@ export class Visit {
     return (await this.page.locator(selector).first().textContent()) ?? '';
   }
 
-  /** The notations below the two pictures. */
+  /** The notation of each execution that is drawn. */
   executions(): Promise<string[]> {
-    return this.page.locator('.execution figcaption :is(code, .brief)').allTextContents();
+    return this.page.locator('.executions :is(code, .brief)').allTextContents();
   }
 
   /** The rules of axe-core that the page breaks, with the elements that break them. */

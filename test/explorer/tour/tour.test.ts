@@ -1,37 +1,13 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { embeddedChain } from '../../src/explorer/embedded-chain.js';
-import { givenChainSubject } from '../../src/explorer/subject/given-chain.js';
-import type { ChainSubject } from '../../src/explorer/subject/subject.js';
-import { nearestStop, type TourStop, tourOf } from '../../src/explorer/tour.js';
-import { lemmaText } from '../../src/explorer/views/level-reasons.js';
-import { openInput } from '../../src/input/input.js';
-import { similarity } from '../../src/kernel/chain/similarity.js';
-import type { Execution, Model } from '../../src/kernel/index.js';
-import type { Strategy } from '../../src/lower-bound/generate/strategy.js';
-import type { ProofLevel } from '../../src/lower-bound/levels/level.js';
-import { levelPlan } from '../../src/lower-bound/levels/level-words.js';
-import { DEFAULT_NAMES } from '../../src/text/names.js';
-
-function generated(model: Model, strategy: Strategy = 'textbook'): ChainSubject {
-  return {
-    kind: 'generated',
-    strategy,
-    model,
-    theorem: 'T',
-    algorithm: undefined,
-    graph: undefined,
-  };
-}
-
-async function written(text: string): Promise<ChainSubject> {
-  const result = await givenChainSubject(await openInput(text), 'a.chain');
-  if (result.kind === 'invalid' || result.subject.kind !== 'given') throw new Error('no chain');
-  return result.subject;
-}
-
-const stopsOf = (subject: ChainSubject) =>
-  tourOf(subject, embeddedChain(subject).whole, subject.names ?? DEFAULT_NAMES);
+import { embeddedChain } from '../../../src/explorer/embedded-chain.js';
+import { findStop, nearestStop } from '../../../src/explorer/tour/find-stop.js';
+import type { TourStop } from '../../../src/explorer/tour/stop.js';
+import { lemmaText } from '../../../src/explorer/views/level-reasons.js';
+import { similarity } from '../../../src/kernel/chain/similarity.js';
+import type { Execution } from '../../../src/kernel/index.js';
+import type { ProofLevel } from '../../../src/lower-bound/levels/level.js';
+import { DEFAULT_NAMES } from '../../../src/text/names.js';
+import { generated, stopsOf, written } from './subjects.js';
 
 type Ends = Pick<ProofLevel, 'chain' | 'first' | 'last'>;
 
@@ -48,185 +24,244 @@ const processesIn = (text: string) =>
   [...text.matchAll(/p(\d)(?:–p(\d))?/g)].flatMap(([, from, to = from]) =>
     Array.from({ length: Number(to) - Number(from) + 1 }, (_, i) => Number(from) + i),
   );
+const partsOf = (level: ProofLevel) => Array.from({ length: level.size }, (_, i) => level.part(i));
+const crashOf = ({ crashes }: Execution, p: string) =>
+  crashes.find((it) => it.process === processesIn(p)[0]);
 
-type Check = (match: string, level: ProofLevel, following: ProofLevel) => void;
+/** The most crashes in any execution of a level, found by visiting all of them. */
+const mostCrashes = (level: ProofLevel): number =>
+  level.isLink
+    ? Math.max(level.first.crashes.length, level.last.crashes.length)
+    : Math.max(...partsOf(level).map(mostCrashes));
+
+type Check = (level: ProofLevel, ...groups: string[]) => void;
 
 /** Every kind of sentence about who notices or who has crashed, with what makes it true. */
 const CLAIMS: readonly (readonly [RegExp, Check])[] = [
-  [/(p\d) has the same view/, (p, it) => expect(judged(it).witnesses).toContain(processesIn(p)[0])],
-  [/(p\d) crashes partway/, (p, it) => expect(crashed(it.last)).toEqual(processesIn(p))],
-  [/every running process would()/, (_, __, inner) => expect(judged(inner).witnesses).toEqual([])],
   [
-    /(p\d) would notice a lost/,
-    (p, _, inner) => {
-      const { round } = inner.action as { round: number };
-      const until = (it: Execution) => ({
-        ...it,
-        crashes: it.crashes.filter((c) => c.round <= round),
+    /(p\d) has the same view/,
+    (it, p) => expect(judged(it).witnesses).toContain(processesIn(p!)[0]),
+  ],
+  [/Let (p\d) crash/, (it, p) => expect(crashed(it.last)).toEqual(processesIn(p!))],
+  [/its message to (p\d) is lost/, (it, p) => expect(judged(it).noticing).toEqual(processesIn(p!))],
+  [/every correct process notices/i, (it) => expect(judged(it).witnesses).toEqual([])],
+  [
+    /only the receiver notices/,
+    (it) => {
+      for (const part of partsOf(it))
+        expect(judged(part).noticing).toEqual([(part.action as { to: number }).to]);
+    },
+  ],
+  [
+    /(p\d) has a round left, and tells the others in round (\d)/,
+    (it, p, next) => {
+      const round = Number(next) - 1;
+      const until = (execution: Execution) => ({
+        ...execution,
+        crashes: execution.crashes.filter((crash) => crash.round <= round),
       });
-      const early = { chain: inner.chain, first: until(inner.first), last: until(inner.last) };
-      expect(judged(early, round).noticing).toEqual(processesIn(p));
-      expect(judged(inner).witnesses).toEqual([]);
-    },
-  ],
-  [/look different to everyone()/, (_, it) => expect(judged(it).witnesses).toEqual([])],
-  [
-    /(p\d) would tell/,
-    (p, it) => {
-      expect(judged(it).witnesses).toEqual([]);
-      const hidden = it.part(1);
-      const silenced = crashed(hidden.first).filter((q) => !crashed(it.first).includes(q));
-      expect(silenced).toEqual(processesIn(p));
-      expect(judged(hidden).witnesses).not.toEqual([]);
+      const early = { chain: it.chain, first: until(it.first), last: until(it.last) };
+      expect(judged(early, round).noticing).toEqual(processesIn(p!));
     },
   ],
   [
-    /a receiver cannot tell anyone()/,
-    (_, it) => {
-      for (let i = 0; i < it.size; i++) expect(judged(it.part(i)).noticing).toHaveLength(1);
-    },
-  ],
-  [/crashed so far: (.*?)\)/, (who, it) => expect(crashed(it.first)).toEqual(processesIn(who))],
-  [
-    /lemma made (p\d) silent/,
-    (p, it) => {
-      const before = crashed(it.parent!.first);
-      expect(crashed(it.first).filter((q) => !before.includes(q))).toEqual(processesIn(p));
-    },
+    /(p\d) is already silent \w+ round (\d)/,
+    (it, p, k) => expect(crashOf(it.first, p!)).toMatchObject({ round: Number(k), reaches: [] }),
   ],
   [
-    /only its message to (p\d) is lost/,
-    (p, it) => expect(judged(it).noticing).toEqual(processesIn(p)),
+    /(p\d) now crashes in round (\d)/,
+    (it, p, k) => expect(crashOf(it.last, p!)!.round).toBe(Number(k)),
   ],
   [
-    /link, the witness is ([^.]*)/,
-    (who, it) => {
-      expect(judged(it.part(0)).witnesses).toContain(processesIn(who)[0]);
-      expect(judged(it.part(it.size - 1)).witnesses).toContain(processesIn(who).at(-1));
-    },
-  ],
-  [/with (\d) crash/, (count, it) => expect(crashed(it.last)).toHaveLength(Number(count))],
-  [
-    /backwards restores (p\d)/,
-    (p, it) => {
-      expect(crashed(it.last)).toContain(processesIn(p)[0]);
-      expect(crashed(it.parent!.last)).not.toContain(processesIn(p)[0]);
+    /a link because nobody hears from (p\d)/,
+    (it, p) => {
+      const link = it.part(1);
+      expect(crashOf(link.first, p!)!.reaches).toEqual([]);
+      expect(judged(link).noticing).toEqual([]);
     },
   ],
   [
-    /Only (p\d) notices, but now/,
-    (p, it) => {
-      expect(judged(it).noticing).toEqual(processesIn(p));
+    /in which (p\d) never crashes/,
+    (it, p) => expect([it.first, it.last].map((end) => !!crashOf(end, p!))).toEqual([true, false]),
+  ],
+  [/borrows (\d) more crash/, (it, more) => expect(mostCrashes(it) - 1).toBe(Number(more))],
+  [/With (\d) spare crash/, (it, spare) => expect(mostCrashes(it)).toBe(Number(spare))],
+  [/has more than (\d)/, (it, most) => expect(mostCrashes(it)).toBe(Number(most))],
+  [
+    /Only (p\d) notices at first/,
+    (it, p) => {
+      expect(judged(it).noticing).toEqual(processesIn(p!));
       expect(judged(it, it.chain.model.f + 1).witnesses).toEqual([]);
     },
   ],
   [
     /But ([^.]*) crashed in both/,
-    (who, it) => {
-      expect([crashed(it.first), crashed(it.last)]).toEqual([processesIn(who), processesIn(who)]);
-      expect(processesIn(who)).toHaveLength(it.chain.model.f);
+    (it, who) => {
+      expect([crashed(it.first), crashed(it.last)]).toEqual([processesIn(who!), processesIn(who!)]);
+      expect(processesIn(who!)).toHaveLength(it.chain.model.f);
     },
   ],
 ];
 
-function wordsOf({ kind, level, claim, reason, next }: TourStop): string {
-  const own =
-    kind === 'down' ? [lemmaText(level, DEFAULT_NAMES), levelPlan(level, DEFAULT_NAMES)] : [];
-  return [claim?.[1], reason?.[1], ...own, next].join(' ');
-}
+const wordsOf = ({ text = [], result }: TourStop) => [...text.flat(), result].join(' ');
+const signsOf = ({ row }: TourStop) =>
+  Array.from({ length: row?.size ?? 0 }, (_, i) => row!.sign(i));
+const textbookTour = (n: number, f: number) => stopsOf(generated({ n, f, rounds: f }));
 
 const SIZES = [3, 4, 5, 6].flatMap((n) =>
   Array.from({ length: n - 2 }, (_, i) => [n, i + 1] as const),
 );
 
-describe.each(SIZES)('the tour for n=%d and f=%d', (n, f) => {
-  const tour = stopsOf(generated({ n, f, rounds: f }));
+test.each([
+  [1, 'lose-1 silence-1 input restore contradiction'],
+  [2, 'lose-2 silence-2 attempt lose-1 restore silence-1 input contradiction induction'],
+  [
+    3,
+    'lose-3 silence-3 attempt lose-2 restore silence-2 lose-1 silence-1 input contradiction ' +
+      'induction',
+  ],
+  [
+    9,
+    'lose-9 silence-9 attempt lose-8 restore silence-8 middle lose-1 silence-1 input ' +
+      'contradiction induction',
+  ],
+])('the tour for f=%d goes from the last round up to the contradiction', (f, names) => {
+  expect(textbookTour(f + 2, f).map((it) => it.name)).toEqual(
+    `goal plan ${names} limit`.split(' '),
+  );
+});
 
-  test('goes down one level at a time, and then up to the contradiction and its limit', () => {
-    const [down, up] = [Array(2 * f).fill('down'), Array(Math.min(2, f)).fill('up')];
-    const kinds = ['goal', 'link', ...down, ...up, 'contradiction', 'limit'];
-    expect(tour.map((it) => it.kind)).toEqual(kinds);
-    const depths = tour.filter((it) => it.kind === 'down').map((it) => it.level.path.length);
-    expect(depths).toEqual(down.map((_, i) => i + 2));
-  });
+describe.each(SIZES)('the tour for n=%d and f=%d', (n, f) => {
+  const tour = textbookTour(n, f);
 
   test('says only what the kernel confirms about who notices and who has crashed', () => {
-    const unused = new Set(CLAIMS.map(([pattern]) => pattern.source));
-    for (const [i, stop] of tour.entries())
+    const unused = new Set(CLAIMS.map(([pattern]) => pattern));
+    for (const stop of tour)
       for (const [pattern, check] of CLAIMS) {
-        const [, match] = pattern.exec(wordsOf(stop)) ?? [];
-        if (match === undefined) continue;
-        check(match, stop.level, tour[i + 1]?.level ?? stop.level);
-        unused.delete(pattern.source);
+        const match = pattern.exec(wordsOf(stop));
+        if (match === null) continue;
+        check(stop.level, ...match.slice(1));
+        unused.delete(pattern);
       }
-    expect([...unused]).toEqual(f === 1 ? ['(p\\d) would notice a lost'] : []);
+    // With one round, no message of an earlier round is lost.
+    expect(unused.size).toBe(f === 1 ? 5 : 0);
+  });
+
+  test('uses only moves that it has shown', () => {
+    let shown = 0;
+    for (const stop of tour) {
+      const [, own, last] = /^Moves? (\d+)(?: to (\d+))?/.exec(stop.title!) ?? [];
+      const words = [wordsOf(stop), ...signsOf(stop).map((it) => it.basis)].join(' ');
+      const used = [...words.matchAll(/move (\d+)/gi)].map((it) => Number(it[1]));
+      expect(Math.max(0, ...used)).toBeLessThanOrEqual(Number(last ?? shown));
+      shown = Number(last ?? own ?? shown);
+    }
+    expect(shown).toBe(2 * f + 1);
+  });
+
+  test('cites each move for what that move does', () => {
+    for (const { basis, opens } of tour.flatMap(signsOf).filter((it) => it.basis)) {
+      const [, number, backwards] = /move (\d+)( backwards)?/.exec(basis!)!;
+      const move = tour.find((it) => it.title!.startsWith(`Move ${number}:`));
+      const { kind, round } = opens!.action as { kind: string; round?: number };
+      const forwards = backwards ? { restore: 'silence', resend: 'drop' }[kind] : kind;
+      if (move)
+        expect(move.level.action).toMatchObject({ kind: forwards, ...(round && { round }) });
+    }
+  });
+
+  test('gives each ≈ the number of crashes that it needs on the way', () => {
+    for (const { opens, peak, basis } of tour.flatMap(signsOf))
+      if (basis) expect(peak ?? opens!.faulty.length).toBe(mostCrashes(opens!));
+  });
+
+  test('stays within the turn that changes p1’s input', () => {
+    const turn = tour[0]!.level.part(1);
+    const inner = tour.filter(({ level }) => level.parent);
+    expect(inner.filter(({ level }) => level.from < turn.from || level.to > turn.to)).toEqual([]);
+  });
+
+  test('has at most 100 words at each stop, and a k only with several rounds', () => {
+    for (const stop of tour) {
+      const words = `${stop.title} ${wordsOf(stop)}`.split(/\s+/).filter((it) => /\p{L}/u.test(it));
+      expect(words.length, stop.name).toBeLessThanOrEqual(100);
+    }
+    expect(tour.some((it) => /\bk\b|induction/.test(wordsOf(it)))).toBe(f > 1);
+  });
+
+  if (f === 1) return;
+
+  test('nests one more crash for each round in its induction', () => {
+    const { row } = tour.find((it) => it.name === 'induction')!;
+    for (let round = 1; round <= f; round++) {
+      const { execution } = row!.execution(round);
+      expect(execution.crashes).toHaveLength(round);
+      expect(crashOf(execution, row!.sign(round - 1).words)!.round).toBe(round);
+    }
   });
 });
 
 test('the last stop for n=4 and f=2 is link 47, and not link 46, which adds a crash', () => {
-  expect(stopsOf(generated({ n: 4, f: 2, rounds: 2 })).at(-1)!.level.to).toBe(47n);
+  expect(textbookTour(4, 2).at(-1)!.level.to).toBe(47n);
 });
 
 test.each([
-  [generated({ n: 5, f: 3, rounds: 2 }), 'contradiction'],
+  [generated({ n: 5, f: 3, rounds: 2 }), 'induction'],
   [generated({ n: 4, f: 1, rounds: 0 }), 'contradiction'],
   [generated({ n: 3, f: 2, rounds: 2, failures: 'message-loss' }), 'contradiction'],
   [generated({ n: 5, f: 2, rounds: 2 }, 'short'), 'limit'],
   [generated({ n: 3, f: 0, rounds: 0 }), 'contradiction'],
 ])('a tour leaves out the stops that do not apply (%#)', (subject, last) => {
-  expect(stopsOf(subject).at(-1)!.kind).toMatch(last);
+  expect(stopsOf(subject).at(-1)!.name).toBe(last);
 });
 
-test('a level off the tour is nearest to the stop of the same depth', () => {
-  const tour = stopsOf(generated({ n: 4, f: 2, rounds: 2 }));
-  const whole = tour[0]!.level;
-  const paths = [[], [3], [3, 0], [3, 0, 1]];
-  expect(paths.map((it) => nearestStop(tour, whole.descend(it)))).toEqual([0, 2, 3, 4]);
+test('with one crash in each round, a spare crash is not enough', () => {
+  const tour = stopsOf(generated({ n: 4, f: 2, rounds: 2, failures: 'one-per-round' }));
+  expect(tour[findStop(tour, 'silence-2')]!.result).toContain('no other process crashes');
 });
 
-test('the tour of a file visits a link of each statement, and ends with its verdict', async () => {
-  const tour = stopsOf(await written(readFileSync('examples/slides/two-crashes.chain', 'utf8')));
-  expect(tour[1]).toMatchObject({ title: 'Line 9', kind: 'part' });
-  expect(tour[1]!.claim![1]).toMatch(
-    /^D_\{k,j\}\^m ~ .*In the last round.* one link of it, for k=\d/,
-  );
-  expect(tour[1]!.level.action).toMatchObject({ round: 2 });
-  expect(tour.at(-1)).toMatchObject({ kind: 'contradiction', title: 'The verdict' });
+test('a level off the tour is nearest to the move of the same kind', () => {
+  const tour = textbookTour(4, 2);
+  const paths = [[], [3], [3, 0], [3, 0, 1], [3, 2, 0, 0]];
+  const nearest = paths.map((it) => tour[nearestStop(tour, tour[0]!.level.descend(it))]!.name);
+  expect(nearest).toEqual(['goal', 'input', 'silence-1', 'lose-1', 'silence-2']);
 });
 
-test('a statement after a gap has its own link, and a sketch has no contradiction', async () => {
-  const tour = stopsOf(
-    await written('n=4 f=1\nα^i ≈ α_{n-1}^i\nβ_{n-1}^i ≈ α^{i+1}\nα_{n-1}^i ~ β_{n-1}^i\n'),
-  );
-  expect(tour.find((it) => it.title === 'Line 4')!.level.action.kind).toBe('input');
-  expect(tour.at(-1)!.reason![0]).toBe('Sketch');
+test.each([
+  [1, 'goal lose-1 input silence-1 input contradiction limit limit'],
+  [2, 'goal lose-2 input silence-1 lose-1 silence-2 lose-1 input contradiction limit'],
+  [4, 'goal lose-4 input silence-1 lose-1 middle middle silence-3'],
+])('the numbers that earlier releases gave the stops for f=%d open the same steps', (f, names) => {
+  const tour = textbookTour(f + 2, f);
+  expect(
+    names
+      .split(' ')
+      .map((_, i) => tour[findStop(tour, i)]!.name)
+      .join(' '),
+  ).toBe(names);
 });
 
-test('the tour of a plain chain visits its outermost parts', async () => {
-  const tour = stopsOf(await written('n=3 f=1\n000\n~ 000 p0@1-p2\n~ 000 p0@1\n'));
-  expect(tour.map((it) => it.kind)).toEqual(['goal', 'part', 'part', 'verdict']);
-});
-
-test('the lemma is not stated for more than f rounds', async () => {
-  const lemma = async (rounds: number) => {
-    const subject = await written(`n=4 f=2 rounds=${rounds}\n0000\n≈ 0000 p0@${rounds}\n`);
-    return lemmaText(embeddedChain(subject).whole, DEFAULT_NAMES);
+describe('the lemma', () => {
+  const lemma = async (model: string, from: string, to: string) => {
+    const { whole } = embeddedChain(await written(`${model}\n${from}\n≈ ${to}\n`));
+    return lemmaText(whole, DEFAULT_NAMES);
   };
-  expect(await lemma(2)).toContain('If fewer than k processes');
-  expect(await lemma(3)).toBeUndefined();
-});
 
-test('a file’s tour shows a link that changes something, and says in which direction', async () => {
-  const tour = stopsOf(await written(readFileSync('examples/slides/two-crashes.chain', 'utf8')));
-  expect(judged(tour[2]!.level).noticing).toHaveLength(1);
-  const claimFor = async (text: string) =>
-    stopsOf(await written(`n=3 f=1\n${text}\nα_2^i ~ β_2^i\nβ_j^i ~ β_{j+1}^i\n`))[1]!.claim![1];
-  expect(await claimFor('α_j^i ~ α_{j+1}^i')).toMatch(/j=\d( and i=\d)?:$/);
-  expect(await claimFor('α_{j+1}^i ~ α_j^i')).toContain('taken from right to left');
-});
+  test('has both of its hypotheses', async () => {
+    expect(await lemma('n=4 f=2', '0000', '0000 p0@2')).toMatch(
+      /fewer than k processes crash, and none of them sends anything in round k or later/,
+    );
+  });
 
-test.each([40, 41])('the tour of a file with %d parts says if it skips any', async (n) => {
-  const steps = Array.from({ length: n }, (_, i) => `≈ α^${i + 1}\n`).join('');
-  const parts = stopsOf(await written(`n=${n} f=1\nα^0\n${steps}`)).slice(1, -1);
-  expect([parts.length, parts.at(-1)!.next?.includes('skips') ?? false]).toEqual([40, n > 40]);
+  test('is not stated for more than f rounds', async () => {
+    expect(await lemma('n=4 f=2 rounds=3', '0000', '0000 p0@3')).toBeUndefined();
+  });
+
+  test('is not stated if a crashing process still sends in round k', async () => {
+    expect(await lemma('n=4 f=2', '0000 p1@2', '0000 p0@2 p1@2')).toContain('so far: p1');
+    const steps = ['-p3', ':p1', ''].map((it) => `~ 0000 p0@2${it} p2@2:p3`).join('\n');
+    const { whole } = embeddedChain(await written(`n=4 f=2\n0000 p2@2:p3\n${steps}\n`));
+    expect(whole.action.kind).toBe('silence');
+    expect(lemmaText(whole, DEFAULT_NAMES)).toBeUndefined();
+  });
 });

@@ -14,7 +14,7 @@ const CHAIN_KEYS: readonly KeyRow[] = [
   ['space', 'play, pause'],
   ['/', 'jump to a link number, α^2 or 50%'],
   ['w', 'show the witness’s view'],
-  ['v', 'switch between both executions and one process’s view'],
+  ['v', 'switch between the executions and one process’s view'],
   ['p', 'presentation mode'],
 ];
 

@@ -1,5 +1,4 @@
 import { linkCount } from '../../../draw/model/outline.js';
-import { contradictionAt } from '../../../lower-bound/levels/level-words.js';
 import { capitalize } from '../../../text/capitalize.js';
 import { count } from '../../../text/count.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../../text/names.js';
@@ -8,7 +7,9 @@ import type { IndexedChain } from '../../indexed-chain.js';
 import { hasLesson } from '../../lesson/scenes.js';
 import { positionText } from '../../position.js';
 import type { ChainSubject } from '../../subject/subject.js';
-import { type TourStop, tourOf } from '../../tour.js';
+import { findStop } from '../../tour/find-stop.js';
+import type { TourStop } from '../../tour/stop.js';
+import { tourOf } from '../../tour/tour.js';
 import { formatFragment, parseFragment } from '../../url-fragment.js';
 import { titleOf } from '../../views/level-reasons.js';
 import { each, fill, h, label, set } from '../dom.js';
@@ -20,11 +21,10 @@ import { GraphView } from '../views/graph-view.js';
 import { motionPanel } from '../views/motion-panel.js';
 import { ViewPanel } from '../views/view-panel.js';
 import { WhoKnows } from '../views/who-knows.js';
-import { contradiction } from '../widgets/contradiction.js';
 import { PositionBar } from '../widgets/position-bar.js';
+import { ExecutionsPanel } from './executions-panel.js';
 import { claimOf, reasonOf } from './explanation.js';
 import { LevelNavigator } from './level-navigator.js';
-import { LinkView } from './link-view.js';
 import type { ChainContext, ChainPosition, Panel, ShownLink } from './panel.js';
 import { ProofMap } from './proof-map.js';
 import { shownLink } from './shown-link.js';
@@ -52,12 +52,13 @@ export class ChainPage implements Mode, ChainContext {
     'aria-label': 'View',
     onchange: () => this.go({ tab: this.#menu.value }),
   });
-  readonly #linkView = new LinkView();
+  readonly #executions = new ExecutionsPanel(this);
   readonly #linkTitle = h('h2', { class: 'link-title' });
   readonly #claim = h('p', { class: 'gist', role: 'status' });
   readonly #reason = h('p', { class: 'reason' });
   readonly #next = h('p', { class: 'next' });
-  readonly #ending = h('div', { class: 'finale' });
+  readonly #definitions = h('ul', { class: 'definitions', 'aria-label': 'Definitions' });
+  readonly #result = h('p', { class: 'result' });
   readonly #linkNumber = h('span', { class: 'notation link-number' });
   /** Selects the process whose view is highlighted. */
   readonly #viewer: HTMLSelectElement = h('select', {
@@ -90,7 +91,7 @@ export class ChainPage implements Mode, ChainContext {
     this.#position = this.#atStop(rejectionOf(subject) ? Infinity : 0);
     const algorithm = refutedIn(subject);
     this.#navigator = new LevelNavigator(this);
-    this.#map = new ProofMap(this);
+    this.#map = new ProofMap(this, this.#tour);
     const tipping = algorithm?.tipping && BigInt(algorithm.tipping.link);
     const track = {
       first: first < last ? first + 1n : last,
@@ -150,20 +151,20 @@ export class ChainPage implements Mode, ChainContext {
     else this.#show({ ...(stop === undefined ? place : this.#atStop(stop)), ...view });
   }
 
-  /** The position of a stop, or of the last one if there are fewer. */
-  #atStop(wanted: number): ChainPosition {
-    const stop = Math.min(wanted, this.#tour.length - 1);
+  #atStop(wanted: number | string): ChainPosition {
+    const stop = findStop(this.#tour, wanted);
     return { level: this.#tour[stop]!.level, stop };
   }
 
   /** Moves to a position. 'push' adds a history entry, and 'write' replaces the current one. */
   readonly go: ChainContext['go'] = (to, how = 'push') => {
     this.#show({ ...this.#position, ...(to.level && { stop: undefined }), ...to });
-    const { level, ...view } = this.#position;
+    const { level, stop: index, ...view } = this.#position;
+    const stop = this.#tour[index ?? -1]?.name ?? index;
     const place = level.isLink
       ? { link: level.to }
       : { level: level.path.slice(1).map((it) => it.index) };
-    this.addressBar[how](formatFragment({ ...place, ...view }));
+    this.addressBar[how](formatFragment({ ...place, ...view, stop }));
   };
 
   readonly #goToLink = (link: bigint, how?: HistoryMode): void =>
@@ -173,7 +174,7 @@ export class ChainPage implements Mode, ChainContext {
   #availablePanels(): readonly Panel[] {
     const { graph, algorithm } = this.subject.kind === 'generated' ? this.subject : {};
     return [
-      this.#linkView,
+      this.#executions,
       motionPanel(this),
       new WhoKnows(),
       new ViewPanel(this.names),
@@ -183,7 +184,7 @@ export class ChainPage implements Mode, ChainContext {
   }
 
   get #panel(): Panel {
-    return this.#panels.find(({ name }) => name === this.#position.tab) ?? this.#linkView;
+    return this.#panels.find(({ name }) => name === this.#position.tab) ?? this.#executions;
   }
 
   #build(): HTMLElement {
@@ -194,9 +195,9 @@ export class ChainPage implements Mode, ChainContext {
       [this.#linkTitle, this.#linkNumber, this.#viewerLabel, this.#menu],
       this.#claim,
       this.#reason,
+      this.#definitions,
+      this.#result,
       this.#next,
-      this.#ending,
-      this.#navigator.parts,
       views,
     );
     const columns = h('div', { class: 'columns' }, this.#map.element, main);
@@ -216,7 +217,7 @@ export class ChainPage implements Mode, ChainContext {
         help: 'chain',
         picture: () => ({
           name: `link-${positionText(this.link).replaceAll(',', '').replace('…', '--')}`,
-          figure: this.#panel.figure?.() ?? this.#linkView.figure(),
+          figure: this.#panel.figure?.() ?? this.#executions.figure(),
         }),
         hasLesson: subject.kind === 'generated' && hasLesson(subject.model),
       }),
@@ -228,19 +229,20 @@ export class ChainPage implements Mode, ChainContext {
     const process = (asked.process ?? 0) < this.chain.model.n ? asked.process : undefined;
     this.#position = { level, process, tab, stop };
     const at = this.#tour[stop ?? -1];
-    if (this.#shown?.level !== level || this.#shown.stop !== at)
-      this.#shown = shownLink(this, level, at);
+    if (this.#shown?.level !== level || this.#shown.stop !== at) {
+      this.#navigator.enter(level, at !== undefined);
+      this.#shown = shownLink(this, level, at, this.#navigator.inner);
+    }
     const [shown, panel] = [{ ...this.#shown, process }, this.#panel];
     set(this.element, 'data-stop', at?.kind ?? 'none');
     this.#showHeader(shown, panel);
     this.#map.show(shown);
     this.#controls.show(this.#position);
-    this.#navigator.show(shown);
     for (const it of this.#panels) set(it.element, 'hidden', it !== panel);
     this.#bar.show(this.link, !level.isLink);
-    // Always draw both executions, so that they are ready for their view and the download menu.
-    this.#linkView.show(shown);
-    if (panel !== this.#linkView) panel.show(shown);
+    // Always show the executions, so that they are ready for their view and the download menu.
+    this.#executions.show(shown);
+    if (panel !== this.#executions) panel.show(shown);
   }
 
   #showHeader(shown: ShownLink, panel: Panel): void {
@@ -251,10 +253,13 @@ export class ChainPage implements Mode, ChainContext {
     fill(this.#linkTitle, label(heading));
     fill(this.#claim, claimOf(shown));
     fill(this.#reason, reasonOf(shown));
-    fill(this.#linkNumber, level.links === 1n ? `Link ${positionText(level.to)}` : undefined);
+    fill(
+      this.#linkNumber,
+      level.links === 1n && !shown.row ? `Link ${positionText(level.to)}` : undefined,
+    );
     fill(this.#next, stop?.next ? label(stop.next) : undefined);
-    const forced = stop?.kind === 'contradiction' ? contradictionAt(level, names) : undefined;
-    fill(this.#ending, forced && contradiction(linkCount(level.links), ...forced));
+    fill(this.#definitions, each('li', stop?.definitions?.map(label) ?? []));
+    fill(this.#result, stop?.result ? label(stop.result) : undefined);
     this.#viewer.selectedIndex = process === undefined ? 0 : process + 1;
     const witness = stop?.kind === 'limit' ? 'the former witness' : 'the witness';
     this.#viewer.options[0]!.text = level.isLink ? witness : 'no process';
@@ -262,7 +267,10 @@ export class ChainPage implements Mode, ChainContext {
     set(
       this.#viewerLabel,
       'hidden',
-      !panel.hasViewer || (!level.isLink && panel === this.#linkView && process === undefined),
+      !panel.hasViewer ||
+        ((!level.isLink || shown.row !== undefined) &&
+          panel === this.#executions &&
+          process === undefined),
     );
   }
 }

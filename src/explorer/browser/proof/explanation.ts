@@ -17,8 +17,7 @@ const GAP = 'The file leaves this as a gap, which sameview filled.';
 /** What a ≈ claims, or what changes in a link. */
 export function claimOf(shown: ShownLink): Child {
   const { level, names, fault, stop } = shown;
-  if (stop?.claim && !fault)
-    return [paragraph(...stop.claim), stop.kind === 'part' ? label(` ${linkSentence(shown)}`) : []];
+  if (stop?.text && !fault) return paragraph(...stop.text[0]!);
   if (level.isLink) return label(linkSentence(shown));
   if (fault) return fault;
   return paragraph(claimName(level, names), lemmaText(level, names) ?? claimText(level, names));
@@ -28,7 +27,7 @@ export function claimOf(shown: ShownLink): Child {
 export function reasonOf(shown: ShownLink): Child {
   const { level, names, fault, stop, status } = shown;
   if (fault) return level.isLink ? [propagation(shown), ' ', faultText(fault)] : undefined;
-  if (stop?.reason) return paragraph(...stop.reason);
+  if (stop?.text) return stop.text[1] && paragraph(...stop.text[1]);
   if (level.links === 0n) return undefined;
   const gap = status === 'gap' ? h('span', { class: 'filled' }, ` ${GAP}`) : undefined;
   const why = shown.reason.informed.length > 0 ? propagation(shown) : 'No process can notice this.';
@@ -46,7 +45,7 @@ export function linkSentence({ level, comparison, reason, witness, names }: Show
 }
 
 function paragraph(heading: string, words: string): Child {
-  return [h('b', {}, label(`${heading}. `)), explained(words)];
+  return [heading && h('b', {}, label(`${heading}. `)), explained(words)];
 }
 
 function propagation({ reason, names }: ShownLink): string {

@@ -4,7 +4,6 @@ import { layOut } from '../../../draw/layout/layout.js';
 import { legendOf } from '../../../draw/layout/legend.js';
 import { decisionPhrases } from '../../../draw/model/decision.js';
 import { defaultMessages, linkDiagrams } from '../../../draw/model/link-diagrams.js';
-import { linkCount } from '../../../draw/model/outline.js';
 import {
   type DrawnRelation,
   namedCell,
@@ -28,20 +27,15 @@ import { arrange } from '../../pair-arrangement.js';
 import { positionText } from '../../position.js';
 import { fill, h, label, set } from '../dom.js';
 import { legendItem, legendList, panelElements } from '../widgets/drawing.js';
-import type { Panel, ShownLink } from './panel.js';
+import { freeRoom, NOTES_HEIGHT } from './free-room.js';
+import type { ShownLink } from './panel.js';
 import { Minimap, ZoomControls } from './zoom-controls.js';
-
-/** The height in pixels of the legend below the diagrams, and also of the notes. */
-const NOTES_HEIGHT = 34;
 
 /**
  * The space-time diagrams of both executions of a link, with their differences marked. If there are
  * too many processes or rounds, only a part is drawn, with a map of the whole.
  */
-export class LinkView implements Panel {
-  readonly name = 'link';
-  readonly title = 'Both executions';
-  readonly hasViewer = true;
+export class LinkView {
   readonly element: HTMLElement;
   readonly #drawings = [0, 1].map(() => h('div', { class: 'drawing' }));
   readonly #legend = legendList();
@@ -80,11 +74,13 @@ export class LinkView implements Panel {
     const { before, after, names } = link;
     set(this.#pair, 'data-single', before.index === after.index ? 'true' : undefined);
     for (const [i, step] of [before, after].entries()) {
-      // The tour does not introduce the textbook's names for executions with a crash.
-      const name =
-        (link.stop && link.stop.kind !== 'part' ? link.level.nameOf(step.execution) : step.name) ??
-        SIDES[i]!;
-      fill(this.#captions[i]!, captionOf({ ...step, name }, names), forcedText(link.forced[i]));
+      // The moves do not introduce the textbook's names for executions.
+      const name = (link.stop && link.stop.kind !== 'part' ? undefined : step.name) ?? SIDES[i]!;
+      fill(
+        this.#captions[i]!,
+        captionOf({ ...step, name }, names),
+        forcedText(link.forcedAt(step)),
+      );
     }
     this.#showRelation();
     this.#availableSize = undefined;
@@ -102,15 +98,10 @@ export class LinkView implements Panel {
 
   /** Redraws the diagrams if the space for them has changed. */
   #measure(): void {
-    const pane = this.element.closest('main');
-    const bar = this.element.closest('.proof')?.querySelector('.bar');
-    if (!pane || !bar) return;
-    const { top, width } = this.element.getBoundingClientRect();
-    // In a narrow window the page scrolls, and in a wide window the pane does.
-    const start = top + pane.scrollTop + window.scrollY;
-    const height = bar.getBoundingClientRect().top - start - NOTES_HEIGHT;
-    if (this.#availableSize?.width === width && this.#availableSize.height === height) return;
-    this.#availableSize = { width, height };
+    const room = freeRoom(this.element);
+    const { width, height } = this.#availableSize ?? {};
+    if (room?.width === width && room?.height === height) return;
+    this.#availableSize = room;
     this.#draw();
   }
 
@@ -174,12 +165,9 @@ export class LinkView implements Panel {
     const messages = this.#allMessages.checked ? 'all' : defaults;
     set(this.#messages, 'hidden', defaults === 'all');
     const viewer = process ?? witness;
-    const { isLink, action } = this.#link.level;
-    // Marks would cover the whole diagram if many things changed.
-    const marked = isLink || 'process' in action ? reason : undefined;
     const diagrams = linkDiagrams({
       comparison,
-      reason: marked,
+      reason,
       viewer,
       viewport,
       messages,
@@ -217,16 +205,14 @@ export class LinkView implements Panel {
   }
 
   #relationOf(): Exclude<DrawnRelation, { kind: 'asked' }> {
-    const { comparison, level, fault } = this.#link;
-    if (!level.isLink && !fault) return { kind: 'connected', witness: undefined };
-    // The ends of a ≈ can be similar even if a link between them fails.
+    const { comparison } = this.#link;
     const witness = this.#link.witness ?? comparison.witnesses[0];
     const isSimilar = witness !== undefined && comparison.witnesses.includes(witness);
     return { kind: isSimilar ? 'similar' : 'different', witness };
   }
 
   #showRelation(): void {
-    const { level, names } = this.#link;
+    const { names } = this.#link;
     const relation = this.#relationOf();
     const { sign, witness } = symbolOf(namedRelation(relation, names));
     set(this.#relation, 'class', `relation ${relation.kind}`);
@@ -234,7 +220,6 @@ export class LinkView implements Panel {
       this.#relation,
       h('span', { class: 'sign' }, sign),
       h('span', { class: 'who' }, label(witness)),
-      relation.kind === 'connected' ? h('small', {}, label(linkCount(level.links))) : undefined,
     );
   }
 }

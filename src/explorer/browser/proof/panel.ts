@@ -7,8 +7,9 @@ import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import type { LinkReason } from '../../../lower-bound/link/link-reason.js';
 import type { Names } from '../../../text/names.js';
 import type { IndexedChain } from '../../indexed-chain.js';
+import type { ProofRow } from '../../rows/proof-row.js';
 import type { ChainSubject } from '../../subject/subject.js';
-import type { TourStop } from '../../tour.js';
+import type { TourStop } from '../../tour/stop.js';
 import type { PageFragment } from '../../url-fragment.js';
 import type { HistoryMode } from '../frame/address-bar.js';
 
@@ -22,7 +23,7 @@ export interface Panel {
   /** Whether the panel highlights the view of one process, which the reader can select. */
   readonly hasViewer: boolean;
   show(link: ShownLink): void;
-  /** The figure to download. Defaults to both executions. */
+  /** The figure to download. Defaults to the executions. */
   figure?(): Figure;
 }
 
@@ -38,8 +39,14 @@ export interface ShownLink {
   readonly status: LevelStatus | undefined;
   /** Set if the reader is on the tour. Its last stop compares the ends after one more round. */
   readonly stop: TourStop | undefined;
-  /** What any correct algorithm would have to decide at each end, if the chain shows that. */
-  readonly forced: readonly (ForcedDecision<string> | undefined)[];
+  /** Undefined if the two ends are drawn as a pair. */
+  readonly row: ProofRow | undefined;
+  /** The part of a ≈ that ↓ opens. */
+  readonly inner: ProofLevel | undefined;
+  /** What any correct algorithm would have to decide in an execution, if the page shows that. */
+  readonly forcedAt: (
+    step: Pick<NumberedStep, 'index' | 'execution'>,
+  ) => ForcedDecision<string> | undefined;
   readonly names: Names;
   readonly witness: number | undefined;
   /** The process whose view is highlighted, if it is not the witness. */
@@ -61,6 +68,7 @@ export interface ChainContext {
 }
 
 /** The selected level, the process whose view is shown, the panel, and the stop of the tour. */
-export interface ChainPosition extends Pick<PageFragment, 'process' | 'tab' | 'stop'> {
+export interface ChainPosition extends Pick<PageFragment, 'process' | 'tab'> {
   readonly level: ProofLevel;
+  readonly stop?: number | undefined;
 }

@@ -5,7 +5,8 @@ import { faultyIn } from '../../../model/failures/omissions.js';
 import { processNames } from '../../../text/list.js';
 import { processName } from '../../../text/names.js';
 import { refutedIn } from '../../embedded-chain.js';
-import { informerOf } from '../../tour.js';
+import { informerOf } from '../../tour/limit.js';
+import type { TourStop } from '../../tour/stop.js';
 import { titleOf } from '../../views/level-reasons.js';
 import { type Child, fill, h, label, set } from '../dom.js';
 import { textButton } from '../widgets/controls.js';
@@ -25,12 +26,17 @@ const MAX_TOKENS = 8;
 /**
  * The map of a proof, with one row for each level from the theorem down to a link. A row's
  * bar enlarges the span that is lit in the row above, and its tokens count the crashes in use.
+ * During a tour of moves or statements, it lists those instead, and marks the ones that are done.
  */
 export class ProofMap {
   readonly element: HTMLElement;
+  readonly #title = h('h2');
   readonly #rows = h('ol', { class: 'levels' });
 
-  constructor(readonly page: ChainContext) {
+  constructor(
+    readonly page: ChainContext,
+    readonly tour: readonly TourStop[],
+  ) {
     const { chain, subject } = page;
     const { blamesProcesses } = failuresOf(chain.model);
     const tokens = chain.model.failures?.includes('omission') ? 'faulty' : 'crashes';
@@ -40,7 +46,7 @@ export class ProofMap {
       h(
         'div',
         { class: 'map-head row minor' },
-        h('h2', {}, 'Map'),
+        this.#title,
         blamesProcesses ? h('span', {}, tokens) : undefined,
       ),
       this.#rows,
@@ -49,18 +55,45 @@ export class ProofMap {
   }
 
   show({ level, stop }: ShownLink): void {
+    const hadFocus = this.#rows.contains(document.activeElement);
+    const isListed = stop !== undefined && this.tour.some((it) => it.entry);
+    const listed = this.page.subject.kind === 'given' ? 'Statements' : 'Moves';
+    const rows = isListed ? this.#entries(stop) : this.#path(level);
+    fill(this.#title, isListed ? listed : 'Map');
+    set(this.element, 'data-statements', isListed && listed === 'Statements');
+    fill(this.#rows, rows, stop?.kind === 'limit' ? this.#deadEndRow(level) : undefined);
+    if (hadFocus) this.#rows.querySelector<HTMLElement>('[aria-current]')?.focus();
+  }
+
+  /** An algorithm's decisions along the whole chain stay above the moves. */
+  #entries(current: TourStop): Child {
+    const { subject, chain, go } = this.page;
+    const position = this.tour.indexOf(current);
+    const entries = this.tour.map(({ entry, level }, stop) => {
+      if (entry === undefined) return undefined;
+      const { words, crashes } = entry;
+      const done = h('b', { role: 'img', 'aria-label': 'done' }, '\u00a0✓');
+      const content = [
+        h('span', {}, label(words), stop < position ? done : undefined),
+        crashes === undefined ? undefined : this.#tokens(crashes),
+      ];
+      const look = { 'aria-current': stop === position && 'step' };
+      const button = textButton(content, () => go({ level, stop }), look);
+      return h('li', { class: 'entry', 'data-ahead': stop > position }, button);
+    });
+    return [refutedIn(subject) && this.#row(chain.whole, -1), entries];
+  }
+
+  #path(level: ProofLevel): Child {
     const { path } = level.deepest;
     const depth = level.path.length - 1;
     const isShown = (i: number): boolean =>
       i < PATH_END || i >= path.length - PATH_END || i === depth || path.length <= 2 * PATH_END + 1;
-    const rows = path.map((it, i): Child => {
+    return path.map((it, i): Child => {
       if (isShown(i)) return this.#row(it, i - depth);
       const hidden = path.findIndex((_, j) => j > i && isShown(j)) - i;
       return isShown(i - 1) ? h('li', { class: 'minor' }, `… ${hidden} more levels`) : undefined;
     });
-    const hadFocus = this.#rows.contains(document.activeElement);
-    fill(this.#rows, rows, stop?.kind === 'limit' ? this.#deadEndRow(level) : undefined);
-    if (hadFocus) this.#rows.querySelector<HTMLElement>('[aria-current]')?.focus();
   }
 
   /** `offset` is the number of levels by which the row lies below the current one. */
@@ -70,7 +103,7 @@ export class ProofMap {
     const status = level.parent && statusOf(level.parent, subject) === own ? undefined : own;
     const content = [
       h('span', {}, label(titleOf(level, names)), status && h('small', {}, ` ${status}`)),
-      this.#tokens(faultyAtOnce(level)),
+      this.#tokensOf(faultyAtOnce(level)),
     ];
     const [from, to] = level.parent ? litSpan(level.parent) : [0, 1];
     return h(
@@ -111,16 +144,20 @@ export class ProofMap {
     const informer = informerOf(link)!;
     const step = `silence ${processName(names, informer)} from round ${chain.model.rounds + 1}`;
     const words = h('span', {}, label(`${step}: no crash left`));
-    return h('li', { class: 'dead-end' }, words, this.#tokens([...link.faulty, informer]));
+    return h('li', { class: 'dead-end' }, words, this.#tokensOf([...link.faulty, informer]));
   }
 
-  #tokens(faulty: readonly number[]): HTMLElement | undefined {
+  #tokensOf(faulty: readonly number[]): HTMLElement | undefined {
+    const who = faulty.length === 0 ? '' : `: ${processNames(faulty, this.page.names)}`;
+    return this.#tokens(faulty.length, who);
+  }
+
+  #tokens(faulty: number, who = ''): HTMLElement | undefined {
     const { model } = this.page.chain;
     if (!failuresOf(model).blamesProcesses) return undefined;
-    const used = `${faulty.length} of ${model.f}`;
-    const who = faulty.length === 0 ? '' : `: ${processNames(faulty, this.page.names)}`;
-    const tokens = Array.from({ length: Math.max(model.f, faulty.length) }, (_, i) =>
-      h('i', { class: i >= model.f ? 'missing' : i < faulty.length && 'used' }),
+    const used = `${faulty} of ${model.f}`;
+    const tokens = Array.from({ length: Math.max(model.f, faulty) }, (_, i) =>
+      h('i', { class: i >= model.f ? 'missing' : i < faulty && 'used' }),
     );
     const title = `${used} faulty${who}`;
     const look = { class: 'tokens', role: 'img', title, 'aria-label': title };

@@ -7,8 +7,10 @@ import { linkReason } from '../../../lower-bound/link/link-reason.js';
 import { valueName } from '../../../text/names.js';
 import { refutedIn, rejectionOf } from '../../embedded-chain.js';
 import { endsOf } from '../../indexed-chain.js';
+import { rowOf } from '../../rows/proof-row.js';
 import type { ChainSubject } from '../../subject/subject.js';
-import { compareLonger, type TourStop } from '../../tour.js';
+import { compareLonger } from '../../tour/limit.js';
+import type { TourStop } from '../../tour/stop.js';
 import type { ChainContext, LevelStatus, ShownLink } from './panel.js';
 
 /** Compares the ends of a level, and adds what the page knows about them. */
@@ -16,6 +18,7 @@ export function shownLink(
   page: ChainContext,
   level: ProofLevel,
   stop: TourStop | undefined,
+  inner: ProofLevel | undefined,
 ): ShownLink {
   const { subject, chain, names } = page;
   const [before, after] = endsOf(level);
@@ -34,7 +37,9 @@ export function shownLink(
     fault: faultIn(level, subject),
     status: statusOf(level, subject),
     stop,
-    forced: hasExtraRound ? [] : [before, after].map((it) => forcedAt(it, page, stop)),
+    row: stop?.row ?? (level.isLink || stop?.kind === 'attempt' ? undefined : rowOf(level, names)),
+    inner,
+    forcedAt: (step) => forcedAt(step, page, stop),
     witness: level.isLink ? (after.witness ?? comparison.witnesses[0]) : undefined,
     process: undefined,
     decisions: tipping?.link === String(after.index) ? tipping : undefined,
@@ -59,17 +64,21 @@ function faultIn(level: ProofLevel, subject: ChainSubject): string | undefined {
   return hint === undefined ? `${reason}.` : `${reason}. Hint: ${hint}.`;
 }
 
-/** A page about an algorithm shows that algorithm's own decisions instead. */
+/**
+ * A page about an algorithm shows that algorithm's own decisions instead. The moves hold whatever
+ * the decision is, so they show none.
+ */
 function forcedAt(
-  { index, execution }: NumberedStep,
+  { index, execution }: Pick<NumberedStep, 'index' | 'execution'>,
   { subject, chain: { model, whole }, names }: ChainContext,
   stop: TourStop | undefined,
 ): ForcedDecision<string> | undefined {
+  if (stop && ['attempt', 'move', 'limit'].includes(stop.kind)) return undefined;
   const [carried, valid] = [whole.first, execution].map((it) => forcedValue(model, it));
   if (carried === undefined || refutedIn(subject) || rejectionOf(subject)?.link === Number(index))
     return undefined;
-  if (stop?.kind === 'goal' && valid !== undefined)
-    return { value: valueName(names, valid), reason: 'validity' };
+  if (stop?.kind === 'goal')
+    return valid === undefined ? undefined : { value: valueName(names, valid), reason: 'validity' };
   return {
     value: valueName(names, carried),
     reason: index === whole.from ? 'validity' : 'link',

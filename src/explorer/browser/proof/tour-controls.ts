@@ -1,5 +1,6 @@
 import { failureCount } from '../../../lower-bound/levels/level-words.js';
-import { nearestStop, type TourStop } from '../../tour.js';
+import { nearestStop } from '../../tour/find-stop.js';
+import type { TourStop } from '../../tour/stop.js';
 import { fill, h, set } from '../dom.js';
 import { button } from '../widgets/controls.js';
 import type { ChainContext, ChainPosition } from './panel.js';
@@ -30,7 +31,8 @@ export class TourControls {
     set(this.#back, 'aria-disabled', String(stop === 0));
     set(this.#next, 'aria-disabled', String(near === tour.length - 1));
     fill(this.#place, `${stop === undefined ? 'near ' : ''}${near + 1} of ${tour.length}`);
-    fill(this.#cost, `depth ${level.path.length}`, h('br', {}), failureCount(level.last));
+    const cost = [`depth ${level.path.length}`, h('br', {}), failureCount(level.last)];
+    fill(this.#cost, stop !== undefined && tour.some((it) => it.entry) ? undefined : cost);
   }
 
   move(by: -1 | 1): void {

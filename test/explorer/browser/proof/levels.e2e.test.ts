@@ -30,10 +30,7 @@ test.each(Object.keys(SOURCES))(
   '%s opens on the goal, and leads down to a link',
   async (source) => {
     const visit = await explore(source, '-n 4 -f 2');
-    expect(await visit.page.locator('.forced').allTextContents()).toEqual([
-      'decides 0 by validity',
-      'decides 1 by validity',
-    ]);
+    expect(await visit.text('.lines')).toMatch(/decides 0 by validity.*decides 1 by validity/s);
     await visit.press('ArrowDown', 'ArrowDown', 'ArrowDown');
     expect(await visit.text('.gist')).toContain('If p1’s round-1 message to p2 is lost');
     expect(await visit.text('.reason')).toMatch(/p2 would tell the others in round 2.*silence p2/);
@@ -65,7 +62,7 @@ test.each(['a proof', 'a sketch'])(
 );
 
 test('the keys step over, into and out of the parts, and the map leads back', async () => {
-  const visit = await chromium.explore('-n 5 -f 3');
+  const visit = await chromium.explore('-n 5 -f 3 #level=');
   await visit.click('change p0’s input');
   for (const [key, title] of [
     ['ArrowDown', 'Silence p0 from round 1'],
@@ -104,12 +101,12 @@ test('a sketch marks its gaps, and uses its author’s names', async () => {
   const visit = await chromium.explore('-', { stdin });
   const parts = () =>
     visit.page
-      .locator('.sub-proofs button')
+      .locator('.lines button')
       .evaluateAll((all) => all.map((it) => it.getAttribute('data-status')));
   expect(await parts()).toEqual(['has gaps', 'gap']);
-  await visit.page.locator('.sub-proofs button').first().click();
+  await visit.page.locator('.lines button').first().click();
   expect(await parts()).toEqual([null, null, 'gap']);
-  await visit.page.locator('.sub-proofs button').first().click();
+  await visit.page.locator('.lines button').first().click();
   expect(await visit.title()).toBe('S ≈ Q');
   await visit.press('End');
   expect(await visit.text('.reason')).toContain('leaves this as a gap');
@@ -126,7 +123,7 @@ test('a part with an invalid link claims nothing', async () => {
 
 test('the lesson’s bonus level is the explorer, and leads back to the lesson', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #lesson=crashes-3');
-  expect((await pathOf(visit))[0]).toBe('α0 ≈ α5');
+  expect(await visit.text('h1')).toContain('n=5');
   await visit.press('ArrowDown');
   await visit.page.waitForURL(/#lesson=crashes-3&level=1$/);
   await visit.click('Lesson', 'link');
@@ -141,10 +138,10 @@ test('the size picker keeps the focus, and Back returns to the previous size', a
   await visit.page.getByLabel('n =').focus();
   for (const n of [5, 6]) {
     await visit.press('ArrowUp');
-    await expect.poll(async () => (await pathOf(visit))[0]).toBe(`α0 ≈ α${n}`);
+    await expect.poll(() => visit.text('h1')).toContain(`n=${n}`);
   }
   await visit.page.goBack();
-  await expect.poll(async () => (await pathOf(visit))[0]).toBe('α0 ≈ α5');
+  await expect.poll(() => visit.text('h1')).toContain('n=5');
 });
 
 test('a chain of one execution is not explained as a link', async () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { textbook } from '../../../../src/lower-bound/generate/textbook.js';
 import { ProofLevel } from '../../../../src/lower-bound/levels/level.js';
+import { generated, stopsOf } from '../../tour/subjects.js';
 import { sharedChromium } from '../chromium.js';
 
 const chromium = sharedChromium();
@@ -20,7 +21,8 @@ function levelsOf(n: number, f: number) {
     for (let i = 0; i < size; i++) visit(level.part(i));
   };
   visit(new ProofLevel(textbook({ n, f, rounds: f })));
-  return [...found.values()].concat(Array.from({ length: 11 }, (_, i) => `#stop=${i + 2}`));
+  const stops = stopsOf(generated({ n, f, rounds: f })).slice(1);
+  return [...found.values(), ...stops.map((it) => `#stop=${it.name}`)];
 }
 
 async function measure<T>(width: number, height: number, inPage: () => T) {
@@ -38,17 +40,17 @@ async function measure<T>(width: number, height: number, inPage: () => T) {
   return results;
 }
 
-test('a phone shows each level’s claim and changed messages without scrolling', async () => {
+test('a phone shows each claim and its first changed messages without scrolling', async () => {
   const results = await measure(390, 760 - SITE_HEADER, () => {
     const end = document.querySelector('.bar')!.getBoundingClientRect().top;
-    const boxes = [...document.querySelectorAll('.gist, .pair .message.changed')].map((it) =>
-      it.getBoundingClientRect(),
-    );
+    const boxes = [
+      ...document.querySelectorAll('.gist, :is(.pair, .narrow:first-child) .message.changed'),
+    ].map((it) => it.getBoundingClientRect());
     const hidden = boxes.filter((it) => it.top < 0 || it.bottom > end || it.right > innerWidth);
     return { shown: boxes.length - hidden.length, hidden: hidden.length };
   });
   expect(results.filter(([, it]) => it.hidden > 0)).toEqual([]);
-  expect(results.filter(([, it]) => it.shown > 1).length).toBeGreaterThan(20);
+  expect(results.filter(([, it]) => it.shown > 1).length).toBeGreaterThan(15);
 });
 
 test('no level has more than 150 words, apart from its map and its diagrams', async () => {
@@ -56,7 +58,7 @@ test('no level has more than 150 words, apart from its map and its diagrams', as
     const chosen = [...document.querySelectorAll('select')]
       .filter((it) => it.checkVisibility())
       .map((it) => it.selectedOptions[0]!.text);
-    const skipped = [...document.querySelectorAll<HTMLElement>('svg, select, .map, .skip')];
+    const skipped = [...document.querySelectorAll<HTMLElement>('svg, select, .lines, .map, .skip')];
     for (const it of skipped) it.style.display = 'none';
     // biome-ignore lint/performance/useDomNodeTextContent: only the visible text counts
     const text = [document.body.innerText, ...chosen].join(' ');

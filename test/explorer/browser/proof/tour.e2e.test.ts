@@ -7,13 +7,24 @@ const SCREENS = { desktop: { width: 1280, height: 760 }, phone: { width: 390, he
 
 /** What a reader sees of a stop. Runs in the page. */
 function seen() {
-  const skipped = [...document.querySelectorAll<HTMLElement>('main :is(svg, select)')];
-  for (const it of skipped) it.style.display = 'none';
+  const prose = [...document.querySelectorAll<HTMLElement>('main > :is(p, ul), .link-title')];
   // biome-ignore lint/performance/useDomNodeTextContent: only the visible text counts
-  const text = document.querySelector('main')!.innerText;
-  for (const it of skipped) it.style.display = '';
-  const words = text.split(/\s+/).filter((it) => /\p{L}/u.test(it)).length;
-  return { text, words, arrows: document.querySelector('.pair .message')!.getClientRects().length };
+  const visible = (it: HTMLElement) => it.innerText;
+  const text = prose.map(visible).join(' ');
+  const all = visible(document.querySelector('main')!);
+  const labels = [...document.querySelectorAll<SVGTextElement>('.executions [role=img] text')];
+  const signs = [...document.querySelectorAll('.lines .sign :is(span, small):not(sub *)')];
+  return {
+    text,
+    all,
+    words: text.split(/\s+/).filter((it) => /\p{L}/u.test(it)).length,
+    arrows: document.querySelectorAll('.executions [role=img] .message').length,
+    smallest: Math.min(
+      ...labels.map((it) => Number(it.getAttribute('font-size')) * it.getScreenCTM()!.a),
+      ...signs.map((it) => Number.parseFloat(getComputedStyle(it).fontSize)),
+    ),
+    done: document.querySelectorAll('.entry [aria-label=done]').length,
+  };
 }
 
 /** The controls that are too small for a finger. Runs in the page. */
@@ -34,38 +45,54 @@ test.each([1, 2, 3].flatMap((f) => (['desktop', 'phone'] as const).map((it) => [
     const visit = await chromium.explore(`-n ${f + 2} -f ${f}`, { viewport: SCREENS[screen] });
     const { page } = visit;
     const next = page.getByRole('button', { name: 'Next', exact: true });
-    expect(await page.locator('.levels li:visible').count()).toBe(2 * f + 2);
+    expect(await page.locator('.levels li:visible').count()).toBe(2 * f + 1);
     const texts: string[] = [];
     for (let isLast = false; !isLast; ) {
-      const { text, words, arrows } = await page.evaluate(seen);
+      const { text, all, words, arrows, smallest, done } = await page.evaluate(seen);
+      expect(done).toBe(texts.filter((it) => it.startsWith('Move')).length);
       texts.push(text);
-      expect(words, text).toBeLessThanOrEqual(150);
+      expect(words, text).toBeLessThanOrEqual(100);
+      expect(smallest).toBeGreaterThanOrEqual(11);
       expect(arrows).toBeGreaterThan(0);
-      expect(text).not.toMatch(/@\d|execution \d|Link \d/);
+      expect(all).not.toMatch(/@\d|execution \d|Link \d/);
       expect(await visit.overflow()).toBeLessThanOrEqual(0);
       if (screen === 'phone') expect(await page.evaluate(smallControls)).toEqual([]);
       isLast = (await next.getAttribute('aria-disabled')) === 'true';
       expect(await visit.count('.dead-end')).toBe(Number(isLast));
       if (!isLast) await next.click();
     }
-    expect(new Set(texts).size).toBe(2 * f + Math.min(2, f) + 4);
-    expect(texts.at(-2)).toMatch(/0\s*is carried along all [\d,]+ links/);
+    expect(new Set(texts).size).toBe([8, 12, 14][f - 1]);
+    expect(texts.at(f === 1 ? -2 : -3)).toMatch(/^The contradiction.*validity requires 1/);
     expect(texts.at(-1)).toContain(`With ${f + 1} rounds, this link breaks`);
     expect(await visit.violations()).toEqual([]);
   },
 );
 
-test('a part leaves the tour, and Next continues from the nearest stop', async () => {
-  const visit = await chromium.explore('-n 4 -f 2');
-  await visit.click('change p3’s input');
-  expect([await visit.title(), await visit.text('.place')]).toEqual(['α3 ≈ α4', 'near 3 of 10']);
-  await visit.click(/^Next$/);
+test('a sign leaves the tour, and Next continues after the move of the same kind', async () => {
+  const visit = await chromium.explore('-n 4 -f 2 #stop=lose-1');
+  await visit.click(/restore p3/);
   expect([await visit.title(), await visit.text('.place')]).toEqual([
-    'Silence p1 from round 1',
-    '4 of 10',
+    'Restore p3 from round 2',
+    'near 4 of 12',
   ]);
+  expect(await visit.executions()).toEqual([
+    '1000 p1@1-p3 p3@2',
+    '1000 p1@1-p3 p3@2:p0',
+    '1000 p1@1-p3',
+  ]);
+  await visit.click(/^Next$/);
+  expect(await visit.title()).toBe('Round 1 is harder');
   await visit.press('ArrowLeft');
-  await visit.page.waitForURL(/#stop=3$/);
+  await visit.page.waitForURL(/#stop=silence-2$/);
+  await visit.click(/^5\. Change an input/);
+  expect(await visit.title()).toBe('Move 5: change an input');
+});
+
+test('a long row opens the steps that it leaves out', async () => {
+  const visit = await chromium.explore('-n 30 -f 1 #level=');
+  await visit.click('27 more steps');
+  await visit.click('change p15’s input');
+  expect(await visit.title()).toBe('α15 ≈ α16');
 });
 
 test('the URL of the former switch to f+1 rounds opens the last stop', async () => {
@@ -79,7 +106,7 @@ test('the menu shows the notation on request, and its controls suit a finger', a
   await page.getByText('More', { exact: true }).click();
   expect(await page.evaluate(smallControls)).toEqual([]);
   await page.getByLabel('show notation').check();
-  expect((await page.evaluate(seen)).text).toMatch(/execution 47\s*1000 p1@1-p3 p2@2/);
+  expect((await page.evaluate(seen)).all).toMatch(/execution 47\s*1000 p1@1-p3 p2@2/);
 });
 
 test('the lesson’s controls suit a finger', async () => {

@@ -1,0 +1,198 @@
+import { space, stack, textBlock } from '../layout/arrange.js';
+import { decisionBlock, relationBlock, slotWidth } from '../layout/cells.js';
+import type { Block, Item, Point, TextItem, TextRole } from '../layout/figure.js';
+import { Geometry } from '../layout/geometry.js';
+import { box, group, text } from '../layout/items.js';
+import { layOut } from '../layout/layout.js';
+import type { Metrics, Size } from '../layout/metrics.js';
+import { withoutChanges } from '../layout/slides.js';
+import { lines, measure, packed } from '../model/label.js';
+import { splitLabel } from '../model/label-parts.js';
+import type { LevelCell } from './proof-levels.js';
+
+/* Lays out a ≈ as its row of executions, for figures, slides and the explorer. */
+
+/** The sizes of a level. No text is smaller than `metrics.small`. */
+export interface LevelStyle {
+  readonly metrics: Metrics;
+  /** The size of the relation symbols. */
+  readonly signs: Size;
+  /** The minimum and maximum width of a round. */
+  readonly round: readonly [number, number];
+  /** The space between a diagram and the signs and labels around it. */
+  readonly air: number;
+  /** If set, each sign and its description are left out, and a web page puts a button this wide. */
+  readonly button?: number;
+}
+
+/** A row's diagrams. `opened` has the left and right edges of the two around the opened ≈. */
+export interface Executions extends Block {
+  readonly opened: readonly [number, number] | undefined;
+  /** The centre of the sign before each diagram but the first. */
+  readonly signs: readonly Point[];
+}
+
+export const LEADING = 1.2;
+
+/** The height of the frame around a link's symbol. */
+const LINK_HEIGHT: Readonly<Record<Size, number>> = { compact: 22, full: 32 };
+
+/** The width that the cells need with the narrowest rounds. */
+export function minWidth(cells: readonly LevelCell[], style: LevelStyle): number {
+  return executions(cells, style, style.round[0]).width;
+}
+
+/** Splits a row evenly into parts that fit. Each starts with the last cell of the one before. */
+export function partsWithin(
+  cells: readonly LevelCell[],
+  style: LevelStyle,
+  width: number,
+): readonly (readonly LevelCell[])[] {
+  const steps = cells.length - 1;
+  for (let count = Math.max(1, Math.floor(minWidth(cells, style) / width)); ; count++) {
+    const length = Math.max(1, Math.min(count, steps));
+    const cut = (i: number): number => Math.ceil((i * steps) / length);
+    const parts = Array.from({ length }, (_, i) => {
+      const [first, ...others] = cells.slice(cut(i), cut(i + 1) + 1);
+      return [{ ...first!, diagram: withoutChanges(first!.diagram) }, ...others];
+    });
+    if (count >= steps || parts.every((it) => minWidth(it, style) <= width)) return parts;
+  }
+}
+
+/** Widens the rounds until the cells fill the width. */
+export function executionsWithin(
+  cells: readonly LevelCell[],
+  style: LevelStyle,
+  width: number,
+): Executions {
+  const [min, max] = style.round;
+  const rounds = cells.length * Math.max(1, cells[0]!.diagram.columns.length);
+  const spare = Math.max(0, width - minWidth(cells, style)) / rounds;
+  return executions(cells, style, Math.min(max, min + spare));
+}
+
+/**
+ * Each name is above its diagram, each step is described below its relation symbol, and the
+ * decisions come last. The first cell's step is not drawn.
+ */
+function executions(cells: readonly LevelCell[], style: LevelStyle, round: number): Executions {
+  const { signs, air, button } = style;
+  const metrics = { ...style.metrics, roundMin: round, roundMax: round };
+  const slots = cells.map((cell, i) =>
+    i === 0 ? 0 : (button ?? slotWidth([cell], signs)) + 2.5 * air,
+  );
+  const columns = cells.map((cell, i) => columnOf(cell, i === 0, metrics, slots[i]!));
+  const bottom = Math.max(...columns.map(({ body }) => body.height));
+  const pitch = Math.min(...columns.slice(1).map(({ body }, i) => slots[i + 1]! + body.width));
+  const steps = cells.map(({ step }, i) =>
+    textLines(
+      step && i > 0 && !button ? phraseLines(step, pitch, metrics.small) : [],
+      'middle',
+      metrics.small,
+    ),
+  );
+  const stepsTop = bottom + air - 3;
+  const stepsBottom = stepsTop + Math.max(...steps.map((it) => it.height));
+  const items: Item[] = [];
+  const centres: Point[] = [];
+  let x = 0;
+  let previous = 0;
+  let opened: Executions['opened'];
+  for (const [i, { relation, isOpened }] of cells.entries()) {
+    const { body, foot, linesHeight } = columns[i]!;
+    const slot = slots[i]!;
+    if (relation && i > 0) {
+      const sign = button ? [] : signItems(cells[i]!, style, slot, linesHeight);
+      centres.push({ x: x + slot / 2, y: bottom - linesHeight / 2 });
+      items.push(
+        group(sign, { x, y: bottom - linesHeight }),
+        group(steps[i]!.items, { x: x + slot / 2, y: stepsTop }),
+      );
+      x += slot;
+      if (isOpened) opened = [previous, x + body.width];
+    }
+    const spare = body.width - foot.width;
+    items.push(
+      group(body.items, { x, y: bottom - body.height }),
+      group(foot.items, { x: x + Math.min(spare, spare / 2), y: stepsBottom }),
+    );
+    previous = x;
+    x += body.width;
+  }
+  if (opened) {
+    const [left, right] = opened;
+    const middle = { x: (left + right) / 2, y: bottom / 2 };
+    items.unshift(box(middle, right - left + air, bottom + air, 2, 'witness'));
+  }
+  const height = stepsBottom + Math.max(...columns.map(({ foot }) => foot.height));
+  return { width: x, height, items, opened, signs: centres };
+}
+
+/** A frame keeps a witness from passing for the name of a line. That of a gap is dashed. */
+function signItems(
+  { relation, isGap }: LevelCell,
+  { signs, air }: LevelStyle,
+  width: number,
+  height: number,
+): readonly Item[] {
+  const middle = { x: width / 2 - 1, y: height / 2 };
+  const frame = box(middle, width - 2 * air, LINK_HEIGHT[signs], 5, isGap ? 'lost' : 'link');
+  const { items } = relationBlock(relation!, signs, width, height);
+  return relation!.kind === 'similar' || isGap ? [frame, ...items] : items;
+}
+
+/** Wraps a step's description, but not within `in round 2` or `from round 2`. */
+function phraseLines(words: string, width: number, size: number): readonly string[] {
+  return packed(splitLabel(words, /(?<! in| from) (?!\d)/), width, size);
+}
+
+/** A diagram under its name. Its footnote and decision may extend under the symbol to its left. */
+interface CellColumn {
+  readonly body: Block;
+  readonly foot: Block;
+  /** The height of the diagram without its round numbers. */
+  readonly linesHeight: number;
+}
+
+function columnOf(cell: LevelCell, isFirst: boolean, metrics: Metrics, slot: number): CellColumn {
+  const { small, header, edge } = metrics;
+  // The names also show who omits messages, which differs between executions.
+  const needsNames = isFirst || cell.diagram.rows.some((it) => it.omits?.kinds.length);
+  const diagram = { ...cell.diagram, labels: cell.diagram.labels && needsNames };
+  const panel = layOut(diagram, metrics, Number.POSITIVE_INFINITY)[0]!;
+  const { isHeaded, start } = new Geometry(diagram, metrics);
+  const name = textLines(nameLines(cell, panel.width, small), 'start', small, 'name');
+  // A short name fits to the left of the round numbers.
+  const overlap = isHeaded && name.width <= start ? Math.min(header, name.height) : 0;
+  const named = cell.name ? stack([name, panel], 1 - overlap, 'left') : panel;
+  const overhang = diagram.decision?.required === undefined || isFirst ? 0 : slot;
+  const decision = decisionBlock(diagram.decision, named.width + overhang, small);
+  const note = cell.footnote && textBlock(cell.footnote, named.width, small, 'note');
+  return {
+    body: stack([named, space(decision.width - overhang)], 0, 'centre'),
+    foot: note ? stack([note, decision], 0, 'centre') : decision,
+    linesHeight: panel.height - (isHeaded ? header - edge : 0),
+  };
+}
+
+/** Two names for one execution break before their =. */
+function nameLines({ name = '' }: LevelCell, width: number, size: number): readonly string[] {
+  return packed(splitLabel(name, / (?==)/), width, size).flatMap((it) => lines(it, width, size));
+}
+
+/** Lines of text that are anchored at x = 0. */
+export function textLines(
+  all: readonly string[],
+  anchor: TextItem['anchor'],
+  size: number,
+  role: TextRole = 'note',
+): Block {
+  return {
+    width: Math.max(0, ...all.map((it) => measure(it, size))),
+    height: all.length * LEADING * size,
+    items: all.map((it, i) =>
+      text({ x: 0, y: (i + 0.5) * LEADING * size }, anchor, it, size, role),
+    ),
+  };
+}

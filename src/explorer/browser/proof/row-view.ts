@@ -1,0 +1,181 @@
+import { padded, stack } from '../../../draw/layout/arrange.js';
+import type { Figure } from '../../../draw/layout/figure.js';
+import type { Room } from '../../../draw/layout/geometry.js';
+import { type LegendEntry, legendBlock, legendOf } from '../../../draw/layout/legend.js';
+import { executionsWithin } from '../../../draw/levels/level-row.js';
+import type { LevelCell } from '../../../draw/levels/proof-levels.js';
+import { linkCount } from '../../../draw/model/outline.js';
+import { symbolOf } from '../../../draw/model/picture.js';
+import { executionSummary } from '../../../lower-bound/link/execution-summary.js';
+import { count } from '../../../text/count.js';
+import { type ShownRow, shownPart } from '../../rows/proof-row.js';
+import { arrangeRow, LINE_GAP, rowZoom } from '../../rows/row-arrangement.js';
+import { type RowCells, rowCells } from '../../rows/row-cells.js';
+import { fill, h, label, set } from '../dom.js';
+import { textButton } from '../widgets/controls.js';
+import { blockElement, legendItem, legendList } from '../widgets/drawing.js';
+import { freeRoom, NOTES_HEIGHT } from './free-room.js';
+import type { ChainContext, ShownLink } from './panel.js';
+import { statusOf } from './shown-link.js';
+
+const UNDRAWN = 'Other messages between running processes arrive, but are not drawn.';
+const WRAPPED = 'Each line starts by repeating the last execution above it.';
+
+/** The room that a downloaded row is laid out for. */
+const FIGURE_ROOM: Room = { width: 4000, height: 260 };
+
+/** A ≈ as its row of executions. The signs between them are the buttons that open its parts. */
+export class RowView {
+  readonly #lines = h('div', { class: 'lines' });
+  readonly #legend = legendList();
+  readonly #notes = h('p', { class: 'notes' });
+  readonly #notation = h('p', { class: 'notation' });
+  readonly #allMessages = h('input', { type: 'checkbox', onchange: () => this.#draw() });
+  readonly #messages = h('label', { class: 'messages' }, this.#allMessages, 'show all messages');
+  readonly element = h(
+    'div',
+    { class: 'row-view' },
+    this.#notes,
+    this.#lines,
+    h('div', { class: 'below' }, this.#legend, this.#messages),
+    this.#notation,
+  );
+  #link!: ShownLink;
+  #row!: ShownRow;
+  #room: Room | undefined;
+
+  constructor(readonly page: ChainContext) {
+    new ResizeObserver(() => this.#measure()).observe(this.element);
+    window.addEventListener('resize', () => this.#measure());
+  }
+
+  /** Call this only for a level or a stop that has a row. */
+  show(link: ShownLink): void {
+    this.#link = link;
+    this.#showAround(link.stop?.row ? 0 : (link.inner?.index ?? 0));
+  }
+
+  /** The row in one line, with its signs drawn. */
+  figure(): Figure {
+    const { cells, omitsMessages } = this.#cells(FIGURE_ROOM.width);
+    const { button: _, ...style } = arrangeRow(cells, FIGURE_ROOM).style;
+    const row = executionsWithin(cells, style, 0);
+    const legend = legendFor(cells).concat(
+      this.#notesFor({ cells, omitsMessages }).map((words) => ({ items: [], words })),
+    );
+    const block = stack([row, legendBlock(legend, row.width, style.metrics.small)], 8, 'centre');
+    const description = this.#summaries().join('; ');
+    return { ...padded(block, 8), title: 'A chain of executions', description, stroke: 1 };
+  }
+
+  #showAround(focus: number): void {
+    this.#row = shownPart(this.#link.row!, focus);
+    this.#room = undefined;
+    this.#measure();
+  }
+
+  /** Redraws the row if the space for it has changed. */
+  #measure(): void {
+    const room = freeRoom(this.element);
+    if (room?.width === this.#room?.width && room?.height === this.#room?.height) return;
+    this.#room = room;
+    this.#draw();
+  }
+
+  #draw(): void {
+    const room = this.#room;
+    if (!room?.width) return;
+    const drawn = this.#cells(room.width);
+    const { cells } = drawn;
+    const { lines, scale, style, isNarrow } = arrangeRow(cells, {
+      ...room,
+      height: room.height - NOTES_HEIGHT,
+    });
+    const summaries = this.#summaries();
+    const hadFocus = this.#lines.contains(document.activeElement);
+    let start = 0;
+    const elements = lines.map((line) => {
+      const first = start;
+      start += line.signs.length;
+      const words = `Space-time diagrams: ${summaries.slice(first, start + 1).join('; ')}`;
+      const svg = blockElement(line, scale, { role: 'img', 'aria-label': words });
+      const signs = line.signs.map((_, i) => this.#sign(first + i, cells[first + i + 1]!));
+      const placed = (it: HTMLElement, i: number): HTMLElement => {
+        const { x, y } = line.signs[i]!;
+        it.style.cssText = `left: ${x * scale}px; top: ${y * scale}px`;
+        return it;
+      };
+      if (!isNarrow) return h('div', { class: 'line' }, svg, signs.map(placed));
+      const { sign } = symbolOf(cells[start]!.relation!);
+      const between = placed(h('strong', { class: 'sign', 'aria-hidden': 'true' }, sign), 0);
+      return h('div', { class: 'narrow' }, signs, h('div', { class: 'line' }, svg, between));
+    });
+    const sizes = `--scale: ${scale}; --button: ${style.button}px`;
+    this.#lines.style.cssText = `${sizes}; gap: ${LINE_GAP}px`;
+    fill(this.#lines, elements);
+    set(this.#messages, 'hidden', !drawn.omitsMessages && !this.#allMessages.checked);
+    fill(this.#legend, legendFor(cells).map(legendItem));
+    fill(this.#notes, [...(lines.length > 1 ? [WRAPPED] : []), ...this.#notesFor(drawn)].join(' '));
+    fill(
+      this.#notation,
+      cells.map(({ relation }, i) => [
+        relation && ` ${Object.values(symbolOf(relation)).join('')} `,
+        h('code', {}, summaries[i]),
+      ]),
+    );
+    if (hadFocus)
+      this.#lines.querySelector<HTMLElement>('[data-next], button')?.focus({ preventScroll: true });
+  }
+
+  #cells(width: number): RowCells {
+    const { names, process, forcedAt } = this.#link;
+    const { model } = this.page.chain;
+    return rowCells(this.#row, {
+      model,
+      names,
+      zoom: rowZoom(model, width),
+      hasAllMessages: this.#allMessages.checked,
+      viewer: process,
+      decisionIn: ({ index, execution }) =>
+        index === undefined ? undefined : forcedAt({ index, execution }),
+    });
+  }
+
+  #summaries(): readonly string[] {
+    return this.#row.executions.map((it) => executionSummary(it.execution, this.#link.names));
+  }
+
+  #notesFor({ cells, omitsMessages }: RowCells): readonly string[] {
+    const { notes } = cells[0]!.diagram;
+    return [...(omitsMessages ? [UNDRAWN] : []), ...(notes[0] ? [`${notes.join('; ')}.`] : [])];
+  }
+
+  #sign(index: number, { relation }: LevelCell): HTMLElement {
+    const { words, basis, opens, hides, isGap, peak } = this.#row.signs[index]!;
+    const { subject, go } = this.page;
+    const status = isGap ? 'gap' : opens && statusOf(opens, subject);
+    const { sign, witness } = symbolOf(relation!);
+    const isMarked = status !== undefined && status !== 'invalid' && status !== words;
+    const content = [
+      h('strong', {}, status === 'invalid' ? '≁' : sign, h('sub', {}, label(witness))),
+      h('span', {}, label(words)),
+      basis || isMarked ? h('small', {}, basis ?? status) : undefined,
+      peak ? h('small', { class: 'peak' }, `up to ${count(peak, 'crash', 'crashes')}`) : undefined,
+    ];
+    const look = { class: 'sign', 'data-status': status };
+    if (hides !== undefined) return textButton(content, () => this.#showAround(hides), look);
+    if (opens === undefined) return h('p', look, content);
+    const { inner, stop } = this.#link;
+    return textButton(content, () => go({ level: opens }), {
+      ...look,
+      title: linkCount(opens.links),
+      'data-next': (!stop || (stop.kind === 'part' && !stop.row)) && opens.index === inner?.index,
+    });
+  }
+}
+
+/** A row draws faded and plain messages alike, so the legend lists them once. */
+function legendFor(cells: readonly LevelCell[]): readonly LegendEntry[] {
+  const diagrams = cells.map((it) => it.diagram);
+  return legendOf(diagrams, { unchanged: '', changed: 'changed by the step' });
+}

@@ -1,0 +1,133 @@
+import type { LevelCell } from '../../draw/levels/proof-levels.js';
+import type { Diagram } from '../../draw/model/diagram.js';
+import { executionDiagram, lastRoundOf } from '../../draw/model/execution-diagram.js';
+import { type DrawnRelation, namedCell } from '../../draw/model/picture.js';
+import { type Viewport, viewportOf, type Zoom } from '../../draw/model/viewport.js';
+import type { Execution, Model } from '../../kernel/index.js';
+import { changesBetween } from '../../lower-bound/chain/changes-between.js';
+import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
+import { actionBetween } from '../../lower-bound/levels/level-action.js';
+import { failureCount } from '../../lower-bound/levels/level-words.js';
+import { CausalPast } from '../../lower-bound/link/causal-past.js';
+import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
+import { shortNotation } from '../../lower-bound/link/execution-summary.js';
+import { type LinkMarks, marksOf } from '../../lower-bound/link/link-marks.js';
+import { faultyIn, isFailureFree } from '../../model/failures/omissions.js';
+import { count } from '../../text/count.js';
+import type { Names } from '../../text/names.js';
+import type { RowExecution, RowSign, ShownRow } from './proof-row.js';
+
+export interface RowDrawing {
+  readonly model: Model;
+  readonly names: Names;
+  /** The maximum numbers of processes and rounds in a diagram. */
+  readonly zoom: Pick<Zoom, 'processes' | 'rounds'>;
+  /** Whether to draw the messages that are the same throughout the row. */
+  readonly hasAllMessages: boolean;
+  /** The process whose view is highlighted. */
+  readonly viewer: number | undefined;
+  readonly decisionIn: (execution: RowExecution) => ForcedDecision<string> | undefined;
+}
+
+/** A row's diagrams, and whether they leave out any messages. */
+export interface RowCells {
+  readonly cells: readonly LevelCell[];
+  readonly omitsMessages: boolean;
+}
+
+/** With a larger f, the crashes in use are only given as a number. */
+const MAX_TOKENS = 4;
+
+/** Each diagram marks what differs from the one before it, and counts its crashes. */
+export function rowCells({ executions, signs }: ShownRow, drawing: RowDrawing): RowCells {
+  const { model, names, viewer } = drawing;
+  const steps = signs.map((_, i) =>
+    compare(model, executions[i]!.execution, executions[i + 1]!.execution),
+  );
+  const viewport = rowViewport(steps, signs, drawing);
+  const senders = sendersOfInterest(executions.map((it) => it.execution));
+  const omitsMessages =
+    !drawing.hasAllMessages &&
+    viewer === undefined &&
+    viewport.processes.some((p) => (senders.get(p) ?? Infinity) > viewport.from);
+  const hasFailures = !executions.every((it) => isFailureFree(it.execution));
+  const cells = executions.map((it, i): LevelCell => {
+    const [step, sign] = [steps[i - 1], signs[i - 1]];
+    const shown = step?.second ?? steps[0]!.first;
+    const marks = step && changesIn(step, sign!);
+    const past = viewer === undefined ? undefined : new CausalPast(model, shown, viewer);
+    const full = executionDiagram({ model, shown, marks, past, viewport });
+    const decision = drawing.decisionIn(it);
+    const diagram = { ...(omitsMessages ? sentBy(full, senders) : full), decision };
+    return {
+      ...namedCell({ diagram, name: it.name, relation: step && relationOf(step, sign!) }, names),
+      notation: shortNotation(it.execution, names) ?? '',
+      step: sign?.words,
+      isOpened: false,
+      footnote: hasFailures ? failuresInUse(it.execution, model) : undefined,
+    };
+  });
+  return { cells, omitsMessages };
+}
+
+/** The same processes and rounds in every diagram, chosen for what the steps change. */
+function rowViewport(
+  steps: readonly Comparison[],
+  signs: readonly RowSign[],
+  { model, zoom, viewer }: RowDrawing,
+): Viewport {
+  const named = steps.flatMap(({ first, second }) => {
+    const action = actionBetween(model, first.execution, second.execution);
+    return [
+      ...('process' in action ? [action.process] : []),
+      ...('to' in action ? [action.to] : []),
+    ];
+  });
+  const pinned = [viewer, ...named, ...signs.map((it) => it.witness)].flatMap((it) => it ?? []);
+  const ends = compare(model, steps[0]!.first.execution, steps.at(-1)!.second.execution);
+  return viewportOf(ends, { ...zoom, centre: undefined, pinned });
+}
+
+/** The processes whose messages differ in the row or do not all arrive, and from which round. */
+function sendersOfInterest(executions: readonly Execution[]): ReadonlyMap<number, number> {
+  const senders = executions.flatMap(({ inputs, crashes, omissions = [] }) => [
+    ...inputs.flatMap((value, process) =>
+      value === executions[0]!.inputs[process] ? [] : { process, round: 1 },
+    ),
+    ...crashes,
+    ...omissions.flatMap(({ kind, process, peers, round }) =>
+      (kind === 'receive' ? peers : [process]).map((it) => ({ process: it, round })),
+    ),
+  ]);
+  return new Map(senders.sort((a, b) => b.round - a.round).map((it) => [it.process, it.round]));
+}
+
+function sentBy(diagram: Diagram, senders: ReadonlyMap<number, number>): Diagram {
+  const { rows, columns } = diagram;
+  const arrows = diagram.arrows.filter(
+    ({ from }) =>
+      lastRoundOf(columns[from.column]!) >= (senders.get(rows[from.row]!.process) ?? Infinity),
+  );
+  return { ...diagram, arrows };
+}
+
+/** In a small diagram, marks for several changes, or for their consequences, would cover it. */
+function changesIn(step: Comparison, { isLink }: RowSign): LinkMarks | undefined {
+  if (!isLink && changesBetween(step.first.execution, step.second.execution).length > 1)
+    return undefined;
+  return { ...marksOf(step), news: new Set(), silent: new Set() };
+}
+
+function relationOf({ witnesses }: Comparison, sign: RowSign): DrawnRelation {
+  if (!sign.isLink) return { kind: 'connected', witness: undefined };
+  const witness = sign.witness ?? witnesses[0];
+  const isSimilar = witness !== undefined && witnesses.includes(witness);
+  return { kind: isSimilar ? 'similar' : 'different', witness };
+}
+
+function failuresInUse(execution: Execution, { f, failures }: Model): string {
+  if (execution.omissions?.length || failures === 'message-loss') return failureCount(execution);
+  const used = faultyIn(execution).size;
+  const tokens = f > MAX_TOKENS ? '' : `${'●'.repeat(used)}${'○'.repeat(f - used)} `;
+  return `${tokens}${used} of ${count(f, 'crash', 'crashes')}`;
+}

@@ -1,0 +1,119 @@
+import { groupBy } from '../../collections/groups.js';
+import type { Execution, Model } from '../../kernel/index.js';
+import type { ChainContents } from '../../lower-bound/check/checked-chain.js';
+import type { KeptStep } from '../../lower-bound/check/kept-steps.js';
+import type { StatementExample, StatementWords } from '../../lower-bound/statements/examples.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { canonical } from '../../model/notation/same-execution.js';
+import {
+  crashNotationIn,
+  definitionText,
+  exampleRow,
+  exampleText,
+  fileStatements,
+  mathematics,
+  renumberingText,
+} from '../../report/pictures/statement-rows.js';
+import type { Names } from '../../text/names.js';
+import { moreSteps } from '../rows/proof-row.js';
+import { MAX_OWN_STOPS, type StatedRow, type StatedRowStep } from './subject.js';
+
+/** The part of a file's chain that is on the page. */
+interface WrittenChain {
+  readonly model: Model;
+  readonly steps: readonly KeptStep[];
+  /** The last execution of the whole chain. */
+  readonly end: Execution;
+  /** The number that an execution has once all gaps are filled. */
+  readonly numberOf: (step: KeptStep) => bigint;
+}
+
+/** The page holds only two executions at each end of a longer row. */
+const MAX_EXECUTIONS = 25;
+
+/**
+ * The rows that `draw --levels` shows for a file's statements, if it has any. There is at most one
+ * more than the tour visits, which shows that it skips some.
+ */
+export function statedRows(
+  { statements, gaps, first }: ChainContents,
+  chain: WrittenChain,
+  names: Names,
+): readonly StatedRow[] | undefined {
+  const { model, steps, end } = chain;
+  const whole = statements?.file;
+  const file = whole && { ...whole, lists: whole.lists.slice(0, MAX_OWN_STOPS + 2) };
+  const positions = gaps.map((it) => it.at);
+  const stated = steps[0] && fileStatements(file, [steps[0].execution, end], positions);
+  if (!stated) return undefined;
+  const spanOf = spanFinder(chain);
+  const explained = new Set<string | undefined>([undefined]);
+  return stated.others.slice(0, MAX_OWN_STOPS + 1).map((example, i): StatedRow => {
+    const definitions = definitionsFor(example, stated.definitions);
+    const notation = crashNotationIn([example, ...definitions].map((it) => it.text));
+    const notes = [...notation, renumberingText(first, names)].filter((it) => !explained.has(it));
+    for (const it of notes) explained.add(it);
+    const row = exampleRow(example.steps, model, first, names).map(
+      ({ execution, name, witness, step, isGap }, j, all): StatedRowStep => ({
+        execution: formatExecution(execution),
+        name,
+        witness,
+        words: step,
+        isGap,
+        span: j > 0 ? spanOf(all[j - 1]!.execution, execution, witness !== undefined) : undefined,
+      }),
+    );
+    return {
+      title: example.title ?? `Statement ${i + 1}`,
+      text: mathematics(example.text),
+      explanation: exampleText(example),
+      definitions: [...definitions.map(definitionText), ...(notes[0] ? [notes.join(' ')] : [])],
+      steps: withoutMiddle(row),
+    };
+  });
+}
+
+/** The definitions of the names in a statement, and of the names that those use in turn. */
+function definitionsFor(
+  example: StatementExample,
+  definitions: readonly StatementWords[],
+): readonly StatementWords[] {
+  const lettersIn = ({ text }: StatementWords): readonly string[] =>
+    text.match(/[\p{Lu}\p{Script=Greek}]['′]*/gu) ?? [];
+  const used = new Set(lettersIn(example));
+  // A definition can only use earlier ones.
+  for (const [own = '', ...others] of definitions.map(lettersIn).reverse())
+    if (used.has(own)) for (const it of others) used.add(it);
+  return definitions.filter((it) => used.has(lettersIn(it)[0]!));
+}
+
+/** Finds where the chain comes closest to taking a step, which it may take in either direction. */
+function spanFinder({
+  model,
+  steps,
+  numberOf,
+}: WrittenChain): (from: Execution, to: Execution, isLink: boolean) => StatedRowStep['span'] {
+  const keyOf = (it: Execution): string => formatExecution(canonical(it, model.rounds));
+  const visits = groupBy(steps, (it) => keyOf(it.execution));
+  return (from, to, isLink) => {
+    const [starts, ends] = [from, to].map((it) => visits.get(keyOf(it)) ?? []);
+    const all = [...starts!, ...ends!].sort((a, b) => a.index - b.index);
+    const isStart = new Set(starts);
+    const [span] = all
+      .slice(1)
+      .flatMap((it, i) =>
+        isStart.has(it) === isStart.has(all[i]!) ? [] : [[all[i]!, it] as const],
+      )
+      .sort(([a, b], [c, d]) => b.index - a.index - (d.index - c.index));
+    if (span === undefined) return undefined;
+    const [first, last] = [numberOf(span[0]), numberOf(span[1])];
+    return isLink && last > first + 1n ? undefined : [String(first), String(last)];
+  };
+}
+
+function withoutMiddle(row: readonly StatedRowStep[]): readonly StatedRowStep[] {
+  if (row.length <= MAX_EXECUTIONS) return row;
+  const [{ execution, name }, ...rest] = row.slice(-2) as [StatedRowStep, ...StatedRowStep[]];
+  const words = moreSteps(row.length - 3);
+  return [...row.slice(0, 2), { execution, name, words }, ...rest];
+}

@@ -1,0 +1,63 @@
+import type { ProofLevel } from '../../lower-bound/levels/level.js';
+import { capitalize } from '../../text/capitalize.js';
+import type { Names } from '../../text/names.js';
+import { embeddedExecution } from '../embedded-chain.js';
+import { listedRow, type RowSign } from '../rows/proof-row.js';
+import { type GivenChain, MAX_OWN_STOPS, type StatedRow } from '../subject/subject.js';
+import { contradictionStop } from './ends.js';
+import type { TourStop } from './stop.js';
+
+/** A file's statements or else its outermost parts, and then its verdict. */
+export function fileStops(subject: GivenChain, whole: ProofLevel, names: Names): TourStop[] {
+  const stops =
+    subject.statements?.map((it) => statementStop(it, whole)) ??
+    Array.from(
+      { length: Math.min(whole.size, MAX_OWN_STOPS + 1) },
+      (_, i): TourStop => ({ kind: 'part', level: whole.part(i) }),
+    );
+  if (stops.length > MAX_OWN_STOPS) {
+    const next = 'The tour skips the rest, which you can open from the verdict.';
+    stops.push({ ...stops.splice(-2)[0]!, next });
+  }
+  return [...stops, { ...verdictStop(subject, whole, names), title: 'The verdict' }];
+}
+
+function statementStop(statement: StatedRow, whole: ProofLevel): TourStop {
+  const { title, text, explanation, definitions, steps } = statement;
+  const executions = steps.map(({ execution, name }) => ({
+    execution: embeddedExecution(execution),
+    name,
+  }));
+  const signs = steps.slice(1).map(
+    ({ witness, words = '', isGap, span }): RowSign => ({
+      isLink: witness !== undefined,
+      witness,
+      words,
+      isGap,
+      opens: span && levelAround(whole, BigInt(span[0]), BigInt(span[1])),
+    }),
+  );
+  return {
+    kind: 'part',
+    level: signs.find((it) => it.opens)?.opens ?? whole,
+    title: `${title}: ${text}`,
+    text: [['', explanation]],
+    definitions,
+    row: signs.length > 0 ? listedRow({ executions, signs }) : undefined,
+    entry: { words: title },
+  };
+}
+
+/** The smallest level with both executions, unless the page ends before them. */
+function levelAround(whole: ProofLevel, from: bigint, to: bigint): ProofLevel | undefined {
+  return whole.link(to).path.findLast((it) => it.from <= from && to <= it.to);
+}
+
+function verdictStop({ verdict }: GivenChain, whole: ProofLevel, names: Names): TourStop {
+  if (verdict.kind === 'rejected') return { kind: 'verdict', level: whole.link(whole.to) };
+  const heading = verdict.kind === 'sketch' ? 'Sketch' : verdict.isProof ? 'Proof' : 'Unfinished';
+  const theorem = verdict.words.slice(1).join(' ');
+  const proved = verdict.isProof ? contradictionStop(whole, names, theorem) : undefined;
+  const words = capitalize(verdict.words.join(' '));
+  return proved ?? { kind: 'verdict', level: whole, text: [[heading, words]] };
+}

@@ -1,0 +1,47 @@
+import type { ProofLevel } from '../../lower-bound/levels/level.js';
+import type { ProofRow } from '../rows/proof-row.js';
+
+/** The heading may be empty. */
+export type Paragraph = readonly [heading: string, words: string];
+
+/** A level to look at. Without a title or text, it has those that the level has anyway. */
+export interface TourStop {
+  readonly kind: StopKind;
+  readonly level: ProofLevel;
+  /** What the URL calls the stop. Without a name, it uses the stop's number. */
+  readonly name?: string;
+  readonly title?: string;
+  readonly text?: readonly Paragraph[];
+  /** The author's definitions of the names that a statement uses. */
+  readonly definitions?: readonly string[];
+  /** What the stop has proved, and later stops may use. */
+  readonly result?: string;
+  /** A last sentence, which leads on to the next stop. */
+  readonly next?: string;
+  /** Replaces the level's own row. */
+  readonly row?: ProofRow | undefined;
+  /** The stop's line in the map, if it is a move or a statement. */
+  readonly entry?: MapEntry;
+}
+
+/**
+ * - `attempt` compares the ends of a ≈ directly, to show that they are no link.
+ * - `move` is a step of the textbook proof, or an explanation of one.
+ * - `part` is a level or a statement of any other proof.
+ * - `limit` compares the ends of a link after one more round.
+ */
+type StopKind =
+  | 'goal'
+  | 'attempt'
+  | 'move'
+  | 'link'
+  | 'part'
+  | 'contradiction'
+  | 'verdict'
+  | 'limit';
+
+interface MapEntry {
+  readonly words: string;
+  /** How many crashes the move needs at once. */
+  readonly crashes?: number;
+}

@@ -1,0 +1,90 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { shownPart } from '../../../src/explorer/rows/proof-row.js';
+import type { TourStop } from '../../../src/explorer/tour/stop.js';
+import { isSame } from '../../../src/model/notation/same-execution.js';
+import { sameview } from '../../cli/sameview.js';
+import { stopsOf, written } from './subjects.js';
+
+const TWO_CRASHES = readFileSync('examples/slides/two-crashes.chain', 'utf8');
+const SKETCH = 'n=4 f=1\nα^i ≈ α_{n-1}^i\nβ_{n-1}^i ≈ α^{i+1}\nα_{n-1}^i ~ β_{n-1}^i\n';
+
+const statementsOf = async (text: string) => stopsOf(await written(text)).filter((it) => it.entry);
+const signsOf = ({ row }: TourStop) => Array.from({ length: row!.size }, (_, i) => row!.sign(i));
+
+test.each([TWO_CRASHES, SKETCH])(
+  'a file’s tour has the headings, comments and steps of draw --levels (%#)',
+  async (stdin) => {
+    const { stdout } = await sameview('draw - --levels --format text --width 500', { stdin });
+    const drawn = stdout.split('\n\n').filter((it) => it.startsWith('Statement'));
+    const stops = await statementsOf(stdin);
+    expect(stops).toHaveLength(drawn.length);
+    for (const [i, stop] of stops.entries()) {
+      const [heading, explanation, ...rest] = drawn[i]!.trim().split('\n');
+      expect(heading!.slice(0, 12)).toBe(stop.title!.slice(0, 12));
+      expect(stop.text![0]![1].slice(0, 20)).toBe(explanation!.slice(0, 20));
+      expect(rest).toHaveLength(stop.row!.size + 1);
+      for (const [j, { words }] of signsOf(stop).entries()) expect(rest[j + 1]).toContain(words);
+    }
+  },
+);
+
+test('a statement defines its names, and shows the process that it silences', async () => {
+  const [first, second, third] = await statementsOf(TWO_CRASHES);
+  const starts = ({ definitions }: TourStop) => definitions!.map((it) => it.slice(0, 3));
+  expect([starts(first!), starts(second!)]).toEqual([
+    ['C_m', 'D_{', 'The'],
+    ['C_m', 'E_{'],
+  ]);
+  expect(signsOf(third!).at(-1)!.words).toBe('silence p2 from round 2');
+});
+
+test.each([TWO_CRASHES, SKETCH])(
+  'a sign opens a part that has both its ends (%#)',
+  async (text) => {
+    let opened = 0;
+    for (const stop of await statementsOf(text))
+      for (const [i, { opens }] of signsOf(stop).entries()) {
+        if (opens === undefined) continue;
+        const inside = Array.from(
+          { length: Number(opens.links) },
+          (_, j) => opens.link(opens.from + BigInt(j + 1)).last,
+        );
+        for (const { execution } of [stop.row!.execution(i), stop.row!.execution(i + 1)])
+          expect(
+            [opens.first, ...inside].some((it) => isSame(it, execution, opens.chain.model.rounds)),
+          ).toBe(true);
+        opened++;
+      }
+    expect(opened).toBeGreaterThan(2);
+  },
+);
+
+test('a proof ends with its contradiction, and a sketch does not', async () => {
+  const [proof, sketch] = [stopsOf(await written(TWO_CRASHES)), stopsOf(await written(SKETCH))];
+  expect(proof.at(-1)).toMatchObject({ kind: 'contradiction', title: 'The verdict' });
+  expect(sketch.at(-1)!.text![0]![0]).toBe('Sketch');
+  expect(signsOf(sketch[1]!)).toMatchObject([{ isGap: true }]);
+});
+
+test('a long statement keeps both ends, and its steps add up', async () => {
+  const [stop] = await statementsOf(
+    'n=40 f=1\nα_j^i ~ α_{j+1}^i\nα_{n-1}^i ~ β_{n-1}^i\nβ_j^i ~ β_{j+1}^i',
+  );
+  const { signs, executions } = shownPart(stop!.row!);
+  expect(signs.reduce((sum, it) => sum + Number(/^(\d+) more/.exec(it.words)?.[1] ?? 1), 0)).toBe(
+    39,
+  );
+  expect(executions.at(-1)!.name).toMatch(/^α_\{?39/);
+});
+
+test('the tour of a plain chain visits its outermost parts', async () => {
+  const tour = stopsOf(await written('n=3 f=1\n000\n~ 000 p0@1-p2\n~ 000 p0@1\n'));
+  expect(tour.map((it) => it.kind)).toEqual(['goal', 'part', 'part', 'verdict']);
+});
+
+test.each([40, 41])('the tour of a file with %d parts says if it skips any', async (n) => {
+  const steps = Array.from({ length: n }, (_, i) => `≈ α^${i + 1}\n`).join('');
+  const parts = stopsOf(await written(`n=${n} f=1\nα^0\n${steps}`)).slice(1, -1);
+  expect([parts.length, parts.at(-1)!.next?.includes('skips') ?? false]).toEqual([40, n > 40]);
+});
