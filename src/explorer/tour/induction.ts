@@ -4,34 +4,38 @@ import { listedRow, type RowSign } from '../rows/proof-row.js';
 import { LEMMA } from '../views/level-reasons.js';
 import type { TourStop } from './stop.js';
 
+const WITH_SPARE_CRASHES =
+  'In f rounds, silencing a process from round k takes f−k+1 spare crashes.';
+
+const PROOF =
+  'Use induction on k, backwards. The last round takes one crash (move 2). An earlier round ' +
+  'takes one for the sender, and borrows the rest to silence each receiver from the next round ' +
+  '(moves 3 and 4). So round 1 takes f, which are nested as below.';
+
 /** States the moves as an induction, and shows how the chain nests one crash for each round. */
 export function inductionStop(turn: ProofLevel, names: Names): TourStop {
   const nested = turn.deepest.path.flatMap((level) => {
     const { action } = level;
     return action.kind === 'silence' ? [{ ...action, level }] : [];
   });
-  const signs = nested.map(
-    ({ process, round, level }): RowSign => ({
-      isLink: false,
-      words: `${processName(names, process)} crashes in round ${round}`,
-      opens: level,
-    }),
-  );
+  const signs = nested.map(({ process, level }, i): RowSign => {
+    const [p, sender] = [process, nested[i - 1]?.process ?? 0].map((it) => processName(names, it));
+    const purpose = i === 0 ? '' : `to lose ${sender}→${p}, `;
+    return { isLink: false, words: `${purpose}start to silence ${p}`, opens: level };
+  });
   // In each, the process has crashed in its round, and the next one is about to be silenced.
   const inner = nested.map(({ level: { deeper } }) => (deeper.isLink ? deeper.last : deeper.first));
   const executions = [turn.first, ...inner].map((it) => ({ execution: it, name: undefined }));
-  const proof =
-    'Use induction on k, backwards from the last round. Move 2 is the base case. Moves 3 and 4 ' +
-    'go back one round, and borrow one more crash. Below, the chain reaches one crash in each ' +
-    'round.';
+  // If only one process may crash in each round, a spare crash is not always usable.
+  const lemma = turn.chain.model.failures === 'one-per-round' ? LEMMA : WITH_SPARE_CRASHES;
   return {
     kind: 'move',
     level: turn.part(0),
     name: 'induction',
     title: 'The same for any number f of crashes',
     text: [
-      ['Lemma', LEMMA],
-      ['Proof', proof],
+      ['Lemma', lemma],
+      ['Proof', PROOF],
     ],
     result:
       'So f crashes defeat every f-round algorithm, and consensus needs f+1 rounds. We need ' +

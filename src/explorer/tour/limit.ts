@@ -20,7 +20,7 @@ export function limitStop(whole: ProofLevel, names: Names): TourStop | undefined
   if (level === undefined) return undefined;
   const q = processName(names, informerOf(level)!);
   const change = changeSentences(linkReason(compareLonger(level)), names).join(' ');
-  const leak = `Only ${q} notices at first, but now it tells the others in round ${f + 1}.`;
+  const leak = `Only ${q} notices at first, but now it passes that on in round ${f + 1}.`;
   const crashed = f > 4 ? `${f} processes` : processNames(level.faulty.toSorted(), names);
   const why =
     `We would have to silence ${q}. But ${crashed} ${plural(f, 'has', 'have')} crashed in both ` +
@@ -28,7 +28,7 @@ export function limitStop(whole: ProofLevel, names: Names): TourStop | undefined
   const result =
     `With up to ${count(f, 'crash', 'crashes')} and at least ${f + 2} processes, consensus needs ` +
     `${f + 1} rounds. ` +
-    `And ${f + 1} rounds are enough: in the FloodSet algorithm, everyone relays all known inputs.`;
+    `And ${f + 1} rounds are enough: everyone relays all known inputs, and decides the smallest.`;
   return {
     kind: 'limit',
     level,
@@ -36,8 +36,8 @@ export function limitStop(whole: ProofLevel, names: Names): TourStop | undefined
     title: `Why the proof stops at ${count(f, 'round')}`,
     text: [
       [
-        `With ${f + 1} rounds, this link breaks`,
-        `We add a round to a link of the chain. ${change} ${leak} No witness is left.`,
+        `With ${f + 1} rounds, a link breaks`,
+        `Take the link below, and add a round. ${change} ${leak} No witness is left.`,
       ],
       ['', why],
     ],

@@ -95,8 +95,8 @@ export class Moves {
     const text = [
       prose(
         'We change the inputs one at a time, in steps that some correct process does not notice, ' +
-          `so that it decides as before. Take ${p}’s turn. Changing its input directly fails ` +
-          `(≁): ${p} can tell everyone, so every correct process notices.`,
+          `so that it decides as before. Suppose that the first input is done, and ${p} is next. ` +
+          'We cannot simply change its input, because every correct process notices that.',
       ),
       prose(
         `Instead, we will silence ${p}, by letting it crash and losing its messages one by one. ` +
@@ -135,7 +135,7 @@ export class Moves {
     const text = [
       prose(
         `Repeat move 1 until ${this.#sender} sends nothing${when}. Each time, only the receiver ` +
-          'notices, so another correct process is the witness, which is the subscript of ~.',
+          'notices, so any other correct process can be the witness. We write its name next to ~.',
       ),
       prose(
         'Such a sequence of links is a chain (≈), and its ends have the same decision. This one ' +
@@ -167,11 +167,10 @@ export class Moves {
     const later = this.#from(round + 1);
     const text = [
       prose(
-        `${p} is already silent ${later}. First silence ${q} too, with ` +
-          `${this.#use(round + 1, true)}. Then lose ${p}’s round-${round} message to ${q}. That ` +
-          `is a link because nobody hears from ${q} afterwards. ${p} now crashes in round ` +
-          `${round}, which is still one crash. Finally, restore ${q}, while the message ` +
-          'stays lost.',
+        `${p} is already silent ${later}, as if it had crashed at the end of round ${round}. ` +
+          `First silence ${q} too, with ${this.#use(round + 1, true)}. Then lose ${p}’s message ` +
+          `to ${q}, so that ${p} now crashes in round ${round}. That is a link because nobody ` +
+          `hears from ${q} afterwards. Finally, restore ${q}, while the message stays lost.`,
       ),
     ];
     const borrowed = this.#rounds - round;
@@ -190,13 +189,12 @@ export class Moves {
       'to' in hiding.action ? `${this.#sender}’s message stays lost` : 'the new input stays';
     const text = [
       prose(
-        `Restoring is not recovery. We go to another execution, in which ${p} never crashes. ` +
-          `Read from the last diagram to the first, the chain below is just move 2, which ` +
-          `silences ${p}.`,
+        `${p} does not come back to life. Instead, we go to another execution, in which ${p} ` +
+          `never crashes. That is the last one below, and move 2 would silence ${p} in it.`,
       ),
       prose(
-        `A link holds in both directions, so we can follow that chain backwards. ${p}’s messages ` +
-          `arrive again one by one, while ${change}. In the end, the crash is free again.`,
+        `A link holds in both directions, so we can undo move 2, one message at a time. ${p}’s ` +
+          `messages arrive again, while ${change}. In the end, the crash is free again.`,
       ),
     ];
     const title = `How ${p} is restored`;

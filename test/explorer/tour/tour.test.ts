@@ -196,7 +196,7 @@ describe.each(SIZES)('the tour for n=%d and f=%d', (n, f) => {
     for (let round = 1; round <= f; round++) {
       const { execution } = row!.execution(round);
       expect(execution.crashes).toHaveLength(round);
-      expect(crashOf(execution, row!.sign(round - 1).words)!.round).toBe(round);
+      expect(crashOf(execution, row!.sign(round - 1).words.slice(-2))!.round).toBe(round);
     }
   });
 });
@@ -259,7 +259,7 @@ describe('the lemma', () => {
 
   test('is not stated if a crashing process still sends in round k', async () => {
     expect(await lemma('n=4 f=2', '0000 p1@2', '0000 p0@2 p1@2')).toContain('so far: p1');
-    const steps = ['-p3', ':p1', ''].map((it) => `~ 0000 p0@2${it} p2@2:p3`).join('\n');
+    const steps = ['-p3', ''].map((it) => `~ 0000 p0@2${it} p2@2:p3`).join('\n');
     const { whole } = embeddedChain(await written(`n=4 f=2\n0000 p2@2:p3\n${steps}\n`));
     expect(whole.action.kind).toBe('silence');
     expect(lemmaText(whole, DEFAULT_NAMES)).toBeUndefined();

@@ -63,7 +63,7 @@ test.each([1, 2, 3].flatMap((f) => (['desktop', 'phone'] as const).map((it) => [
     }
     expect(new Set(texts).size).toBe([8, 12, 14][f - 1]);
     expect(texts.at(f === 1 ? -2 : -3)).toMatch(/^The contradiction.*validity requires 1/);
-    expect(texts.at(-1)).toContain(`With ${f + 1} rounds, this link breaks`);
+    expect(texts.at(-1)).toContain(`With ${f + 1} rounds, a link breaks`);
     expect(await visit.violations()).toEqual([]);
   },
 );
