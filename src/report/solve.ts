@@ -10,7 +10,7 @@ import type { RoundBounds } from '../refute/solve/solve.js';
 import { count, groupedCount } from '../text/count.js';
 import { exactNumber } from '../text/json.js';
 import type { Answer } from './answer.js';
-import { executionScope } from './refute/judgement.js';
+import { executionScope, inputValuesText } from './refute/judgement.js';
 import type { Style } from './style.js';
 import { columns } from './table.js';
 
@@ -178,7 +178,10 @@ function roundsText(evidence: Impossibility | Possibility): string {
  * `windows` (executions) of the hexagon argument for Byzantine failures with n ≤ 3f.
  */
 function evidenceText(evidence: Impossibility | Possibility): string {
-  if (evidence.kind === 'possible') return `${algorithmText(evidence)}, proven by refute`;
+  if (evidence.kind === 'possible') {
+    const { model } = evidence.proven;
+    return `${algorithmText(evidence)}, proven by refute for ${inputValuesText(model)}`;
+  }
   if (evidence.by === 'chain')
     return `a chain of ${groupedCount(Number(evidence.links), 'link')}, accepted by check`;
   return `${evidence.by === 'proof' ? 'a proof with lemmas' : 'the hexagon'}, accepted by check`;

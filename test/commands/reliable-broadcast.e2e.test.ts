@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
@@ -223,14 +223,56 @@ test('next to a custom property, integrity still takes names for values', async 
   expect(stdout).toMatch(/^refuted.*violates integrity/);
 });
 
-test.for(['enum.Enum', 'str, enum.Enum'])(
-  'a member of Python’s %s is a value, and stays a member for a custom property',
-  async (bases, context) => {
+test('a left-over name is reported as no input, and as SF', async () => {
+  const line = `refute '${relay(WORDS, "'SF'")}' -n 3 -f 1 --problem trb ${NAMES},SF`;
+  const { stdout } = await sameview(line);
+  expect(stdout).toMatch(/^proven.*A decision of SF counted as SF/s);
+  expect(stdout).toMatch(/SF was never an input.*--values 3.*input values RETREAT and ATTACK\./s);
+});
+
+test.for([
+  ['RETREAT = 0; ATTACK = 1', 'Order(self.value)', '"SF"', /^proven/],
+  ['RETREAT = 0; ATTACK = 1; SF = 2', 'Order(self.value)', 'Order.SF', /^proven/],
+  ['RETREAT = 0; ATTACK = 1', 'Order(self.value)', 'Order.RETREAT', /^refuted.*integrity/],
+  ['SF = enum.auto()', 'self.value', 'Order.SF', /^proven/],
+] as const)(
+  'with the enum %s, delivering %s or else %s gives %s',
+  async ([members, value, otherwise, expected], context) => {
+    tool('Python', context);
+    const code = `import enum
+class Order(enum.Enum):
+    ${members}
+class Process:
+    def __init__(self, p, n, f, value):
+        self.value = value if p == 0 else None
+    def send(self, round, to):
+        return self.value
+    def receive(self, round, inbox):
+        self.value = next(iter(inbox.values()), self.value)
+    def decide(self):
+        return ${otherwise} if self.value is None else ${value}
+def rounds(n, f):
+    return 2
+`;
+    const file = join(mkdtempSync(join(folder, 'enum-')), 'orders.py');
+    writeFileSync(file, code);
+    const { stdout, stderr } = await sameview(`refute '${file}' -n 3 -f 1 --problem trb`);
+    expect(stdout + stderr).toMatch(expected);
+  },
+);
+
+test.for([
+  ['enum.Enum', '"RETREAT"', '"ATTACK"', NAMES],
+  ['str, enum.Enum', '"RETREAT"', '"ATTACK"', NAMES],
+  ['enum.Enum', '0', '1', '--values 2'],
+])(
+  'a member of Python’s %s such as %s is a value, and stays a member for a custom property',
+  async ([bases, back, forth, names], context) => {
     tool('Python', context);
     const code = `import enum
 class Order(${bases}):
-    BACK = "RETREAT"
-    FORTH = "ATTACK"
+    BACK = ${back}
+    FORTH = ${forth}
 class Process:
     def __init__(self, p, n, f, value):
         self.value = value
@@ -246,7 +288,7 @@ def members(outcome):
     return all(isinstance(it, Order) for it in outcome.decisions)
 properties = {"members": members}
 `;
-    const options = `-n 3 -f 0 -r 1 --property members --property validity ${NAMES}`.split(' ');
+    const options = `-n 3 -f 0 -r 1 --property members --property validity ${names}`.split(' ');
     const { stdout, stderr } = await sameview(['refute', write('orders.py', code), ...options]);
     expect(stdout + stderr).toMatch(/^proven/);
   },

@@ -6,7 +6,8 @@ import { isFailureFree } from '../../model/failures/omissions.js';
 import { CATALOGUE } from '../../refute/bundled/catalogue.js';
 import { propertyName } from '../../refute/explanation.js';
 import type { Judgement } from '../../refute/plan/refutation.js';
-import { plural } from '../../text/count.js';
+import { leftoverNames } from '../../report/refute/reading.js';
+import { count, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import type { Context } from '../framework/host/context.js';
@@ -25,6 +26,7 @@ export async function optionWarnings(
     ...(await nameClashNotes(context, reference)),
     ...(judgement.kind === 'refuted' ? [] : nonUniformWarnings(context, judgement.model)),
     ...otherProblemWarnings(context, reference, judgement, options),
+    ...leftoverNameWarnings(context, judgement.model),
     ...cutShortWarnings(judgement, options.rounds),
     ...uncheckedPropertyWarnings(context, judgement, options),
   ];
@@ -39,6 +41,18 @@ export function nonUniformWarnings(context: Context, model: AlgorithmModel): rea
   return [
     `${faulty} processes were allowed to disagree. For atomic commit, which needs uniform ` +
       `agreement:\n  ${withExtraOptions(context, ['--problem', 'commit'])}`,
+  ];
+}
+
+/** Names do not add input values, so an algorithm that fails only with more of them passes. */
+function leftoverNameWarnings(context: Context, model: AlgorithmModel): readonly string[] {
+  const names = leftoverNames(model);
+  if (names.length === 0) return [];
+  const command = withExtraOptions(context, ['--values', String(model.valueNames!.length)]);
+  return [
+    `${list(names)} ${plural(names.length, 'was', 'were')} never an input, because only ` +
+      `${count(model.values ?? 2, 'value was', 'values were')} tried. ` +
+      `To try every name:\n  ${visible(command)}`,
   ];
 }
 

@@ -147,6 +147,6 @@ function receiveAll(
 export function fromPython(value: unknown, none?: string): unknown {
   if (value === null) return none && new ForeignValue(none);
   if (typeof value !== 'object') return value;
-  const { repr, text, word } = value as { repr: string; text?: string; word?: string };
+  const { repr, text, word } = value as { repr: string; text?: string; word?: string | number };
   return new ForeignValue(repr, text, word);
 }

@@ -40,7 +40,7 @@ export interface AlgorithmModel extends Model {
   readonly isBroadcast?: true;
   /** The strings that count as the values 0, 1, … in decisions. */
   readonly valueNames?: readonly string[];
-  /** Set if a custom property or a check sees those strings, so that they are not converted. */
+  /** Set if a custom property or a check sees the decisions, so names and enum members are kept. */
   readonly keepsNames?: true;
   /**
    * What ambiguous results of `decide` have turned out to mean. `booleans`: validity takes `false`

@@ -60,7 +60,7 @@ export function decidedValue(answer: unknown, model: AlgorithmModel): Value | un
   if (isValue(answer, model)) return Math.abs(answer);
   const spelled = spelledValue(answer, model);
   if (spelled !== undefined) return spelled;
-  const isName = model.keepsNames && isValue(namedValue(wordOf(answer), model.valueNames), model);
+  const isName = model.keepsNames && isValue(valueNamedBy(answer, model), model);
   if (!isName && !allowsAnyData(model) && model.adversary !== 'byzantine') return undefined;
   const source = answer instanceof ForeignValue ? answer.source : undefined;
   const foreign = { $text: source, ...(isName && { $word: wordOf(answer) }) };
@@ -77,16 +77,20 @@ function spelledValue(answer: unknown, model: AlgorithmModel): Value | undefined
   const isCommit = model.statedProblem?.validity === 'commit';
   if (typeof answer === 'boolean')
     return isCommit || !allowsAnyData(model) ? Number(answer) : undefined;
-  const word = isCommit || model.valueNames ? wordOf(answer) : undefined;
-  if (word === undefined) return undefined;
   // Where names are kept, the standard properties convert them in `comparedValue`.
-  const named = model.keepsNames ? undefined : namedValue(word, model.valueNames);
-  const value = named ?? (isCommit ? OUTCOMES.indexOf(word.toLowerCase()) : undefined);
+  const named = model.keepsNames ? undefined : valueNamedBy(answer, model);
+  const word = isCommit ? wordOf(answer) : undefined;
+  const value =
+    named ?? (typeof word === 'string' ? OUTCOMES.indexOf(word.toLowerCase()) : undefined);
   return isValue(value, model) ? value : undefined;
 }
 
-/** A string, or the value of an enum member if that is one. */
-function wordOf(answer: unknown): string | undefined {
+function valueNamedBy(answer: unknown, { valueNames }: AlgorithmModel): Value | undefined {
+  return namedValue({ $word: wordOf(answer) }, valueNames);
+}
+
+/** A string, or the value of an enum member. */
+function wordOf(answer: unknown): string | number | undefined {
   if (typeof answer === 'string') return answer;
   return answer instanceof ForeignValue ? answer.word : undefined;
 }

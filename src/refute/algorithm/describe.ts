@@ -28,8 +28,8 @@ export class ForeignValue {
   constructor(
     readonly text: string,
     readonly source?: string,
-    /** The value of an enum member, if that is a string. */
-    readonly word?: string,
+    /** The value of an enum member, if that is a string or may be an input value. */
+    readonly word?: string | number,
   ) {}
 }
 

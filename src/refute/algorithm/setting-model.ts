@@ -150,5 +150,5 @@ function nameFields(
   { valueNames }: Setting,
   hasOwnPredicate: boolean,
 ): Pick<AlgorithmModel, 'valueNames' | 'keepsNames'> {
-  return valueNames ? { valueNames, ...(hasOwnPredicate && { keepsNames: true }) } : {};
+  return { ...(valueNames && { valueNames }), ...(hasOwnPredicate && { keepsNames: true }) };
 }

@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { type AlgorithmModel, isByzantine } from '../../model/failures/adversary.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
-import { namesFor, problemSentence } from '../../model/problem/describe.js';
+import { namesFor, problemSentence, valueNamesOf } from '../../model/problem/describe.js';
 import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import type { Caveats } from '../../refute/adversary/rules.js';
 import { INTEGRITY, nameOfProperty, type Violation } from '../../refute/algorithm/property.js';
@@ -10,7 +10,7 @@ import { brokenProperty, propertyName, violationClause } from '../../refute/expl
 import type { Judgement, NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
 import { unreachedChecks } from '../../refute/plan/refutation.js';
 import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
-import { abbreviated, count, groupedCount } from '../../text/count.js';
+import { abbreviated, count, groupedCount, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { phraseText } from '../../text/phrase.js';
@@ -312,9 +312,18 @@ export function inModelText(model: Model): string {
 
 /** What a proof covers, as the end of a sentence. No search covers every Byzantine execution. */
 export function executionScope({ model, forgeries }: Proven): string {
-  if (forgeries === undefined) return `every execution of ${modelText(model)}.`;
-  const messages = forgedMessageText(forgeries, model);
-  return `the executions of ${modelText(model)} in which ${messages}`;
+  const scope = `${modelText(model)}, for ${inputValuesText(model)}`;
+  if (forgeries === undefined) return `every execution of ${scope}.`;
+  return `the executions of ${scope}, in which ${forgedMessageText(forgeries, model)}`;
+}
+
+/** Lists the values, unless they are a long range of numbers. */
+export function inputValuesText(model: AlgorithmModel): string {
+  const { values = 2 } = model;
+  const names = valueNamesOf(model);
+  if (values > 3 && names === undefined) return `the input values 0 to ${values - 1}`;
+  const all = Array.from({ length: values }, (_, value) => names?.[value] ?? String(value));
+  return `the input ${plural(values, 'value', 'values')} ${list(all)}`;
 }
 
 /** For example, "1 round with n=3 processes and up to 1 crash". */

@@ -34,7 +34,7 @@ class Results:
             return value if type(value) is float else int(value)
         return self._with_repr(value)
 
-    def _with_repr(self, value: object) -> dict[str, str]:
+    def _with_repr(self, value: object) -> dict[str, object]:
         return {"repr": shown(value, None, self._shared.classes)}
 
     def decision(self, value: object) -> object:
@@ -66,8 +66,8 @@ class Results:
         except (NoText, Uncopyable):
             return plain
         self._decisions.add(Thawer(self._constants).thaw(tree), text)
-        if isinstance(value, enum.Enum) and isinstance(value.value, str):
-            plain["word"] = value.value
+        if isinstance(value, enum.Enum) and stands_for_its_value(value):
+            plain["word"] = value.value if isinstance(value.value, str) else int(value.value)
         return {**plain, "text": text}
 
     def read_decision(self, data: Any) -> object:
@@ -87,6 +87,14 @@ class Results:
         enums = (kind for kind in self._shared.classes if issubclass(kind, enum.Enum))
         members: list[object] = [member for kind in enums for member in kind]
         return next((member for member in members if member == string), string)
+
+
+def stands_for_its_value(member: enum.Enum) -> bool:
+    """An enum without both 0 and 1 is a marker such as `SF = auto()`, and names no input."""
+    if isinstance(member.value, str):
+        return True
+    numbers = [it.value for it in type(member) if isinstance(it.value, int)]
+    return isinstance(member.value, int) and 0 in numbers and 1 in numbers
 
 
 def is_number(value: Any) -> bool:
