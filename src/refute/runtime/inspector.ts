@@ -12,8 +12,8 @@ export interface HiddenParts {
   readonly scopes: readonly ClosureScope[];
   /** Private fields by name, and internal slots such as a bound function's target. */
   readonly slots: ReadonlyMap<string, unknown>;
-  /** The URL of the script that defines a function, as in `node:fs`. */
-  readonly script: string | undefined;
+  /** The script that defines a function. See `urlOf` and `nodeModuleOf`. */
+  readonly scriptId: string | undefined;
 }
 
 const SLOTS = /^\[\[(Scopes|Target|Handler|TargetFunction|BoundThis|BoundArgs)]]$/;
@@ -25,6 +25,10 @@ export class Inspector {
   readonly #bridge: { value?: unknown } = {};
   readonly #bridgeId: string | undefined;
   readonly #scripts = new Map<string, string>();
+  /** Node appends to this list whenever it loads one of its own modules. It is undocumented. */
+  readonly #nodeModules: readonly string[] | undefined;
+  /** The length of that list when the scripts were last listed. */
+  #listedNodeModules = -1;
 
   /**
    * @param root the global object of this thread's main realm (Jest runs tests in another realm)
@@ -33,6 +37,7 @@ export class Inspector {
     readonly session: Session,
     root: Record<string, unknown>,
   ) {
+    this.#nodeModules = Object(root['process']).moduleLoadList;
     session.connect();
     session.on('Debugger.scriptParsed', ({ params }) =>
       this.#scripts.set(params.scriptId, params.url),
@@ -67,7 +72,7 @@ export class Inspector {
     const location: Debugger.Location | undefined = internalProperties.find(
       ({ name }) => name === '[[FunctionLocation]]',
     )?.value?.value;
-    return { scopes, slots, script: location && this.#urlOf(location.scriptId) };
+    return { scopes, slots, scriptId: location?.scriptId };
   }
 
   /** Lists an array's own string keys other than its indices, without visiting the elements. */
@@ -84,10 +89,24 @@ export class Inspector {
     return result.map(({ name }) => name).filter((name) => Object.hasOwn(array, name));
   }
 
-  /** Enabling the debugger lists all scripts but slows code down, so it is disabled right away. */
-  #urlOf(scriptId: string): string {
+  /** The URL of a script if it is one of Node's own, as in `node:fs`. This rarely lists scripts. */
+  nodeModuleOf(scriptId: string | undefined): string | undefined {
+    if (scriptId === undefined) return undefined;
+    const areAllListed = this.#nodeModules?.length === this.#listedNodeModules;
+    const url = areAllListed ? this.#scripts.get(scriptId) : this.urlOf(scriptId);
+    return url?.startsWith('node:') ? url : undefined;
+  }
+
+  /**
+   * The URL of any script. For a new one, this lists all scripts, which walks the whole heap and
+   * can take seconds in a test runner.
+   */
+  urlOf(scriptId: string | undefined): string {
+    if (scriptId === undefined) return '';
     if (!this.#scripts.has(scriptId)) {
       this.#scripts.set(scriptId, '');
+      this.#listedNodeModules = this.#nodeModules?.length ?? -1;
+      // Enabling the debugger lists the scripts but slows code down, so it is disabled right away.
       this.#post('Debugger.enable', { maxScriptsCacheSize: 0 });
       this.#post('Debugger.disable', {});
     }

@@ -189,8 +189,8 @@ export class ModuleSnapshot {
       return true;
     }
     const parts = inspector.read(code);
-    const { script = '' } = parts;
-    if (script.startsWith('node:')) {
+    const script = inspector.nodeModuleOf(parts.scriptId);
+    if (script !== undefined) {
       this.mayNoticeProxies ||= !/assert|console|inspect/.test(script);
       if (!isHarmlessNodeScript(script)) this.#noteUnrepeatable(name, script);
       return false;
@@ -205,7 +205,7 @@ export class ModuleSnapshot {
     inspector: Inspector,
     code: object,
     name: string,
-    { scopes, script = '' }: HiddenParts,
+    { scopes, scriptId }: HiddenParts,
   ): void {
     const source = sourceOf(code);
     const { variables, capturesThis } = freeVariablesOf(source);
@@ -221,7 +221,7 @@ export class ModuleSnapshot {
       if (depth < 0 || !isAssigned) continue;
       const read = () => [inspector.read(code).scopes[depth]!.object[variable]];
       if (constants.includes(variable)) this.cells.push(setByInitCell(code, variable, read));
-      else this.#watchVariable(comparedCell(code, variable, { read }), script);
+      else this.#watchVariable(comparedCell(code, variable, { read }), inspector.urlOf(scriptId));
     }
   }
 
