@@ -62,6 +62,17 @@ const cleanupRegistry = new FinalizationRegistry<MessagePort>((port) =>
   port.postMessage({ stop: 'process' } satisfies RelayCommand),
 );
 
+/** Starting a thread takes about as long as starting Python, so all programs share one relay. */
+let relay: Worker | undefined;
+
+function startRelay(): Worker {
+  const worker = new Worker(RELAY, { execArgv: [] }).on('exit', () => {
+    relay = undefined;
+  });
+  worker.unref();
+  return worker;
+}
+
 /**
  * A child process with blocking, line-based input and output. The searches are synchronous, but
  * Node has no portable way to block on a pipe. So a second thread owns the process (`relay.ts`),
@@ -87,14 +98,16 @@ export class Program {
     readonly keepAlive?: () => void,
   ) {
     const { port1, port2: port } = new MessageChannel();
-    const workerData: RelayInput = {
-      launch,
+    const input: RelayInput = {
+      // The relay has a copy of the environment, which may be out of date.
+      launch: { ...launch, env: launch.env ?? { ...process.env } },
       port,
       posted: this.#posted,
       unread: this.#unread,
       pid: this.#pid,
     };
-    new Worker(RELAY, { workerData, transferList: [port], execArgv: [] }).unref();
+    relay ??= startRelay();
+    relay.postMessage(input, [port]);
     this.#port = port1;
     cleanupRegistry.register(this, port1);
   }

@@ -1,10 +1,11 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { TextDecoder } from 'node:util';
-import { workerData } from 'node:worker_threads';
+import { parentPort } from 'node:worker_threads';
 import {
   killProgram,
   type ProgramExit,
+  type ProgramLaunch,
   type RelayCommand,
   type RelayInput,
   type RelayMessage,
@@ -12,7 +13,7 @@ import {
 } from './program.js';
 import { spawnGuarded } from './spawn-guarded.js';
 
-/* The thread that owns a child process on behalf of `Program`, whose own thread blocks. */
+/* The thread that owns the child processes on behalf of `Program`, whose own thread blocks. */
 
 /** Maximum number of characters of standard error to forward, and to keep for an error message. */
 const [MAX_FORWARDED, MAX_KEPT] = [1 << 20, 1 << 12];
@@ -25,27 +26,23 @@ const LINGER_MS = 200;
 const BATCH_DELAY_MS = 1;
 const sleepCell = new Int32Array(new SharedArrayBuffer(4));
 
-const {
-  launch: { progress, isStrict = false, ...launch },
-  port,
-  posted,
-  unread,
-  pid,
-} = workerData as RelayInput;
-let [forwarded, stderr] = [0, ''];
+parentPort!.on('message', (input: RelayInput) => {
+  try {
+    start(input);
+  } catch (error) {
+    // Node throws for some commands that cannot be started, and emits an error for others.
+    post(input, { exit: { error: (error as Error).message, stderr: '' } });
+  }
+});
 
-function post(message: RelayMessage): void {
+function post({ port, posted }: RelayInput, message: RelayMessage): void {
   port.postMessage(message);
   Atomics.add(posted, 0, 1);
   Atomics.notify(posted, 0);
 }
 
-function postExit(how: Omit<ProgramExit, 'stderr'>): void {
-  post({ exit: { ...how, stderr } });
-}
-
 /** Windows has no process groups to guard. */
-function spawnOnWindows(): ChildProcessWithoutNullStreams {
+function spawnOnWindows(launch: ProgramLaunch): ChildProcessWithoutNullStreams {
   const { command, args, ...options } = launch;
   return spawn(options.shell ? toCmdSyntax(command) : command, args, {
     ...options,
@@ -53,17 +50,19 @@ function spawnOnWindows(): ChildProcessWithoutNullStreams {
   });
 }
 
-function forwardOutput(output: Readable): void {
+function forwardOutput(input: RelayInput, output: Readable): void {
+  const { unread } = input;
+  const { progress, isStrict = false } = input.launch;
   // Replacing invalid bytes would make different messages equal.
   const decoder = new TextDecoder('utf-8', { fatal: isStrict, ignoreBOM: true });
   const resume = (): void => {
     if (Atomics.load(unread, 0) < MAX_UNREAD) output.resume();
-    else setTimeout(resume, BATCH_DELAY_MS).unref();
+    else if (!output.destroyed) setTimeout(resume, BATCH_DELAY_MS);
   };
   output.on('data', (bytes: Buffer) => {
     const message = decodeChunk(decoder, bytes);
     const before = Atomics.add(unread, 0, message.stdout.length);
-    post(message);
+    post(input, message);
     if (progress?.test(message.stdout.slice(-2))) Atomics.wait(sleepCell, 0, 0, BATCH_DELAY_MS);
     if (before < MAX_UNREAD) return;
     output.pause();
@@ -83,18 +82,23 @@ function decodeChunk(
   }
 }
 
-function start(): void {
-  const child = process.platform === 'win32' ? spawnOnWindows() : spawnGuarded(launch);
+function start(input: RelayInput): void {
+  const { port, pid } = input;
+  const { progress, isStrict, ...launch } = input.launch;
+  let [forwarded, stderr] = [0, ''];
+  const postExit = (how: Omit<ProgramExit, 'stderr'>): void =>
+    post(input, { exit: { ...how, stderr } });
+  const child = process.platform === 'win32' ? spawnOnWindows(launch) : spawnGuarded(launch);
   Atomics.store(pid, 0, child.pid ?? 0);
   child.on('exit', () => Atomics.store(pid, 0, 0));
   child.on('error', (error) => postExit({ error: error.message }));
   child.on('close', (code, signal) => postExit({ code, signal }));
   child.on('exit', (code, signal) => setTimeout(postExit, LINGER_MS, { code, signal }));
   child.stdin.on('error', () => undefined);
-  forwardOutput(child.stdout);
+  forwardOutput(input, child.stdout);
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderr = (stderr + text).slice(-MAX_KEPT);
-    if (forwarded < MAX_FORWARDED) post({ stderr: text });
+    if (forwarded < MAX_FORWARDED) post(input, { stderr: text });
     forwarded += text.length;
   });
   port.on('message', (order: RelayCommand) => {
@@ -106,11 +110,4 @@ function start(): void {
       port.close();
     }
   });
-}
-
-try {
-  start();
-} catch (error) {
-  // Node throws for some commands that cannot be started, and emits an error for others.
-  postExit({ error: (error as Error).message });
 }
