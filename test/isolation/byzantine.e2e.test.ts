@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, type TestContext } from 'vitest';
 import { commandsOf } from '../../src/scenario/command-line.js';
@@ -7,7 +7,7 @@ import { pipeline } from '../cli/pipeline.js';
 import { ROOT, sharedFolder } from '../folder.js';
 import { IS_THOROUGH, largest, posixTest } from '../law.js';
 import { tool } from '../tool.js';
-import { inShell, PROGRAMS } from './exec/commands.js';
+import { inShell, PROGRAMS, splitByShell } from './exec/commands.js';
 import { searchInTestProcess } from './in-test-process.js';
 
 searchInTestProcess();
@@ -35,8 +35,10 @@ async function run(line: string) {
 const refute = (algorithm: string, n: number) =>
   run(`refute ${algorithm} -n ${n} -f 1 --failures byzantine`);
 
-/** Runs the "Reproduce" line of a report. */
-const reproduce = (output: string) => inShell(/^Reproduce: (.*)/m.exec(output)![1]!, folder);
+const commandIn = (output: string) => /^Reproduce: (.*)/m.exec(output)![1]!;
+
+/** Runs the "Reproduce" line of a report. The tests of phase king start the real program for it. */
+const reproduce = (output: string) => splitByShell(commandIn(output), folder);
 
 const violationIn = (output: string) => /\b(agreement|validity|termination): .*/.exec(output)![0];
 
@@ -53,15 +55,24 @@ describe.each([
     async (n, context) => {
       const found = await refute(algorithm(variant, context), n);
       expect(found.output).toMatch(/^refuted: /);
-      const again = reproduce(found.output);
+      const again = inShell(commandIn(found.output), folder);
       expect([again.exit, violationIn(again.output)]).toEqual([1, violationIn(found.output)]);
     },
   );
 });
 
+/** The classes are in several files, because a search slows down with the size of its file. */
+function fileOf(name: string): string {
+  const parent = `${ROOT}test/isolation/python/forgeries`;
+  return readdirSync(parent)
+    .filter((file) => file.endsWith('.py'))
+    .map((file) => join(parent, file))
+    .find((path) => new RegExp(`^class ${name}\\b`, 'm').test(readFileSync(path, 'utf8')))!;
+}
+
 const forgeries = async (name: string, context: TestContext, more: string) => {
   tool('Python', context);
-  const file = `"${ROOT}test/isolation/python/forgeries.py#${name}"`;
+  const file = `"${fileOf(name)}#${name}"`;
   return (await run(`refute ${file} ${more} -f 1 --failures byzantine`)).output;
 };
 
@@ -108,7 +119,7 @@ posixTest.for([
   async ([name, more], context) => {
     const output = await forgeries(name!, context, more!);
     expect(output).toMatch(/^refuted: /);
-    expect(reproduce(output).output).toContain(violationIn(output));
+    expect((await reproduce(output)).output).toContain(violationIn(output));
   },
 );
 
@@ -155,7 +166,7 @@ posixTest(
 
 posixTest('a message from byzantine_messages can make a correct process raise', async (context) => {
   const found = await refute(python('Trusting', context), 5);
-  for (const { output } of [found, reproduce(found.output)])
+  for (const { output } of [found, await reproduce(found.output)])
     expect(output).toMatch(/algorithm\.threw: receive .* round 3 threw ValueError.*=junk/);
 });
 
@@ -164,6 +175,6 @@ posixTest(
   async (context) => {
     const found = await refute(c(' trusting', context), 5);
     expect(found.output).toMatch(/^refuted: [\s\S]*\*3[^ ]*='vote 9'/);
-    expect(reproduce(found.output).exit).toBe(1);
+    expect((await reproduce(found.output)).exit).toBe(1);
   },
 );

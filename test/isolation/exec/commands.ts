@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { pipeline } from '../../cli/pipeline.js';
 import { sameview } from '../../cli/sameview.js';
 import { PROGRAM, ROOT } from '../../folder.js';
 
@@ -13,6 +14,14 @@ export function floodset(mistakes: string): string {
 export async function refuteProgram(command: string, options = '-n 3 -f 1') {
   const argv = ['refute', '--exec', command, ...options.split(' ')];
   const { exit, stdout, stderr } = await sameview(argv);
+  return { exit, output: stderr + stdout };
+}
+
+/** Lets a POSIX shell split a `sameview` command into words, and runs those in this process. */
+export async function splitByShell(line: string, cwd: string) {
+  const script = `sameview() { printf '%s\\0' "$@"; }\n${line}`;
+  const words = execFileSync('sh', ['-c', script], { cwd, encoding: 'utf8' }).split('\0');
+  const { exit, stdout, stderr } = await pipeline([words.slice(0, -1)], cwd);
   return { exit, output: stderr + stdout };
 }
 

@@ -9,9 +9,9 @@ needsPython();
 const { verdict } = pythonFolder();
 
 test.each([
-  // Each plain run imports the file once per process, and this one is slow to import.
-  ['Typed', 'ordinary_code', IS_THOROUGH ? 3 : 2],
-  ['Libraries', 'ordinary_code', IS_THOROUGH ? 3 : 2],
+  // Each plain run imports the file once per process, and these two are slow to import.
+  ['Typed', 'ordinary_types', IS_THOROUGH ? 3 : 2],
+  ['Libraries', 'ordinary_libraries', IS_THOROUGH ? 3 : 2],
   ['Sentinels', 'ordinary_objects', 3],
   ['Handlers', 'ordinary_objects', 3],
   ['SpoilsMessages', 'ordinary_objects', 3],

@@ -1,22 +1,16 @@
-"""Correct algorithms in the styles that students use. None of them shares any data."""
+"""A correct algorithm with the libraries that students use. It shares no data."""
 
-import abc
-import copy
-import enum
 import functools
-import heapq
 import json
 import logging
 import re
 import threading
 from collections import OrderedDict, defaultdict, deque
-from dataclasses import asdict, dataclass, field, replace
 from fractions import Fraction
-from typing import ClassVar, Generic, NamedTuple, Optional, TypeVar
+from typing import NamedTuple, Optional
 
 from flooding import FloodSet
 
-T = TypeVar("T")
 LOG = logging.getLogger(__name__)
 LOCK = threading.Lock()
 NAMES = {0: "zero", 1: "one"}
@@ -27,46 +21,9 @@ def rounds(n, f):
     return f + 1
 
 
-class Seen(enum.Flag):
-    ZERO = enum.auto()
-    ONE = enum.auto()
-
-
-@dataclass(order=True)
-class Note(Generic[T]):
-    value: T
-    path: list = field(default_factory=list, compare=False)
-    kinds: ClassVar[list] = ["note"]
-
-
 class Pair(NamedTuple):
     name: str
     value: Optional[int] = None
-
-
-class Node(abc.ABC):
-    @abc.abstractmethod
-    def smallest(self): ...
-
-    def decide(self):
-        return self.smallest()
-
-
-class Typed(Node):
-    def __init__(self, p, n, f, value):
-        self.heap, self.flags = [Note[int](value)], Seen(1 << value)
-
-    def send(self, round, to):
-        return replace(copy.deepcopy(self.heap[0]), path=[round]), self.flags
-
-    def receive(self, round, inbox):
-        for note, flags in inbox.values():
-            heapq.heappush(self.heap, note)
-            self.flags |= flags
-
-    def smallest(self):
-        assert isinstance(self, Node) and (Seen.ZERO in self.flags) == (self.heap[0].value == 0)
-        return asdict(self.heap[0])["value"]
 
 
 @functools.cache
