@@ -29,6 +29,7 @@ const text = (it: Json): string => JSON.stringify(it);
 const distinct = <T>(all: readonly T[]): T[] => [
   ...new Map(all.map((it) => [text(it), it])).values(),
 ];
+const sortedSet = (all: readonly string[]): string[] => [...new Set(all)].sort();
 const isLeaf = (it: Json): boolean => typeof it !== 'object' || it === null;
 
 function product<T>(lists: readonly (readonly T[])[]): T[][] {
@@ -91,7 +92,8 @@ export function naiveVerdict(algorithm: Algorithm, setting: OracleSetting) {
     const menus = menusOf(own, distinct(sources), setting);
     const next = new Map<string, World>();
     for (const world of worlds)
-      for (const it of step.successors(world, menus)) next.set(text(it), it);
+      for (const it of step.successors(world, menus))
+        next.set([it.goal, ...it.locals, ...it.known].join('\n'), it);
     worlds = [...next.values()];
   }
   found.isBroken = worlds.some(({ goal, locals }) => {
@@ -139,30 +141,33 @@ function roundOf(
     if (signatures && row.flatMap(signaturesIn).some(isMadeUp)) found.fabricates = true;
     return sent.set(p + local, row).get(p + local)!;
   };
-  const receive = (local: string, messages: readonly Json[]): string[] => {
-    const [state, received] = JSON.parse(local);
-    const inbox = messages.flatMap((message, from) =>
-      message === undefined ? [] : { from, message },
+  /** What a process can become if it gets one of `offers[q]` from each process q. */
+  const receive = (local: string, offers: readonly Json[][]): string[] => {
+    const [state, received] = JSON.parse(local, (_, it) => Object.freeze(it));
+    const entries = offers.map((offer, from) =>
+      offer.map((message) => (message === undefined ? undefined : { from, message })),
     );
-    const now =
-      round < algorithm.rounds(n, f)
-        ? [...received, ...messages.flatMap(signaturesIn).map(text)]
-        : [];
-    try {
-      return [text([algorithm.receive(state, round, inbox), distinct(now).sort()])];
-    } catch {
-      found.hasThrown = true;
-      return [];
+    const after = new Set<string>();
+    for (const row of product(entries)) {
+      const inbox = row.filter((it) => it !== undefined);
+      const now =
+        round < algorithm.rounds(n, f)
+          ? [...received, ...inbox.flatMap((it) => signaturesIn(it.message)).map(text)]
+          : [];
+      try {
+        after.add(text([algorithm.receive(state, round, inbox), sortedSet(now)]));
+      } catch {
+        found.hasThrown = true;
+      }
     }
+    return [...after];
   };
   const successors = (
     { goal, locals, known: before }: World,
     menus: readonly Json[][],
   ): World[] => {
     const rows = locals.map((it, p) => (it === null ? null : send(it, p)));
-    const known = signatures
-      ? distinct([...before, ...rows.flatMap(signaturesIn).map(text)]).sort()
-      : [];
+    const known = signatures ? sortedSet([...before, ...rows.flatMap(signaturesIn).map(text)]) : [];
     const canSign = (it: Json) =>
       !signatures || locals[it.signer] === null || known.includes(text(it));
     const power = text([known, locals.map((it) => it === null)]);
@@ -178,9 +183,7 @@ function roundOf(
       const offers = rows.map((row, q) =>
         row ? [row[p]] : [undefined, ...allowed.get(power)![q]!],
       );
-      return reached
-        .set(key, distinct(product(offers).flatMap((it) => receive(local, it))))
-        .get(key)!;
+      return reached.set(key, receive(local, offers)).get(key)!;
     };
     return product(locals.map(stepsOf)).map((it) => ({ goal, locals: it, known }));
   };
