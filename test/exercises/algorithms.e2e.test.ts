@@ -3,8 +3,12 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
+import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { tool } from '../tool.js';
 import { graded, ONE } from './graded.js';
+
+// Each submission still gets a real child process in the tests that set a timeout.
+searchInTestProcess();
 
 const root = sharedFolder();
 let classes = 0;
@@ -211,7 +215,7 @@ test('unusual Python submissions are graded or left for manual review', async (c
   const counted = (text: string) =>
     `calls = []${text.replace('return self.seen', 'calls.append(1); $&')}`;
   const { marks, folder } = await grade({
-    'hw.json': assignment({ tests: [{ ...SMALL, accept: ['unrepeatable'] }] }),
+    'hw.json': assignment({ tests: [{ ...SMALL, timeout: 60, accept: ['unrepeatable'] }] }),
     'in/interface/flood.py': INTERFACE + python('min(self.seen)', 'Flood(Process)'),
     'in/two/flood.py': python('min(self.seen)', 'Least') + python('max(self.seen)', 'Most'),
     'in/counts/flood.py': counted(python()),
