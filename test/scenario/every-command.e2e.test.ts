@@ -17,8 +17,10 @@ import { everyCommand } from '../commands/every-command.js';
 import { sharedFolder } from '../folder.js';
 import { testIo } from '../io.js';
 import { searchInTestProcess } from '../isolation/in-test-process.js';
+import { shareScenarioWorker } from './shared-worker.js';
 
 searchInTestProcess();
+shareScenarioWorker();
 
 const root = realpathSync(sharedFolder());
 const CHAIN = `# remark\n${(await sameview('generate -n 3 -f 1 --no-names')).stdout}`;

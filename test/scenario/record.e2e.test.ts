@@ -4,6 +4,9 @@ import { expect, test } from 'vitest';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { pipeline } from '../cli/pipeline.js';
 import { sharedFolder } from '../folder.js';
+import { shareScenarioWorker } from './shared-worker.js';
+
+shareScenarioWorker();
 
 const root = sharedFolder();
 let repositories = 0;
