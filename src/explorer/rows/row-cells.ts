@@ -50,7 +50,7 @@ export function rowCells({ executions, signs }: ShownRow, drawing: RowDrawing): 
     !drawing.hasAllMessages &&
     viewer === undefined &&
     viewport.processes.some((p) => (senders.get(p) ?? Infinity) > viewport.from);
-  const hasFailures = !executions.every((it) => isFailureFree(it.execution));
+  const footnoteOf = failureCounter(executions, model);
   const cells = executions.map((it, i): LevelCell => {
     const [step, sign] = [steps[i - 1], signs[i - 1]];
     const shown = step?.second ?? steps[0]!.first;
@@ -64,7 +64,7 @@ export function rowCells({ executions, signs }: ShownRow, drawing: RowDrawing): 
       notation: shortNotation(it.execution, names) ?? '',
       step: sign?.words,
       isOpened: false,
-      footnote: hasFailures ? failuresInUse(it.execution, model) : undefined,
+      footnote: footnoteOf(it.execution),
     };
   });
   return { cells, omitsMessages };
@@ -125,8 +125,18 @@ function relationOf({ witnesses }: Comparison, sign: RowSign): DrawnRelation {
   return { kind: isSimilar ? 'similar' : 'different', witness };
 }
 
-function failuresInUse(execution: Execution, { f, failures }: Model): string {
-  if (execution.omissions?.length || failures === 'message-loss') return failureCount(execution);
+/** A row without failures needs no count, and one with omissions does not count crashes. */
+function failureCounter(
+  row: readonly RowExecution[],
+  { f }: Model,
+): (execution: Execution) => string | undefined {
+  if (row.every((it) => isFailureFree(it.execution))) return () => undefined;
+  return row.some((it) => it.execution.omissions?.length)
+    ? failureCount
+    : (execution) => crashesInUse(execution, f);
+}
+
+function crashesInUse(execution: Execution, f: number): string {
   const used = faultyIn(execution).size;
   const tokens = f > MAX_TOKENS ? '' : `${'●'.repeat(used)}${'○'.repeat(f - used)} `;
   return `${tokens}${used} of ${count(f, 'crash', 'crashes')}`;

@@ -44,7 +44,7 @@ function statementStop(statement: StatedRow, whole: ProofLevel): TourStop {
     text: [['', explanation]],
     definitions,
     row: signs.length > 0 ? listedRow({ executions, signs }) : undefined,
-    entry: { words: title },
+    entry: { words: signs.some((it) => it.isGap) ? `${title} (gap)` : title },
   };
 }
 

@@ -65,6 +65,7 @@ test('a proof ends with its contradiction, and a sketch does not', async () => {
   expect(proof.at(-1)).toMatchObject({ kind: 'contradiction', title: 'The verdict' });
   expect(sketch.at(-1)!.text![0]![0]).toBe('Sketch');
   expect(signsOf(sketch[1]!)).toMatchObject([{ isGap: true }]);
+  expect(sketch[1]!.entry!.words).toBe('Statement 1 (gap)');
 });
 
 test('a long statement keeps both ends, and its steps add up', async () => {

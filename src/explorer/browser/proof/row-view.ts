@@ -21,8 +21,8 @@ import { statusOf } from './shown-link.js';
 const UNDRAWN = 'Other messages between running processes arrive, but are not drawn.';
 const WRAPPED = 'Each line starts by repeating the last execution above it.';
 
-/** The room that a downloaded row is laid out for. */
-const FIGURE_ROOM: Room = { width: 4000, height: 260 };
+/** The room for each execution of a downloaded row. */
+const FIGURE_CELL: Room = { width: 320, height: 240 };
 
 /** A ≈ as its row of executions. The signs between them are the buttons that open its parts. */
 export class RowView {
@@ -57,8 +57,9 @@ export class RowView {
 
   /** The row in one line, with its signs drawn. */
   figure(): Figure {
-    const { cells, omitsMessages } = this.#cells(FIGURE_ROOM.width);
-    const { button: _, ...style } = arrangeRow(cells, FIGURE_ROOM).style;
+    const room = { ...FIGURE_CELL, width: FIGURE_CELL.width * this.#row.executions.length };
+    const { cells, omitsMessages } = this.#cells(room.width);
+    const { button: _, ...style } = arrangeRow(cells, room).style;
     const row = executionsWithin(cells, style, 0);
     const legend = legendFor(cells).concat(
       this.#notesFor({ cells, omitsMessages }).map((words) => ({ items: [], words })),
