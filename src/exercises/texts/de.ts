@@ -207,7 +207,7 @@ export const de: SheetTexts = {
       '(`0` für den Anfangszustand, `-`, wenn der Prozess nicht zurückgeht).',
     question: (process) => `${process} macht weiter bei:`,
     step: (process, checkpoint, orphan) =>
-      `${process} geht wegen ${orphan ?? 'seines Absturzes'} auf ${checkpoint} zurück.`,
+      `${process} geht wegen ${orphan ?? 'seines Absturzes'} auf Checkpoint ${checkpoint} zurück.`,
   },
   line: { title: 'Wo liegt die Recovery-Linie?', task: 'Zeichnen Sie die Recovery-Linie ein.' },
   dominoes: {
