@@ -33,6 +33,7 @@ import { randomSeed, seedOption } from './options/random.js';
 import { type SheetChoice, sheetOptions, sheetsFor } from './options/sheet.js';
 import { strategyOption } from './options/strategy.js';
 import { documentOf, EXTENSIONS, FORMATS, type SheetFormat } from './worksheet/document.js';
+import { giveawayNote } from './worksheet/giveaway-note.js';
 import { recordedRoster, recordOf } from './worksheet/record.js';
 
 const HELP = `
@@ -45,9 +46,9 @@ The "form" format is a single text file in which students fill in all their answ
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Create a printable worksheet', 'worksheet -n 4 -f 1 --seed 7 -o sheet.html'],
-  ['Write its solution as LaTeX', 'worksheet -n 4 -f 1 --seed 7 --solution -o solution.tex'],
-  ['Choose other subjects', 'worksheet --exercises recovery,paxos --difficulty hard'],
+  ['Create a printable worksheet', 'worksheet --edition 3 --seed 7 -o sheet.html'],
+  ['Write its solution as LaTeX', 'worksheet --edition 3 --seed 7 --solution -o solution.tex'],
+  ['Choose other subjects', 'worksheet --edition 3 --exercises recovery,paxos --difficulty hard'],
 ];
 
 export const declare: Declare = (command, context, toAction) => {
@@ -89,7 +90,7 @@ async function writeWorksheets(context: Context, options: WorksheetOptions): Pro
       replies.push(await documentOf(files, [sheets[i]!], style, { format, output: path }));
   }
   const record = recorded && (await recordOf(files, recorded, variants[0]!.texts, options));
-  for (const note of notesOn(variants[0]!, shared, options)) await context.note(`${note}\n`);
+  for (const note of notesOn(variants, shared, options)) await context.note(`${note}\n`);
   // A command returns one reply, so each output becomes the attachment of the next.
   const reply = [...replies, ...(record ? [record] : [])].reduce((attachment, it) => ({
     ...it,
@@ -105,10 +106,11 @@ async function writeWorksheets(context: Context, options: WorksheetOptions): Pro
 
 /** Warnings for the instructor. `shared` lists the exercises that some variants have in common. */
 function notesOn(
-  { names, seed, variant }: Worksheet,
+  variants: readonly Worksheet[],
   shared: readonly ExerciseName[],
   options: WorksheetOptions,
 ): readonly string[] {
+  const { names, seed, variant } = variants[0]!;
   const revised = [...new Set(names.filter((it) => it in FIRST_EDITION))];
   const mayBeFirstEdition =
     options.solution && options.seed !== undefined && !options.edition && !variant;
@@ -126,10 +128,11 @@ function notesOn(
     shared.length > 0 &&
       `Some worksheets share an exercise because there are too few distinct ones for ` +
         `${list(shared)}. Increase -n or --difficulty to get more.`,
+    giveawayNote(variants),
     mayBeFirstEdition &&
       revised.length > 0 &&
-      `If the worksheet you handed out does not end with "Edition 2", add --edition 1. The ` +
-        `editions have different exercises for ${list(revised)}.`,
+      `If the worksheet you handed out does not name an edition at its end, add --edition 1. ` +
+        `That edition has different exercises for ${list(revised)}.`,
     options.seed === undefined && (options.hideSeed || variant) && `The seed is ${seed}.`,
   ].filter((it) => typeof it === 'string');
 }

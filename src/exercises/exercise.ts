@@ -1,4 +1,5 @@
 import type { Picture } from '../draw/model/picture.js';
+import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
@@ -27,7 +28,7 @@ export interface ExerciseSource {
   /** The number of the first process in chain files. */
   readonly firstInChains: number;
   readonly disguise: Disguise;
-  /** Edition 1 does not require a minimum number of links. Defaults to the latest edition. */
+  /** Edition 1 does not require a minimum number of links. Later editions do. */
   readonly edition?: number;
 }
 
@@ -56,6 +57,14 @@ interface ChainForm {
   readonly isSolvedByCheck?: boolean;
 }
 
+/** What an exercise on the chain shows, and what it asks about. Links are given by their keys. */
+export interface Exposure {
+  readonly shownExecutions: readonly Execution[];
+  readonly shownLinks: readonly string[];
+  readonly askedLinks: ReadonlySet<string>;
+  readonly asksFor: (execution: Execution) => boolean;
+}
+
 /** A task and its solution. Students submit its `chain` if it has one, or else short answers. */
 export interface Exercise {
   /** A language-independent key for the exercise's data. Form codes and variants depend on it. */
@@ -73,6 +82,8 @@ export interface Exercise {
   readonly table?: readonly (readonly string[])[] | undefined;
   readonly questions: readonly Question[];
   readonly chain?: ChainForm | undefined;
+  /** Set by every exercise that shows a part of the chain. Lazy, because few callers need it. */
+  readonly exposure?: () => Exposure;
   /** The minimum number of blank lines to write on. Defaults to 1. */
   readonly room?: number | undefined;
   /** The solution in words; default: the questions with their answers. */

@@ -2,7 +2,9 @@ import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import { Random } from '../random.js';
 import type { Student } from './class/student.js';
+import { randomDisguise } from './disguise.js';
 import type { Difficulty, Disguise, Exercise, MakeExercise } from './exercise.js';
+import { avoiding, overlaps } from './giveaways.js';
 import { bivalent } from './kinds/bivalent.js';
 import { brokenRule } from './kinds/broken-rule.js';
 import { fillInWitness } from './kinds/fill-in-witness.js';
@@ -61,11 +63,20 @@ export const FIRST_EDITION: Partial<Record<ExerciseName, MakeExercise>> = {
 };
 
 /**
- * The current version of the exercise generators. Earlier editions remain available, so that old
+ * The latest version of the exercise generators. Earlier editions remain available, so that old
  * worksheets can still be graded. Edition 2 has forms for short answers, which edition 1 leaves on
- * paper. It also asks for a minimum number of links in `mistake` and `continue`.
+ * paper. It also asks for a minimum number of links in `mistake` and `continue`. Edition 3 replaces
+ * each exercise that overlaps an earlier one.
  */
-export const EDITION = 2;
+export const LATEST_EDITION = 3;
+
+/** This cannot change, because worksheets are graded with the command line that created them. */
+export const DEFAULT_EDITION = 2;
+
+/** Whether this edition keeps one exercise from giving away the answer to another. */
+export function avoidsGiveaways(edition: number): boolean {
+  return edition >= 3;
+}
 
 /**
  * The exercises that each subject name expands to. Do not add new exercises here, because that
@@ -128,7 +139,7 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
     names = DEFAULT_EXERCISES,
     difficulty = 'medium',
     texts = en,
-    edition = EDITION,
+    edition = DEFAULT_EDITION,
   } = options;
   const { salt, points = [1], partial = false, title, first: firstInChains = 0 } = options;
   const secret = saltedSeed(seed, salt);
@@ -137,18 +148,23 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
   // A disguise permutes processes and flips inputs for a variant. This one changes nothing.
   const disguise: Disguise = (it) => it;
   const source = { chain, model, random, difficulty, texts, firstInChains, disguise, edition };
-  const made = names.flatMap((name, i) => {
-    // A revised exercise has its own random source, so the shared one advances as in edition 1.
-    const original = (FIRST_EDITION[name] ?? EXERCISES[name].make)(source);
-    const exercise =
-      edition > 1 && name in FIRST_EDITION
-        ? EXERCISES[name].make({
-            ...source,
-            random: new Random(saltedSeed(secret, `exercise ${i}`)),
-          })
-        : original;
-    return exercise === undefined ? [] : [{ name, exercise }];
-  });
+  const made: { readonly name: ExerciseName; readonly exercise: Exercise }[] = [];
+  for (const [i, name] of names.entries()) {
+    const { make } = EXERCISES[name];
+    // A replacement has its own random source, so the shared one advances as in edition 1.
+    const ownRandom = () => new Random(saltedSeed(secret, `exercise ${i}`));
+    let exercise = (FIRST_EDITION[name] ?? make)(source);
+    if (edition > 1 && name in FIRST_EDITION) exercise = make({ ...source, random: ownRandom() });
+    if (exercise === undefined) continue;
+    const earlier = made.map((it) => it.exercise);
+    if (avoidsGiveaways(edition) && overlaps(exercise, earlier)) {
+      // The chain itself may have no section left, but its disguises have many more.
+      const own = ownRandom();
+      const disguised = { ...source, random: own, disguise: randomDisguise(model.n, own) };
+      exercise = avoiding(earlier, make)(disguised) ?? exercise;
+    }
+    made.push({ name, exercise });
+  }
   return {
     model,
     seed,

@@ -7,9 +7,9 @@ import { MAX_BIVALENT_PROCESSES } from '../../exercises/kinds/bivalent.js';
 import { LANGUAGES } from '../../exercises/texts/languages.js';
 import {
   DEFAULT_EXERCISES,
-  EDITION,
   EXERCISES,
   type ExerciseName,
+  LATEST_EDITION,
   MIN_LINKS,
   SUBJECTS,
   type Worksheet,
@@ -92,9 +92,10 @@ export function sheetOptions(): readonly Option[] {
     }).choices(Object.keys(LANGUAGES)) as Option,
     option(
       '--edition <number>',
-      'worksheet edition; use 1 for older worksheets without short-answer forms',
+      'worksheet edition; use 3 for new worksheets, so that no exercise gives away the ' +
+        'answer to another (default: 2)',
       { group: 'exercise', notFor: ['assignment'] },
-    ).argParser(numberBetween(1, EDITION)) as Option,
+    ).argParser(numberBetween(1, LATEST_EDITION)) as Option,
   ];
 }
 

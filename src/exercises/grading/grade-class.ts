@@ -150,7 +150,7 @@ function reviewOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
   const warning =
     `Most answers to ${list(parts)} are for a different worksheet, so the salt or the seed is ` +
     `probably wrong. Use the same seed, --salt, -n, -f, --exercises, --difficulty, ` +
-    `--first, --first-process, --roster and --variants as for the worksheet.`;
+    `--edition, --first, --first-process, --roster and --variants as for the worksheet.`;
   const advice = hasVariants ? ' If everyone had the same worksheet, add --variants 1.' : '';
   return {
     ...book,

@@ -1,4 +1,5 @@
 import { type MakeExercise, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
 import {
   chainFile,
   executionsOf,
@@ -22,6 +23,7 @@ export const fillInWitness: MakeExercise = (source) => {
     .map((step, i) => witnessQuestion(link(i + 1), model, steps[i]!.execution, step.execution));
   return {
     given: executionsOf(steps),
+    exposure: exposureOf(model, { shown: steps }),
     title,
     task,
     picture: questionSteps(model, steps),

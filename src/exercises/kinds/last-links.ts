@@ -3,6 +3,7 @@ import { type Chain, Walk } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { excerpt } from '../../lower-bound/chain/excerpt.js';
 import { type MakeExercise, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
 import {
   chainFile,
   executionsOf,
@@ -23,10 +24,12 @@ export const lastLinks: MakeExercise = (source) => {
   const steps = renameSteps(disguise(found, true)).map((it, i) =>
     i === found.length - 1 ? { ...it, name } : it,
   );
+  const ends = [steps[0]!, steps.at(-1)!];
   const blanks = steps.slice(1, -1).map((_, i) => i + 1);
   const minLinks = edition === 1 ? undefined : Number(links);
   return {
-    given: executionsOf([steps[0]!, steps.at(-1)!]),
+    given: executionsOf(ends),
+    exposure: exposureOf(model, { shown: ends, solution: steps }),
     title: texts.continue.title(name),
     task: texts.continue.task(name, minLinks),
     picture: questionSteps(model, steps, blanks),

@@ -4,6 +4,7 @@ import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import type { Random } from '../../random.js';
 import { type Names, processName } from '../../text/names.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
 import {
   chainFile,
   executionsOf,
@@ -21,6 +22,7 @@ export const missingExecution: MakeExercise = (source) => {
   const { model } = chain;
   const steps = renameSteps(disguise(findTriple(chain, random)));
   const [first, middle, last] = steps;
+  const ends = [first!, last!];
   const { title, task, help, answer } = texts.missing;
   const more = (names: Names) =>
     sizeFor(difficulty, [
@@ -29,7 +31,12 @@ export const missingExecution: MakeExercise = (source) => {
       [texts.undrawn],
     ]);
   return {
-    given: executionsOf([first!, last!]),
+    given: executionsOf(ends),
+    exposure: exposureOf(model, {
+      shown: ends,
+      solution: steps,
+      isAnswer: (it) => ends.every((end) => witnesses(model, end.execution, it).length > 0),
+    }),
     title,
     task: (names) => [task, ...more(names)].join(' '),
     picture: questionSteps(model, steps, sizeFor(difficulty, [[1], [1], [0, 1, 2]])),

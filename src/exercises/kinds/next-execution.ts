@@ -1,8 +1,10 @@
 import { unfold } from '../../events/unfold.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { hasSameMessages } from '../../model/notation/same-execution.js';
 import { type Names, processName, valueName } from '../../text/names.js';
 import { type MakeExercise, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
 import type { SheetTexts } from '../texts/en.js';
 import {
   chainFile,
@@ -31,6 +33,10 @@ export const nextExecution: MakeExercise = (source) => {
   const questions = [witnessQuestion(words.question, model, first, second)];
   return {
     given: executionsOf(steps),
+    exposure: exposureOf(model, {
+      shown: steps,
+      isAnswer: (it) => hasSameMessages(it, second, model.rounds),
+    }),
     title: words.title,
     task: (names) => `${change(names)} ${instruction}`,
     quizTask: (names) => `γ_1 = \`${typedExecution(source, first)}\`. ${change(names)}`,

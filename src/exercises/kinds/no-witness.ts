@@ -4,6 +4,7 @@ import { unfold } from '../../events/unfold.js';
 import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import { type Names, processName } from '../../text/names.js';
 import { type MakeExercise, processChoices, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
 import {
   comparisons,
   drawnSteps,
@@ -35,6 +36,7 @@ export const noWitnessExercise: MakeExercise = ({ chain, random, difficulty, tex
     }));
   return {
     given: executionsOf(steps),
+    exposure: exposureOf(model, { shown: steps }),
     title: texts.tooBig.title,
     task: texts.tooBig.task,
     picture: (isSolved, names) => {

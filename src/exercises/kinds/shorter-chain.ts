@@ -2,6 +2,7 @@ import { strip } from '../../draw/model/picture.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
 import {
   chainFile,
   drawnSteps,
@@ -29,6 +30,7 @@ export const shorterChain: MakeExercise = (source) => {
     const mostLinks = found.length - 1;
     return {
       given: executionsOf([given[0]!, given.at(-1)!]),
+      exposure: exposureOf(model, { shown: given, solution: found }),
       title: texts.shorter.title,
       task: texts.shorter.task(links, mostLinks),
       picture: (isSolved, names) =>

@@ -3,6 +3,7 @@ import type { Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import { processName } from '../../text/names.js';
 import { listQuestion, type MakeExercise, processChoices, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
 import { executionsOf, randomSegment } from './chain-steps.js';
 
 /** Shows one execution, and asks for the views of some processes. */
@@ -26,6 +27,7 @@ export const viewExercise: MakeExercise = (source) => {
   );
   return {
     given: `${executionsOf(steps)} ${asked.join()}`,
+    exposure: exposureOf(model, { shown: steps }),
     title: texts.view.title,
     task: texts.view.task,
     picture: (isSolved, names) => {

@@ -3,6 +3,7 @@ import { Checker } from '../../kernel/chain/checker.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
 import {
   chainFile,
   comparisons,
@@ -29,6 +30,7 @@ export const wrongStep: MakeExercise = (source) => {
   const minLinks = edition === 1 ? undefined : invalidSteps.length - 1;
   return {
     given: executionsOf(invalidSteps),
+    exposure: exposureOf(model, { shown: invalidSteps, solution: validSteps }),
     title,
     task: task(minLinks !== undefined),
     quizTask,

@@ -12,7 +12,13 @@ import {
 } from '../exercise.js';
 import { sumOf } from '../points.js';
 import { type Prose, prose, type Wording, worded } from '../prose.js';
-import { coversSubject, type ExerciseName, FIRST_EDITION, type Worksheet } from '../worksheet.js';
+import {
+  coversSubject,
+  DEFAULT_EDITION,
+  type ExerciseName,
+  FIRST_EDITION,
+  type Worksheet,
+} from '../worksheet.js';
 
 /** How to print a worksheet. */
 export interface SheetStyle {
@@ -46,8 +52,9 @@ export function frameOf(sheet: Worksheet, style: SheetStyle): SheetFrame {
     [head.name, student?.name],
     [head.number, student?.number],
   ] as const;
-  // The footer names the edition only if an exercise's generator was replaced after edition 1.
-  const isRevised = edition > 1 && names.some((name) => name in FIRST_EDITION);
+  // The footer names the edition if `grade` must be told, or if edition 1 has other exercises.
+  const isRevised =
+    edition > DEFAULT_EDITION || (edition > 1 && names.some((name) => name in FIRST_EDITION));
   const footer = [!hidesSeed && `${head.sheet(sheet.seed)}.`, isRevised && head.edition(edition)];
   return {
     title: isSolved ? head.solutions(sheetTitle(sheet)) : sheetTitle(sheet),
