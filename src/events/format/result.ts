@@ -31,15 +31,17 @@ type Naming = number | readonly string[];
 
 /**
  * Reports a malformed run at the error's location in the file. `naming` is the number of the first
- * process, or the names if the file has no numbers.
+ * process, or the names if the file has no numbers. `messageName` is for a format whose messages
+ * have no names.
  */
 export function rejectRun(
   run: Run,
   placeOf: (fault: RunFault) => Position,
   naming: Naming = 0,
+  messageName?: string,
 ): Invalid | undefined {
   const fault = runFault(run);
-  return fault && invalid(fault.code, placeOf(fault), ...explain(fault, run, naming));
+  return fault && invalid(fault.code, placeOf(fault), ...explain(fault, run, naming, messageName));
 }
 
 /** Log and span readers build the messages themselves, so only an event can be at fault. */
@@ -51,14 +53,19 @@ export function blamedEvent<T>(fault: RunFault, events: readonly (readonly T[])[
 
 const UNIQUE_NAME_HINT = 'give each message a unique name';
 
-function explain(fault: RunFault, run: Run, naming: Naming): [message: string, hint?: string] {
+function explain(
+  fault: RunFault,
+  run: Run,
+  naming: Naming,
+  messageName: string | undefined,
+): [message: string, hint?: string] {
   if (fault.code === 'run.empty')
     return ['the run has no processes', 'write one line per process, as in "p0: [] a! x"'];
   const { messages, events } = run;
   const p = (process: number): string =>
     typeof naming === 'number' ? `p${process + naming}` : naming[process]!;
   const who = p(fault.at === 'message' ? messages[fault.message]!.from : fault.at.process);
-  const name = 'message' in fault ? nameOf(run, fault.message) : '';
+  const name = messageName ?? ('message' in fault ? nameOf(run, fault.message) : '');
   switch (fault.code) {
     case 'run.initial-state':
       return [`the initial state of ${who} comes after an event`, 'move it before all events'];

@@ -1,5 +1,8 @@
+import { bisect } from '../../../collections/bisect.js';
+import { once } from '../../../collections/lazy.js';
 import { type Invalid, invalid, type Position, toInvalid } from '../../../input/diagnostic.js';
 import type { Reading } from '../../../input/reading.js';
+import { visible } from '../../../text/escape.js';
 import type { EventPosition, Run } from '../../run.js';
 import { CHECKPOINT } from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
@@ -89,8 +92,15 @@ export function readLog(logText: string, options: LogOptions, reading?: Reading)
   return { ...result, ...toInvalid({ ...diagnostic, at }) };
 }
 
+/** Converts offsets to positions. A figure needs two for each message, so the lines are indexed. */
 function positionsIn(logText: string): (offset: number) => Position {
-  return (offset) => positionIn(logText, Math.min(offset, logText.length));
+  const lineStarts = once(() => [0, ...Array.from(logText.matchAll(/\n/g), (it) => it.index + 1)]);
+  return (offset) => {
+    const starts = lineStarts();
+    const at = Math.min(offset, logText.length);
+    const line = bisect(0, starts.length, (i) => starts[i]! > at);
+    return { line, column: at - starts[line - 1]! + 1 };
+  };
 }
 
 /**
@@ -146,8 +156,14 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   };
   const drafts = logs.map((log) => eventsOfRun(log, found, kinds));
   const run = assembleRun(drafts, found);
-  const error = rejectRun(run, (it) =>
-    positionIn(logText, blamedEvent(it, drafts)?.entry.start ?? 0),
+  const outside = run.events.length > hosts.size ? [externalName(hosts)] : [];
+  const names = [...hosts.keys(), ...outside];
+  const positionAt = positionsIn(logText);
+  const error = rejectRun(
+    run,
+    (it) => positionAt(blamedEvent(it, drafts)?.entry.start ?? 0),
+    names.map(visible),
+    'this message',
   );
   if (error) return error;
   const checkpoints = drafts.flatMap((log) =>
@@ -162,7 +178,6 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
     ...unidentifiedNotes(hosts, found, text),
     ...ignoredNotes(entries.ignored, text),
   ];
-  const outside = run.events.length > hosts.size ? [externalName(hosts)] : [];
   const entryAt = ({ process, index }: EventPosition) => drafts[process]?.[index]?.entry;
   const swapped = { ...kinds, isSendFirst: !isSendFirst };
   const otherOrder = (): Run =>
@@ -173,10 +188,10 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   return {
     kind: 'run',
     run,
-    names: [...hosts.keys(), ...outside],
+    names,
     notes,
     otherOrder: checkpoints.some((it) => found.sent.has(it)) ? otherOrder : undefined,
-    placeOf: (event) => text.inFile(positionIn(logText, entryAt(event)?.start ?? 0)),
+    placeOf: (event) => text.inFile(positionAt(entryAt(event)?.start ?? 0)),
     loggedAs: (event) => (entryAt(event)?.isMissing ? undefined : entryAt(event)),
     timeOf: (event) => eventNumberOf(entryAt(event)!),
     hasUnknownMessages: isIncomplete || hasUnidentifiedMessages(hosts, found),
