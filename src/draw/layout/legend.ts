@@ -1,6 +1,12 @@
 import { FORGERY_SIGN } from '../../model/notation/forgery-notation.js';
 import { omissionLegend } from '../model/describe.js';
-import { type Diagram, type Emphasis, forgedWords, type Mark } from '../model/diagram.js';
+import {
+  type Arrow,
+  type Diagram,
+  type Emphasis,
+  forgedWords,
+  type Mark,
+} from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import { flowedRows, stack } from './arrange.js';
 import type { Block, Item } from './figure.js';
@@ -59,7 +65,7 @@ const SYMBOLS = {
   kept: ['kept', line(LEFT, RIGHT, 'process', 'lit')],
   undone: ['not kept', arrow(LEFT, RIGHT, 'muted')],
   rolledBack: ['undone', line(LEFT, RIGHT, 'process', 'muted')],
-  cut: ['recovery line', line(LEFT, RIGHT, 'cut')],
+  cut: ['cut', line(LEFT, RIGHT, 'cut')],
   same: ['same view', ...equality(MIDDLE, '=', 5)],
   notices: ['notices', ...equality(MIDDLE, '≠', 5)],
 } satisfies Record<string, [string, ...Item[]]>;
@@ -92,6 +98,7 @@ export const CHAIN_LEGEND: readonly LegendEntry[] = [
 export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}): LegendEntry[] {
   const customWords: LegendWords = {
     forged: forgedWords(diagrams[0]),
+    ...cutText(diagrams),
     ...violationText(diagrams[0]),
     ...given,
   };
@@ -109,6 +116,15 @@ export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}):
     words,
   }));
   return [...entries, ...faults];
+}
+
+/** A cut is only called the recovery line in a diagram with the `rollbacks` that end there. */
+function cutText(diagrams: readonly Diagram[]): LegendWords {
+  if (!diagrams.some((it) => it.rollbacks)) return {};
+  const hasEarlierCut = diagrams.some((it) => it.cut && !it.rollbacks);
+  // The last diagram's entry for undone events also explains those of the earlier ones.
+  if (hasEarlierCut) return { cut: 'cut (the last one is the recovery line)', undone: '' };
+  return { cut: 'recovery line' };
 }
 
 /** A counterexample's own labels, or none for any other diagram. */
@@ -158,11 +174,12 @@ function hasChangedLine({ arrows, rows }: Diagram): boolean {
  * - With a viewer (a process whose view is highlighted), `lit` parts are those that it has seen,
  *   and `muted` parts are outside its view.
  * - In a rollback, `lit` parts are kept and `muted` parts are undone. A `changed` message is an
- *   orphan if all the steps (`rollbacks`) are drawn, and otherwise the cause of the current step.
+ *   orphan if all the steps (`rollbacks`) are drawn or if only its receipt is kept. Otherwise it is
+ *   the cause of the current step.
  * - Elsewhere, `changed` parts differ from the other execution. A `muted` message is not marked,
  *   although its contents may differ too.
  *
- * `cut` is the recovery line. A spot's side is `middle` only in a run without rounds.
+ * A spot's side is `middle` only in a run without rounds.
  */
 function symbolsIn(diagram: Diagram): ReadonlySet<string> {
   const { rows, arrows, rollbacks } = diagram;
@@ -173,10 +190,11 @@ function symbolsIn(diagram: Diagram): ReadonlySet<string> {
   const isLit = rows.some((it) => it.lit);
   const isRollback = !hasViewer && (isLit || hasCut) && rows.some((it) => it.emphasis === 'muted');
   const isCause = isRollback && arrows.some((it) => it.changed && it.from.side === 'middle');
+  const hasOrphans = marksOrphans(diagram);
   const faded = isRollback ? (rollbacks ? 'rolledBack' : 'undone') : 'unchanged';
   const isUsed = {
     input: rows.some((it) => it.value),
-    [rollbacks ? 'orphan' : isCause ? 'cause' : 'changed']:
+    [hasOrphans ? 'orphan' : isCause ? 'cause' : 'changed']:
       hasChangedLine(diagram) || hasHalo(diagram),
     [hasViewer ? 'outside' : faded]:
       (isRollback && hasCut) ||
@@ -194,10 +212,22 @@ function symbolsIn(diagram: Diagram): ReadonlySet<string> {
     notices: rows.some((it) => it.sign === '≠'),
   };
   return new Set([
-    ...arrows.filter((it) => !(rollbacks && it.changed)).map((it) => it.tampered ?? roleOf(it)),
+    ...arrows.filter((it) => !(hasOrphans && it.changed)).map((it) => it.tampered ?? roleOf(it)),
     ...marks.map((it) => it.kind).filter((kind) => kind !== 'decide'),
     ...Object.keys(isUsed).filter((name) => isUsed[name]),
   ]);
+}
+
+function marksOrphans(diagram: Diagram): boolean {
+  const { rollbacks, arrows } = diagram;
+  return rollbacks !== undefined || arrows.some((it) => it.changed && isOrphan(diagram, it));
+}
+
+/** Whether a message is sent after the cut, and received before it. */
+function isOrphan({ cut }: Diagram, { from, emphasis }: Arrow): boolean {
+  const place = cut?.[from.row] ?? 'after';
+  if (emphasis !== 'lit' || place === 'after') return false;
+  return place === 'before' || place.column < from.column;
 }
 
 /** A legend in centred lines of at most `width`. */
