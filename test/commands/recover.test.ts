@@ -125,15 +125,16 @@ describe('recover line', () => {
 });
 
 describe('recovery diagrams', () => {
-  test('--steps draws the original run, then one diagram per rollback', async () => {
+  test('--steps draws the run, the crash, and then one diagram per rollback', async () => {
     const { stdout } = await recover('- --steps');
     for (const name of [
       'What happened',
+      'p1 crashes',
       '1. p1 rolls back to checkpoint 1',
       '4. p0 rolls back to its',
     ])
       expect(stdout).toContain(name);
-    expect(stdout.match(/p0 [━─]/g)).toHaveLength(5);
+    expect(stdout.match(/p0 [━─║]/g)).toHaveLength(6);
     expect((await recover('- --steps --format tikz --standalone')).stdout).toMatch(
       /^\\documentclass.*sv cut line\]/s,
     );
@@ -153,13 +154,42 @@ describe('recovery diagrams', () => {
       );
       expect(texts[0]).toBe('Domino effect: p0 and p1 lose all their work');
       expect(texts.filter((it) => it === 'p0')).toHaveLength(1);
-      expect(texts.filter((it) => /^\d+$/.test(it)).slice(0, 10)).toEqual(
-        Array.from({ length: 10 }, (_, i) => `${i + 1}`),
+      expect(texts).toEqual(
+        expect.arrayContaining(Array.from({ length: 10 }, (_, i) => `${i + 1}`)),
       );
       expect(texts).toEqual(expect.arrayContaining(['recovery line', 'orphan message']));
       expect(texts.join(' ')).toContain('This makes it an orphan, so p0 must roll back');
     },
   );
+
+  test('a solution numbers the checkpoints as its question does', async () => {
+    const numbersIn = async (options: string) => {
+      const { stdout } = await recover(`- --format svg ${options}`);
+      return Array.from(stdout.matchAll(/class="sv label"[^>]*>(\d+)</g), ([, it]) => it);
+    };
+    expect(await numbersIn('--question')).toEqual(['1', '2', '1']);
+    expect(await numbersIn('')).toEqual(['1', '2', '1']);
+    expect((await textsIn('-', 'p0: [] . [] . x')).join(' ')).toContain(
+      'p0 crashes, and rollback 1 takes it to checkpoint 2.',
+    );
+  });
+
+  test.each(['', '--steps'])('slides end with the recovery line %s', async (option) => {
+    const { stdout } = await recover(`- --format beamer --width 300pt ${option}`);
+    const legends = stdout
+      .split('\\only<')
+      .slice(1)
+      .map((it) => it.match(/(?<=\{)(?:crash|orphan message|cut|recovery line)(?=\})/g) ?? []);
+    const rollback = ['crash', 'orphan message', 'cut'];
+    expect(legends).toEqual([
+      [],
+      ['crash'],
+      rollback,
+      rollback,
+      rollback,
+      ['crash', 'recovery line'],
+    ]);
+  });
 
   test('a wrapped diagram draws the recovery line once, and marks the continuation', async () => {
     const line = '- --width 160 --no-legend';
@@ -327,7 +357,7 @@ test('a log’s events are counted as it has them, and its messages get their li
   const log = 'a {"a":1} asks both\nb {"a":1,"b":1} is asked\nc {"a":1,"c":1} is asked\n';
   const { stdout } = await recover('- --log --crash a', log);
   expect(stdout).toContain('undoing 3 of 3 logged events');
-  expect(stdout).toContain('c rolls back to its initial state (before it received m2 on line 3)');
+  expect(stdout).toMatch(/c rolls back to its initial state .* from line 1 to line 3\)/);
 });
 
 describe('figures for a lecture', () => {

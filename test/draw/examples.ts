@@ -1,6 +1,14 @@
+import { describe } from '../../src/draw/model/describe.js';
 import type { DrawnOutline } from '../../src/draw/model/outline.js';
-import { type DrawnStep, link, type Picture, single, strip } from '../../src/draw/model/picture.js';
-import { rollback } from '../../src/draw/model/rollback.js';
+import {
+  type DrawnStep,
+  link,
+  type Picture,
+  picture,
+  single,
+  strip,
+} from '../../src/draw/model/picture.js';
+import { stageDiagram } from '../../src/draw/model/rollback.js';
 import type { Event, Run } from '../../src/events/run.js';
 import { unfold } from '../../src/events/unfold.js';
 import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
@@ -139,14 +147,14 @@ export const PICTURES = {
     { highlight: 0 },
   ),
   domino: single({ run: domino, name: 'the domino effect' }, { highlight: 1 }),
-  rollback: rollback(
-    falling,
+  rollback: picture(
+    'A rollback',
+    `A rollback. ${describe(falling)}`,
     [
       { kept: [5, 6], name: 'What happened' },
       { kept: [5, 3], name: '1. p1 goes back' },
       { kept: [2, 3], orphan: 2, name: '2. p0 goes back' },
-    ],
-    'A rollback',
+    ].map((it) => ({ diagram: stageDiagram(falling, it), name: it.name, relation: undefined })),
   ),
   bare: single({ run: run('0110 p0@1-p3', 2) }, { labels: false, values: false, lost: 'hide' }),
   long: single({ run: run('0101 p3@1-p0 p2@500:p1', 1000), name: 'a thousand rounds' }),

@@ -18,6 +18,7 @@ import {
   questionFigure,
   recoveryFigure,
   recoveryPicture,
+  recoverySlides,
 } from '../../report/rollback-recovery/picture.js';
 import { shownNames } from '../../report/rollback-recovery/row-names.js';
 import { garbage, uselessCheckpoints } from '../../rollback-recovery/garbage.js';
@@ -35,7 +36,8 @@ import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
-import { crashedRun, messagesNamed } from './names.js';
+import { loggedMessages } from './logged-messages.js';
+import { crashedRun } from './names.js';
 import { RUN_FILE, readRunFiles } from './run-file.js';
 import { withOrder } from './send-order.js';
 
@@ -81,10 +83,14 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
       }),
     )
     .addOption(
-      option('--logged <messages>', 'messages logged by their receivers, such as m3,m5', {
-        group: 'recovery',
-        common: true,
-      }),
+      option(
+        '--logged <messages>',
+        "messages logged by their receivers, such as m3,m5 (for a log: the receipts' lines)",
+        {
+          group: 'recovery',
+          common: true,
+        },
+      ),
     )
     .addOption(
       option('--steps', 'draw one diagram per rollback step', { group: 'output', common: true }),
@@ -100,11 +106,14 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
     .action(
       toAction(RESULT, async (paths, options) => {
         const read = await readRunFiles(context, paths, options);
-        const { crash, logged } = options;
+        const { crash } = options;
+        const logged =
+          options.logged === undefined ? undefined : loggedMessages(read, options.logged);
+        for (const note of logged?.notes ?? []) await context.note(`note: ${note}\n`);
         const findingsIn = (named: NamedRun): Findings =>
           findingsOf(
             crash === undefined ? named : crashedRun(named, crash, namingOf(options)?.processes),
-            logged,
+            logged?.messages ?? new Set(),
           );
         const findings = findingsIn(read);
         if (options.question) return questionAnswer(findings, options);
@@ -129,6 +138,7 @@ interface LineOptions extends OutputForm {
 function lineAnswer(findings: Findings, source: string, options: LineOptions): Answer {
   const { subject, recovery } = findings;
   const isDomino = recovery.extent === 'domino';
+  const draw = formatOf(FORMATS, options) === 'beamer' ? recoverySlides : recoveryFigure;
   return {
     outcome: isDomino && exitsWithVerdict(options) ? 'fails' : 'holds',
     text: (screen) => textWithPicture(findings, options, screen),
@@ -138,7 +148,7 @@ function lineAnswer(findings: Findings, source: string, options: LineOptions): A
       return recoveryData(findings);
     },
     findings: [recoveryFinding(source, subject, recovery)],
-    picture: () => pictureOf(findings, options, recoveryFigure),
+    picture: () => pictureOf(findings, options, draw),
     documents: {
       dot: () => recoveryDot(findings),
       run: () => formatRun(subject.run, subject.names),
@@ -162,8 +172,7 @@ function exitsWithVerdict(options: LineOptions): boolean {
   return options.reporter !== 'human' || format === 'text' || format === 'json';
 }
 
-function findingsOf(subject: NamedRun, listed: string | undefined): Findings {
-  const logged = listed === undefined ? new Set<number>() : messagesNamed(subject, listed);
+function findingsOf(subject: NamedRun, logged: ReadonlySet<number>): Findings {
   const recovery = recover(subject.run, logged);
   // Whether a checkpoint is useless depends only on the checkpoints, not on message logging.
   const useless = uselessCheckpoints(logged.size === 0 ? recovery.pattern : patternOf(subject.run));
@@ -189,7 +198,7 @@ function pictureOf(
   const { steps = false } = options;
   assertDrawable(subject.run, steps ? recovery.steps.length : 1);
   const names = shownNames(subject, namingOf(options) ?? DEFAULT_NAMES, MAX_NAME_LENGTH);
-  const picture = draw({ run: subject.run, names }, recovery, steps);
+  const picture = draw({ ...subject, names }, recovery, steps);
   const cells = picture.cells.map((it) =>
     namedCell(it, { ...namingOf(options), processes: names }),
   );

@@ -1,5 +1,4 @@
-import { groupBy } from '../../collections/groups.js';
-import { checkpointLabels, type NamedRun, nameOf } from '../../events/named-run.js';
+import { checkpointLabels, type NamedRun } from '../../events/named-run.js';
 import { shortList } from '../../report/rollback-recovery/text.js';
 import { type Checkpoint, withCrashes } from '../../rollback-recovery/pattern.js';
 import { count } from '../../text/count.js';
@@ -21,18 +20,6 @@ export function crashedRun(
   const names = named.names.includes(listed) ? [listed] : splitNames(listed, isProcess);
   const processes = names.map((name) => processNamed(named, name, drawn));
   return { ...named, run: withCrashes(named.run, processes) };
-}
-
-/** The messages with the listed names, such as `m3,m5`. Several messages can share a name. */
-export function messagesNamed({ run }: NamedRun, listed: string): ReadonlySet<number> {
-  const numbers = groupBy(run.messages.keys(), (m) => nameOf(run, m));
-  const found = splitNames(listed, (text) => numbers.has(text)).flatMap((name) => {
-    // Diagrams mark control messages with a star.
-    const called = numbers.get(name) ?? numbers.get(name.replace(/^\*/, ''));
-    if (called === undefined) throw usageError(`the run has no message ${quote(name)}`);
-    return called;
-  });
-  return new Set(found);
 }
 
 /**
@@ -74,7 +61,8 @@ function checkpointLabelled(named: NamedRun, word: string): Checkpoint | undefin
   );
 }
 
-function splitNames(listed: string, isName: (text: string) => boolean): readonly string[] {
+/** The items of a list of names. `isName` recognises a name that contains spaces. */
+export function splitNames(listed: string, isName: (text: string) => boolean): readonly string[] {
   // The comma in a name such as m_{1,2} does not separate names.
   const hasScripts = /[_^]\{[^{},]*,[^{}]*\}/.test(listed);
   const items = hasScripts ? listed.split(/[\s,](?![^{}]*\})/) : itemsOf(listed, isName);

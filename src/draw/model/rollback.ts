@@ -1,9 +1,7 @@
 import type { Prefix } from '../../events/causal.js';
 import type { Run } from '../../events/run.js';
 import { grid } from '../layout/grid.js';
-import { describe } from './describe.js';
 import { type Diagram, diagram, type LinePlace, type RollbackArrow } from './diagram.js';
-import { type Picture, type PictureOptions, picture } from './picture.js';
 
 /** One stage of a rollback. */
 export interface RollbackStage {
@@ -11,33 +9,27 @@ export interface RollbackStage {
   readonly kept: Prefix;
   /** The orphan message that causes this stage. */
   readonly orphan?: number | undefined;
-  readonly name?: string | undefined;
 }
 
-/**
- * A picture of a rollback, stage by stage. Surviving events are highlighted, undone events are
- * dimmed, and the orphan is marked.
- */
-export function rollback(
-  run: Run,
-  stages: readonly RollbackStage[],
-  title: string,
-  options: PictureOptions = {},
-): Picture {
-  const cells = stages.map((it) => ({
-    diagram: stageDiagram(run, it, options),
-    name: it.name,
-    relation: undefined,
-  }));
-  return picture(title, `${title}. ${describe(run)}`, cells, undefined, options);
+/** One stage of a rollback, in which the message that causes it is marked. */
+export function stageDiagram(run: Run, { kept, orphan }: RollbackStage): Diagram {
+  return cutDiagram(run, kept, orphan === undefined ? [] : [orphan]);
 }
 
-export function stageDiagram(
-  run: Run,
-  { kept, orphan }: RollbackStage,
-  options?: PictureOptions,
-): Diagram {
-  return withOrphans(run, kept, [orphan], options);
+/** A cut through a run. Kept events are highlighted, and undone events are dimmed. */
+export function cutDiagram(run: Run, kept: Prefix, marked: readonly number[]): Diagram {
+  const none = new Set<number>();
+  const changes = { values: none, messages: new Set(marked), crashes: none };
+  return diagram(run, { kept, changes });
+}
+
+/** The moment before the crashes. Their columns stay, so nothing moves when they appear. */
+export function withoutCrashes(drawn: Diagram): Diagram {
+  return {
+    ...drawn,
+    rows: drawn.rows.map((row) => ({ ...row, crash: undefined })),
+    marks: drawn.marks.filter(({ kind }) => kind !== 'crash'),
+  };
 }
 
 /**
@@ -58,16 +50,6 @@ export function cascadeDiagram(run: Run, stages: readonly RollbackStage[]): Diag
       ? []
       : [{ step: i + 1, row, from: placeOf(row, before), to: placeOf(row, kept) }];
   });
-  const orphans = stages.map(({ orphan }) => orphan);
-  return { ...withOrphans(run, stages.at(-1)!.kept, orphans), rollbacks };
-}
-
-function withOrphans(
-  run: Run,
-  kept: Prefix,
-  orphans: readonly (number | undefined)[],
-  options?: PictureOptions,
-): Diagram {
-  const [none, messages] = [new Set<number>(), new Set(orphans.filter((it) => it !== undefined))];
-  return diagram(run, { ...options, kept, changes: { values: none, messages, crashes: none } });
+  const orphans = stages.flatMap(({ orphan }) => orphan ?? []);
+  return { ...cutDiagram(run, stages.at(-1)!.kept, orphans), rollbacks };
 }

@@ -1,11 +1,12 @@
 import { MAX_MESSAGES as MAX_DRAWN_MESSAGES } from '../../draw/model/diagram.js';
-import { type NamedRun, nameOf } from '../../events/named-run.js';
+import type { NamedRun } from '../../events/named-run.js';
+import { labelRemarks, messageText } from '../../report/rollback-recovery/message-names.js';
 import {
+  labelledRun,
   MAX_NAME_LENGTH,
   nameRemarks,
-  recoveryStages,
-  withMessageLabels,
 } from '../../report/rollback-recovery/picture.js';
+import { RECOVERED_TEXT, RUN_TEXT, recoveryStages } from '../../report/rollback-recovery/stages.js';
 import { checkpointList, EXTENT_WORDS, verdictText } from '../../report/rollback-recovery/text.js';
 import { uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { type Recovery, recover } from '../../rollback-recovery/recovery.js';
@@ -15,7 +16,7 @@ import { type RunStep, runSubject, type SubjectResult, tooLargeForPage } from '.
 
 /**
  * Builds the data that a page embeds (its subject) to show a recovery from checkpoints. The steps
- * show the run, and then each rollback.
+ * show the run, the crash, each rollback, and then the recovery line.
  */
 export function recoverySubject(subject: NamedRun, file: string): SubjectResult {
   const recovery = recover(subject.run);
@@ -29,11 +30,12 @@ export function recoverySubject(subject: NamedRun, file: string): SubjectResult 
     file,
     title: `Recovery: ${EXTENT_WORDS[extent]}`,
     verdict,
-    run: withMessageLabels(subject.run),
+    run: labelledRun(subject, recovery.pattern),
     names,
     steps: stepsOf(subject, recovery),
     remarks: [
       ...nameRemarks(subject, names),
+      ...labelRemarks(subject, recovery.pattern),
       ...messageRemarks(subject),
       ...uselessRemarks(subject, recovery),
     ],
@@ -66,20 +68,25 @@ const TONES = { none: 'good', contained: 'good', propagated: 'neutral', domino: 
 /** Each rollback caused by an orphan message is preceded by a step that highlights the orphan. */
 function stepsOf(subject: NamedRun, recovery: Recovery): readonly RunStep[] {
   const stages = recoveryStages(subject, recovery);
-  return stages.flatMap(({ kept, orphan, description }, i): readonly RunStep[] => {
+  const run: RunStep = { words: RUN_TEXT, kept: stages[0]!.kept, phase: 'running' };
+  if (recovery.steps.length === 0) return [run];
+  const steps = stages.flatMap(({ kept, orphan, description }, i): readonly RunStep[] => {
     const rollbackStep = { words: description, kept, blamed: orphan };
     if (orphan === undefined) return [rollbackStep];
     return [
-      { words: orphanText(subject, orphan), kept: stages[i - 1]!.kept, blamed: orphan },
+      { words: orphanText(subject, recovery, orphan), kept: stages[i - 1]!.kept, blamed: orphan },
       rollbackStep,
     ];
   });
+  return [run, ...steps, { words: RECOVERED_TEXT, kept: stages.at(-1)!.kept, phase: 'recovered' }];
 }
 
-function orphanText({ run, names }: NamedRun, orphan: number): string {
+function orphanText(subject: NamedRun, { pattern }: Recovery, orphan: number): string {
+  const { run, names } = subject;
   const { from, to } = run.messages[orphan]!;
   const reason = `${names[to]} has received it, but ${names[from]} has rolled back the send`;
-  return `${nameOf(run, orphan)} is an orphan: ${reason}`;
+  const message = messageText(subject, pattern, orphan);
+  return `${subject.loggedAs ? capitalize(message) : message} is an orphan: ${reason}`;
 }
 
 function uselessRemarks(subject: NamedRun, { pattern }: Recovery): readonly string[] {

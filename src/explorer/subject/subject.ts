@@ -179,6 +179,8 @@ export interface RunStep extends SlotStep {
   readonly kept: readonly number[];
   /** The message that causes this step. */
   readonly blamed?: number | undefined;
+  /** In a recovery: whether the crashes are still to come, or the cut is the recovery line. */
+  readonly phase?: 'running' | 'recovered' | undefined;
 }
 
 /** A page's subject, or the reason why no page can be built from the input. */

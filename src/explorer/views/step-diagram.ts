@@ -1,6 +1,6 @@
 import type { Spot } from '../../draw/layout/grid.js';
 import type { Diagram } from '../../draw/model/diagram.js';
-import { stageDiagram } from '../../draw/model/rollback.js';
+import { stageDiagram, withoutCrashes } from '../../draw/model/rollback.js';
 import type { Prefix } from '../../events/causal.js';
 import type { Event, Run } from '../../events/run.js';
 import { withNames } from '../../report/rollback-recovery/row-names.js';
@@ -13,10 +13,12 @@ import type { AnnotatedRun, RunStep } from '../subject/subject.js';
  */
 export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
   const { steps } = subject;
-  const { blamed, learned } = steps[step]!;
+  const { blamed, learned, phase } = steps[step]!;
   const { run, lengthsOf } = partAround(subject, step);
   const kept = lengthsOf(steps[step]!.kept);
   const drawn = withNames(stageDiagram(run, { kept, orphan: blamed }), subject.names);
+  if (phase === 'running') return withoutCrashes(drawn);
+  if (phase === 'recovered') return { ...drawn, rollbacks: [] };
   if (learned === undefined) return drawn;
   const current = messagesOf(run, step === 0 ? kept : lengthsOf(steps[step - 1]!.kept), kept);
   const arrows = drawn.arrows.map((arrow) =>
@@ -80,7 +82,7 @@ export function logPart(
 type Line = NonNullable<Diagram['cut']>;
 
 /**
- * Interpolates the recovery line between two diagrams of a run, as `share` grows from 0 to 1. A
+ * Interpolates the cut between two diagrams of a run, as `share` grows from 0 to 1. A
  * diagram without a line keeps all events, so its line is taken to be at the end.
  */
 export function sweepingLine(from: Diagram, to: Diagram, share: number): Line {

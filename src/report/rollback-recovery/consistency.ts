@@ -10,7 +10,8 @@ import type { ZigzagPaths } from '../../rollback-recovery/zigzag.js';
 import { count } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import { PLAIN, type Style } from '../style.js';
-import { checkpointText, shortList, stateText } from './text.js';
+import { messageText, routeText } from './message-names.js';
+import { checkpointText, messageList, shortList, stateText } from './text.js';
 
 /** Maximum number of orphans to list in text. */
 const MAX_LISTED = 10;
@@ -34,7 +35,9 @@ export function cutAnswer(source: string, named: NamedRun, through: readonly Che
         `${(holds ? style.good : style.bad)(verdict)}: ${shortList(states)}\n`,
         ...faults.slice(0, MAX_LISTED).map((it) => `  ${it.message}\n`),
         more > 0 ? `  … and ${count(more, 'more orphan')}, which --json lists\n` : '',
-        inTransit.length === 0 ? '' : `  in transit: ${shortList(inTransit)}\n`,
+        inTransit.length === 0
+          ? ''
+          : `  in transit: ${messageList(named, pattern, crossed.inTransit)}\n`,
         hasUnknownMessages && holds ? `  ${unknownTransitText(inTransit)}\n` : '',
       ].join('');
     },
@@ -70,17 +73,25 @@ function unknownTransitText(known: readonly string[]): string {
   return `${messages} in transit are unknown, because the log may not show every message`;
 }
 
-function orphanFault({ run, names, placeOf }: NamedRun, pattern: CheckpointPattern, m: number) {
+function orphanFault(named: NamedRun, pattern: CheckpointPattern, m: number) {
+  const { run, names, placeOf } = named;
   const { from, to } = run.messages[m]!;
   const why = `${names[to]} has received it, but ${names[from]} has not sent it`;
   const at = placeOf?.({ process: to, index: pattern.receivedAt[m]! });
-  return diagnosticOf('recovery.orphan', at, `${nameOf(run, m)} is an orphan: ${why}`);
+  return diagnosticOf(
+    'recovery.orphan',
+    at,
+    `${messageText(named, pattern, m)} is an orphan: ${why}`,
+  );
 }
 
 /** Reports the zigzag paths found, and what they imply for the checkpoints at their ends. */
 export function zigzagAnswer(source: string, named: NamedRun, found: ZigzagPaths): Answer {
   const paths = found.paths.map((path) => path.map((m) => nameOf(named.run, m)));
-  const lines = () => paths.map((path) => `  ${path.join(' ')}\n`).join('');
+  const lines = (): string => {
+    const pattern = patternOf(named.run);
+    return found.paths.map((path) => `  ${pathText(named, pattern, path)}\n`).join('');
+  };
   const rest = found.complete ? '' : '  …\n';
   return {
     outcome: paths.length === 0 ? 'holds' : 'fails',
@@ -88,6 +99,12 @@ export function zigzagAnswer(source: string, named: NamedRun, found: ZigzagPaths
     data: { paths, complete: found.complete },
     findings: [zigzagFinding(source, named, found)],
   };
+}
+
+function pathText(named: NamedRun, pattern: CheckpointPattern, path: readonly number[]): string {
+  return named.loggedAs
+    ? path.map((m) => routeText(named, pattern, m)).join(', then ')
+    : path.map((m) => nameOf(named.run, m)).join(' ');
 }
 
 /** Describes how many paths there are, and what that implies. */

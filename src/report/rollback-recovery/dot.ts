@@ -1,7 +1,7 @@
 import { groupBy } from '../../collections/groups.js';
-import { nameOf } from '../../events/named-run.js';
 import { delivered, intervals, type RestorableState } from '../../rollback-recovery/pattern.js';
 import type { Findings } from './findings.js';
+import { messageLabel } from './message-names.js';
 
 /**
  * The rollback-dependency graph for Graphviz. A node is an interval, named after the preceding
@@ -23,9 +23,10 @@ export function recoveryDot({ subject, recovery: { pattern, line } }: Findings):
     const { from, to } = run.messages[m]!;
     return `${node(from, sent[m]!)} -> ${node(to, received[m]!)}`;
   });
-  const edges = [...parallel].map(
-    ([edge, all]) => `  ${edge} [label=${quoted(all.map((m) => nameOf(run, m)).join(', '))}];`,
-  );
+  const edges = [...parallel].map(([edge, all]) => {
+    const labels = all.map((m) => messageLabel(subject, pattern, m));
+    return `  ${edge} [label=${quoted(labels.join(', '))}];`;
+  });
   const next = pattern.states.flatMap((states, p) =>
     states.slice(2).map((_, x) => `  ${node(p, x)} -> ${node(p, x + 1)} [style=bold];`),
   );

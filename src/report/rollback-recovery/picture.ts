@@ -1,14 +1,17 @@
 import { describe } from '../../draw/model/describe.js';
-import { diagram } from '../../draw/model/diagram.js';
-import { type Picture, picture } from '../../draw/model/picture.js';
-import { cascadeDiagram, type RollbackStage, rollback } from '../../draw/model/rollback.js';
+import { type Diagram, diagram } from '../../draw/model/diagram.js';
+import { type Picture, type PictureCell, picture } from '../../draw/model/picture.js';
+import { cascadeDiagram } from '../../draw/model/rollback.js';
 import { untangledCascade } from '../../draw/model/untangled-rollback.js';
-import { type NamedRun, nameOf } from '../../events/named-run.js';
-import type { Run } from '../../events/run.js';
+import type { NamedRun } from '../../events/named-run.js';
+import type { Event, Run } from '../../events/run.js';
+import { type CheckpointPattern, patternOf } from '../../rollback-recovery/pattern.js';
 import type { Recovery } from '../../rollback-recovery/recovery.js';
 import { recoveryCaption, recoveryTitle } from './caption.js';
+import { labelRemarks, messageLabel } from './message-names.js';
 import { withNames } from './row-names.js';
-import { rollbackText } from './text.js';
+import { recoveryStages } from './stages.js';
+import { stepCells } from './step-cells.js';
 
 /** Limits beyond which a text diagram is too large to be useful. */
 const [MAX_PROCESSES, MAX_EVENTS] = [60, 180];
@@ -20,8 +23,8 @@ export function fitsText({ events }: Run): boolean {
 }
 
 /**
- * Draws the recovery line, the orphans and the numbered rollbacks. With `steps`, draws one diagram
- * of the whole run and one for each rollback.
+ * Draws the recovery line, the orphans and the numbered rollbacks. With `steps`, draws the run, the
+ * crash, and then one diagram for each rollback.
  */
 export function recoveryPicture(
   subject: NamedRun,
@@ -29,83 +32,94 @@ export function recoveryPicture(
   steps: boolean,
   cascade = cascadeDiagram,
 ): Picture {
-  const [run, stages] = [withMessageLabels(subject.run), recoveryStages(subject, recovery)];
-  const title = recoveryTitle(subject, recovery);
+  const run = labelledRun(subject, recovery.pattern);
   const cells = steps
-    ? rollback(withCheckpointNumbers(run), stages, title).cells
-    : [{ diagram: cascade(run, stages), name: undefined, relation: undefined }];
-  return namedPicture(subject, title, cells);
-}
-
-/** Draws the run with its crashes, and nothing that depends on the recovery line. */
-export function questionFigure(subject: NamedRun): Picture {
-  const run = withCheckpointNumbers(withMessageLabels(subject.run));
-  const drawn = { ...diagram(run), rollbacks: [], marksContinuation: true };
-  const cells = [{ diagram: drawn, name: undefined, relation: undefined }];
-  return { ...namedPicture(subject, 'Where is the recovery line?', cells), showsTitle: true };
-}
-
-function namedPicture({ run, names }: NamedRun, title: string, cells: Picture['cells']): Picture {
-  const events = describe(run, { names: { processes: names } });
-  // Rows with default names stay unnamed, so that they can be renamed like the rest of the picture.
-  const own = names.map((name, p) => (name === `p${p}` ? undefined : name));
-  const named = cells.map((cell) => ({ ...cell, diagram: withNames(cell.diagram, own) }));
-  return picture(title, `${title}. ${events}`, named);
+    ? stepCells(subject, recovery, run)
+    : [unnamedCell(cascade(run, recoveryStages(subject, recovery)))];
+  return namedPicture(subject, recovery.pattern, recoveryTitle(subject, recovery), cells);
 }
 
 /** Like `recoveryPicture`, with a title and a caption for readers who have no report. */
 export function recoveryFigure(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
   const caption = steps ? undefined : recoveryCaption(subject, recovery);
-  const drawn = recoveryPicture(subject, recovery, steps, untangledCascade);
+  return { ...asFigure(recoveryPicture(subject, recovery, steps, untangledCascade)), caption };
+}
+
+/** Unless all steps are asked for, only this many rollbacks and the last one get a slide. */
+const MAX_SLIDE_ROLLBACKS = 30;
+
+/**
+ * The steps of a recovery as slides. Every slide shows the title, so it does not say who rolls
+ * back.
+ * @param steps whether to show every rollback, however many there are
+ */
+export function recoverySlides(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
+  const { pattern, extent } = recovery;
+  const last = recovery.steps.length;
+  const isShortened = !steps && last > MAX_SLIDE_ROLLBACKS + 1;
+  const limit = isShortened ? MAX_SLIDE_ROLLBACKS : undefined;
+  const cells = stepCells(subject, recovery, labelledRun(subject, pattern), limit);
+  const title = extent === 'domino' ? 'The domino effect' : 'Rollback-recovery';
+  const drawn = asFigure(namedPicture(subject, pattern, title, cells));
+  const skipped = `the slides skip from rollback ${limit} to rollback ${last}`;
+  return isShortened ? { ...drawn, notes: [...drawn.notes, skipped] } : drawn;
+}
+
+/** Draws the run with its crashes, and nothing that depends on the recovery line. */
+export function questionFigure(subject: NamedRun): Picture {
+  const pattern = patternOf(subject.run);
+  const cell = unnamedCell({ ...diagram(labelledRun(subject, pattern)), rollbacks: [] });
+  return asFigure(namedPicture(subject, pattern, 'Where is the recovery line?', [cell]));
+}
+
+function unnamedCell(drawn: Diagram): PictureCell {
+  return { diagram: drawn, name: undefined, relation: undefined };
+}
+
+function namedPicture(
+  subject: NamedRun,
+  pattern: CheckpointPattern,
+  title: string,
+  cells: Picture['cells'],
+): Picture {
+  const { run, names } = subject;
+  const events = describe(run, { names: { processes: names } });
+  // Rows with default names stay unnamed, so that they can be renamed like the rest of the picture.
+  const own = names.map((name, p) => (name === `p${p}` ? undefined : name));
+  const named = cells.map((cell) => ({ ...cell, diagram: withNames(cell.diagram, own) }));
+  const remarks = labelRemarks(subject, pattern);
+  return picture(title, `${title}. ${events}`, named, undefined, { remarks });
+}
+
+/** A figure has no report around it, so it shows its title and says where a diagram continues. */
+function asFigure(drawn: Picture): Picture {
   const cells = drawn.cells.map((cell) => ({
     ...cell,
     diagram: { ...cell.diagram, marksContinuation: true },
   }));
-  return { ...drawn, cells, showsTitle: true, caption };
+  return { ...drawn, cells, showsTitle: true };
 }
 
-/** Labels every message, so that its name appears in the diagram. */
-export function withMessageLabels(run: Run): Run {
-  const messages = run.messages.map((message, m) => ({
-    ...message,
-    label: `${message.control ? '*' : ''}${nameOf(run, m)}`,
-  }));
-  return { events: run.events, messages };
+/** The run with a label on every message and checkpoint, so that sentences can refer to them. */
+export function labelledRun(subject: NamedRun, pattern: CheckpointPattern): Run {
+  const { events, messages } = subject.run;
+  return {
+    events: events.map(withCheckpointNumbers),
+    messages: messages.map((message, m) => ({
+      ...message,
+      label: `${message.control ? '*' : ''}${messageLabel(subject, pattern, m)}`,
+    })),
+  };
 }
 
 /** Labels every checkpoint that has no label with the number by which captions cite it. */
-function withCheckpointNumbers({ events, messages }: Run): Run {
-  const numbered = events.map((log) => {
-    let count = 0;
-    return log.map((event) => {
-      if (event.kind !== 'checkpoint') return event;
-      count++;
-      return { ...event, label: event.label ?? String(count) };
-    });
+function withCheckpointNumbers(log: readonly Event[]): readonly Event[] {
+  let count = 0;
+  return log.map((event) => {
+    if (event.kind !== 'checkpoint') return event;
+    count++;
+    return { ...event, label: event.label ?? String(count) };
   });
-  return { events: numbered, messages };
-}
-
-/** A stage and its description, which unlike `name` has no step number. */
-interface DescribedStage extends RollbackStage {
-  readonly description: string;
-}
-
-/** The whole run, followed by one stage per rollback. */
-export function recoveryStages(
-  subject: NamedRun,
-  { pattern, steps }: Recovery,
-): readonly DescribedStage[] {
-  let kept: readonly number[] = subject.run.events.map((log) => log.length);
-  const start = 'What happened';
-  const stages: DescribedStage[] = [{ kept, name: start, description: start }];
-  for (const [i, step] of steps.entries()) {
-    kept = kept.with(step.process, pattern.states[step.process]![step.to]!.kept);
-    const orphan = step.reason.kind === 'orphan' ? step.reason.message : undefined;
-    const description = rollbackText(subject, pattern, step);
-    stages.push({ kept, orphan, name: `${i + 1}. ${description}`, description });
-  }
-  return stages;
 }
 
 /** A diagram numbers a process whose name is longer than this. */

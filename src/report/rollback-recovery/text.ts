@@ -1,5 +1,4 @@
 import { checkpointLabels, type NamedRun, nameOf } from '../../events/named-run.js';
-import type { Position } from '../../input/diagnostic.js';
 import type { Checkpoint, CheckpointPattern } from '../../rollback-recovery/pattern.js';
 import {
   dominoSteps,
@@ -8,8 +7,8 @@ import {
   totalLoss,
 } from '../../rollback-recovery/recovery.js';
 import { count, plural } from '../../text/count.js';
-import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
+import { lineText, messageText, routeText } from './message-names.js';
 
 /*
  * Phrases for rollback-recovery reports. `subject` is a run with its process names, and `pattern`
@@ -47,7 +46,7 @@ export function stateText(
   if (kind !== 'replayed') return stored;
   const next = subject.run.events[process]?.[kept];
   return next?.kind === 'receive'
-    ? `${stored} (replaying until the receipt of ${nameOf(subject.run, next.message)})`
+    ? `${stored} (replaying until the receipt of ${messageText(subject, pattern, next.message)})`
     : `${stored} (replaying all later events)`;
 }
 
@@ -68,14 +67,6 @@ function labelOf({ run, placeOf, timeOf }: NamedRun, process: number, checkpoint
   }
   const label = checkpointLabels(run, process)[checkpoint - 1];
   return label === undefined ? '' : ` (${label})`;
-}
-
-/** A message's name. In a log, whose messages have no names, it includes the receipt's line. */
-function messageText(subject: NamedRun, pattern: CheckpointPattern, message: number): string {
-  const { run, loggedAs, placeOf } = subject;
-  const receipt = { process: run.messages[message]!.to, index: pattern.receivedAt[message]! };
-  const line = loggedAs?.(receipt) === undefined ? '' : ` on ${lineText(placeOf!(receipt))}`;
-  return nameOf(run, message) + line;
 }
 
 /** The same recovery, with a log's events counted as the log has them. */
@@ -114,7 +105,9 @@ export function messageList(
   pattern: CheckpointPattern,
   all: readonly number[],
 ): string {
-  return shortList(all.map((it, i) => (i < MAX_LISTED ? messageText(subject, pattern, it) : '')));
+  if (subject.loggedAs === undefined) return shortList(all.map((m) => nameOf(subject.run, m)));
+  const routes = all.map((m, i) => (i < MAX_LISTED ? routeText(subject, pattern, m)! : ''));
+  return `the ${plural(all.length, 'message', 'messages')} ${shortList(routes)}`;
 }
 
 /** Describes one rollback step: how far a process rolls back, and why. */
@@ -126,13 +119,14 @@ export function rollbackText(
   const state = stateText(subject, pattern, process, to);
   const rollsBack = `${subject.names[process]} rolls back to ${state}`;
   if (reason.kind === 'crash') return `${rollsBack} because it crashed`;
-  const name = nameOf(subject.run, reason.message);
+  const received = messageText(subject, pattern, reason.message);
   const { kind, kept } = pattern.states[process]![to]!;
   const next = subject.run.events[process]?.[kept];
   // The description of a replayed state already names the message at which the replay stops.
   const isNamed =
-    kind === 'replayed' && next?.kind === 'receive' && nameOf(subject.run, next.message) === name;
-  const received = messageText(subject, pattern, reason.message);
+    kind === 'replayed' &&
+    next?.kind === 'receive' &&
+    messageText(subject, pattern, next.message) === received;
   const before = isNamed ? '' : ` (before it received ${received})`;
   return `${rollsBack}${before} because ${subject.names[reason.sender]} undid the send`;
 }
@@ -170,7 +164,3 @@ export const EXTENT_WORDS = {
   propagated: 'propagation',
   domino: 'domino effect',
 } as const;
-
-function lineText({ line, source }: Position): string {
-  return source === undefined ? `line ${line}` : `line ${line} of ${visible(source)}`;
-}

@@ -7,8 +7,13 @@ describe('the page of a run', () => {
   test('shows a domino effect one rollback at a time', async () => {
     const visit = await chromium.explore('scenarios/recover-domino/domino.run');
     expect(await visit.title()).toBe('What happened');
+    expect(await visit.count('.drawing .crash')).toBe(0);
     await visit.press('End');
+    expect(await visit.title()).toMatch(/this is the recovery line$/);
+    expect(await visit.text('.board-legend')).toContain('recovery line');
+    await visit.press('ArrowLeft');
     expect(await visit.title()).toMatch(/rolls back to its initial state/);
+    expect(await visit.text('.board-legend')).not.toContain('recovery line');
     expect(await visit.count('.dominoes [data-fallen]')).toBe(10);
     await visit.press('ArrowLeft');
     expect(await visit.title()).toMatch(/^a is an orphan/);
@@ -18,12 +23,15 @@ describe('the page of a run', () => {
     await visit.press('Escape');
     expect(await visit.violations()).toEqual([]);
     await visit.press('Home', 'ArrowRight');
+    expect(await visit.title()).toBe('p1 crashes');
+    expect(await visit.count('.drawing .crash')).toBeGreaterThan(0);
+    await visit.press('ArrowRight');
     expect(await visit.title()).toMatch(/because it crashed$/);
   });
 
   test('animates the recovery line unless the reader prefers reduced motion', async () => {
     const run = 'scenarios/recover-domino/domino.run';
-    const address = `${await chromium.write(['explore', run])}#link=4`;
+    const address = `${await chromium.write(['explore', run])}#link=5`;
     const lines = async (reducedMotion: 'reduce' | 'no-preference'): Promise<readonly string[]> => {
       const { page } = await chromium.open(address, { reducedMotion });
       // Each place of the line is written down before the next one takes it.

@@ -7,7 +7,7 @@ import { Drawing } from '../widgets/drawing.js';
 /** With more messages than this, a frame takes too long to draw. */
 const MAX_MOVING = 300;
 
-/** The diagram of a run. When a step rolls back events, the recovery line sweeps over them. */
+/** The diagram of a run. When a step rolls back events, the cut sweeps over them. */
 export class RunDrawing {
   readonly #drawing = new Drawing();
   readonly element = this.#drawing.element;

@@ -38,7 +38,9 @@ export class Drawing {
     const fitScale = width / Math.max(...panels.map((it) => it.width));
     const scale = Math.min(MAX_SCALE, Math.max(MIN_SCALE, fitScale));
     fill(this.#panels, panelElements(panels, description, scale));
-    fill(this.#legend, legendOf([diagram], LEGEND_LABELS).map(legendItem));
+    // A finished recovery is no longer in progress, and its cut is the recovery line.
+    const labels = diagram.rollbacks ? {} : LEGEND_LABELS;
+    fill(this.#legend, legendOf([diagram], labels).map(legendItem));
   }
 }
 

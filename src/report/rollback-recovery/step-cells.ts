@@ -1,0 +1,47 @@
+import { type Diagram, diagram } from '../../draw/model/diagram.js';
+import type { PictureCell } from '../../draw/model/picture.js';
+import { cutDiagram, withoutCrashes } from '../../draw/model/rollback.js';
+import { untangledCascade } from '../../draw/model/untangled-rollback.js';
+import type { NamedRun } from '../../events/named-run.js';
+import type { Run } from '../../events/run.js';
+import { crossing, presentCut } from '../../rollback-recovery/cut.js';
+import type { Recovery } from '../../rollback-recovery/recovery.js';
+import { RECOVERED_TEXT, RUN_TEXT, recoveryStages } from './stages.js';
+
+/**
+ * A recovery in the order in which it happens: the run, the crash, and one diagram per rollback.
+ * Each cut has its own orphans marked. The last cut has none, and is the recovery line.
+ * @param run the subject's run, with the labels to draw
+ * @param limit the maximum number of rollbacks to draw before the last one
+ */
+export function stepCells(
+  subject: NamedRun,
+  recovery: Recovery,
+  run: Run,
+  limit = Number.POSITIVE_INFINITY,
+): readonly PictureCell[] {
+  const { pattern, steps } = recovery;
+  const stages = recoveryStages(subject, recovery);
+  const crashed = diagram(run);
+  if (steps.length === 0) return [cell(crashed, RUN_TEXT)];
+  let cut = presentCut(pattern);
+  const earlier = steps.slice(0, Math.min(limit, steps.length - 1)).map(({ process, to }, i) => {
+    const { kept, description } = stages[i + 1]!;
+    cut = cut.with(process, to);
+    return cell(cutDiagram(run, kept, crossing(pattern, cut).orphans), `${i + 1}. ${description}`);
+  });
+  const recovered = untangledCascade(
+    run,
+    stages.map(({ kept }) => ({ kept })),
+  );
+  return [
+    cell(withoutCrashes(crashed), RUN_TEXT),
+    cell(crashed, stages[0]!.description),
+    ...earlier,
+    cell(recovered, `${steps.length}. ${stages.at(-1)!.description}. ${RECOVERED_TEXT}.`),
+  ];
+}
+
+function cell(drawn: Diagram, name: string): PictureCell {
+  return { diagram: drawn, name, relation: undefined };
+}
