@@ -43,12 +43,19 @@ const anyName = fc.oneof(
     .map((parts) => parts.join('')),
 );
 
-/** The commands that a name in TeX may contain: they all stand for one character. */
+/** The commands that a name in TeX may contain: they all help to set one character. */
 const HARMLESS = new Set(
   (
     'textbackslash textasciicircum textasciitilde textless textgreater textbar texttt mathdollar ' +
     'dots cdots to sim not approx cdot times ll gg circ pm le ge ne ' +
     'in bot langle rangle hat tilde bar mathcal emptyset ' +
+    'lfloor rfloor lceil rceil vdots forall exists neg wedge vee top vdash models ' +
+    'leftarrow leftrightarrow mapsto uparrow downarrow Rightarrow Leftarrow Leftrightarrow ' +
+    'longrightarrow Longrightarrow Longleftarrow Longleftrightarrow ' +
+    'notin ni subset subseteq supset supseteq cup cap setminus ' +
+    'equiv simeq cong prec succ preceq succeq mid parallel ' +
+    'sum prod surd div ast bullet oplus otimes diamondsuit partial nabla infty ell ' +
+    'triangleright triangle mathrel stackrel mathrm mathbf prime frac ' +
     'alpha beta gamma delta epsilon zeta eta theta iota ' +
     'kappa lambda mu nu xi pi rho varsigma sigma tau upsilon phi chi psi omega ' +
     'Gamma Delta Theta Lambda Xi Pi Sigma Upsilon Phi Psi Omega'

@@ -31,13 +31,15 @@ function plainWidth(text: string): number {
 function characterWidth(character: string): number {
   if (character >= '0' && character <= '9') return 0.64;
   if (NARROW.has(character)) return 0.36;
+  if (LONG_ARROWS.has(character)) return 1.7;
   if (WIDEST.has(character)) return 0.98;
   if (WIDE.test(character)) return 0.8;
   return character < '\u007f' ? 0.64 : 0.64 * stringWidth(character);
 }
 
 const NARROW = new Set(" .,:;'|!iIjl′");
-const WIDEST = new Set('mwMW@%—…→');
+const WIDEST = new Set('mwMW@%—…→←↔↦⇒⇐⇔∞∑∏≪≫≔');
+const LONG_ARROWS = new Set('⟶⟹⟸⟺');
 const WIDE = /[A-Z~≈=+−<>#]/u;
 
 /** Wraps a label at spaces into lines of at most `width`. A wider word gets a line of its own. */

@@ -8,7 +8,7 @@ const LOWER =
 const UPPER =
   'A B Gamma Delta E Z H Theta I K Lambda M N Xi O Pi P S Sigma T Upsilon Phi X Psi Omega';
 
-/** Relations and other signs, in math mode. */
+/** Relations and other signs, in math mode. LaTeX has all of them without a package. */
 export const SIGNS: Readonly<Record<string, string>> = {
   '≁': '\\not\\sim',
   '∼': '\\sim',
@@ -27,6 +27,73 @@ export const SIGNS: Readonly<Record<string, string>> = {
   '⋯': '\\cdots',
   '⟨': '\\langle',
   '⟩': '\\rangle',
+  '⌊': '\\lfloor',
+  '⌋': '\\rfloor',
+  '⌈': '\\lceil',
+  '⌉': '\\rceil',
+  '⋮': '\\vdots',
+  // Logic
+  '∀': '\\forall',
+  '∃': '\\exists',
+  '∄': '\\not\\exists',
+  '¬': '\\neg',
+  '∧': '\\wedge',
+  '∨': '\\vee',
+  '⊤': '\\top',
+  '⊢': '\\vdash',
+  '⊨': '\\models',
+  // Arrows
+  '←': '\\leftarrow',
+  '↔': '\\leftrightarrow',
+  '↦': '\\mapsto',
+  '↑': '\\uparrow',
+  '↓': '\\downarrow',
+  '⇒': '\\Rightarrow',
+  '⇐': '\\Leftarrow',
+  '⇔': '\\Leftrightarrow',
+  '⟶': '\\longrightarrow',
+  '⟹': '\\Longrightarrow',
+  '⟸': '\\Longleftarrow',
+  '⟺': '\\Longleftrightarrow',
+  // Sets
+  '∉': '\\notin',
+  '∋': '\\ni',
+  '⊂': '\\subset',
+  '⊆': '\\subseteq',
+  '⊃': '\\supset',
+  '⊇': '\\supseteq',
+  '∪': '\\cup',
+  '∩': '\\cap',
+  '∖': '\\setminus',
+  // Other relations
+  '≉': '\\not\\approx',
+  '≡': '\\equiv',
+  '≢': '\\not\\equiv',
+  '≃': '\\simeq',
+  '≅': '\\cong',
+  '≺': '\\prec',
+  '≻': '\\succ',
+  '⪯': '\\preceq',
+  '⪰': '\\succeq',
+  '≪': '\\ll',
+  '≫': '\\gg',
+  '∣': '\\mid',
+  '∥': '\\parallel',
+  // Operators and constants
+  '∑': '\\sum',
+  '∏': '\\prod',
+  '√': '\\surd',
+  '÷': '\\div',
+  '∘': '\\circ',
+  '∗': '\\ast',
+  '•': '\\bullet',
+  '⊕': '\\oplus',
+  '⊗': '\\otimes',
+  '◇': '\\diamondsuit',
+  '∂': '\\partial',
+  '∇': '\\nabla',
+  '∞': '\\infty',
+  ℓ: '\\ell',
 };
 
 /** Combining accents. */
@@ -41,8 +108,28 @@ export const LOWERED: Readonly<Record<string, string>> = Object.fromEntries(
   [...'0123456789aehijklmnoprstuvx'].map((it, i) => [it, '₀₁₂₃₄₅₆₇₈₉ₐₑₕᵢⱼₖₗₘₙₒₚᵣₛₜᵤᵥₓ'[i]!]),
 );
 
+/** Further characters, which either share a command with one of `SIGNS`, or need several. */
+const VARIANTS: Readonly<Record<string, string>> = {
+  '⩽': '\\le',
+  '⩾': '\\ge',
+  '⋅': '\\cdot',
+  '◦': '\\circ',
+  '‣': '\\triangleright',
+  '◊': '\\diamondsuit',
+  '≔': '\\mathrel{:=}',
+  '≜': '\\stackrel{\\triangle}{=}',
+  '≝': '\\stackrel{\\mathrm{def}}{=}',
+  ℕ: '\\mathbf{N}',
+  ℤ: '\\mathbf{Z}',
+  ℚ: '\\mathbf{Q}',
+  ℝ: '\\mathbf{R}',
+  '′': '{}^{\\prime}',
+  '✓': '\\surd',
+};
+
 /** How math mode spells a character. */
 export const MATH: Readonly<Record<string, string>> = {
+  ...VARIANTS,
   ...SIGNS,
   ...alphabet(0x3b1, LOWER),
   ...alphabet(0x391, UPPER),
@@ -70,6 +157,15 @@ const CHARACTERS: ReadonlyMap<string, string> = new Map([
   ['\\nsim', '≁'],
   ['\\ldots', '…'],
   ['\\rightarrow', '→'],
+  ['\\leqslant', '≤'],
+  ['\\geqslant', '≥'],
+  ['\\lnot', '¬'],
+  ['\\land', '∧'],
+  ['\\lor', '∨'],
+  ['\\nexists', '∄'],
+  ['\\gets', '←'],
+  ['\\implies', '⟹'],
+  ['\\iff', '⟺'],
 ]);
 
 /** Replaces the listed commands with their characters, and leaves all others as they are. */

@@ -1,3 +1,5 @@
+import { SUBSCRIPTS, SUPERSCRIPTS } from '../../model/notation/math-alphabets.js';
+import { withoutLookalikes } from '../../text/lookalike.js';
 import { codePoint } from '../model/label.js';
 import { type LabelPart, labelParts } from '../model/label-parts.js';
 import { ACCENTS, MATH } from '../model/math-characters.js';
@@ -5,6 +7,12 @@ import { ACCENTS, MATH } from '../model/math-characters.js';
 /** Converts a label to TeX. Symbols are set in math mode, and everything else is escaped text. */
 export function tex(label: string): string {
   return labelParts(label).map(texPart).join('');
+}
+
+/** The characters that `tex` could only write as code points, in the TeX source that it wrote. */
+export function missingCharacters(source: string): readonly string[] {
+  const codes = [...source.matchAll(/\\texttt\{U\+([0-9A-F]+)\}/g)].map(([, code]) => code!);
+  return [...new Set(codes)].map((code) => String.fromCodePoint(Number.parseInt(code, 16)));
 }
 
 function texPart(part: LabelPart): string {
@@ -56,6 +64,10 @@ const SPECIAL: Readonly<Record<string, string>> = {
   ð: 'd',
   Þ: 'Th',
   þ: 'th',
+  '‹': '$\\langle$',
+  '›': '$\\rangle$',
+  '‛': '‘',
+  '‟': '“',
   '°': '$^\\circ$',
 };
 
@@ -74,13 +86,37 @@ function escapeTex(text: string): string {
  */
 const SUPPORTED = /[À-ÏÑ-ÖØ-Ýß-ïñ-öø-ýÿ-ăĆ-ďĒ-ėĚ-ĥĨ-ĭİ-ķĹ-ľŁ-ňŌ-ťŨ-űŴ-žȘ-țẞ¡¿‘’“”]/u;
 
-/** Reduces a letter to at most one of its accents. Other characters become code points. */
+const SUPERSCRIPT = new RegExp(`[${SUPERSCRIPTS}ᵖ⁼⁽⁾]`, 'u');
+const SUBSCRIPT = new RegExp(`[${SUBSCRIPTS}₌₍₎]`, 'u');
+
+/** The combining slash of a sign such as ⊈. Dropping it would reverse the meaning. */
+const NEGATION = '\u0338';
+
+/** Writes a character in terms of simpler ones, or else as its code point. */
 function substitute(character: string): string {
-  if (/\p{M}/u.test(character)) return '';
-  const [letter = '', ...marks] = character.normalize('NFD');
-  if (MATH[letter] !== undefined) return `$${MATH[letter]}$`;
-  if (!/[A-Za-z]/.test(letter)) return `\\texttt{${codePoint(character)}}`;
-  return (
-    marks.map((mark) => (letter + mark).normalize('NFC')).find((it) => SUPPORTED.test(it)) ?? letter
-  );
+  const plain = character.normalize('NFKC');
+  if (SUPERSCRIPT.test(character)) return `\${}^{${math(plain)}}$`;
+  if (SUBSCRIPT.test(character)) return `\${}_{${math(plain)}}$`;
+  const [, numerator, denominator] = /^(\d+)⁄(\d+)$/.exec(plain) ?? [];
+  if (denominator) return `$\\frac{${numerator}}{${denominator}}$`;
+  const [base = '', ...marks] = character.normalize('NFD');
+  if (marks.includes(NEGATION) && (MATH[base] || /[<>]/.test(base))) return `$\\not${math(base)}$`;
+  if (/\p{M}/u.test(character) && character !== NEGATION) return '';
+  if (MATH[base] !== undefined) return `$${MATH[base]}$`;
+  if (/[A-Za-z]/.test(base)) return withOneAccent(base, marks);
+  const simpler = simplified(character);
+  return simpler === character ? `\\texttt{${codePoint(character)}}` : escapeTex(simpler);
+}
+
+/** The usual form of a variant, such as that of an italic letter or a thin space. */
+function simplified(character: string): string {
+  // A raised letter would lose its position, and a Cyrillic one only looks like a Latin one.
+  if (/\p{Lm}|\p{Script=Cyrillic}/u.test(character)) return character;
+  const plain = character.normalize('NFKC');
+  return plain === character ? withoutLookalikes(character) : plain;
+}
+
+function withOneAccent(letter: string, marks: readonly string[]): string {
+  const accented = marks.map((mark) => (letter + mark).normalize('NFC'));
+  return accented.find((it) => SUPPORTED.test(it)) ?? letter;
 }

@@ -6,6 +6,7 @@ import { executionFault } from '../../model/failures/execution-fault.js';
 import { modelValues } from '../../model/notation/index-expression.js';
 import { formatPattern } from '../../model/notation/pattern.js';
 import { isSame } from '../../model/notation/same-execution.js';
+import { withClauseSigns } from '../../model/notation/signs.js';
 import { list } from '../../text/list.js';
 import type { Work } from '../../work.js';
 import { compare } from '../link/comparison.js';
@@ -157,7 +158,7 @@ export function wordsOf({ terms, patterns, clauses, comments }: ChainStatement):
   return {
     line: placeOf(terms[0]!).line,
     title: titleOf(terms[0]!.line),
-    text: [steps.join(''), ...clauses.map((it) => it.text.trim())].join(' '),
+    text: [steps.join(''), ...clauses.map((it) => withClauseSigns(it.text.trim()))].join(' '),
     comment: comment.trim() || undefined,
   };
 }

@@ -36,7 +36,7 @@ function anyOf(spellings: readonly string[]): string {
 export const ELLIPSIS = `(?:…|${spellingsOf('…')})`;
 
 /** The signs of a `for` clause. They mean nothing elsewhere, so only its parser reads them. */
-const CLAUSE_SPELLINGS = {
+export const CLAUSE_SPELLINGS = {
   for: ['\\forall', '∀', 'forall'],
   '≤': ['<=', '\\leqslant', '\\leq', '\\le', '⩽', 'lt.eq'],
   '≥': ['>=', '\\geqslant', '\\geq', '\\ge', '⩾', 'gt.eq'],
@@ -51,4 +51,17 @@ export type ClauseSign = keyof typeof CLAUSE_SPELLINGS;
 /** A regular expression for a sign of a clause in any spelling. */
 export function clauseSign(sign: ClauseSign): string {
   return anyOf([...CLAUSE_SPELLINGS[sign], sign]);
+}
+
+/** Writes each sign of a clause as one character. The words "for" and "in" stay words. */
+export function withClauseSigns(clause: string): string {
+  const compared = (['≤', '≥', '≠', '<', '>'] as const).reduce(
+    (text, sign) => text.replace(new RegExp(clauseSign(sign), 'g'), sign),
+    clause,
+  );
+  return compared
+    .replace(new RegExp(ELLIPSIS, 'g'), '…')
+    .replace(new RegExp(anyOf(CLAUSE_SPELLINGS.for), 'g'), '∀')
+    .replace(/\\in(?![a-z])/g, '∈')
+    .replace(/\\(?=[{}])/g, '');
 }
