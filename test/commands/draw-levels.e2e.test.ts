@@ -56,7 +56,7 @@ test.each(SIZES)('%s fits an A4 page with margins, with no text under 7 pt', asy
   const sizes = [...svg.matchAll(/<text [^>]*font-size="([\d.]+)"/g)].map((it) => Number(it[1]));
   expect(sizes.length).toBeGreaterThan(0);
   expect(0.75 * Math.min(...sizes)).toBeGreaterThanOrEqual(7);
-  const tikz = await levels(`${line} --format tikz --width 17cm`);
+  const tikz = await levels(`${line} --format tikz --width 17cm --standalone`);
   expect(smallestText(tikz)).toBeGreaterThanOrEqual(7);
   expect(tikz.match(/\\begin\{tikzpicture/g)).toHaveLength(1);
 });

@@ -185,7 +185,8 @@ class RowLayout {
     const panels = sizedBySolution(cell, ({ diagram }) => {
       const drawn = omitsLabels ? { ...diagram, labels: false } : diagram;
       const parts = layOut(drawn, this.metrics, limit - symbolWidth, this.#cache);
-      return stack(isAlone ? asRows(parts) : parts, sizes.gap, 'left');
+      const isTied = (i: number): boolean => parts[i]!.continuesArrows;
+      return stack(isAlone ? asRows(parts, isTied) : parts, sizes.gap, 'left');
     });
     const headingLimit = Math.max(panels.width, 8 * sizes.name);
     const title = ({ name }: PictureCell) => proseBlock(name!, headingLimit, sizes.name, 'name');

@@ -66,6 +66,8 @@ export interface ItemGroup {
   readonly items: readonly Item[];
   /** Set if the group starts a further row of a figure, so that a page may end above it. */
   readonly startsRow?: true;
+  /** Set if arrows lead into that row from the one above, so that a page should not end there. */
+  readonly isTied?: true;
 }
 
 export interface LineItem {

@@ -44,6 +44,11 @@ import { hasValueHeadings, valueHeadings } from './value-headings.js';
  */
 export type ItemCache = Map<string, readonly Item[]>;
 
+interface Panel extends Block {
+  /** Whether it has arrows that start in an earlier panel. */
+  readonly continuesArrows: boolean;
+}
+
 /**
  * Lays out a diagram, splitting it into as many panels as needed to keep each within `width`. The
  * panels are meant to be stacked vertically.
@@ -53,13 +58,13 @@ export function layOut(
   metrics: Metrics,
   width: number,
   cache?: ItemCache,
-): readonly Block[] {
+): readonly Panel[] {
   return panelsOf(diagram, metrics, width).map((panel, i) => {
     // The cache's keys do not cover the boxes around which timed messages bend.
     const block = layOutPanel(panel, diagram.isTimed ? undefined : cache);
-    return i > 0 && diagram.marksContinuation
-      ? stack([continuation(panel), block], 0, 'left')
-      : block;
+    const isContinued = i > 0 && diagram.marksContinuation;
+    const headed = isContinued ? stack([continuation(panel), block], 0, 'left') : block;
+    return { ...headed, continuesArrows: panel.diagram.arrows.some(({ cut }) => cut === 'from') };
   });
 }
 
@@ -293,15 +298,23 @@ function band(geometry: Geometry, row: Row, y: number): readonly Item[] {
   return [box({ x: width / 2, y: geometry.y(y) }, width, height, height / 4, role)];
 }
 
-/** The half of a witness's line that faces its link. It reaches out to the other half. */
+/**
+ * The two halves of the band that joins a witness's lines across its link. The band stays outside
+ * the rounds, because a diagram marks what the link on its left changes, and that change may well
+ * reach the witness of the link on its right.
+ */
 function witnessBand(geometry: Geometry, { isWitness }: Row, y: number): readonly Item[] {
   if (isWitness === undefined) return [];
-  const { start, end, width, rowHeight, metrics } = geometry;
-  const middle = (start + end) / 2;
-  const left = isWitness[0] ? -metrics.font : middle;
-  const right = isWitness[1] ? width + metrics.font : middle;
-  const at = { x: (left + right) / 2, y: geometry.y(y) };
-  return [box(at, right - left, Math.min(0.92 * rowHeight, 2.4 * metrics.pill), 0, 'witness')];
+  const { edges, width, rowHeight, metrics } = geometry;
+  const height = Math.min(0.92 * rowHeight, 2.4 * metrics.pill);
+  const between = (left: number, right: number): Item =>
+    box({ x: (left + right) / 2, y: geometry.y(y) }, right - left, height, 0, 'witness');
+  const [toLeft, toRight] = isWitness;
+  // On the left is the space below the link's symbol, but on the right the row may end.
+  return [
+    ...(toLeft ? [between(-1.8 * metrics.font, edges[0]!)] : []),
+    ...(toRight ? [between(edges.at(-1)!, width + metrics.font)] : []),
+  ];
 }
 
 /** `round 3`, or only the number if there is no room, and the line between two rounds. */

@@ -83,7 +83,12 @@ function rowsBelow(outline: ChainOutline, depth: number): readonly OutlineLevel[
 
 function chartOf(rows: readonly OutlineLevel[], width: number): Block {
   const blocks = rows.map((row, i) => rowBlock(row, width, i + 1 < rows.length));
-  return stack(asRows(blocks), GAP, 'left');
+  // The zoom lines lead from each row into the next.
+  return stack(
+    asRows(blocks, () => true),
+    GAP,
+    'left',
+  );
 }
 
 /** A row of bars, as tall as its longest title needs. The zoom lines extend into the gap below. */

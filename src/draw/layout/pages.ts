@@ -4,36 +4,64 @@ import { moved } from './plane.js';
 
 /* Cuts a tall figure into strips, between which a page can end. */
 
-/** Marks a block as a further row of its figure, so that a page may end above it. */
-function furtherRow(block: Block): Block {
-  return { ...block, items: [{ ...group(block.items), startsRow: true }] };
+/**
+ * The rows of a figure, which `stack` is then to put below each other. A page may end between them.
+ * @param isTied whether arrows lead into the row with this index from the one above it
+ */
+export function asRows(
+  blocks: readonly Block[],
+  isTied: (index: number) => boolean = () => false,
+): readonly Block[] {
+  return blocks.map((block, i): Block => {
+    if (i === 0) return block;
+    const row: Item = {
+      ...group(block.items),
+      startsRow: true,
+      ...(isTied(i) && { isTied: true }),
+    };
+    return { ...block, items: [row] };
+  });
 }
 
-/** The rows of a figure, which `stack` is then to put below each other. */
-export function asRows(blocks: readonly Block[]): readonly Block[] {
-  return blocks.map((it, i) => (i === 0 ? it : furtherRow(it)));
+/** A strip of a figure. */
+export interface FigureRow extends Figure {
+  /** Whether arrows lead into it from the row above. */
+  readonly isTied: boolean;
 }
 
 /** One figure for each row. A title stays with the first row, and a caption with the last. */
-export function rowsOf(figure: Figure): readonly Figure[] {
-  const rows: { readonly top: number; readonly items: Item[] }[] = [{ top: 0, items: [] }];
+export function rowsOf(figure: Figure): readonly FigureRow[] {
+  const rows = [{ top: 0, items: [] as Item[], isTied: false }];
   const add = (item: Item, origin: Point): void => {
     if (item.kind === 'group' && startsAnyRow(item)) {
       const inner = moved(origin, item.at.x, item.at.y);
-      if (item.startsRow) rows.push({ top: inner.y, items: [] });
+      if (item.startsRow) rows.push({ top: inner.y, items: [], isTied: item.isTied === true });
       for (const part of item.items) add(part, inner);
     } else rows.at(-1)!.items.push(group([item], moved(origin, 0, -rows.at(-1)!.top)));
   };
   for (const item of figure.items) add(item, { x: 0, y: 0 });
   const { title, stroke, width } = figure;
-  return rows.map(({ top, items }, i) => {
+  return rows.map(({ top, items, isTied }, i) => {
     const height = (rows[i + 1]?.top ?? figure.height) - top;
-    return { title, description: '', stroke, width, height, items };
+    return { title, description: '', stroke, width, height, items, isTied };
   });
 }
 
 function startsAnyRow(item: Item): boolean {
   return item.kind === 'group' && (item.startsRow === true || item.items.some(startsAnyRow));
+}
+
+/**
+ * The parts between which a page may end. Rows that arrows tie together are one part, unless they
+ * are taller than a page.
+ */
+export function unbrokenParts(rows: readonly FigureRow[], height: number): readonly Figure[] {
+  const starts = rows.flatMap(({ isTied }, i) => (isTied ? [] : i));
+  return starts.flatMap((start, i) => {
+    const tied = rows.slice(start, starts[i + 1]);
+    const joined = pagesOf(tied, height);
+    return joined.length === 1 ? joined : tied;
+  });
 }
 
 /** Joins consecutive rows for as long as they fit in a page's height. */

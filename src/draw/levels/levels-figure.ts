@@ -56,14 +56,14 @@ export function levelsFigure(levels: ProofLevels, limit = WIDTH, legend = true):
   const funnels = frames.map(({ funnel }) => (wraps ? { ...funnel, items: [] } : funnel));
   const joined = frames.map((it, i) => stack([funnels[i - 1] ?? space(0), it], 0, 'left'));
   const words = (content: string | undefined) => paragraph(content, width, FONT, 'caption');
-  const blocks = [
+  // The legend comes first, because the last row may be on another page.
+  const key = legend ? [legendFor(cells, messagesNote, width, FONT)] : [];
+  const introduction = [
     ...words(lead),
     ...(definitions.length > 0 ? [stack(definitions.flatMap(words), 2, 'left')] : []),
-    // The legend comes first, because the last row may be on another page.
-    ...(legend ? [legendFor(cells, messagesNote, width, FONT)] : []),
-    stack(asRows(joined), 0, 'left'),
-    ...words(caption),
   ];
+  const body = stack([...key, stack(asRows(joined), 0, 'left')], air, 'centre');
+  const blocks = [...asRows([...introduction, body]), ...words(caption)];
   return figureOf(levels, padded(stack(blocks, air, 'centre'), MARGIN), 0.5);
 }
 

@@ -20,28 +20,40 @@ export const UNIT = 0.75;
 
 /** Renders a figure as TikZ, typesetting execution and process names as mathematics. */
 export function tikz(figure: Figure, options: TikzOptions = {}): string {
-  return tikzPictures([figure], options);
+  return options.standalone
+    ? tikzPages([figure], options)
+    : fragment(['\\noindent', ...pictureOf(figure, options)]);
 }
 
-/** Renders the parts of a figure below each other. A complete document has a page for each. */
-export function tikzPictures(parts: readonly Figure[], options: TikzOptions): string {
-  const pictures = parts.map((it) => pictureOf(it, options));
-  const lines = options.standalone
-    ? [...PREAMBLE, ...pictures.flatMap(croppedPage), '\\end{document}']
-    : ['% needs \\usepackage{tikz}', ...column(pictures)];
-  return `${lines.join('\n')}\n`;
+/** Renders the parts of a figure as a complete document with a page for each. */
+export function tikzPages(parts: readonly Figure[], options: TikzOptions): string {
+  const pages = parts.flatMap((it) => croppedPage(pictureOf(it, options)));
+  return `${[...PREAMBLE, ...pages, '\\end{document}'].join('\n')}\n`;
 }
 
-/** Pages can end between the pictures. Within a box, as in `\resizebox`, they form one column. */
-function column([first, ...others]: readonly (readonly string[])[]): readonly string[] {
-  const start = ['\\noindent', ...first!];
-  if (others.length === 0) return start;
-  return [
-    '\\ifhmode\\ifinner\\vbox\\fi\\fi\\bgroup\\par',
-    ...start,
-    ...others.flatMap((it) => ['\\par\\nointerlineskip\\noindent', ...it]),
-    '\\par\\egroup%',
-  ];
+/**
+ * Renders the parts of a figure below each other, so that a page can end between them. The first
+ * part stays with the line above it, which is often a heading, unless both might not fit on a page.
+ * Within a box, as in `\resizebox`, the parts form one column that is as wide as they are.
+ */
+export function tikzColumn(parts: readonly Figure[], options: TikzOptions): string {
+  const { scale = 1, within } = options;
+  const length = (units: number): string => `${decimal(units * UNIT * scale)}pt`;
+  const [first, ...others] = parts.map((it) => pictureOf(it, options));
+  const { width, height } = parts[0]!;
+  const narrowed = within === undefined ? '' : `\\ifdim\\hsize>${within}\\hsize=${within}\\fi`;
+  return fragment([
+    '\\ifnum\\ifhmode\\ifinner1\\else0\\fi\\else0\\fi=1',
+    `\\vbox\\bgroup\\hsize=${length(width)}${narrowed}\\else\\par\\bgroup\\fi`,
+    `\\ifdim${length(height)}<0.6\\textheight\\penalty10000 \\fi\\noindent`,
+    ...first!,
+    ...others.flatMap((it) => ['\\par\\parskip=0pt\\nointerlineskip\\noindent', ...it]),
+    '\\par\\penalty0\\egroup%',
+  ]);
+}
+
+function fragment(lines: readonly string[]): string {
+  return `${['% needs \\usepackage{tikz}', ...lines].join('\n')}\n`;
 }
 
 function pictureOf(figure: Figure, { scale = 1, within, theme }: TikzOptions): readonly string[] {

@@ -46,7 +46,11 @@ export function treeSlides(tree: ConfigurationTree, width: number): readonly Fig
 }
 
 function figureOf({ title, caption, levels }: ConfigurationTree, blocks: readonly Block[]): Figure {
-  const body = stack(asRows(blocks), 0, 'left');
+  const body = stack(
+    asRows(blocks, () => true),
+    0,
+    'left',
+  );
   const words = caption === '' ? [] : [textBlock(caption, body.width, 13, 'caption')];
   const rows = levels.map(({ name, nodes }) => `${name}: ${nodes.map(nodeText).join(', ')}.`);
   return {

@@ -1,5 +1,5 @@
 import type { Figure, Item } from '../../draw/layout/figure.js';
-import { rowsOf } from '../../draw/layout/pages.js';
+import { type FigureRow, rowsOf } from '../../draw/layout/pages.js';
 import { UNIT } from '../../draw/render/tikz.js';
 
 /** The size in points below which printed text is hard to read. Indices may be smaller. */
@@ -17,7 +17,7 @@ export interface FittedFigure {
   readonly figure: Figure;
   readonly scale: number;
   /** The parts between which a page can end. */
-  readonly rows: readonly Figure[];
+  readonly rows: readonly FigureRow[];
   /** The size in points of the smallest text, after scaling. */
   readonly textSize: number;
 }

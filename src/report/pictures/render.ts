@@ -2,14 +2,18 @@ import { captioned, captionedSlides } from '../../draw/layout/caption.js';
 import type { Figure } from '../../draw/layout/figure.js';
 import type { Room } from '../../draw/layout/geometry.js';
 import type { SheetOptions } from '../../draw/layout/lay-out-picture.js';
-import { pagesOf } from '../../draw/layout/pages.js';
+import { pagesOf, unbrokenParts } from '../../draw/layout/pages.js';
 import { titled } from '../../draw/layout/title.js';
+import { codePoint } from '../../draw/model/label.js';
 import { beamer } from '../../draw/render/beamer.js';
 import { flowchartCaption, mermaidTitle } from '../../draw/render/mermaid.js';
 import { svg } from '../../draw/render/svg.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
+import { missingCharacters } from '../../draw/render/tex.js';
 import { type TextOptions, textTitle } from '../../draw/render/text.js';
-import { tikz, tikzPictures, UNIT } from '../../draw/render/tikz.js';
+import { tikz, tikzColumn, tikzPages, UNIT } from '../../draw/render/tikz.js';
+import { plural } from '../../text/count.js';
+import { list } from '../../text/list.js';
 import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
 import {
   type FigureRoom,
@@ -49,14 +53,36 @@ export interface Rendering {
   readonly caption?: string | false | undefined;
   /** The height of a page in points, for TikZ. Defaults to that of LaTeX's `article`. */
   readonly height?: number | undefined;
-  /** Is told if the figure is hard to read, or takes more than a page. */
+  /** Is told if the figure is hard to read, takes more than a page, or lacks a character. */
   readonly note?: ((message: string) => void) | undefined;
 }
 
 export type { Drawable };
 
 /** Renders a figure in any format for which its kind has a renderer (see `drawable.ts`). */
-export function render(original: Drawable, given: Rendering): string {
+export function render(drawn: Drawable, rendering: Rendering): string {
+  const output = renderWithWords(drawn, rendering);
+  const isTex = rendering.format === 'tikz' || rendering.format === 'beamer';
+  const missing = isTex ? missingCharacters(output) : [];
+  if (missing.length > 0) rendering.note?.(missingCharactersNote(missing));
+  return output;
+}
+
+/** A note lists at most this many characters. */
+const MAX_LISTED = 5;
+
+function missingCharactersNote(missing: readonly string[]): string {
+  const listed = missing.slice(0, MAX_LISTED).map((it) => `${it} (${codePoint(it)})`);
+  const more = missing.length > MAX_LISTED ? [`${missing.length - MAX_LISTED} more`] : [];
+  return (
+    `cannot typeset ${list([...listed, ...more])} in LaTeX, so the figure shows ` +
+    `${plural(missing.length, 'its code point', 'their code points')}; ` +
+    'use other characters, or --format pdf'
+  );
+}
+
+/** Decides whether the title and the caption are the figure's own, or the user's. */
+function renderWithWords(original: Drawable, given: Rendering): string {
   const kind = kindOf(original);
   const { caption } = given;
   const drawn = given.title === undefined ? original : (kind.withoutTitle?.(original) ?? original);
@@ -153,14 +179,18 @@ function pagedTikz(
 ): string {
   const within = width?.kind === 'tex' ? width.length : undefined;
   const options = { scale, standalone, within, theme };
-  const pages = pagesOf(rows, height);
-  if (pages.length === 1) return tikz(figure, options);
+  const parts = unbrokenParts(rows, height);
+  const pages = pagesOf(parts, height);
+  // A small figure leaves no large gap on a page, and a narrow one may be next to another.
+  const isLarge = figure.height > height / 3 && figure.width * scale * UNIT > TEXT_COLUMN / 2;
+  if (pages.length === 1)
+    return isLarge && !standalone ? tikzColumn(parts, options) : tikz(figure, options);
   const shrink = isAtLeast(textSize, LEGIBLE_TEXT)
     ? '; a lower --scale gives smaller text instead'
     : '';
   const advice = standalone ? '' : `, so put it outside a figure environment${shrink}`;
   note?.(`this figure continues over ${pages.length} pages${advice}`);
-  return tikzPictures(standalone ? pages : rows, options);
+  return standalone ? tikzPages(pages, options) : tikzColumn(parts, options);
 }
 
 function smallTextNote({ figure, scale, textSize }: FittedFigure, room: FigureRoom): string {

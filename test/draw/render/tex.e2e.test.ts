@@ -5,6 +5,8 @@ import { expect, test } from 'vitest';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
 import { overview } from '../../../src/draw/layout/overview.js';
 import { outlineSlides, pictureSlides } from '../../../src/draw/layout/slides.js';
+import { MATH } from '../../../src/draw/model/math-characters.js';
+import { tex } from '../../../src/draw/render/tex.js';
 import { tikz } from '../../../src/draw/render/tikz.js';
 import { latex } from '../../../src/exercises/print/latex.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../../src/exercises/worksheet.js';
@@ -71,10 +73,35 @@ test('a figure of several pages can be centred, boxed or compiled on its own', (
     `\\setbox1\\hbox{${picture}}\\typeout{boxed: \\the\\wd1}`,
     '\\end{document}',
   ]);
-  expect(log).toContain('boxed: 345.0pt');
+  const [, unit, width] = /\[x=([\d.]+)pt.*?rectangle \((.*?),/s.exec(picture)!;
+  expect(Number(/boxed: ([\d.]+)pt/.exec(log)![1])).toBeCloseTo(Number(unit) * Number(width), 0);
   expect(log).not.toContain('Overfull');
   const alone = logOf(pdflatex, [render(PICTURES.strip, { ...tall, standalone: true })]);
   expect(alone).toMatch(/\([2-9] pages/);
+});
+
+test('a heading moves to the next page with the first row of its figure', (context) => {
+  const pdflatex = tool('LaTeX', context);
+  const picture = render(PICTURES.strip, { format: 'tikz', height: 150 });
+  const log = logOf(pdflatex, [
+    '\\documentclass{article}\\usepackage{tikz}\\begin{document}',
+    'Text.\\par\\noindent\\rule{1pt}{450pt}',
+    '\\section{Heading}A sentence.\\write16{heading on page \\thepage}',
+    picture,
+    '\\end{document}',
+  ]);
+  expect(log).toContain('heading on page 2');
+  expect(log).not.toContain('Overfull');
+});
+
+test('LaTeX has every sign without a package, also as an index', (context) => {
+  const labels = Object.keys(MATH).flatMap((it) => [it, `x_{${it}a}`]);
+  const log = logOf(tool('LaTeX', context), [
+    '\\documentclass{article}\\begin{document}',
+    ...[...labels, '⊈ ≮ 2ⁿ⁻¹ x₊ ‹a›'].map((it) => `${tex(it)}\\par`),
+    '\\end{document}',
+  ]);
+  expect(log).not.toMatch(/Missing character|undefined/);
 });
 
 test.for(SHAPES)(
