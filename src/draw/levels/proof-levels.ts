@@ -33,6 +33,8 @@ export interface LevelCell extends PictureCell {
   readonly isOpened: boolean;
   /** Whether the step is a ≈ for which the author states no links. */
   readonly isGap?: boolean;
+  /** The processes that crash or lose a message in the execution. */
+  readonly silenced?: readonly number[];
   /** A few words below the diagram. */
   readonly footnote?: string | undefined;
 }

@@ -13,6 +13,7 @@ import {
   withStatus,
   witnessSentence,
 } from './chain-picture.js';
+import { withTitleValues } from './title-values.js';
 
 /** How long each kind of scene is shown. */
 const SECONDS = { opening: 3.5, link: 2, conclusion: 7 };
@@ -32,8 +33,9 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
       ...changeSentences(reason, options.names ?? {}),
       ...(verdict.kind === 'asked' ? [] : [witnessSentence(verdict, options.names)]),
     ];
+    const captioned = withStatus({ ...picture, caption: sentences.join(' ') }, excerpt);
     return {
-      picture: withStatus({ ...picture, caption: sentences.join(' ') }, excerpt),
+      picture: withTitleValues(captioned, excerpt, options.names),
       shown: [i, i + 1],
       reached: i + 1,
       seconds: i + 2 < steps.length || conclusion ? SECONDS.link : SECONDS.conclusion,

@@ -41,6 +41,7 @@ import { SKETCH_CAPTION } from '../chain/status.js';
 import { asksSimilarity, type Blanks, hasBlanks, withBlanks } from './blanks.js';
 import { type ChainDecisions, chainDecisions, type DecisionOptions } from './chain-decisions.js';
 import { MAX_NAME_LENGTH, numberedTitle, ownName, rowNames, shortName } from './step-titles.js';
+import { withTitleValues } from './title-values.js';
 
 /*
  * Space-time diagrams of a chain. An excerpt is a sequence of consecutive executions of a chain.
@@ -62,6 +63,14 @@ export function* chainPicture(
   excerpt: Excerpt,
   arrangement: Arrangement,
   given: ChainPictureOptions = {},
+): Work<Picture> {
+  return withTitleValues(yield* arranged(excerpt, arrangement, given), excerpt, given.names);
+}
+
+function* arranged(
+  excerpt: Excerpt,
+  arrangement: Arrangement,
+  given: ChainPictureOptions,
 ): Work<Picture> {
   if (asksSimilarity(excerpt, given)) return similarityQuestion(excerpt, given);
   if (arrangement === 'strip') return yield* stripPicture(excerpt, given);
@@ -287,7 +296,8 @@ export function brokenLink(excerpt: Excerpt): bigint | undefined {
 /** The first and last executions with ≈ between them. The excerpt must have no `brokenLink`. */
 export function endsPicture(excerpt: Excerpt, options: ChainPictureOptions): Picture {
   const { decisions } = chainDecisions(excerpt, options);
-  return connectedPair(excerpt, decisions, [0, excerpt.steps.length - 1], options);
+  const ends = connectedPair(excerpt, decisions, [0, excerpt.steps.length - 1], options);
+  return withTitleValues(ends, excerpt, options.names);
 }
 
 /** The two executions that make up an excerpt's contradiction, if it has both. */

@@ -6,7 +6,7 @@ import {
   type PictureOptions,
   stripCell,
 } from '../../draw/model/picture.js';
-import { SILENCED_NOTE } from '../../draw/model/silenced.js';
+import { silencedIn } from '../../draw/model/silenced.js';
 import { unfold } from '../../events/unfold.js';
 import type { Execution, Model } from '../../kernel/index.js';
 import type { ProofLevel } from '../../lower-bound/levels/level.js';
@@ -24,11 +24,11 @@ import { formatExecution } from '../../model/notation/notation.js';
 import { DEFAULT_NAMES, type Names } from '../../text/names.js';
 import { FILLED_SKETCH_CAPTION } from '../chain/status.js';
 import { chainDecisions, type DecisionOptions, supposition } from './chain-decisions.js';
+import { withShownMessages } from './level-messages.js';
+import { titleValues } from './title-values.js';
 
 /** A row with more parts than this joins some of them into one ≈. */
 const MAX_STEPS = 4;
-
-const UNDRAWN_NOTE = 'all other messages arrive, but are not drawn';
 
 export interface LevelsOptions extends PictureOptions, DecisionOptions {
   readonly isSketch?: boolean;
@@ -37,10 +37,8 @@ export interface LevelsOptions extends PictureOptions, DecisionOptions {
 }
 
 /** The levels of a valid chain from the top down to one of its links. */
-export function levelsPicture(link: ProofLevel, given: LevelsOptions): ProofLevels {
-  const { names = DEFAULT_NAMES, isSketch } = given;
-  const { messages, messagesNote } = messagesOf(given);
-  const options = { ...given, messages };
+export function levelsPicture(link: ProofLevel, options: LevelsOptions): ProofLevels {
+  const { names = DEFAULT_NAMES, isSketch } = options;
   const whole = link.path[0]!;
   const rows = shownRows(link).map(({ part, runs, shown }, i): LevelRow => {
     const level = part.parent ?? part;
@@ -53,27 +51,21 @@ export function levelsPicture(link: ProofLevel, given: LevelsOptions): ProofLeve
     };
   });
   const caption = crashPerRound(link, names);
+  const labelled = shownRows(link)
+    .flatMap((it) => it.shown)
+    .map((execution) => ({ execution, name: options.ownLabels?.get(formatExecution(execution)) }));
+  const values = titleValues(whole.chain.model, labelled, names);
   return {
     kind: 'levels',
     title: `${isSketch ? 'A sketch of ' : ''}${levelTitle(whole, names)}, level by level`,
-    rows,
+    ...withShownMessages(rows, options),
     lead:
       `${isSketch ? `${FILLED_SKETCH_CAPTION} ` : ''}${linkReading(whole.chain.model)} ` +
-      'A ≈ is a chain of links, and each level opens the shaded ≈ of the level above.',
+      'A ≈ is a chain of links, and each level opens the shaded ≈ of the level above.' +
+      (values ? ` The diagrams are shown for ${values}.` : ''),
     caption,
-    messagesNote,
     sketchNote: isSketch ? FILLED_SKETCH_CAPTION : undefined,
   };
-}
-
-/** Which messages are drawn. A highlighted view consists of messages from all processes. */
-export function messagesOf(
-  { highlight, messages: chosen }: LevelsOptions,
-  usual?: LevelsOptions['messages'],
-): Pick<LevelsOptions, 'messages'> & Pick<ProofLevels, 'messagesNote'> {
-  const messages = chosen ?? (highlight === undefined ? usual : 'all');
-  const note = chosen === 'silenced' ? SILENCED_NOTE : UNDRAWN_NOTE;
-  return { messages, messagesNote: messages === 'all' ? undefined : note };
 }
 
 export function costOf(row: readonly Execution[]): string {
@@ -193,12 +185,13 @@ export interface LevelStep extends Partial<Pick<LevelCell, 'step' | 'isOpened' |
   readonly isMarked?: boolean;
 }
 
+/** The diagrams of a row with all their messages, from which `withShownMessages` then chooses. */
 export function levelCells(
   row: readonly LevelStep[],
   model: Model,
   options: LevelsOptions,
 ): readonly LevelCell[] {
-  const { names = DEFAULT_NAMES, messages } = options;
+  const { names = DEFAULT_NAMES } = options;
   const connected = row.map(({ execution }, i) => ({
     execution,
     index: BigInt(i),
@@ -212,39 +205,19 @@ export function levelCells(
     const relation = i === 0 ? undefined : ({ kind, witness } as const);
     return { run: unfold(execution, model.rounds), name, decision: decisions[i], relation };
   });
-  const senders = changingSenders(steps);
   return row.map(({ execution, step, isMarked = false, isOpened = false, isGap = false }, i) => {
     const marks = isMarked && options.marks;
-    const cell = stripCell(steps[i]!, steps[i - 1], steps[i + 1], { ...options, marks });
-    const drawn = messages ? cell.diagram : withMessagesThatMatter(cell.diagram, senders);
+    const cell = stripCell(steps[i]!, steps[i - 1], steps[i + 1], {
+      ...options,
+      marks,
+      messages: 'all',
+    });
     return {
-      ...namedCell({ ...cell, diagram: withFaintMessages(drawn) }, names),
+      ...namedCell({ ...cell, diagram: withFaintMessages(cell.diagram) }, names),
       ...{ notation: executionTitle(execution, names), step, isOpened, isGap },
+      silenced: silencedIn(diagram(steps[i]!.run)),
     };
   });
-}
-
-/** The processes that do not get the same messages through in all of these executions. */
-function changingSenders(steps: readonly DrawnStep[]): ReadonlySet<number> {
-  const delivered = steps.map(({ run }) => {
-    const { rows, arrows } = diagram(run);
-    // That a receiver has crashed is no change of the sender.
-    const sent = arrows.filter(({ fate }) => fate !== 'lost');
-    return new Map(
-      sent.map(({ from, to }) => [`${from.row} ${to.row} ${from.column}`, rows[from.row]!.process]),
-    );
-  });
-  const differing = delivered
-    .flatMap((it) => [...it])
-    .filter(([message]) => !delivered.every((it) => it.has(message)));
-  return new Set(differing.map(([, sender]) => sender));
-}
-
-function withMessagesThatMatter(drawn: Diagram, senders: ReadonlySet<number>): Diagram {
-  const arrows = drawn.arrows.filter(
-    ({ fate, from }) => fate === 'lost' || senders.has(drawn.rows[from.row]!.process),
-  );
-  return { ...drawn, arrows };
 }
 
 /** In so small a diagram, the messages that arrive would hide the few that do not. */

@@ -6,12 +6,12 @@ import { briefExecution } from '../../model/notation/notation.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { DEFAULT_NAMES } from '../../text/names.js';
 import { impossibility } from '../chain/conclusion.js';
+import { withShownMessages } from './level-messages.js';
 import {
   costOf,
   type LevelsOptions,
   levelCells,
   linkReading,
-  messagesOf,
   theoremText,
 } from './levels-picture.js';
 import {
@@ -50,8 +50,6 @@ export function statementsPicture(
   const { status, definitions, others, first } = file;
   const { names = DEFAULT_NAMES } = given;
   const { model } = whole.chain;
-  // An execution may appear in several statements, and should look the same in each.
-  const { messages, messagesNote } = messagesOf(given, 'silenced');
   const rowOf = (example: StatementExample, title: string, isTheorem: boolean): LevelRow => {
     const { steps } = example;
     const decisions = isTheorem && given.decisions;
@@ -61,14 +59,14 @@ export function statementsPicture(
       heading: `${example.title ?? title}: ${mathematics(example.text)}`,
       cost: costOf(steps.map((it) => it.execution)),
       explanation: exampleText(example, why),
-      cells: levelCells(exampleRow(steps, model, first, names), model, {
-        ...given,
-        messages,
-        decisions,
-      }),
+      cells: levelCells(exampleRow(steps, model, first, names), model, { ...given, decisions }),
     };
   };
   const theorem = file.theorem ?? impliedTheorem(whole, first);
+  const rows = [
+    rowOf(theorem, status === 'unfinished' ? 'Result' : 'Theorem', true),
+    ...others.map((it, i) => rowOf(it, `Statement ${i + 1}`, false)),
+  ];
   const notation = crashNotationIn([...definitions, theorem, ...others].map((it) => it.text));
   const note = STATUS_NOTES[status];
   const reading = 'A ≈ is a chain of links. Each frame shows an example of one statement.';
@@ -79,12 +77,8 @@ export function statementsPicture(
       .filter(Boolean)
       .join(' '),
     definitions: definitions.map(definitionText),
-    rows: [
-      rowOf(theorem, status === 'unfinished' ? 'Result' : 'Theorem', true),
-      ...others.map((it, i) => rowOf(it, `Statement ${i + 1}`, false)),
-    ],
+    ...withShownMessages(rows, given),
     caption: status === 'proof' ? `${TOGETHER} So ${impossibility(model)}` : undefined,
-    messagesNote,
     sketchNote: note,
   };
 }
