@@ -1,5 +1,6 @@
 import { grouped } from '../../text/count.js';
 import type { LogRecord } from './record-splitter.js';
+import { type Awaits, type BlockedServer, rootCause } from './root-cause.js';
 import { fault, type TraceFault, unknownServer } from './rule.js';
 
 /** An event and the record that it came from. */
@@ -75,8 +76,8 @@ interface Queue<Event> {
 
 /**
  * Orders a merged log, in which only each server's own lines are in order. A line whose cause is
- * missing waits, along with that server's later lines. Lines still waiting at the end are rejected,
- * earliest first.
+ * missing waits, along with that server's later lines. If lines are still waiting at the end, the
+ * one that holds up the others is rejected.
  */
 export class ByServer<Event extends { readonly server: string }> implements EventOrder<Event> {
   readonly #queues: ReadonlyMap<string, Queue<Event>>;
@@ -85,6 +86,7 @@ export class ByServer<Event extends { readonly server: string }> implements Even
   constructor(
     servers: readonly string[],
     readonly check: CheckEvent<Event>,
+    readonly awaits: Awaits<Event>,
   ) {
     this.#queues = new Map(servers.map((name) => [name, {}]));
   }
@@ -102,10 +104,13 @@ export class ByServer<Event extends { readonly server: string }> implements Even
   }
 
   end(): Halt | undefined {
-    const [first, ...others] = [...this.#queues.values()]
-      .flatMap(({ halt }) => halt ?? [])
+    const blocked = [...this.#queues.values()]
+      .flatMap(({ first, halt }) => (first && halt ? blockedServer(first, halt.fault) : []))
       .sort((a, b) => a.record.line - b.record.line);
-    return first && { ...first, others: others.map(({ record }) => record.line) };
+    const root = rootCause(blocked, this.awaits);
+    if (root === undefined) return undefined;
+    const others = blocked.filter((it) => it !== root).map(({ record }) => record.line);
+    return { event: root.event, record: root.record, fault: root.fault, others };
   }
 
   /** Retries each server's first waiting line until no server makes progress. */
@@ -129,4 +134,19 @@ export class ByServer<Event extends { readonly server: string }> implements Even
     this.#backlog.remove(logged);
     return true;
   }
+}
+
+function blockedServer<Event>(
+  first: Link<Event>,
+  fault: TraceFault,
+): BlockedServer<Event> & Logged<Event> {
+  return {
+    ...first.logged,
+    fault,
+    holdsUp(predicate) {
+      for (let link: Link<Event> | undefined = first; link; link = link.next)
+        if (predicate(link.logged.event)) return true;
+      return false;
+    },
+  };
 }

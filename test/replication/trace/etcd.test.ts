@@ -52,6 +52,12 @@ test('the servers’ etcd traces may be concatenated if the header says so', asy
   );
 });
 
+test('a follower that waits for an unelected leader’s entry is not blamed', async () => {
+  const lines = [vote(3), ack(4), ready(2, 4), ...LED.filter(({ event }) => event.nid === '1')];
+  const header = { protocol: 'raft', servers: ['1', '2'], order: 'servers' } as const;
+  expect(await outcome(lines, header)).toBe('6 trace.lead-without-quorum');
+});
+
 test.each([
   ['a restart undoes a vote that was not stored', [...ASKED, vote(1), restart, vote(3)]],
   [

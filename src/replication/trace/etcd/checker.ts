@@ -7,8 +7,9 @@ import type { RaftServer } from '../raft/server.js';
 import type { RaftState } from '../raft/state.js';
 import { earlyFault, fault, type TraceFault } from '../rule.js';
 import type { TraceSummary, TraceVerifier } from '../verifier.js';
+import { etcdAwaits } from './awaits.js';
 import { EtcdDurability } from './durability.js';
-import type { EtcdEvent } from './event.js';
+import type { EtcdEvent, EtcdLine } from './event.js';
 
 /*
  * Lines pass through `ReadyOrder` to `EtcdChecker`, which translates them for `RaftChecker`. In an
@@ -19,7 +20,7 @@ import type { EtcdEvent } from './event.js';
 /** Creates a checker for an etcd-io/raft trace. */
 export function etcdVerifier(header: TraceHeader, history?: RaftHistory): TraceVerifier<EtcdEvent> {
   const checker = new EtcdChecker(header, history);
-  const verifier = orderedVerifier(header, checker);
+  const verifier = orderedVerifier(header, checker, etcdAwaits);
   return {
     ...verifier,
     order: new ReadyOrder(verifier.order, checker),
@@ -91,12 +92,6 @@ class ReadyOrder implements EventOrder<EtcdEvent> {
     }
     return undefined;
   }
-}
-
-/** An event as etcd traced it, and the server that logged it. */
-interface EtcdLine {
-  readonly server: string;
-  readonly traced: EtcdEvent;
 }
 
 /**

@@ -21,6 +21,12 @@ export interface EtcdEvent {
   };
 }
 
+/** An event as etcd traced it, and the server that logged it. */
+export interface EtcdLine {
+  readonly server: string;
+  readonly traced: EtcdEvent;
+}
+
 /** Extracts a line's event, bare or in a logger's `event` field, without validating its shape. */
 export function etcdEventIn(line: object): object | undefined {
   const event = 'event' in line ? line.event : line;

@@ -12,6 +12,7 @@ import {
 import { canonicalName, Rank } from '../rank.js';
 import { fault, type TraceFault } from '../rule.js';
 import { MERGED_HINT, type TraceVerifier, UNCHECKED_IF_MERGED } from '../verifier.js';
+import { paxosAwaits } from './awaits.js';
 import { TraceChecker } from './checker.js';
 import { TRACE_RULES } from './rules.js';
 import { UnknownReports } from './unknown-reports.js';
@@ -87,7 +88,7 @@ function reordering(
   const isReceived = order === 'received';
   const inner = isReceived
     ? new ReceiptOrder(servers, check, checker)
-    : new ByServer<Extract<WrittenEvent, { server: string }>>(servers, check);
+    : new ByServer<Extract<WrittenEvent, { server: string }>>(servers, check, paxosAwaits);
   return {
     end: () => inner.end(),
     add({ event, record }) {

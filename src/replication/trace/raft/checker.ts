@@ -2,6 +2,7 @@ import { groupedCount } from '../../../text/count.js';
 import type { RaftEvent, RaftVoters, TermName, TraceHeader } from '../event.js';
 import { ByServer, type CheckEvent, inWrittenOrder } from '../order.js';
 import { serverIn } from '../rank.js';
+import type { Awaits } from '../root-cause.js';
 import { type TraceFault, unknownServer } from '../rule.js';
 import {
   MERGED_HINT,
@@ -9,6 +10,7 @@ import {
   type TraceVerifier,
   UNCHECKED_IF_MERGED,
 } from '../verifier.js';
+import { raftAwaits } from './awaits.js';
 import { checkCommit } from './commitment.js';
 import { checkPersist, notingAssumedLoss, parallelWriteHint } from './durability.js';
 import { checkLead, checkVote } from './election.js';
@@ -149,7 +151,8 @@ function unknownName({ servers }: RaftState, event: ServerFields): TraceFault | 
 export function raftVerifier(header: TraceHeader, checker: RaftChecker): TraceVerifier<RaftEvent> {
   // No rule for an excerpt waits for another server, so the order among servers does not matter.
   const { isExcerpt } = checker.state;
-  const verifier = orderedVerifier(isExcerpt ? { servers: header.servers } : header, checker);
+  const settings = isExcerpt ? { servers: header.servers } : header;
+  const verifier = orderedVerifier(settings, checker, raftAwaits);
   // A server may log its new commit index before the "install" that justifies it.
   const order = new InstallFirst(checker.state, verifier.order);
   if (isExcerpt) return { ...verifier, order };
@@ -178,11 +181,12 @@ function* uncheckedSoFar(state: RaftState): Generator<string> {
 export function orderedVerifier<Event extends { readonly server: string }>(
   { order, servers, without = [] }: TraceHeader,
   checker: { readonly push: CheckEvent<Event>; readonly summary: TraceSummary },
+  awaits: Awaits<Event>,
 ): TraceVerifier<Event> {
   const check: CheckEvent<Event> = (event, line) => checker.push(event, line);
   return {
     checker,
-    order: order ? new ByServer(servers, check) : inWrittenOrder(check),
+    order: order ? new ByServer(servers, check, awaits) : inWrittenOrder(check),
     unchecked: [
       ...(order ? [UNCHECKED_IF_MERGED] : []),
       ...(without.includes('vote') ? ['Not checked without "vote": how leaders are elected.'] : []),
