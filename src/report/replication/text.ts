@@ -34,9 +34,9 @@ export function describeSlots({ listed, onward }: Slots): string {
   return `${plural(listed.length, 'slot')} ${listed.join(', ')}, and ${onward} and above`;
 }
 
-/** Describes the votes that an acceptor reports in a promise. */
+/** Describes the votes in a promise, which covers only the slots that the leader asked about. */
 export function votesText(votes: readonly Vote[]): string {
-  if (votes.length === 0) return 'has accepted no values';
+  if (votes.length === 0) return 'has accepted no values in the requested slots';
   const words = votes.map(
     ({ slot, ballot, value }) => `${shortValue(value)} for slot ${slot} (ballot ${ballot})`,
   );
