@@ -53,9 +53,9 @@ export const declare: Declare = (command, context, toAction) => {
     )
     .addArgument(
       pathArgument(
-        '[file]',
+        '[files...]',
         'a chain, a proof, a run with checkpoints or a replication story ' +
-          '(- for standard input), or a chain in quotes',
+          '(- for standard input), a chain in quotes, or with --log one log for each host',
       ),
     )
     .addOption(processesOption())
@@ -103,13 +103,13 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(OWN_FACTS, async (file, typed) => {
+      toAction(OWN_FACTS, async (paths, typed) => {
         const hasAlgorithm = (typed.algorithm ?? typed.exec) !== undefined;
         const algorithm = hasAlgorithm ? referenceOf(typed.algorithm, typed) : undefined;
         const options = { ...typed, algorithm };
         const given = Object.keys(typed).filter((it) => command.getOptionValueSource(it) === 'cli');
         const isBare = given.every((it) => it === 'output');
-        const { isLesson = false, ...page } = await choosePage(context, file, options, { isBare });
+        const { isLesson = false, ...page } = await choosePage(context, paths, options, { isBare });
         return { ...page, form: formOf(options.output, given, isLesson) };
       }),
     );

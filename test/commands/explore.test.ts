@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
+import { sharedFolder, writerIn } from '../folder.js';
 import { slowTest } from '../law.js';
 
 const START = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n';
@@ -129,6 +131,30 @@ describe('explore', () => {
     expect((await sameview(`explore ${log}`)).exit).toBe(2);
     expect((await sameview(line)).stderr).toContain('--header applies only to a file');
     expect((await sameview(`${line} ${log} --log`)).stderr).toContain('--header cannot be used');
+  });
+});
+
+describe('explore with one log for each host', () => {
+  const write = writerIn(sharedFolder());
+  const a = write('a.log', 'a {"a":1} send\na {"a":2} checkpoint\n');
+  const b = write('b.log', 'b {"b":1} checkpoint\nb {"a":1,"b":2} receive\n');
+
+  test('shows the same run as for one log with all the events, in either order', async () => {
+    const both = write('both.log', [a, b].map((it) => readFileSync(it, 'utf8')).join(''));
+    const several = await subject(`explore --log ${b} ${a}`);
+    expect(several).toEqual(await subject(`explore --log ${a} ${b}`));
+    expect(several.file).toBe('a.log, b.log');
+    expect(several.run).toEqual((await subject(`explore --log ${both}`)).run);
+  });
+
+  test.each([
+    [b, 'add --log'],
+    [`${b} --header header.json`, 'concatenate the logs'],
+    [`${b} --log --execution 1`, 'cannot choose an execution'],
+    ['--log page.html', '-o page.html'],
+  ])('explains a second argument that it cannot read (%#)', async (rest, words) => {
+    const { exit, stderr } = await sameview(`explore ${a} ${rest}`);
+    expect([exit, stderr]).toEqual([2, expect.stringContaining(words)]);
   });
 });
 

@@ -7,6 +7,7 @@ import { type CommandError, usageError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
 import { type InputFile, openFile, openFor } from '../framework/input/input.js';
+import { assertNoOutputAmong } from '../framework/input/joined-input.js';
 import { logOptions } from '../options/log.js';
 import type { AlgorithmModelOptions, OrByzantine } from '../options/model.js';
 import { findProof, proofIn } from '../proof/find-proof.js';
@@ -25,19 +26,25 @@ const RUN_FORMATS: readonly unknown[] = ['run', 'spans', 'replication', 'replica
  */
 export async function choosePage(
   context: Context,
-  path: string | undefined,
+  paths: readonly string[],
   given: GivenOptions,
   { isBare }: { readonly isBare: boolean },
 ): Promise<Answer & { readonly isLesson?: boolean }> {
+  const [path] = paths;
+  if (paths.length > 1) await assertLogsOfHosts(context, paths, given);
   if (given.algorithm === undefined) assertApplicable(given, 'proofPage');
   else if (path === undefined) return pageOfAlgorithm(context, given.algorithm, given);
   const options = proofOptions(given);
-  const log = path === undefined ? undefined : await logAt(context, path, options);
-  if (log) return pageOfRun(context, log, options);
+  const logs: InputFile[] = [];
+  for (const it of paths) {
+    const log = await logAt(context, it, options);
+    if (log) logs.push(log);
+  }
+  if (logs.length > 0) return pageOfRun(context, logs, options);
   const asked = await findProof(context, 'explore', path, options);
   const { file } = asked;
   if (file && RUN_FORMATS.includes(file.input.format?.name))
-    return pageOfRun(context, file, options);
+    return pageOfRun(context, [file], options);
   if (file && options.crash !== undefined) throw usageError('--crash requires a run file');
   const isLesson = isBare && file === undefined;
   const found = isLesson ? proofIn(undefined, 'explore', { ...options, ...LESSON }) : asked;
@@ -45,6 +52,27 @@ export async function choosePage(
   const { subject, source } = await proofPage(context, found, options);
   const page = explorerPage(subject, await context.pageAssets(), { source });
   return { outcome: 'holds', page, facts: file && (() => pageFacts(subject)), isLesson };
+}
+
+/** @throws CommandError unless these paths can be the vector-clock logs of one run */
+async function assertLogsOfHosts(
+  context: Context,
+  paths: readonly string[],
+  options: GivenOptions,
+): Promise<void> {
+  await assertNoOutputAmong(paths, context);
+  if (options.header !== undefined)
+    throw usageError(
+      'explore reads only one Raft log or Paxos trace',
+      'concatenate the logs, and add "order":"servers" to the header',
+    );
+  if (logOptions(options) === undefined)
+    throw usageError(
+      'too many arguments: explore reads one file',
+      'add --log if these are the vector-clock logs of several hosts',
+    );
+  if ((options.separator ?? options.execution) !== undefined)
+    throw usageError('cannot choose an execution in several logs', 'first cut it out of each log');
 }
 
 /** Opens the file if an option says that it is a log. @throws CommandError for an algorithm */
@@ -81,10 +109,10 @@ async function pageOfAlgorithm(
 
 async function pageOfRun(
   context: Context,
-  file: InputFile,
+  files: readonly InputFile[],
   options: OrByzantine<SubjectOptions>,
 ): Promise<Answer> {
-  const subject = await (await import('./run-subject.js')).runSubject(context, file, options);
+  const subject = await (await import('./run-subject.js')).runSubject(context, files, options);
   const page = explorerPage(subject, await context.pageAssets());
   return { outcome: 'holds', page, facts: () => pageFacts(subject) };
 }

@@ -20,33 +20,39 @@ import type { SubjectOptions } from './options.js';
  * Reads a file that holds no proof as the subject of a page:
  * - a `run`, tracing `spans` or a vector-clock log is shown as a rollback recovery;
  * - a `replication-trace` (recorded) or a `replication` story (scripted) is shown as Multi-Paxos.
+ *
+ * Only vector-clock logs can be several files, one for each host.
  * @throws CommandError if the page cannot show it
  */
 export async function runSubject(
   context: Context,
-  file: InputFile,
+  files: readonly InputFile[],
   options: OrByzantine<SubjectOptions>,
 ): Promise<PageSubject> {
   assertApplicable(options, 'file');
   assertTextbookAnswers(options.question, 'this file');
   assertApplicable(options, 'runFile');
-  const result = await subjectOf(context, file, options);
-  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
+  const result = await subjectOf(context, files, options);
+  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, files[0]!.name);
   return result.subject;
 }
 
 async function subjectOf(
   context: Context,
-  file: InputFile,
+  files: readonly InputFile[],
   options: OrByzantine<SubjectOptions>,
 ): Promise<SubjectResult> {
-  const name = basename(file.name);
+  const file = files[0]!;
+  const name = files
+    .map((it) => basename(it.name))
+    .sort()
+    .join(', ');
   const header = await headerIn(context, options.header);
   if (header && logOptions(options))
     throw usageError('--header cannot be used with a vector-clock log');
   const format = header ? 'replication-trace' : file.input.format?.name;
   if (logOptions(options) || format === 'run' || format === 'spans') {
-    const run = await readNamedRun(context, [file], options);
+    const run = await readNamedRun(context, files, options);
     return recoverySubject(
       options.crash === undefined ? run : crashedRun(run, options.crash),
       name,

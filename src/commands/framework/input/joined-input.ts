@@ -99,14 +99,14 @@ export class JoinedLogs {
   }
 }
 
-/** @throws CommandError if the last of several paths is a figure that does not exist yet */
+/** @throws CommandError if the last of several paths is a figure or page that does not exist yet */
 export async function assertNoOutputAmong(
   paths: readonly string[],
   context: Context,
 ): Promise<void> {
   const last = paths.at(-1)!;
-  const isFigure = paths.length > 1 && /\.(?:svg|tex|png|pdf|dot)$/i.test(last);
-  if (!isFigure || (await exists(context.files, last))) return;
+  const isOutput = paths.length > 1 && /\.(?:svg|tex|png|pdf|dot|html)$/i.test(last);
+  if (!isOutput || (await exists(context.files, last))) return;
   const argv = context.argv.toSpliced(context.argv.lastIndexOf(last), 0, '-o');
   const hint = `did you mean "${commandLine({ argv, shell: context.shell })}"?`;
   throw usageError(`there is no log ${visible(last)}`, hint);
