@@ -108,7 +108,7 @@ interface SizedColumn {
 function tableBlocks(all: SlotTables, room: number): readonly Block[] {
   const rows = all.tables.flatMap((table) => table.rows);
   const namesWidth = Math.max(
-    maxWidth([all.words.slot, ...rows.map((it) => it.standing)], SMALL),
+    maxWidth([all.words.slot, ...rows.flatMap((it) => standingLines(it.standing))], SMALL),
     maxWidth(all.servers, LARGE) + LINE,
   );
   const columns = all.columns.map((name, index) => {
@@ -163,14 +163,21 @@ function yOf(server: number): number {
 /** Each server's name, with its status (`standing`) below, and a cross if it violates a rule. */
 function nameItems({ servers, words }: SlotTables, { rows }: SlotTable): readonly Item[] {
   const names = rows.flatMap(({ standing, isBroken }, i) => {
-    const y = yOf(i) - (standing ? 9 : 0);
+    const below = standingLines(standing);
+    const pitch = below.length > 1 ? 13 : 17;
+    const y = yOf(i) - Math.ceil((below.length * pitch) / 2);
     return [
       text({ x: 0, y }, 'start', servers[i]!, LARGE, 'process'),
-      ...(standing ? [text({ x: 0, y: y + 17 }, 'start', standing, SMALL, 'round')] : []),
+      ...below.map((it, k) => text({ x: 0, y: y + (k + 1) * pitch }, 'start', it, SMALL, 'round')),
       ...(isBroken ? cross({ x: measure(servers[i]!, LARGE) + LINE / 2, y }) : []),
     ];
   });
   return [text({ x: 0, y: LINE / 2 }, 'start', words.slot, SMALL, 'round'), ...names];
+}
+
+/** A status breaks after its first comma, to leave more of the width for the slots. */
+function standingLines(standing: string): readonly string[] {
+  return standing.replace(', ', ',\n').split('\n').filter(Boolean);
 }
 
 function labelsOf({ kind, value, ballot }: SlotCell): readonly string[] {

@@ -20,7 +20,11 @@ export function slotText(all: SlotTables, options: SlotTextOptions = {}): string
     return visible(cell.kind === 'omitted' ? words : `${symbol} ${words}`);
   });
   if (all.tables.some(({ asked }) => asked.length > 0)) keys.push('? asked');
-  return `${[...tables, keys.join('   ')].join('\n')}\n`;
+  const sized = keys.map((text) => ({ text, width: stringWidth(text) }));
+  const legend = flow(sized, options.width ?? 80, 3).map((row) =>
+    row.map((it) => it.text).join('   '),
+  );
+  return `${[...tables, legend.join('\n')].join('\n')}\n`;
 }
 
 /** One table. Columns that do not fit side by side continue below. */

@@ -20,7 +20,7 @@ const WORDS = {
   slot: 'index',
   ballot: 'term',
   accepted: 'stored',
-  chosen: 'committed',
+  chosen: 'known to be committed',
   executed: 'executed',
 };
 

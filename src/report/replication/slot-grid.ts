@@ -10,7 +10,8 @@ export const PAXOS_WORDS: SlotWords = {
   slot: 'slot',
   ballot: 'ballot',
   accepted: 'accepted',
-  chosen: 'chosen',
+  // A quorum's votes choose a value before any server knows it.
+  chosen: 'known to be chosen',
   executed: 'executed',
 };
 

@@ -9,6 +9,7 @@ import { list } from '../../text/list.js';
 import { type Names, processName } from '../../text/names.js';
 import { PAXOS_WORDS } from './slot-grid.js';
 import { describeSlots, ranges, storyEventText, violationText } from './text.js';
+import { type UsedPromises, usedPromises } from './used-promises.js';
 
 /*
  * How the servers' logs change during a story, for the tables of `slot-grid.ts`. A story is a
@@ -108,12 +109,21 @@ export function slotsByStage(story: Story, found: StoryOutcome, names: Names): S
   const stages = segmentsOf(found)
     .flatMap((segment) => STAGES.map((stage) => segment.filter((it) => it.stage === stage)))
     .filter((stage) => stage.length > 0);
+  const used = usedPromises(story, found);
+  const unused = new Set<string>();
   const steps = stages.map((stage): SlotStep => {
-    for (const { event, after } of stage)
-      if (segmentKeyOf(event) !== undefined) standings[after.id] = statusText(after);
+    for (const { event, after } of stage) {
+      if (segmentKeyOf(event) === undefined) continue;
+      if (used.get(event)?.servers.includes(after.id) === false)
+        unused.add(`${after.id} ${after.promised}`);
+      const remark = unused.has(`${after.id} ${after.promised}`) ? ', but not used' : '';
+      standings[after.id] = statusText(after) + remark;
+    }
     const events = stage.map(({ event }) => event);
+    const quorums = events.flatMap((it) => (used.get(it)?.last === it ? used.get(it)! : []));
+    const sentences = quorums.map((it) => usedPromisesText(it, names));
     return {
-      words: caption(stage[0]!.stage, events, names),
+      words: [caption(stage[0]!.stage, events, names), ...sentences].join('; '),
       learned: stage.flatMap(({ event, after }) => learnedIn(event, after)),
       standings: [...standings],
       asked: events.find((it) => 'slots' in it)?.slots,
@@ -183,6 +193,12 @@ function caption(stage: Stage, events: readonly PaxosEvent[], names: Names): str
   if (stage === 'gap') return `Phase 2 for ${slots}: no-ops fill the gaps`;
   if (stage === 'command') return `Phase 2 for ${slots}: client commands`;
   return `${stage === 'news' ? 'Learned' : 'Executed'}: ${slots}`;
+}
+
+function usedPromisesText({ leader, servers }: UsedPromises, names: Names): string {
+  const promisers = list(servers.map((it) => processName(names, it)));
+  const promises = plural(servers.length, 'promise');
+  return `${processName(names, leader)} uses the ${promises} from ${promisers}`;
 }
 
 function sorted(numbers: readonly number[]): readonly number[] {

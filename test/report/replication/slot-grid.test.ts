@@ -23,6 +23,7 @@ import {
   statusText,
 } from '../../../src/report/replication/story-slots.js';
 import { traceSlots } from '../../../src/report/replication/trace-slots.js';
+import { usedPromises } from '../../../src/report/replication/used-promises.js';
 import { draws, law } from '../../law.js';
 import { played, SLIDES } from '../../replication/setup.js';
 import { recording } from '../../replication/trace/log.js';
@@ -37,7 +38,38 @@ describe('the slot tables', () => {
     for (const [i, event] of found.events.entries())
       if (event.kind === 'action') expectSlots(events, i + 1, event.transition.servers);
     expectSlots(stages, stages.steps.length - 1, found.servers);
-    expect(stages.steps.at(-1)!.standings).toEqual(found.servers.map(statusText));
+    const standings = stages.steps.at(-1)!.standings!.map((it) => it.replace(', but not used', ''));
+    expect(standings).toEqual(found.servers.map(statusText));
+  });
+
+  law([fc.nat()], { numRuns: draws(80) })(
+    'name promises whose highest reports are the ones that the leader adopts',
+    (seed) => {
+      const story = randomStory(seed);
+      const found = playStory(story);
+      const used = usedPromises(story, found);
+      const events = found.events
+        .filter((it) => it.kind === 'action')
+        .flatMap(({ transition }) => transition.events.map((event) => ({ event, transition })));
+      for (const { event: proposal } of events) {
+        if (proposal.kind !== 'propose') continue;
+        const reports = events
+          .filter(({ event }) => event.kind === 'promise' && event.ballot === proposal.ballot)
+          .filter(({ event }) => used.get(event)!.servers.includes(event.server))
+          .flatMap(({ event, transition }) => transition.servers[event.server]!.votes)
+          .filter(({ slot, ballot }) => slot === proposal.slot && ballot < proposal.ballot);
+        const adopted = proposal.why.kind === 'reported' ? proposal.why.ballot : 0;
+        expect(Math.max(0, ...reports.map((it) => it.ballot))).toBe(adopted);
+      }
+    },
+  );
+
+  test('say which promises the leader uses, and that a framed cell is knowledge', async () => {
+    const found = await played(SLIDES);
+    const text = textOf(slotsByStage(found.story, found, {}), 1);
+    expect(text.replaceAll('\n', ' ')).toContain('p0 uses the promises from p0 and p1');
+    expect(text).toMatch(/p1 .*promised 4\n +p2 .*promised 4, but not used\n/);
+    expect(text).toContain('[v] known to be chosen');
   });
 
   law([fc.nat()], { numRuns: draws(60) })('can also be built from a trace', async (seed) => {
