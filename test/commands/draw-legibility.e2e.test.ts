@@ -40,9 +40,13 @@ async function measured(line: string) {
       height: Number(unit) * Number(height),
     }),
   );
-  const texts = [...stdout.matchAll(/\\node\[sv (?!relation).*?scale=([\d.]+)\] .*\{.+\};/g)];
-  const smallest = 10 * Math.min(...texts.map((it) => Number(it[1])));
-  return { pictures, smallest, stderr };
+  return { pictures, smallest: smallestText(stdout), stderr };
+}
+
+/** The size in points of the smallest text other than a relation's index. */
+function smallestText(tikz: string): number {
+  const texts = [...tikz.matchAll(/\\node\[sv (?!relation).*?scale=([\d.]+)\] .*\{.+\};/g)];
+  return 10 * Math.min(...texts.map((it) => Number(it[1])));
 }
 
 test.each(Object.values(COMMANDS).flat())(
@@ -58,6 +62,22 @@ test.each(Object.values(COMMANDS).flat())(
     expect(stderr.includes('continues over')).toBe(pictures.length > 1);
   },
 );
+
+/** The slides of these figures still have smaller text. */
+const TOO_SMALL = [
+  ...COMMANDS.tree,
+  'draw -n 6 -f 2 --failures byzantine',
+  'recover examples/starters/domino.run',
+];
+const FOR_SLIDES = Object.values(COMMANDS)
+  .flat()
+  .filter((it) => !TOO_SMALL.includes(it));
+
+test.each(FOR_SLIDES)('%s has slides with text of 8 pt', async (line) => {
+  const smallest = smallestText((await sameview(`${line} --format beamer`)).stdout);
+  expect(smallest).toBeGreaterThanOrEqual(8);
+  expect(smallest).toBeLessThan(12);
+});
 
 test.each(['alpha^0 alpha_1^0 -n 4', '-n 4 -f 2 --link 20'])(
   'the pair %s is side by side',

@@ -75,11 +75,13 @@ export function stepSlides(
     maxHeight(captions) + GAP,
   ];
   const decisionHeight = maxHeight(cells.map(decisionOf));
-  const rows = Math.max(...cells.map(({ diagram }) => diagram.rows.length));
   const freeHeight = room.height - headingHeight - decisionHeight;
-  const isCaptionSeparate =
-    SLIDE.header + SLIDE.edge + rows * MIN_ROW_HEIGHT + captionHeight > freeHeight;
-  const height = freeHeight - (isCaptionSeparate ? 0 : captionHeight);
+  const diagrams = (isGrowing ? cells.slice(-1) : cells).map((it) => it.diagram);
+  const aboveCaption = fittedHeight(diagrams, { width, height: freeHeight - captionHeight });
+  const isCaptionSeparate = !aboveCaption.fits;
+  const { height } = isCaptionSeparate
+    ? fittedHeight(diagrams, { width, height: freeHeight })
+    : aboveCaption;
   const draw = (cell: PictureCell): readonly Block[] => {
     const above = { ...headingOf(cell), height: headingHeight };
     const below = decisionHeight > 0 ? [{ ...decisionOf(cell), height: decisionHeight }] : [];
@@ -111,6 +113,24 @@ export function stepSlides(
     return blocks.map((it) => ({ ...it, title: step.title, description: '', stroke: 0.9 }));
   });
 }
+
+/**
+ * The height to ask for, so that the diagrams fill the room. Labels outside the rows make a diagram
+ * taller than requested, and its rows may be too crowded to shrink.
+ */
+function fittedHeight(diagrams: readonly Diagram[], room: Room): { height: number; fits: boolean } {
+  const excessAt = (height: number): number =>
+    maxHeight(
+      diagrams.flatMap((it) => panels(it, { ...room, height }).map((panel) => layOutPanel(panel))),
+    ) - room.height;
+  const excess = excessAt(room.height);
+  if (excess <= TOLERANCE) return { height: room.height, fits: true };
+  const height = room.height - excess;
+  return { height, fits: excessAt(height) <= TOLERANCE };
+}
+
+/** A slide that is this much too tall still has 8-point text once it is scaled to fit. */
+const TOLERANCE = 6;
 
 /** TeX's fonts are narrower than `measure` assumes, so a line holds more text by this factor. */
 const TEX_WIDTH_FACTOR = 1.15;

@@ -1,11 +1,12 @@
 import { flowedRows, padded, stack, textBlock } from '../layout/arrange.js';
 import type { Block, Figure, Item } from '../layout/figure.js';
-import { box, line, text } from '../layout/items.js';
+import type { Room } from '../layout/geometry.js';
+import { box, group, line, text } from '../layout/items.js';
 import { asRows } from '../layout/pages.js';
 import { arrow, bar, contradiction, cross } from '../layout/symbols.js';
 import { measure } from '../model/label.js';
 import { describePhases, PHASE_KEYS, type PhaseDiagram } from './phase-diagram.js';
-import { PhaseGrid } from './phase-grid.js';
+import { PhaseGrid, type PhaseSpacing } from './phase-grid.js';
 import { ballotRole, phasePanel, splitColumns } from './phase-panels.js';
 
 interface PhaseOptions {
@@ -13,8 +14,8 @@ interface PhaseOptions {
   readonly legend: boolean;
 }
 
-/** The default width, and the width of a figure that is still legible on a slide. */
-const [WIDTH, SLIDE] = [1200, 1000];
+/** The default width. */
+const WIDTH = 1200;
 
 const [MARGIN, FONT, NARROWEST_TEXT] = [10, 14, 520];
 
@@ -30,21 +31,42 @@ export function phaseFigure(diagram: PhaseDiagram, { width, legend }: PhaseOptio
   );
   const body = stack(asRows(panels), 8, 'left');
   const textWidth = Math.max(body.width, Math.min(room, NARROWEST_TEXT));
-  return framed(diagram, body, remarks(diagram, textWidth, legend));
+  const all = stack([body, ...remarks(diagram, textWidth, legend)], 10, 'centre');
+  return framed(diagram, padded(all, MARGIN));
 }
 
-/** Slides that add one column at a time. A diagram that is too wide continues on a fresh slide. */
-export function phaseSlides(diagram: PhaseDiagram, { legend }: PhaseOptions): readonly Figure[] {
-  const grid = new PhaseGrid(diagram);
-  const split = splitColumns(grid, SLIDE);
-  const width = Math.max(NARROWEST_TEXT, ...split.map((it) => phasePanel(grid, it).width));
-  const below = remarks(diagram, width, legend);
-  return split.flatMap((it) =>
-    Array.from({ length: Math.max(1, it.end - it.first) }, (_, i) =>
-      framed(diagram, phasePanel(grid, it, it.first + i + 1), below),
-    ),
+/**
+ * Slides that add one column at a time. A diagram that is too wide continues on a fresh slide. The
+ * legend and the caption go below the diagram if there is room, and otherwise on a last slide.
+ */
+export function phaseSlides(diagram: PhaseDiagram, room: Room, legend: boolean): readonly Figure[] {
+  const grid = new PhaseGrid(diagram, SLIDE_SPACING);
+  const width = SLIDE_FACTOR * room.width - 2 * SLIDE_MARGIN;
+  const split = splitColumns(grid, width);
+  // Panels have the same size, so that the lanes do not move from one to the next.
+  const panels = split.map((it) => phasePanel(grid, it));
+  const height = Math.max(...panels.map((it) => it.height));
+  const slide = (blocks: readonly Block[]): Figure =>
+    framed(diagram, padded(stack(blocks, SLIDE_GAP, 'centre'), SLIDE_MARGIN));
+  const all = remarks(diagram, width, legend);
+  const empty: Block = { width, height, items: [] };
+  const below = all.filter(
+    (_, i) => slide([empty, ...all.slice(0, i + 1)]).height <= SLIDE_FACTOR * room.height,
   );
+  const steps = split.flatMap((columns) =>
+    Array.from({ length: Math.max(1, columns.end - columns.first) }, (_, i) => {
+      const panel = phasePanel(grid, columns, columns.first + i + 1);
+      const items = [group(panel.items, { x: 0, y: height - panel.height })];
+      return slide([{ width: Math.max(width, panel.width), height, items }, ...below]);
+    }),
+  );
+  return below.length < all.length ? [...steps, slide(all.slice(below.length))] : steps;
 }
+
+/** A figure this much larger than a slide still has 8-point text once it is scaled to fit. */
+const SLIDE_FACTOR = 1.3;
+const SLIDE_SPACING: PhaseSpacing = { line: 16, channel: 22, pitch: 44 };
+const [SLIDE_MARGIN, SLIDE_GAP] = [2, 4];
 
 const CONTINUED: Block = {
   width: 0,
@@ -52,14 +74,14 @@ const CONTINUED: Block = {
   items: [text({ x: 0, y: 1.5 * FONT }, 'start', 'continued', FONT - 1, 'note')],
 };
 
-function framed(diagram: PhaseDiagram, body: Block, below: readonly Block[]): Figure {
+function framed(diagram: PhaseDiagram, content: Block): Figure {
   return {
     title: diagram.title,
     get description() {
       return describePhases(diagram);
     },
     stroke: 1,
-    ...padded(stack([body, ...below], 10, 'centre'), MARGIN),
+    ...content,
   };
 }
 

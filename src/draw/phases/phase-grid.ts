@@ -4,11 +4,20 @@ import { along } from '../layout/plane.js';
 import { measure } from '../model/label.js';
 import type { PhaseDiagram, PhaseMessage, PhaseStep } from './phase-diagram.js';
 
-/** The font size in a box, and the height of a line. */
-export const [BOX_FONT, BOX_LINE] = [14, 19];
+/** The font size in a box. */
+export const BOX_FONT = 14;
 
-/** The space between two lanes' boxes, and the minimum distance between lanes. */
-const [CHANNEL, PITCH] = [32, 62];
+/** The vertical distances in a phase diagram. */
+export interface PhaseSpacing {
+  /** The height of a line in a box. */
+  readonly line: number;
+  /** The space between two lanes' boxes. */
+  readonly channel: number;
+  /** The minimum distance between lanes. */
+  readonly pitch: number;
+}
+
+const ROOMY: PhaseSpacing = { line: 19, channel: 32, pitch: 62 };
 
 /** The space after a column if messages leave or arrive there, and if none do. */
 const [BUSY_GAP, IDLE_GAP] = [38, 16];
@@ -34,12 +43,15 @@ export class PhaseGrid {
   /** The number of messages that have been routed past each side of each box. */
   readonly #passing = new Map<string, number>();
 
-  constructor(readonly diagram: PhaseDiagram) {
+  constructor(
+    readonly diagram: PhaseDiagram,
+    readonly spacing = ROOMY,
+  ) {
     const { lanes, steps, messages } = diagram;
-    const heights = lanes.map(() => BOX_LINE);
-    for (const it of steps) heights[it.lane] = Math.max(heights[it.lane]!, heightOf(it));
-    const distances = heights.slice(1).map((it, i) => (it + heights[i]!) / 2 + CHANNEL);
-    this.#pitch = Math.max(PITCH, ...distances);
+    const heights = lanes.map(() => spacing.line);
+    for (const it of steps) heights[it.lane] = Math.max(heights[it.lane]!, this.#heightOf(it));
+    const distances = heights.slice(1).map((it, i) => (it + heights[i]!) / 2 + spacing.channel);
+    this.#pitch = Math.max(spacing.pitch, ...distances);
     this.#top = heights[0]! / 2 + CLEARANCE;
     this.height = this.y(lanes.length - 1) + heights.at(-1)! / 2 + CLEARANCE;
     this.#byColumn = groupBy(steps, ({ column }) => column);
@@ -63,7 +75,15 @@ export class PhaseGrid {
   box(step: PhaseStep): CentredBox {
     const { left, right } = this.columns[step.column]!;
     const width = hasBox(step) ? right - left : widthOf(step);
-    return { at: { x: left + width / 2, y: this.y(step.lane) }, width, height: heightOf(step) };
+    return {
+      at: { x: left + width / 2, y: this.y(step.lane) },
+      width,
+      height: this.#heightOf(step),
+    };
+  }
+
+  #heightOf(step: PhaseStep): number {
+    return hasBox(step) ? (step.details.length + 1) * this.spacing.line + 8 : 12;
   }
 
   /** A message that does not arrive ends in the gap after its sender's column. */
@@ -72,7 +92,8 @@ export class PhaseGrid {
     const { right } = this.columns[sender.column]!;
     if (message.fate !== 'received') {
       const from = { x: right, y: this.#port(sender, message.lane) };
-      const short = message.fate === 'lost' ? 0 : Math.sign(message.lane - sender.lane) * BOX_LINE;
+      const short =
+        message.fate === 'lost' ? 0 : Math.sign(message.lane - sender.lane) * this.spacing.line;
       return [from, { x: right + 0.75 * BUSY_GAP, y: this.y(message.lane) - short }];
     }
     const receiver = this.diagram.steps[message.to]!;
@@ -86,7 +107,7 @@ export class PhaseGrid {
   /** The height at which a message to or from another lane meets a box. */
   #port(step: PhaseStep, other: number): number {
     const farthest = Math.max(step.lane, this.diagram.lanes.length - 1 - step.lane);
-    const spacing = Math.min(10, (heightOf(step) / 2 - 6) / farthest);
+    const spacing = Math.min(10, (this.#heightOf(step) / 2 - 6) / farthest);
     return this.y(step.lane) + spacing * (other - step.lane);
   }
 
@@ -98,7 +119,7 @@ export class PhaseGrid {
       const [a, b] = [heightAt(left), heightAt(right)];
       const obstacle = this.#byColumn.get(column)!.find((step) => {
         const distance = Math.abs(this.y(step.lane) - (a + b) / 2) - Math.abs(a - b) / 2;
-        return step.kind !== 'arrival' && distance < heightOf(step) / 2 + CLEARANCE / 2;
+        return step.kind !== 'arrival' && distance < this.#heightOf(step) / 2 + CLEARANCE / 2;
       });
       if (obstacle === undefined) continue;
       // The message passes on its receiver's side, and stays off the receiver's line until the end.
@@ -117,7 +138,9 @@ export class PhaseGrid {
     const key = `${step.column} ${step.lane} ${side}`;
     const earlier = this.#passing.get(key) ?? 0;
     this.#passing.set(key, earlier + 1);
-    return this.y(step.lane) + side * (heightOf(step) / 2 + CLEARANCE + SPREAD * (earlier % 4));
+    return (
+      this.y(step.lane) + side * (this.#heightOf(step) / 2 + CLEARANCE + SPREAD * (earlier % 4))
+    );
   }
 }
 
@@ -132,8 +155,4 @@ function widthOf(step: PhaseStep): number {
     (it) => 0.92 * measure(it.text, BOX_FONT) + (it.isMarked ? 12 : 4),
   );
   return Math.max(measure(step.heading, BOX_FONT) + 6, ...details) + 2;
-}
-
-function heightOf(step: PhaseStep): number {
-  return hasBox(step) ? (step.details.length + 1) * BOX_LINE + 8 : 12;
 }

@@ -4,7 +4,7 @@ import { along, moved } from '../layout/plane.js';
 import { arrow, bar, contradiction, cross, dot } from '../layout/symbols.js';
 import { measure } from '../model/label.js';
 import type { PhaseDiagram, PhaseMessage, PhaseStep } from './phase-diagram.js';
-import { BOX_FONT, BOX_LINE, hasBox, type PhaseGrid } from './phase-grid.js';
+import { BOX_FONT, hasBox, type PhaseGrid } from './phase-grid.js';
 
 /*
  * Draws a phase diagram, in which each server has a lane with a box for each phase of a ballot. A
@@ -151,13 +151,14 @@ export function ballotRole(ballot: number | undefined): Role {
 function stepItems(grid: PhaseGrid, step: PhaseStep): readonly Item[] {
   const { at, width, height } = grid.box(step);
   if (!hasBox(step)) return [step.kind === 'crash' ? cross(at, 6) : dot(at, 2.5)];
-  const lineAt = (i: number): Point => moved(at, 0, (i - step.details.length / 2) * BOX_LINE);
+  const lineHeight = grid.spacing.line;
+  const lineAt = (i: number): Point => moved(at, 0, (i - step.details.length / 2) * lineHeight);
   return [
     ...(step.violates ? [contradiction({ at, width: width + 12, height: height + 12 })] : []),
     box(at, width, height, 5, ballotRole(step.ballot)),
     text(lineAt(0), 'middle', step.heading, BOX_FONT, 'bold'),
     ...step.details.flatMap((it, i) => [
-      ...(it.isMarked ? [box(lineAt(i + 1), width - 8, BOX_LINE - 2, 3, 'marker')] : []),
+      ...(it.isMarked ? [box(lineAt(i + 1), width - 8, lineHeight - 2, 3, 'marker')] : []),
       text(lineAt(i + 1), 'middle', it.text, BOX_FONT, 'label'),
     ]),
   ];

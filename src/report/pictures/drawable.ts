@@ -1,5 +1,6 @@
 import type { DrawnGraph } from '../../draw/graph/drawn-graph.js';
 import { graphFigure } from '../../draw/graph/graph-figure.js';
+import { graphSlides } from '../../draw/graph/graph-slides.js';
 import type { Figure } from '../../draw/layout/figure.js';
 import type { Room } from '../../draw/layout/geometry.js';
 import { layOutPicture, type SheetOptions } from '../../draw/layout/lay-out-picture.js';
@@ -82,8 +83,6 @@ export interface RenderStyle {
 const PROCESS_NAMES = ['--process-names', '--first-process'] as const;
 const NAMES = [...PROCESS_NAMES, '--value-names'] as const;
 
-/** A graph is laid out this much wider than a slide, and then scaled to fit. */
-const GRAPH_WIDTH_FACTOR = 1.5;
 /** A table this much wider than a slide still has 8-point text once it is scaled to fit. */
 const SLOTS_WIDTH_FACTOR = 1.1;
 
@@ -138,9 +137,7 @@ export const FIGURE_KINDS: {
     options: [...NAMES, '--no-caption', '--no-legend'],
     withoutCaption: (it) => ({ ...it, caption: '' }),
     figure: graphFigure,
-    slides: (it, { width }, { legend }) => [
-      graphFigure(it, { width: GRAPH_WIDTH_FACTOR * width, legend }),
-    ],
+    slides: (it, room, { legend }) => graphSlides(it, room, legend),
   },
   'slot-tables': {
     noun: 'slot tables',
@@ -157,7 +154,7 @@ export const FIGURE_KINDS: {
     withoutCaption: (it) => ({ ...it, caption: undefined }),
     text: phaseText,
     figure: phaseFigure,
-    slides: (it, _, { legend }) => phaseSlides(it, { legend }),
+    slides: (it, room, { legend }) => phaseSlides(it, room, legend),
   },
   levels: {
     noun: 'the levels of a proof',

@@ -59,15 +59,21 @@ describe('the diagram of the textbook Multi-Paxos leader change', () => {
     ]);
   });
 
-  test('fits one 16:9 slide with ten arrows, of which one is highlighted', async () => {
+  test('fits 1000 by 562 pixels with ten arrows, of which one is highlighted', async () => {
     const picture = pictureOf((await played(SLIDES)).story);
     expect(picture.messages).toHaveLength(10);
     expect(picture.messages.filter((it) => it.fate === 'received' && it.isMarked)).toHaveLength(1);
     const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(render(picture, { format: 'svg' }))!;
     expect(Number(width)).toBeLessThanOrEqual(1000);
     expect(Number(height)).toBeLessThanOrEqual(562);
-    const last = JSON.stringify(phaseSlides(picture, { legend: true }).at(-1)!.items);
-    for (const heading of ['prepare @4', 'learns @4']) expect(last).toContain(heading);
+  });
+
+  test('loses no step, key or caption on slides that are too small for all of them', async () => {
+    const picture = pictureOf((await played(SLIDES)).story);
+    const slides = phaseSlides(picture, { width: 409, height: 273 }, true);
+    const all = JSON.stringify(slides.map((it) => it.items));
+    const headings = picture.steps.filter((it) => it.kind === 'box').map((it) => it.heading);
+    for (const words of [...headings, 'causes no step', 'no-ops']) expect(all).toContain(words);
   });
 });
 
