@@ -63,17 +63,7 @@ test.each(Object.values(COMMANDS).flat())(
   },
 );
 
-/** The slides of these figures still have smaller text. */
-const TOO_SMALL = [
-  ...COMMANDS.tree,
-  'draw -n 6 -f 2 --failures byzantine',
-  'recover examples/starters/domino.run',
-];
-const FOR_SLIDES = Object.values(COMMANDS)
-  .flat()
-  .filter((it) => !TOO_SMALL.includes(it));
-
-test.each(FOR_SLIDES)('%s has slides with text of 8 pt', async (line) => {
+test.each(Object.values(COMMANDS).flat())('%s has slides with text of 8 pt', async (line) => {
   const smallest = smallestText((await sameview(`${line} --format beamer`)).stdout);
   expect(smallest).toBeGreaterThanOrEqual(8);
   expect(smallest).toBeLessThan(12);

@@ -57,7 +57,7 @@ const SYMBOLS = {
   rollback: [
     'rollback, in order',
     arrow({ x: 24, y: 8 }, { x: -2, y: 8 }, 'plain', 'process'),
-    ...stepNumber({ x: 14, y: 8 }, '1', 9.4),
+    ...stepNumber({ x: 14, y: 8 }, '1', 11),
   ],
   seen: ['seen by', box(MIDDLE, 24, 14, 3, 'witness'), line(LEFT, RIGHT, 'process', 'lit')],
   witness: ['witness (same view)', box(MIDDLE, 24, 14, 0, 'witness'), line(LEFT, RIGHT, 'process')],

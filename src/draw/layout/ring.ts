@@ -66,20 +66,18 @@ export function ringFigure(ring: Ring, width = 960): Figure {
   };
 }
 
-/** One slide per window, with the text next to the ring. */
+/** One slide per window, with its text next to the ring and the legend below. */
 export function ringSlides(ring: Ring, room: number): readonly Figure[] {
   return ring.windows.map(({ title, note, members }) => {
     const drawing = ringDrawing(ring, members);
     const width = Math.max(130, room - drawing.width);
-    const parts = [
-      textBlock(title, width, 14, 'name'),
-      textBlock(note, width, 12, 'caption'),
-      textBlock(RING_LEGEND, width, 12, 'note'),
-    ];
+    const parts = [textBlock(title, width, 14, 'name'), textBlock(note, width, 12, 'caption')];
     const words = stack([{ width, height: 0, items: [] }, ...parts], 8, 'centre');
     const items = [group(drawing.items), group(words.items, { x: drawing.width, y: 0 })];
     const height = Math.max(drawing.height, words.height);
-    return { title, description: note, stroke: 1, width: drawing.width + width, height, items };
+    const body = { width: drawing.width + width, height, items };
+    const legend = textBlock(RING_LEGEND, body.width, 12, 'note');
+    return { title, description: note, stroke: 1, ...stack([body, legend], 4, 'centre') };
   });
 }
 

@@ -1,5 +1,6 @@
 import { flow, padded, stack, textBlock } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point, Role } from '../layout/figure.js';
+import type { Room } from '../layout/geometry.js';
 import { box, text } from '../layout/items.js';
 import { asRows } from '../layout/pages.js';
 import { arrow } from '../layout/symbols.js';
@@ -13,12 +14,12 @@ import { type ConfigurationTree, nodeText, type TreeNode } from './configuration
 
 /** Sizes are in pixels. The name column, on the left, holds each level's name. */
 const [MARGIN, NAME_COLUMN_WIDTH, LINE_HEIGHT, FONT_SIZE, VALENCE_FONT_SIZE] = [
-  16, 64, 16, 12.5, 10.5,
+  16, 64, 16, 12.5, 12,
 ];
 /** The gaps between initial configurations, between siblings, and between levels. */
 const [INITIAL_GAP, SIBLING_GAP, LEVEL_GAP] = [5, 16, 36];
-/** The number of levels that fit on a slide. */
-const LEVELS_PER_SLIDE = 4;
+/** A tree this much larger than a slide still has 8-point text once it is scaled to fit. */
+const SLIDE_FACTOR = 1.12;
 
 /** In greyscale, these are a light box, a solid box and a box with a heavy border. */
 const ROLES: Readonly<Record<TreeNode['tone'], Role>> = {
@@ -34,15 +35,30 @@ export function treeFigure(tree: ConfigurationTree, width = 1280): Figure {
   return figureOf(tree, levelBlocks(tree, width));
 }
 
-/** One slide per level, each with the levels just above it. */
-export function treeSlides(tree: ConfigurationTree, width: number): readonly Figure[] {
-  const blocks = levelBlocks(tree, 1.5 * width);
-  return blocks.map((_, i) =>
-    figureOf(
-      i === blocks.length - 1 ? tree : { ...tree, caption: '' },
-      blocks.slice(Math.max(0, i + 1 - LEVELS_PER_SLIDE), i + 1),
-    ),
-  );
+/** One slide per level, each with the levels above it that fit. The caption may need one more. */
+export function treeSlides(tree: ConfigurationTree, room: Room): readonly Figure[] {
+  const blocks = levelBlocks(tree, SLIDE_FACTOR * room.width);
+  const pruned = levelBlocks(withFollowedRoot(tree), SLIDE_FACTOR * room.width);
+  const fits = (figure: Figure): boolean => figure.height <= SLIDE_FACTOR * room.height;
+  const bare = { ...tree, caption: '' };
+  const shown = blocks.map((_, last) => {
+    if (last === 0) return blocks.slice(0, 1);
+    const shorter = pruned.slice(0, last + 1).map((_, first) => pruned.slice(first, last + 1));
+    const choices = [blocks.slice(0, last + 1), ...shorter];
+    return choices.find((it) => fits(figureOf(bare, it))) ?? choices.at(-1)!;
+  });
+  const slides = shown.map((it) => figureOf(bare, it));
+  const captioned = figureOf(tree, shown.at(-1)!);
+  if (tree.caption === '' || fits(captioned)) return slides.with(-1, captioned);
+  return [...slides, { ...captioned, ...textBlock(tree.caption, room.width, 13, 'caption') }];
+}
+
+/** The tree without the initial configurations that it does not follow. */
+function withFollowedRoot(tree: ConfigurationTree): ConfigurationTree {
+  const [top, ...others] = tree.levels;
+  if (top?.followed === undefined) return tree;
+  const root = { ...top, nodes: [top.nodes[top.followed]!], followed: 0 };
+  return { ...tree, levels: [root, ...others] };
 }
 
 function figureOf({ title, caption, levels }: ConfigurationTree, blocks: readonly Block[]): Figure {

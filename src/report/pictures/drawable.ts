@@ -130,7 +130,7 @@ export const FIGURE_KINDS: {
     mermaid: treeMermaid,
     // The caption is also the tree's legend.
     figure: (it, { width, legend }) => treeFigure(legend ? it : { ...it, caption: '' }, width),
-    slides: (it, { width }, { legend }) => treeSlides(legend ? it : { ...it, caption: '' }, width),
+    slides: (it, room, { legend }) => treeSlides(legend ? it : { ...it, caption: '' }, room),
   },
   graph: {
     noun: 'a similarity graph',
