@@ -10,7 +10,7 @@ import type { RoundBounds } from '../refute/solve/solve.js';
 import { count, groupedCount } from '../text/count.js';
 import { exactNumber } from '../text/json.js';
 import type { Answer } from './answer.js';
-import { executionScope, inputValuesText } from './refute/judgement.js';
+import { executionScope, inputValuesSentence } from './refute/judgement.js';
 import type { Style } from './style.js';
 import { columns } from './table.js';
 
@@ -50,6 +50,7 @@ export function boundsAnswer(model: Model, bounds: RoundBounds, asking: Asking):
   const remarks = [
     theorem && THEOREMS[theorem],
     possible && scopeText(possible),
+    possible && inputValuesSentence(possible.proven.model),
     model.problem?.deadline && possible && NOT_STOPPING,
     isOpen && mayBeUnsolvable && 'No algorithm was found, so the problem may be unsolvable.',
     isOpen && whyIncomplete(model, budget, possible),
@@ -178,10 +179,7 @@ function roundsText(evidence: Impossibility | Possibility): string {
  * `windows` (executions) of the hexagon argument for Byzantine failures with n ≤ 3f.
  */
 function evidenceText(evidence: Impossibility | Possibility): string {
-  if (evidence.kind === 'possible') {
-    const { model } = evidence.proven;
-    return `${algorithmText(evidence)}, proven by refute for ${inputValuesText(model)}`;
-  }
+  if (evidence.kind === 'possible') return `${algorithmText(evidence)}, proven by refute`;
   if (evidence.by === 'chain')
     return `a chain of ${groupedCount(Number(evidence.links), 'link')}, accepted by check`;
   return `${evidence.by === 'proof' ? 'a proof with lemmas' : 'the hexagon'}, accepted by check`;

@@ -28,10 +28,11 @@ const refuting = (algorithm: string, options: string) =>
 
 test('a "proven" verdict that rests on an assumption states it, and exits with 0', async () => {
   const { exit, stdout } = await refuting(conditional, '-n 3 -f 1');
-  expect(stdout.split('\n').slice(0, 4)).toEqual([
+  expect(stdout.split('\n').slice(0, 5)).toEqual([
     'proven: min satisfies agreement, validity and termination under 1 assumption',
     expect.stringMatching(/^This covers every execution/),
     expect.stringContaining(ASSUMPTION),
+    'The input values are 0 and 1.',
     expect.stringMatching(/^Messages between correct processes always arrive/),
   ]);
   expect(exit).toBe(0);

@@ -21,7 +21,7 @@ test('a proof for fewer values than names says so, and its hint finds the bug', 
   for (const values of ['', ' --values 2']) {
     const line = `refute '${file}' -n 3 -f 1 --value-names red,green,blue${values}`;
     const { stdout } = await sameview(line);
-    expect(stdout).toMatch(/^proven.*blue was never an input.*input values red and green\./s);
+    expect(stdout).toMatch(/^proven.*blue was never an input.*input values are red and green\./s);
     const [, hint] = /^ {2}sameview (.*)$/m.exec(stdout)!;
     expect((await sameview(hint!)).stdout).toMatch(/^refuted.*violates agreement/);
   }
@@ -37,7 +37,7 @@ test.each([
 ])('every report of the proof for %s names the values %s', async (line, values) => {
   for (const reporter of ['', ' --reporter junit']) {
     const { stdout } = await sameview(`refute ${line}${reporter}`);
-    expect(stdout).toContain(`for the input values ${values}`);
+    expect(stdout).toContain(`The input values are ${values}.`);
     expect(stdout).not.toContain('never an input');
   }
 });

@@ -227,7 +227,7 @@ test('a left-over name is reported as no input, and as SF', async () => {
   const line = `refute '${relay(WORDS, "'SF'")}' -n 3 -f 1 --problem trb ${NAMES},SF`;
   const { stdout } = await sameview(line);
   expect(stdout).toMatch(/^proven.*A decision of SF counted as SF/s);
-  expect(stdout).toMatch(/SF was never an input.*--values 3.*input values RETREAT and ATTACK\./s);
+  expect(stdout).toMatch(/SF was never an input.*--values 3.*values are RETREAT and ATTACK\./s);
 });
 
 test.for([

@@ -25,6 +25,7 @@ import {
   coinText,
   executionScope,
   inModelText,
+  inputValuesSentence,
   isVacuous,
   missingText,
   modelText,
@@ -180,6 +181,7 @@ function judgementFinding(
   if (judgement.kind === 'proven') {
     const proof = [
       `${satisfies} in ${executionScope(judgement)}`,
+      inputValuesSentence(model),
       ...assumed,
       ...broadcastWords(judgement),
       ...scopeOf(judgement),

@@ -164,6 +164,7 @@ function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonl
     ...warnings,
     `This covers ${executionScope(proven)}`,
     ...assumptionSentences(assumptions),
+    inputValuesSentence(proven.model),
     ...(why ? scopeOf(proven) : briefScope(proven)),
     ...testedWords(proven),
     ...(why ? sideEffectWords(proven, waiver) : []),
@@ -312,18 +313,18 @@ export function inModelText(model: Model): string {
 
 /** What a proof covers, as the end of a sentence. No search covers every Byzantine execution. */
 export function executionScope({ model, forgeries }: Proven): string {
-  const scope = `${modelText(model)}, for ${inputValuesText(model)}`;
-  if (forgeries === undefined) return `every execution of ${scope}.`;
-  return `the executions of ${scope}, in which ${forgedMessageText(forgeries, model)}`;
+  if (forgeries === undefined) return `every execution of ${modelText(model)}.`;
+  const messages = forgedMessageText(forgeries, model);
+  return `the executions of ${modelText(model)} in which ${messages}`;
 }
 
-/** Lists the values, unless they are a long range of numbers. */
-export function inputValuesText(model: AlgorithmModel): string {
+/** Says which inputs a proof covers. It lists them, unless they are a long range of numbers. */
+export function inputValuesSentence(model: AlgorithmModel): string {
   const { values = 2 } = model;
   const names = valueNamesOf(model);
-  if (values > 3 && names === undefined) return `the input values 0 to ${values - 1}`;
+  if (values > 3 && names === undefined) return `The input values are 0 to ${values - 1}.`;
   const all = Array.from({ length: values }, (_, value) => names?.[value] ?? String(value));
-  return `the input ${plural(values, 'value', 'values')} ${list(all)}`;
+  return `The input ${plural(values, 'value is', 'values are')} ${list(all)}.`;
 }
 
 /** For example, "1 round with n=3 processes and up to 1 crash". */
