@@ -58,8 +58,7 @@ test.each(Object.values(COMMANDS).flat())(
     expect(Math.max(...pictures.map((it) => it.width))).toBeLessThanOrEqual(345.1);
     expect(Math.max(...pictures.map((it) => it.height))).toBeLessThanOrEqual(550.1);
     const height = pictures.reduce((sum, it) => sum + it.height, 0);
-    expect(pictures.length > 1).toBe(height > 550.1);
-    expect(stderr.includes('continues over')).toBe(pictures.length > 1);
+    expect(stderr.includes('continues over')).toBe(height > 550.1);
   },
 );
 

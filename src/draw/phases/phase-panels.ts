@@ -82,12 +82,15 @@ export function phasePanel(grid: PhaseGrid, columns: PanelColumns, until = colum
   };
 }
 
+/** Cutting an arrow costs more than one more panel, because a page may end at the cut. */
+const CUT_ARROW = 200;
+
 /** The cost of ending a panel after each column. Messages that pass through it cost the most. */
 function cutCosts({ diagram: { steps, messages }, columns }: PhaseGrid): readonly number[] {
   const senders = new Set(messages.map(({ from }) => steps[from]!.column));
   const costs = columns.map((_, i): number => (senders.has(i) ? 0.5 : 0));
   for (const it of messages.filter((it) => it.fate === 'received'))
-    for (let i = steps[it.from]!.column + 1; i < steps[it.to]!.column; i++) costs[i]!++;
+    for (let i = steps[it.from]!.column + 1; i < steps[it.to]!.column; i++) costs[i]! += CUT_ARROW;
   return costs;
 }
 
