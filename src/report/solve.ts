@@ -49,8 +49,7 @@ export function boundsAnswer(model: Model, bounds: RoundBounds, asking: Asking):
   const mayBeUnsolvable = !possible && !isByzantine(model) && knownAlgorithms(model).length === 0;
   const remarks = [
     theorem && THEOREMS[theorem],
-    possible && scopeText(possible),
-    possible && inputValuesSentence(possible.proven.model),
+    ...scopeSentences(possible),
     model.problem?.deadline && possible && NOT_STOPPING,
     isOpen && mayBeUnsolvable && 'No algorithm was found, so the problem may be unsolvable.',
     isOpen && whyIncomplete(model, budget, possible),
@@ -190,8 +189,11 @@ function algorithmText({ bundled }: Possibility): string {
 }
 
 /** No search covers everything that a Byzantine process can send. */
-function scopeText({ proven }: Possibility): string | undefined {
-  return proven.forgeries && `The algorithm's proof covers ${executionScope(proven)}`;
+function scopeSentences(possible: Possibility | undefined): readonly string[] {
+  if (possible === undefined) return [];
+  const { proven } = possible;
+  const covers = proven.forgeries ? [`The algorithm's proof covers ${executionScope(proven)}`] : [];
+  return [...covers, inputValuesSentence(proven.model)];
 }
 
 /** A known algorithm that would improve the upper bound if it could be checked. */
