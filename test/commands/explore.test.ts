@@ -144,7 +144,9 @@ describe('explore with one log for each host', () => {
     const several = await subject(`explore --log ${b} ${a}`);
     expect(several).toEqual(await subject(`explore --log ${a} ${b}`));
     expect(several.file).toBe('a.log, b.log');
-    expect(several.run).toEqual((await subject(`explore --log ${both}`)).run);
+    // The labels differ, because they are the messages' lines.
+    const { run } = await subject(`explore --log ${both}`);
+    expect(several.run).toEqual({ ...run, messages: [{ ...run.messages[0], label: '1→2' }] });
   });
 
   test.each([

@@ -18,18 +18,16 @@ function leakingSeeds(sheets: readonly Worksheet[]): readonly number[] {
   return sheets.filter((it) => printedGiveaways(it).length > 0).map((it) => it.seed);
 }
 
-describe('in edition 3, no exercise shows what another one asks for', () => {
-  slowTest('on the default worksheet, for 200 seeds', () => {
-    expect(leakingSeeds(SEEDS.map((seed) => worksheet(CHAIN, seed, { edition: 3 })))).toEqual([]);
-  });
+slowTest('no default worksheet of edition 3 gives an answer away, for 200 seeds', () => {
+  expect(leakingSeeds(SEEDS.map((seed) => worksheet(CHAIN, seed, { edition: 3 })))).toEqual([]);
+});
 
-  slowTest.each(DIFFICULTIES)('with every kind of %s exercise, in every variant', (difficulty) => {
-    const options = { edition: 3, names: ALL_KINDS, difficulty };
-    const sheets = sampled(SEEDS).flatMap(
-      (seed) => runToEnd(variantsOf(CHAIN, worksheet(CHAIN, seed, options), 2, options)).sheets,
-    );
-    expect(leakingSeeds(sheets)).toEqual([]);
-  });
+slowTest.each(DIFFICULTIES)('no variant with %s exercises gives one away', (difficulty) => {
+  const options = { edition: 3, names: ALL_KINDS, difficulty };
+  const sheets = sampled(SEEDS).flatMap(
+    (seed) => runToEnd(variantsOf(CHAIN, worksheet(CHAIN, seed, options), 2, options)).sheets,
+  );
+  expect(leakingSeeds(sheets)).toEqual([]);
 });
 
 test.each(DIFFICULTIES)('the giveaways among %s exercises are those in print', (difficulty) => {
