@@ -49,7 +49,7 @@ export type PhaseMessage = { readonly from: number } & (
 /** What the marks mean, in every format's legend. */
 export const PHASE_KEYS = {
   ballot: '@ ballot',
-  marked: 'the leader learns an accepted value',
+  marked: 'accepted value that the leader adopts',
   arrival: 'causes no step',
   violation: 'violates safety',
 } as const;

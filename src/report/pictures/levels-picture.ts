@@ -70,7 +70,8 @@ export function levelsPicture(link: ProofLevel, options: LevelsOptions): ProofLe
 
 export function costOf(row: readonly Execution[]): string {
   const costliest = row.reduce((a, b) => (failuresIn(b) > failuresIn(a) ? b : a));
-  return `${failureCount(costliest)} in these diagrams`;
+  const varies = row.some((it) => failuresIn(it) < failuresIn(costliest));
+  return `${varies ? 'up to ' : ''}${failureCount(costliest)} here`;
 }
 
 /** A row of the figure: the part that it opens, its steps, and the executions around them. */

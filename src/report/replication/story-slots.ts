@@ -189,9 +189,9 @@ function caption(stage: Stage, events: readonly PaxosEvent[], names: Names): str
   if (first.kind === 'campaign') return `Phase 1 for ${describeSlots(first.slots)}`;
   const numbers = sorted(events.flatMap((it) => ('slot' in it ? [it.slot] : [])));
   const slots = `${plural(numbers.length, 'slot')} ${ranges(numbers)}`;
-  if (stage === 'reported') return `Phase 2 for ${slots}: reported values`;
-  if (stage === 'gap') return `Phase 2 for ${slots}: no-ops fill the gaps`;
-  if (stage === 'command') return `Phase 2 for ${slots}: client commands`;
+  if (stage === 'reported') return `After phase 2 for ${slots}: reported values`;
+  if (stage === 'gap') return `After phase 2 for ${slots}: no-ops fill the gaps`;
+  if (stage === 'command') return `After phase 2 for ${slots}: client commands`;
   return `${stage === 'news' ? 'Learned' : 'Executed'}: ${slots}`;
 }
 

@@ -6,7 +6,9 @@ import type { NamedRun } from '../../events/named-run.js';
 import type { Run } from '../../events/run.js';
 import { crossing, presentCut } from '../../rollback-recovery/cut.js';
 import type { Recovery } from '../../rollback-recovery/recovery.js';
+import { messageLabel } from './message-names.js';
 import { RECOVERED_TEXT, RUN_TEXT, recoveryStages } from './stages.js';
+import { shortList } from './text.js';
 
 /**
  * A recovery in the order in which it happens: the run, the crash, and one diagram per rollback.
@@ -34,12 +36,21 @@ export function stepCells(
     run,
     stages.map(({ kept }) => ({ kept })),
   );
+  const ending = `${RECOVERED_TEXT}.${inTransitText(subject, recovery)}`;
   return [
     cell(withoutCrashes(crashed), RUN_TEXT),
     cell(crashed, stages[0]!.description),
     ...earlier,
-    cell(recovered, `${steps.length}. ${stages.at(-1)!.description}. ${RECOVERED_TEXT}.`),
+    cell(recovered, `${steps.length}. ${stages.at(-1)!.description}. ${ending}`),
   ];
+}
+
+/** Such a message is drawn as undone, although only its receipt is. */
+function inTransitText(subject: NamedRun, { pattern, line }: Recovery): string {
+  const { inTransit } = crossing(pattern, line);
+  if (inTransit.length === 0) return '';
+  const labels = shortList(inTransit.map((m) => messageLabel(subject, pattern, m)));
+  return ` In transit across it: ${labels}.`;
 }
 
 function cell(drawn: Diagram, name: string): PictureCell {

@@ -49,6 +49,17 @@ law([aCase], { numRuns: draws(800) })(
   },
 );
 
+test('the last step names a message whose receipt alone is undone', () => {
+  const messages = [{ from: 0, to: 1, lost: false }];
+  const events: Event[][] = [[{ kind: 'send', message: 0 }], [{ kind: 'receive', message: 0 }]];
+  const lastStep = (crashed: number) => {
+    const run = withCrashes({ events, messages }, [crashed]);
+    return stepCells({ run, names: ['p0', 'p1'] }, recover(run), run).at(-1)!.name;
+  };
+  expect(lastStep(1)).toMatch(/recovery line\. In transit across it: m1\.$/);
+  expect(lastStep(0)).toMatch(/recovery line\.$/);
+});
+
 test('slides skip to the end of a long cascade and say so, unless all steps are asked for', () => {
   const messages = Array.from({ length: 40 }, (_, m) => ({
     from: m % 2,
