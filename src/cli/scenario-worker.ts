@@ -42,15 +42,22 @@ async function runPipeline({ commands, directory, environment }: Pipeline): Prom
       const input = inputs[i]!;
       const output = inputs[i + 1];
       const closed = (output?.closed ?? new AbortController()).signal;
+      let ignoresPipe = false;
+      // A command only looks at its input like this if it does not read a pipe.
+      const peekStdin = (): 'pipe' => {
+        ignoresPipe = true;
+        return 'pipe';
+      };
       const stage = await runCommand(words, {
         ...shared,
+        ...(i > 0 && { peekStdin }),
         stdin: input.stream,
         stdout: output ?? stdout,
         closed,
       });
       input.stream.destroy();
       output?.stream.end();
-      return stage;
+      return { ...stage, report: { ...stage.report, ignoresPipe } };
     }),
   );
   if (abort.signal.reason instanceof Interrupted) exitWithSignal(abort.signal.reason);

@@ -40,7 +40,17 @@ export interface CommandReport {
   /** The values of the arguments and options that are declared as paths. */
   readonly inputs?: readonly string[];
   readonly outputs?: readonly string[];
+  /** Set if the command generated its own proof, although the command before it wrote to it. */
+  readonly ignoresPipe?: boolean;
 }
+
+/** Such a scenario passes whatever its earlier commands write, which its author cannot want. */
+export function ignoresPipe(result: PipelineResult | undefined): boolean {
+  return result?.reports.some((it) => it.ignoresPipe) ?? false;
+}
+
+export const IGNORED_PIPE_NOTE =
+  'note: a command in this pipeline does not read its input; add the argument - to it\n';
 
 /** The pipeline was stopped or could not start; the message says why. */
 export class PipelineStopped extends Error {}

@@ -161,6 +161,11 @@ describe('in a real shell', () => {
     expect(shell(line.replace('LOOP', loop))).toMatch(/was not read.* 15 links.* 28 links/s);
   });
 
+  test.each(['check', 'draw', 'explore'])('%s says that it ignores a pipe', async (command) => {
+    const { stderr } = await sameview(`${command} -n 3 -f 1`, piped('000 ~ 111'));
+    expect(stderr).toContain(`standard input was not read; to ${command} it`);
+  });
+
   posixTest('a redirected file is guarded against filling the disk, but a pipe stays lazy', () => {
     expect(shell('ulimit -f 999; sameview generate -n 50 -f 10 > a')).toContain('--format proof');
     expect(shell('sameview generate -n 50 -f 10 | head -n 1')).toBe('sameview/chain 1\n');

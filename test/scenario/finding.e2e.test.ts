@@ -24,6 +24,7 @@ const place = fc
 const spelling = fc.constantFrom(
   JSON.stringify(DECLARED),
   JSON.stringify(MINIMAL),
+  JSON.stringify({ run: MINIMAL.run, expected: {} }),
   JSON.stringify({ ...MINIMAL, version: 1, format: DECLARED.format }, null, 2),
   JSON.stringify({ ...DECLARED, version: 2 }),
   JSON.stringify(DECLARED).slice(0, -10),
@@ -59,6 +60,15 @@ test('a scenario without an exit code expects 0', async () => {
   expect((await sameview(['scenarios', folder])).stdout).toContain('exit 1, expected 0');
 });
 
+test.each([
+  ['', true],
+  [' -', false],
+])('a pipeline that ends in "check -n 3 -f 1%s" gets a note: %s', async (argument, isNoted) => {
+  write('scenario.json', { run: `generate -n 3 -f 1 | check -n 3 -f 1${argument}`, expect: {} });
+  const { exit, stderr } = await sameview(['scenarios', folder]);
+  expect([exit, stderr.includes('does not read its input')]).toEqual([0, isNoted]);
+});
+
 test('check points to scenarios if it is given their folder', async () => {
   write('a/scenario.json', MINIMAL);
   const { stdout, stderr } = await sameview(['check', folder]);
@@ -66,11 +76,22 @@ test('check points to scenarios if it is given their folder', async () => {
 });
 
 describe('a bundled group', () => {
-  const listed = () =>
-    spawnSync(process.execPath, [`${ROOT}bin/sameview.js`, 'scenarios', 'slides', '--list'], {
+  const scenarios = (...words: string[]) =>
+    spawnSync(process.execPath, [`${ROOT}bin/sameview.js`, 'scenarios', ...words], {
       cwd: folder,
       encoding: 'utf8',
-    }).stdout;
+    });
+  const listed = () => scenarios('slides', '--list').stdout;
+
+  test('never silently replaces a path of that name', () => {
+    write('similarity/notes.json', {});
+    write('lemmas', MINIMAL);
+    expect(scenarios('similarity', '--list').stderr).toContain('has no scenario');
+    expect(scenarios('similarity/', '--list').status).toBe(2);
+    expect(scenarios('similarity', '--update').status).toBe(2);
+    expect(scenarios('lemmas', '--list').stdout).toBe('.  check -n 3 -f 1\n');
+    expect(scenarios('lemmas/', '--list').status).toBe(2);
+  });
 
   test('is found by its name, even next to a folder of that name', () => {
     write('slides/notes.json', {});

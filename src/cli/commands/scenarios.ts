@@ -19,7 +19,9 @@ import {
 } from '../../scenario/answer.js';
 import { SCENARIO_GROUPS } from '../../scenario/groups.js';
 import { groupHeading, listAnswer } from '../../scenario/listing.js';
+import { IGNORED_PIPE_NOTE, ignoresPipe } from '../../scenario/pipeline.js';
 import { type FoundScenario, replayAll } from '../../scenario/replay.js';
+import { visible } from '../../text/escape.js';
 import type { Io } from '../io.js';
 import { assertNoScenario } from '../scenario-guard.js';
 import { bundledScenarios } from './scenarios/bundled.js';
@@ -102,7 +104,10 @@ async function answerTo(
   assertNoScenario(io);
   if (update && paths.length === 0)
     throw usageError('--update requires a folder', 'name the folder with your scenarios');
-  const { found, broken } = await findScenarios(context, paths, trust);
+  const { found, broken } = await findScenarios(context, paths, {
+    isTrusted: trust,
+    isUpdating: update,
+  });
   // A list in a format for CI could be taken for a report of success.
   if (list && reporter !== 'human' && reporter !== 'json')
     throw usageError(`--list cannot be used with --reporter ${reporter}`);
@@ -116,8 +121,18 @@ async function answerTo(
   const release = io.holdInterrupts();
   const options = { timeout, update, liveOutput };
   const replayed = await replayEach(io, found, options).finally(release);
+  await noteIgnoredPipes(context, replayed);
   const answer = scenariosAnswer(replayed, broken, { isUpdating: update, ownFolders });
   return notice && !liveOutput ? { ...answer, error: () => notice } : answer;
+}
+
+async function noteIgnoredPipes(
+  context: Context,
+  replayed: readonly ReplayedScenario[],
+): Promise<void> {
+  for (const { found, outcome } of replayed)
+    if (ignoresPipe(outcome.result))
+      await context.note(`${visible(found.name)}: ${IGNORED_PIPE_NOTE}`);
 }
 
 interface ReplayOptions {

@@ -20,14 +20,13 @@ export async function standardInput(context: Context): Promise<InputFile | undef
  */
 export async function redirectedProof(
   context: Context,
-  { notesUnread }: { readonly notesUnread: boolean },
+  command: string,
 ): Promise<InputFile | undefined> {
   const start = context.peekStdin?.();
   if (start === undefined) return undefined;
   const format = start === 'pipe' ? undefined : (await openInput(start)).format;
   if (format?.isDeclared && PROOF_FORMATS.includes(format.name)) return openFile(context, '-');
-  if (notesUnread)
-    await context.note('note: standard input was not read; to check it, add the argument -\n');
+  await context.note(`note: standard input was not read; to ${command} it, add the argument -\n`);
   return undefined;
 }
 

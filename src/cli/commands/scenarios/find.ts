@@ -1,4 +1,4 @@
-import { realpathSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { CommandError } from '../../../commands/framework/command-error.js';
 import type { Context } from '../../../commands/framework/host/context.js';
@@ -19,6 +19,12 @@ interface Scenarios {
   readonly broken: readonly BrokenScenario[];
 }
 
+interface SearchOptions {
+  readonly isTrusted?: boolean | undefined;
+  /** Whether the scenarios' files may be rewritten. */
+  readonly isUpdating?: boolean | undefined;
+}
+
 /**
  * Finds the scenarios in the given folders, files or groups. Without paths, it returns the bundled
  * scenarios, which are always trusted.
@@ -26,9 +32,9 @@ interface Scenarios {
 export async function findScenarios(
   context: Context,
   paths: readonly string[],
-  isTrusted = false,
+  { isTrusted = false, isUpdating = false }: SearchOptions = {},
 ): Promise<Scenarios> {
-  const files = await filesOf(paths);
+  const files = await filesOf(context, paths, isUpdating);
   const read = new Map<ScenarioFile, FoundScenario | BrokenScenario>();
   for (const file of files.filter(({ kind }) => kind !== 'similar'))
     read.set(file, await scenarioIn(context, file, isTrusted));
@@ -62,12 +68,28 @@ export async function projectFolders(): Promise<readonly string[]> {
 }
 
 async function hasScenario(folder: string): Promise<boolean> {
-  const isFolder = statSync(folder, { throwIfNoEntry: false })?.isDirectory() ?? false;
-  return isFolder && (await scenarioFilesAt(folder)).length > 0;
+  return isFolder(folder) && (await scenarioFilesAt(folder)).length > 0;
 }
 
-/** A path that holds a scenario wins over a bundled scenario or group of the same name. */
-async function filesOf(paths: readonly string[]): Promise<readonly ScenarioFile[]> {
+/** Unlike `statSync`, `existsSync` does not throw for a loop of links or a path through a file. */
+function isFolder(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory();
+}
+
+/**
+ * Whether a word that is a bundled name means the user's own path. Only a folder without scenarios
+ * gives way, and not if it is written with a slash, or if its files are to be rewritten.
+ */
+async function isOwnPath(word: string, isUpdating: boolean): Promise<boolean> {
+  if (!existsSync(word.replace(/\/$/, ''))) return false;
+  return isUpdating || word.endsWith('/') || !isFolder(word) || hasScenario(word);
+}
+
+async function filesOf(
+  context: Context,
+  paths: readonly string[],
+  isUpdating: boolean,
+): Promise<readonly ScenarioFile[]> {
   const bundled = (name: string): ScenarioFile => ({
     path: join(BUNDLED, name, MANIFEST),
     kind: 'manifest',
@@ -76,7 +98,11 @@ async function filesOf(paths: readonly string[]): Promise<readonly ScenarioFile[
   const files = new Map<string, ScenarioFile>();
   for (const path of paths.toSorted()) {
     const names = bundledNamed(path);
-    const isName = names.length > 0 && !(await hasScenario(path));
+    const isName = names.length > 0 && !(await isOwnPath(path, isUpdating));
+    if (isName && existsSync(path))
+      await context.note(
+        `note: your folder ${path} has no scenario, so the bundled ones are used\n`,
+      );
     for (const file of isName ? names.map(bundled) : await scenarioFilesAt(path))
       if (file.kind === 'manifest' || !files.has(file.path)) files.set(file.path, file);
   }

@@ -8,7 +8,12 @@ import type { Answer } from '../../../report/answer.js';
 import { commandLineFault, commandsOf, lineOf } from '../../../scenario/command-line.js';
 import { differences } from '../../../scenario/differences.js';
 import { isWithin, realPathOf } from '../../../scenario/permissions.js';
-import type { CommandReport } from '../../../scenario/pipeline.js';
+import {
+  type CommandReport,
+  IGNORED_PIPE_NOTE,
+  ignoresPipe,
+  type PipelineResult,
+} from '../../../scenario/pipeline.js';
 import { expectationOf, formatScenario, isMishap } from '../../../scenario/record.js';
 import { type FoundScenario, replay, type ScenarioOutcome } from '../../../scenario/replay.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -32,18 +37,20 @@ export async function recordScenario(io: Io, request: ScenarioRequest): Promise<
     throw unwritable(manifest, 'the file already exists', 'choose another name, or add --force');
   const release = io.holdInterrupts();
   const worker = new ScenarioWorker();
-  const { scenario, hasOutputs } = await scenarioFor(io, request, worker)
+  const { scenario, result } = await scenarioFor(io, request, worker)
     .finally(() => worker.stop())
     .finally(release);
   await new DiskFiles(io).makeFolder(folder);
   await save(io, manifest, scenario);
   const { expect } = scenario;
+  const hasOutputs = result.reports.some((it) => it.outputs?.length);
   const path = shellWord(folder, shellOf(io.env));
   const command = `sameview scenarios ${path}${trust ? ' --trust' : ''}`;
   const text =
     `Wrote ${visible(manifest)}, which expects ${visible(summaryOf(expect))}.\n` +
     (expect.result ? '' : 'This command declares no result, so only its exit code is checked.\n') +
     (hasOutputs ? 'A scenario discards the files that its command writes.\n' : '') +
+    (ignoresPipe(result) ? IGNORED_PIPE_NOTE : '') +
     `Replay it with:\n  ${visible(command)}\n`;
   return { outcome: 'holds', text: () => text };
 }
@@ -62,7 +69,7 @@ async function scenarioFor(
   io: Io,
   { folder, words, trust }: ScenarioRequest,
   worker: ScenarioWorker,
-): Promise<{ readonly scenario: Scenario; readonly hasOutputs: boolean }> {
+): Promise<{ readonly scenario: Scenario; readonly result: PipelineResult }> {
   const permissions = { folder, isTrusted: trust ?? false };
   const typed = commandsIn(words);
   const tryOut = async (scenario: Scenario): Promise<ScenarioOutcome> => {
@@ -87,7 +94,7 @@ async function scenarioFor(
       `nothing was saved, because a replay gave another result: ${difference}`,
       'make the command deterministic, for example with --seed',
     );
-  return { scenario, hasOutputs: result.reports.some((it) => it.outputs?.length) };
+  return { scenario, result };
 }
 
 function noResultError({ result, differences: [difference] }: ScenarioOutcome): CommandError {

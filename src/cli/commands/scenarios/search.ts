@@ -50,6 +50,6 @@ async function kindOf(path: string): Promise<ScenarioFile['kind'] | undefined> {
   if (input.format?.name === 'scenario') return 'declared';
   if (closest(name.slice(0, -'.json'.length), ['scenario']) !== undefined) return 'misspelled';
   const text = readableText(input.head);
-  const hasFields = [/"run"\s*:\s*"/, /"expect"\s*:/].every((field) => field.test(text));
+  const hasFields = [/"run"\s*:\s*"/, /"expect\w*"\s*:/].every((field) => field.test(text));
   return hasFields ? 'similar' : undefined;
 }
