@@ -30,7 +30,7 @@ const BUTTON = { wide: 80, narrow: 14 } as const;
 const NARROW = 520;
 
 /** What a line of two executions needs besides their rounds and its sign. */
-const PAIR_MARGIN = 90;
+const PAIR_MARGIN = 112;
 
 /** The width of a round. Only a line of two executions gets narrower than `usual`. */
 const ROUND = { narrowest: 30, usual: 48, widest: 190 } as const;

@@ -48,6 +48,9 @@ export function recoveryFigure(subject: NamedRun, recovery: Recovery, steps: boo
 /** Unless all steps are asked for, only this many rollbacks and the last one get a slide. */
 const MAX_SLIDE_ROLLBACKS = 30;
 
+/** Each of those slides repeats the whole run, so together they draw at most this many messages. */
+const MAX_SLIDE_MESSAGES = 1500;
+
 /**
  * The steps of a recovery as slides. Every slide shows the title, so it does not say who rolls
  * back.
@@ -56,8 +59,10 @@ const MAX_SLIDE_ROLLBACKS = 30;
 export function recoverySlides(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
   const { pattern, extent } = recovery;
   const last = recovery.steps.length;
-  const isShortened = !steps && last > MAX_SLIDE_ROLLBACKS + 1;
-  const limit = isShortened ? MAX_SLIDE_ROLLBACKS : undefined;
+  const affordable = Math.floor(MAX_SLIDE_MESSAGES / subject.run.messages.length);
+  const shown = Math.max(1, Math.min(MAX_SLIDE_ROLLBACKS, affordable));
+  const isShortened = !steps && last > shown + 1;
+  const limit = isShortened ? shown : undefined;
   const cells = stepCells(subject, recovery, labelledRun(subject, pattern), limit);
   const title = extent === 'domino' ? 'The domino effect' : 'Rollback-recovery';
   const drawn = asFigure(namedPicture(subject, pattern, title, cells));

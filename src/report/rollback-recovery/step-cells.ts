@@ -6,9 +6,8 @@ import type { NamedRun } from '../../events/named-run.js';
 import type { Run } from '../../events/run.js';
 import { crossing, presentCut } from '../../rollback-recovery/cut.js';
 import type { Recovery } from '../../rollback-recovery/recovery.js';
-import { messageLabel } from './message-names.js';
 import { RECOVERED_TEXT, RUN_TEXT, recoveryStages } from './stages.js';
-import { shortList } from './text.js';
+import { messageList } from './text.js';
 
 /**
  * A recovery in the order in which it happens: the run, the crash, and one diagram per rollback.
@@ -49,8 +48,7 @@ export function stepCells(
 function inTransitText(subject: NamedRun, { pattern, line }: Recovery): string {
   const { inTransit } = crossing(pattern, line);
   if (inTransit.length === 0) return '';
-  const labels = shortList(inTransit.map((m) => messageLabel(subject, pattern, m)));
-  return ` In transit across it: ${labels}.`;
+  return ` In transit across it: ${messageList(subject, pattern, inTransit)}.`;
 }
 
 function cell(drawn: Diagram, name: string): PictureCell {

@@ -51,7 +51,10 @@ function cellsOf(level: ProofLevel, width: number, hasAllMessages = false) {
   return rowCells(shownPart(rowOf(level, names)), drawing);
 }
 
-law([anyLevel, fc.integer({ min: 330, max: 1800 })], { numRuns: draws(400) })(
+/** At this width, seven rounds only just fail to fit. */
+const TIGHT: [ProofLevel, number] = [new ProofLevel(textbook({ n: 9, f: 7 })), 595];
+
+law([anyLevel, fc.integer({ min: 330, max: 1800 })], { numRuns: draws(400), examples: [TIGHT] })(
   'a row wraps until it fits, with two executions on each line of a phone',
   (level, width) => {
     const { cells } = cellsOf(level, width);

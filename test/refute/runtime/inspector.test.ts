@@ -7,7 +7,14 @@ const require = createRequire(import.meta.url);
 const inspector = threadInspector()!;
 
 const scriptOf = (code: object) => inspector.read(code).scriptId;
-const compiled = (filename: string) => scriptOf(compileFunction('', [], { filename }));
+
+/** V8 forgets a script once its functions are garbage. */
+const alive: object[] = [];
+
+function compiled(filename: string) {
+  alive.push(compileFunction('', [], { filename }));
+  return scriptOf(alive.at(-1)!);
+}
 
 test('a new script is known not to be Node’s without listing all scripts again', () => {
   const post = vi.spyOn(inspector.session, 'post');

@@ -60,8 +60,8 @@ test('the last step names a message whose receipt alone is undone', () => {
   expect(lastStep(0)).toMatch(/recovery line\.$/);
 });
 
-test('slides skip to the end of a long cascade and say so, unless all steps are asked for', () => {
-  const messages = Array.from({ length: 40 }, (_, m) => ({
+function dominoSlides(length: number, steps: boolean) {
+  const messages = Array.from({ length }, (_, m) => ({
     from: m % 2,
     to: 1 - (m % 2),
     lost: false,
@@ -74,8 +74,15 @@ test('slides skip to the end of a long cascade and say so, unless all steps are 
     ),
   );
   const run = withCrashes({ events, messages }, [1]);
-  const slides = (steps: boolean) =>
-    recoverySlides({ run, names: ['p0', 'p1'] }, recover(run), steps);
+  return recoverySlides({ run, names: ['p0', 'p1'] }, recover(run), steps);
+}
+
+test('a large run gets fewer slides, because each repeats all of its messages', () => {
+  expect(dominoSlides(500, false).cells).toHaveLength(2 + 4);
+});
+
+test('slides skip to the end of a long cascade and say so, unless all steps are asked for', () => {
+  const slides = (steps: boolean) => dominoSlides(40, steps);
   expect(slides(false).cells).toHaveLength(2 + 31);
   expect(slides(false).notes).toEqual(['the slides skip from rollback 30 to rollback 41']);
   expect(slides(true).cells).toHaveLength(2 + 41);
