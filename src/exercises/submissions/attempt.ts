@@ -1,4 +1,4 @@
-import { decodeHTML } from 'entities/lib/decode.js';
+import { decodeHTML } from 'entities/decode';
 import { bytesOf, readableText } from '../../input/bytes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
