@@ -11,10 +11,7 @@ export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
 /** What every reader takes: a string, bytes, or a stream of either. */
 export type TextSource =
-  | string
-  | Uint8Array
-  | AsyncIterable<Uint8Array | string>
-  | Iterable<Uint8Array | string>;
+  string | Uint8Array | AsyncIterable<Uint8Array | string> | Iterable<Uint8Array | string>;
 
 const BRACE = 0x7b;
 const BACKSLASH = 0x5c;

@@ -10,8 +10,7 @@ import { quote } from '../../text/json.js';
 
 /** The code that a page runs, or else what keeps a JavaScript module from running in a page. */
 type PageCode =
-  | Pick<AlgorithmSubject, 'modules' | 'exported'>
-  | { readonly obstacle: string | undefined };
+  Pick<AlgorithmSubject, 'modules' | 'exported'> | { readonly obstacle: string | undefined };
 
 /** Collects an algorithm's modules. A page cannot run other languages. */
 export function pageCode(reference: string, directory: string): PageCode {

@@ -48,8 +48,7 @@ export interface WrongDecisions {
 
 /** A part of the board that can be touched. */
 export type Handle =
-  | { readonly kind: 'input' | 'decision'; readonly process: number }
-  | MessageHandle;
+  { readonly kind: 'input' | 'decision'; readonly process: number } | MessageHandle;
 
 export interface MessageHandle {
   readonly kind: 'message';

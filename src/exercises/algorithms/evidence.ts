@@ -12,9 +12,7 @@ import type { ReviewReason } from './review-reasons.js';
 
 /** How one test of a student's program ended. `stopped` means that it was ended from outside. */
 export type TestRun =
-  | Judgement
-  | Unjudged
-  | { readonly kind: 'stopped'; readonly rounds?: number | undefined };
+  Judgement | Unjudged | { readonly kind: 'stopped'; readonly rounds?: number | undefined };
 
 /** What is known about a run besides its result. */
 export interface RunContext {

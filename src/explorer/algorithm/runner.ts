@@ -15,9 +15,7 @@ export interface RunnerRequest {
 }
 
 export type RunnerReply<Answer = AnswerTo<PageQuestion>> =
-  | { readonly answer: Answer }
-  | { readonly error: string }
-  | { readonly steps: number };
+  { readonly answer: Answer } | { readonly error: string } | { readonly steps: number };
 
 /** Answers one of the page's questions at a time. A new question cancels the previous one. */
 export interface AlgorithmRunner {
@@ -36,8 +34,7 @@ export interface AlgorithmRunner {
  * of question that it asks at the same time, or it has a recording of one execution.
  */
 export type AnswerSource =
-  | { readonly newRunner: () => AlgorithmRunner }
-  | { readonly recording: ShownRun };
+  { readonly newRunner: () => AlgorithmRunner } | { readonly recording: ShownRun };
 
 /** Runs an algorithm for a page that has only a recording. The site's playground offers Python. */
 export interface RunnerOffer {

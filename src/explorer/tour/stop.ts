@@ -31,14 +31,7 @@ export interface TourStop {
  * - `limit` compares the ends of a link after one more round.
  */
 type StopKind =
-  | 'goal'
-  | 'attempt'
-  | 'move'
-  | 'link'
-  | 'part'
-  | 'contradiction'
-  | 'verdict'
-  | 'limit';
+  'goal' | 'attempt' | 'move' | 'link' | 'part' | 'contradiction' | 'verdict' | 'limit';
 
 interface MapEntry {
   readonly words: string;

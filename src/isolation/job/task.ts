@@ -38,12 +38,7 @@ export interface Task {
 }
 
 export type JobResult =
-  | Refutation
-  | Replay
-  | ValenceResult
-  | MalformedResult
-  | FormCheck
-  | ModuleContents;
+  Refutation | Replay | ValenceResult | MalformedResult | FormCheck | ModuleContents;
 
 /** The names of the algorithms in a module besides the one that was loaded. */
 export interface ModuleContents {

@@ -118,13 +118,7 @@ interface Undo<Ref> {
 }
 
 export type Statement<Ref> =
-  | LemmaUse<Ref>
-  | Messages<Ref>
-  | Proposal<Ref>
-  | Loop<Ref>
-  | Let<Ref>
-  | Condition<Ref>
-  | Undo<Ref>;
+  LemmaUse<Ref> | Messages<Ref> | Proposal<Ref> | Loop<Ref> | Let<Ref> | Condition<Ref> | Undo<Ref>;
 
 /** The indices of `rounds` and of the lemma's round in the list of numbers. */
 export const [ROUNDS, ROUND] = [2, 4] as const;

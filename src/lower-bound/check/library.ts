@@ -49,8 +49,7 @@ export async function readChain(
 
 /** The result of checking a chain. */
 export type ChainJudgement =
-  | { readonly kind: 'accepted'; readonly verdict: Accepted; readonly first?: number }
-  | FaultyChain;
+  { readonly kind: 'accepted'; readonly verdict: Accepted; readonly first?: number } | FaultyChain;
 
 /**
  * Checks a chain while reading it. The kernel checks the links, and this function checks the other
@@ -72,9 +71,7 @@ export async function judgeChain(
 
 /** `undecided` means that no step is known to be false, but a gap is beyond the limits. */
 export type SketchJudgement =
-  | ChainJudgement
-  | Sketch
-  | { readonly kind: 'undecided'; readonly diagnostic: Diagnostic };
+  ChainJudgement | Sketch | { readonly kind: 'undecided'; readonly diagnostic: Diagnostic };
 
 /** Like `judgeChain`, but fills each gap with links, which the kernel checks. */
 export async function judgeSketch(

@@ -14,8 +14,7 @@ export type ParsedExecution =
   | { readonly kind: 'pattern'; readonly pattern: ExecutionPattern };
 
 export type ExecutionSyntax =
-  | ParsedExecution
-  | { readonly kind: 'invalid'; readonly fault: NotationFault | PatternFault };
+  ParsedExecution | { readonly kind: 'invalid'; readonly fault: NotationFault | PatternFault };
 
 /** The parameters are those of `parseExecution`. */
 export function parseTyped(

@@ -46,8 +46,4 @@ export type SearchOutline = (
 
 /** The messages that the Byzantine processes of a search send. */
 export type ForgedMessages =
-  | 'own'
-  | 'whole'
-  | 'mixed'
-  | 'damaged'
-  | `edit-${'replaced' | 'added' | 'longer' | 'damaged'}`;
+  'own' | 'whole' | 'mixed' | 'damaged' | `edit-${'replaced' | 'added' | 'longer' | 'damaged'}`;

@@ -17,9 +17,7 @@ interface ImpossibleStart {
 
 /** A chosen slot, a server's vote in a slot, or a server's promise. */
 export type StartPart =
-  | `chosen ${number}`
-  | `vote of ${number} in ${number}`
-  | `promise of ${number}`;
+  `chosen ${number}` | `vote of ${number} in ${number}` | `promise of ${number}`;
 
 /** The initial state that a story (a scripted Multi-Paxos scenario) describes. */
 interface Start {

@@ -2,8 +2,7 @@ import type { Value } from '../../../kernel/model/execution.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 
 type State =
-  | { readonly bit: Value; readonly needed: number; readonly trusted: readonly number[] }
-  | 'gave up';
+  { readonly bit: Value; readonly needed: number; readonly trusted: readonly number[] } | 'gave up';
 
 /**
  * Uniform consensus with general omissions and n > 2f, after an idea of Parvedy and Raynal. The
