@@ -27,7 +27,7 @@ test('the index lists every bundled scenario by subject (npm run docs rewrites i
 
 test('the table of slides has the command of each of the lecture’s scenarios, in order', () => {
   const page = readFileSync(`${ROOT}docs/reference/slides.md`, 'utf8');
-  const rows = [...page.matchAll(/`(.*)` \| .*scenarios\/(.*)\/scenario\.json/g)];
+  const rows = [...page.matchAll(/`(.*)` +\| .*scenarios\/(.*)\/scenario\.json/g)];
   const runOf = (name: string) =>
     JSON.parse(readFileSync(`${ROOT}scenarios/${name}/scenario.json`, 'utf8')).run;
   expect(rows.map(([, run, name]) => [name, run])).toEqual(
