@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { draws, law } from '../../law.js';
 import { judged } from '../../oracle/statements.js';
 import { gradeOf, guessesIn } from './guessed.js';
@@ -20,6 +20,12 @@ law([fc.noBias(meaning).filter(isProof), fc.noBias(styles)], options)(
     if (status === 'open' && guesses.length === 0) expect(codes, text).toContain('format.syntax');
   },
 );
+
+test('a proof stays open if its clause is misplaced and also counts down', async () => {
+  const lines = ['α_{j-1}^i ~ α_j^i', 'for j = n-1', 'α_j^i ~ β_j^i'];
+  const text = [...lines, 'β_{j-1}^i ~ β_j^i', 'for j = 1, …, 0', 'α_0^i ~ α_j^i'].join('\n');
+  expect((await gradeOf(text)).status).toBe('open');
+});
 
 law([fc.noBias(meaning).filter((it) => it.some(isFalse)), fc.noBias(styles)], options)(
   'in any layout, a false statement is rejected or gets a note at its line',

@@ -32,6 +32,7 @@ export function withNeighboursClause(
         `line ${firstLineOf(statement)}`,
       remedy: OWN_LINE,
       mayRescue: true,
+      mayCountDown: added.some((it) => it.lists.length > 0),
     };
   });
 }
