@@ -92,7 +92,7 @@ function valueNamedBy(answer: unknown, { valueNames }: AlgorithmModel): Value | 
 /** A string, or the value of an enum member. */
 function wordOf(answer: unknown): string | number | undefined {
   if (typeof answer === 'string') return answer;
-  return answer instanceof ForeignValue ? answer.word : undefined;
+  return ForeignValue.is(answer) ? answer.word : undefined;
 }
 
 /** A frozen copy that depends only on the content, not on the order of fields or the sign of 0. */

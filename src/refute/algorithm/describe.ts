@@ -31,6 +31,13 @@ export class ForeignValue {
     /** The value of an enum member, if that is a string or may be an input value. */
     readonly word?: string | number,
   ) {}
+
+  readonly #isForeign = true;
+
+  /** Unlike `instanceof`, this runs no trap of a user's proxy. */
+  static is(value: unknown): value is ForeignValue {
+    return typeof value === 'object' && value !== null && #isForeign in value;
+  }
 }
 
 /** One of the algorithm's functions returned a promise. */
