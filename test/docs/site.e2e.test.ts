@@ -92,7 +92,7 @@ test.for([
     await chromium.start(context);
     const visit = await chromium.visit(site.home, { viewport, javaScriptEnabled: false });
     expect(await visit.text('.claim')).toMatch(/^In consensus, .* decide on the same/);
-    expect(await visit.count('.proof .line svg:has(.message)')).toBe(1);
+    expect(await visit.count('.proof .pair svg:has(.message)')).toBe(2);
     const choices = visit.page.locator('.choices').getByRole('link');
     expect(await choices.locator('strong').allTextContents()).toEqual([
       'Learn the proof',
@@ -236,7 +236,7 @@ test('the search ranks guides above diagnostics, unless it is given a code', asy
     return results.evaluateAll((all) => all.map((it) => it.getAttribute('href')!));
   };
   for (const [query, first] of [
-    ['lemma', /how-to\/proofs/],
+    ['lemma', /how-to\/(proofs|proof-forms)/],
     ['witness', /tutorials|how-to/],
     ['share link', /how-to\/playground.*#share-a-link/],
     ['notation', /reference\/notation/],

@@ -101,6 +101,7 @@ test('LaTeX has every sign without a package, also as an index', (context) => {
     ...[...labels, '⊈ ≮ 2ⁿ⁻¹ x₊ ‹a›'].map((it) => `${tex(it)}\\par`),
     '\\end{document}',
   ]);
+  expect(log).toContain('Output written');
   expect(log).not.toMatch(/Missing character|undefined/);
 });
 

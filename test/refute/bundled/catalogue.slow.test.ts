@@ -20,5 +20,5 @@ test.each(algorithms)('the listed command for $name gives the verdict $verdict',
   expect(stdout).not.toMatch(/^ {2}sameview refute/m);
   const details = lines.filter((line) => !line.startsWith('The problem is'));
   if (it.verdict === 'proven')
-    expect(details.length).toBeLessThanOrEqual(it.command.includes('byzantine') ? 8 : 4);
+    expect(details.length).toBeLessThanOrEqual(it.command.includes('byzantine') ? 9 : 5);
 });

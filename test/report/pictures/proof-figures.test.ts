@@ -73,6 +73,7 @@ test('the levels give the values of the titles that they show', async () => {
 });
 
 test('no values are given if the rows have names, or if none fit all titles', async () => {
+  expect(await drawn('')).toContain('shown for');
   expect(await drawn('--process-names a,b,c,d,e')).not.toContain('shown for');
   expect(await drawn('', GENERAL.replace('α_{j+1}^i', 'α_{j+2}^i'))).not.toContain('shown for');
 });
