@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { execFileSync, execSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 
 /*
  * `npm run bench -- baseline [check|scenarios] [PAIRS]` compares a command with a fixed earlier
@@ -48,7 +48,8 @@ const baseline = mkdtempSync(join(tmpdir(), 'sameview-'));
 try {
   execFileSync('git', ['clone', '--quiet', '--no-checkout', '.', baseline]);
   execFileSync('git', ['checkout', '--quiet', comparison.commit], { cwd: baseline });
-  symlinkSync(resolve('node_modules'), join(baseline, 'node_modules'), 'junction');
+  // The earlier version needs its own dependencies, because it may not build with today's.
+  execSync('npm ci --silent --ignore-scripts --no-audit --prefer-offline', { cwd: baseline });
   execFileSync(process.execPath, ['tools/build/run.js', 'code', 'pages'], { cwd: baseline });
   const jobs = Object.entries(comparison.jobs(baseline));
   console.table(Object.fromEntries(jobs.map(([name, words]) => [name, compared(words)])));
