@@ -1,11 +1,12 @@
 import { spawnSync } from 'node:child_process';
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Interrupted } from '../../src/cli/io.js';
 import { run } from '../../src/cli/run.js';
 import { sameview } from '../cli/sameview.js';
 import { PROGRAM, sharedFolder, writerIn } from '../folder.js';
 import { testIo, type World } from '../io.js';
-import { posixTest } from '../law.js';
+import { draws, posixTest } from '../law.js';
 
 const folder = sharedFolder();
 const write = writerIn(folder);
@@ -103,6 +104,34 @@ describe.each(Object.keys(COMMANDS))('%s', (command) => {
     expect(text).not.toMatch(/no\s+algorithm/i);
   });
 });
+
+test('a mistyped chain gets the same error in quotes as in a file', async () => {
+  const mistyped = fc.constantFrom('alfa_1', 'α_', '00x', '000 p0@', '(j < 2) α_j^0', 'start');
+  const chains = fc.tuple(
+    fc.oneof(mistyped, fc.constantFrom('000', 'α^0')),
+    fc.constantFrom('~', '≈', '~p1', String.raw`\sim`),
+    mistyped,
+  );
+  const errorOf = async (command: string, argument: string) => {
+    const { exit, text } = await outcome(command, [argument, ...SIZE]);
+    return [exit, /:1:\d+: [a-z]+\.[a-z-]+: .*/.exec(text)![0]];
+  };
+  await fc.assert(
+    fc.asyncProperty(chains, fc.constantFrom(...Object.keys(COMMANDS)), async (words, command) => {
+      const chain = words.join(' ');
+      const file = write('mistyped.txt', chain);
+      expect(await errorOf(command, chain)).toEqual(await errorOf(command, file));
+    }),
+    { numRuns: draws(200) },
+  );
+});
+
+test.each(['000 # unlike A ~ it', '000 p0*1:p1="a ~ b"'])(
+  'draw takes %s for one execution',
+  async (execution) => {
+    expect(await sameview(['draw', execution])).toMatchObject({ exit: 0, stderr: '' });
+  },
+);
 
 test.each(['textbook', 'short', 'shortest'])('every command has the %s strategy', async (name) => {
   const options = `-n 4 -f 1 --strategy ${name}`;

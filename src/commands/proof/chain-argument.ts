@@ -27,10 +27,20 @@ export async function openFileOrChain(
   return { path: '-', name, quoted: shellWord(path, context.shell), input };
 }
 
-/** Whether a text has a sign between two executions, on one line or across a line break. */
+/**
+ * Whether a text has a sign between two executions, on one line or across a line break. If the
+ * sign has spaces around it, the executions may be mistyped, so that the error points at the
+ * mistake instead of reporting a missing file.
+ */
 export function isChain(text: string): boolean {
   const lines = text.split(/\r?\n/);
-  return [lines.join(' '), ...lines].some(hasStep);
+  return hasSpacedSign(lines) || [lines.join(' '), ...lines].some(hasStep);
+}
+
+function hasSpacedSign(lines: readonly string[]): boolean {
+  // A comment starts with #, and a forged message with *. Either may contain any text.
+  const notation = lines.map((line) => line.split(/[#*]/, 1)[0]).join(' ');
+  return /\S\s+[~≈]\S*\s+\S/.test(plainNotation(notation));
 }
 
 function hasStep(line: string): boolean {
