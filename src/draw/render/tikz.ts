@@ -34,7 +34,7 @@ export function tikzPages(parts: readonly Figure[], options: TikzOptions): strin
 /**
  * Renders the parts of a figure below each other, so that a page can end between them. The first
  * part stays with the line above it, which is often a heading, unless both might not fit on a page.
- * Within a box, as in `\resizebox`, the parts form one column that is as wide as they are.
+ * Within a box, a table cell or a formula, the parts form one column that is as wide as they are.
  */
 export function tikzColumn(parts: readonly Figure[], options: TikzOptions): string {
   const { scale = 1, within } = options;
@@ -43,8 +43,10 @@ export function tikzColumn(parts: readonly Figure[], options: TikzOptions): stri
   const { width, height } = parts[0]!;
   const narrowed = within === undefined ? '' : `\\ifdim\\hsize>${within}\\hsize=${within}\\fi`;
   return fragment([
-    '\\ifnum\\ifhmode\\ifinner1\\else0\\fi\\else0\\fi=1',
-    `\\vbox\\bgroup\\hsize=${length(width)}${narrowed}\\else\\par\\bgroup\\fi`,
+    // Without \relax, TeX would test the mode before it has started a table cell.
+    '\\relax\\ifnum\\ifhmode\\ifinner1\\else0\\fi\\else\\ifmmode1\\else0\\fi\\fi=1',
+    // A table redefines \par so that it does nothing.
+    `\\vbox\\bgroup\\let\\par\\endgraf\\hsize=${length(width)}${narrowed}\\else\\par\\bgroup\\fi`,
     `\\ifdim${length(height)}<0.6\\textheight\\penalty10000 \\fi\\noindent`,
     ...first!,
     ...others.flatMap((it) => ['\\par\\parskip=0pt\\nointerlineskip\\noindent', ...it]),

@@ -41,7 +41,7 @@ test('TeX compiles a standalone figure to a single page as wide as the figure', 
   }
 });
 
-test('every picture fits on an article’s letter pages, also at half and double size', (context) => {
+test('every picture fits on letter pages, and a sample at half and double size', (context) => {
   const pdflatex = tool('LaTeX', context);
   const pictures = [
     ...Object.values(PICTURES).map((it) => render(it, { format: 'tikz' })),
@@ -63,13 +63,16 @@ test('every picture fits on an article’s letter pages, also at half and double
   expect(log).not.toMatch(/Overfull|Missing character|undefined/);
 });
 
-test('a figure of several pages can be centred, boxed or compiled on its own', (context) => {
+test('a figure of several pages fits in any context, or compiles on its own', (context) => {
   const pdflatex = tool('LaTeX', context);
   const tall = { format: 'tikz', height: 150 } as const;
   const picture = render(PICTURES.strip, tall);
   const log = logOf(pdflatex, [
     '\\documentclass{article}\\usepackage{tikz}\\begin{document}',
     `\\begin{center}${picture}\\end{center}`,
+    `\\begin{tabular}{c}${picture}\\end{tabular}\\par`,
+    `\\[${picture}\\]`,
+    `\\begin{itemize}\\item ${picture}\\end{itemize}`,
     `\\setbox1\\hbox{${picture}}\\typeout{boxed: \\the\\wd1}`,
     '\\end{document}',
   ]);
