@@ -28,8 +28,8 @@ function texPart(part: LabelPart): string {
 
 /** A space ends a command that a letter would otherwise continue. */
 function math(text: string): string {
-  return text.replace(/[^ -~]/g, (it, at: number) => {
-    return MATH[it] + (it !== '−' && at + 1 < text.length ? ' ' : '');
+  return text.replace(/[^ -~]/gu, (it, at: number) => {
+    return MATH[it] + (it !== '−' && at + it.length < text.length ? ' ' : '');
   });
 }
 
@@ -113,7 +113,8 @@ function simplified(character: string): string {
   // A raised letter would lose its position, and a Cyrillic one only looks like a Latin one.
   if (/\p{Lm}|\p{Script=Cyrillic}/u.test(character)) return character;
   const plain = character.normalize('NFKC');
-  return plain === character ? withoutLookalikes(character) : plain;
+  // An accent on its own, such as ´, would become a space with a mark, and then only a space.
+  return plain === character || /^ \p{M}/u.test(plain) ? withoutLookalikes(character) : plain;
 }
 
 function withOneAccent(letter: string, marks: readonly string[]): string {

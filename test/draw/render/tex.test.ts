@@ -16,7 +16,15 @@ test('every character of a sign, a name or an index in the notation is typeset',
     .filter((it) => isRead.test(it) && /\p{Assigned}/u.test(it));
   expect(letters.length).toBeGreaterThan(300);
   const all = [...spelled(SPELLINGS), ...spelled(CLAUSE_SPELLINGS), ...letters];
-  expect(all.filter((it) => tex(it).includes('U+'))).toEqual([]);
+  const labels = [...all, ...letters.map((it) => `${it}_1`)];
+  expect(labels.filter((it) => /U\+|undefined/.test(tex(it)))).toEqual([]);
+});
+
+test('no visible character vanishes', () => {
+  const characters = Array.from({ length: 0x3000 }, (_, code) => String.fromCodePoint(code));
+  const visible = characters.filter((it) => /[\p{L}\p{N}\p{P}\p{S}]/u.test(it));
+  expect(visible.length).toBeGreaterThan(9000);
+  expect(visible.filter((it) => tex(it).trim() === '')).toEqual([]);
 });
 
 /** For each sign, a statement or definition with a place for its spelling. */
