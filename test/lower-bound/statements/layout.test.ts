@@ -27,6 +27,11 @@ test('a proof stays open if its clause is misplaced and also counts down', async
   expect((await gradeOf(text)).status).toBe('open');
 });
 
+test.each(['0, …, 1', '0, 1'])('the list %s of a neighbour excuses nothing', async (list) => {
+  const text = `α_{j-2}^i ~ β_j^i\nα_j^i ~ α_{j+1}^i for j = ${list}`;
+  expect((await gradeOf(text)).status).toBe('wrong');
+});
+
 law([fc.noBias(meaning).filter((it) => it.some(isFalse)), fc.noBias(styles)], options)(
   'in any layout, a false statement is rejected or gets a note at its line',
   async (statements, style) => {

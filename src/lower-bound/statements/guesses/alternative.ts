@@ -13,6 +13,4 @@ export interface AlternativeReading {
   readonly mayBeFalse?: boolean;
   /** Whether it could replace the statement if that is false. */
   readonly mayRescue?: boolean;
-  /** Whether it may be empty only because a list such as `1, …, 0` is read as counting up. */
-  readonly mayCountDown?: boolean;
 }

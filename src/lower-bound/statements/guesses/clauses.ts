@@ -1,5 +1,5 @@
 import { groupBy } from '../../../collections/groups.js';
-import { type ClauseCondition, conditionOn } from '../../../model/notation/clause.js';
+import { amongRanges, type ClauseCondition, conditionOn } from '../../../model/notation/clause.js';
 import { variablesOf } from '../../../model/notation/index-expression.js';
 import { OWN_LINE, withOwnClauses } from '../clause-scope.js';
 import type { InstanceList } from '../instances.js';
@@ -25,16 +25,27 @@ export function withNeighboursClause(
   return layout.neighboursOf(statement).flatMap((conditions) => {
     const added = applicable(conditions, statement).filter((it) => !own.includes(it));
     if (added.length === 0) return [];
-    return {
-      statement: { ...statement, conditions: [], inherited: [...own, ...added] },
+    const clauses = added.some((it) => it.lists.length > 0) ? [added, reversed(added)] : [added];
+    return clauses.map((clause) => ({
+      statement: { ...statement, conditions: [], inherited: [...own, ...clause] },
       assumed:
         `the clause on line ${added[0]!.line} was not applied to ` +
         `line ${firstLineOf(statement)}`,
       remedy: OWN_LINE,
       mayRescue: true,
-      mayCountDown: added.some((it) => it.lists.length > 0),
-    };
+    }));
   });
+}
+
+/** A clause whose lists count down, as `for j = 1, …, 0` is probably meant to. */
+function reversed(clause: readonly ClauseCondition[]): readonly ClauseCondition[] {
+  return clause.flatMap((condition) =>
+    condition.lists.length === 0
+      ? condition
+      : condition.lists.map(({ subject, from, to }) =>
+          amongRanges(subject, [{ from: to, to: from }]),
+        ),
+  );
 }
 
 /** In `for all i, j ≥ 1`, the bound may be meant for j alone. */

@@ -76,18 +76,12 @@ export class FileGuesses {
       const links = yield* (doubt.trials ?? trials).of(doubt.statement);
       if (links.verdict === 'unknown' && doubt.mayRescue)
         this.#record(doubt, 'it might hold, but it is too large to try that');
-      if (links.verdict === 'no instance') yield* this.#recordEmptyList(doubt);
       if (links.verdict !== 'holds') continue;
       if ((yield* trials.of(doubt.actual)).verdict !== 'false') more.push({ doubt, links });
       else if (doubt.mayRescue) this.#record(doubt, 'the statement would hold');
     }
     for (const { doubt } of yield* this.#needed(more, requirements))
       this.#record(doubt, 'the statement would give links that the chain lacks');
-  }
-
-  *#recordEmptyList(doubt: Doubt): Work<void> {
-    if (doubt.mayCountDown && (yield* this.trials.of(doubt.actual)).verdict === 'false')
-      this.#record(doubt, 'it might hold, if the list were to count down');
   }
 
   /** The readings whose links complete the chain, if all of them together do. */
