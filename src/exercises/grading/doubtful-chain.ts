@@ -4,6 +4,8 @@ import { codeOf, type FaultyChain, positionOf } from '../../lower-bound/faults/f
 import { plainNotation } from '../../lower-bound/read/markup.js';
 import { ONLY_ELLIPSIS } from '../../lower-bound/read/parse-line.js';
 import { termsOf } from '../../lower-bound/read/terms.js';
+import { type Definitions, isTextbookName } from '../../model/notation/definitions.js';
+import { parseTyped } from '../../model/notation/parse.js';
 import { ELLIPSIS } from '../../model/notation/signs.js';
 
 /* Answers whose verdict a person should confirm. */
@@ -16,8 +18,11 @@ export function mayFailByGuess({ faults }: FaultyChain, guesses: readonly Readin
   });
 }
 
-/** Whether the only step in a text is an ellipsis, as in `α^0 ~ … ~ α_3^0`. */
-export function isOneEllipsis(text: string): boolean {
+/**
+ * Whether the only step in a text is an ellipsis, as in `α^0 ~ … ~ α_3^0`, and neither of its ends
+ * is a name that the author has defined.
+ */
+export function isOneEllipsis(text: string, definitions: Definitions): boolean {
   if (!new RegExp(ELLIPSIS).test(text)) return false;
   const lines = text.replace(/[#%].*/g, '').split('\n');
   const steps = lines
@@ -28,5 +33,14 @@ export function isOneEllipsis(text: string): boolean {
   const links = steps.filter(
     ({ sign }, i) => (sign === '~' || sign === '≈') && !isEllipsis(i) && !isEllipsis(i - 1),
   );
-  return ellipses.length === 1 && links.length === 0;
+  const ends = steps.filter((_, i) => isEllipsis(i - 1) || isEllipsis(i + 1));
+  const hasOwnEnd = ends.some((it) => isOwnName(it.text, definitions));
+  return ellipses.length === 1 && links.length === 0 && !hasOwnEnd;
+}
+
+function isOwnName(text: string, definitions: Definitions): boolean {
+  const parsed = parseTyped(text);
+  if (parsed.kind !== 'pattern' || parsed.pattern.start.kind !== 'name') return false;
+  const name = parsed.pattern.start;
+  return definitions.isOwn(name) || !isTextbookName(name);
 }

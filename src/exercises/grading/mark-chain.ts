@@ -103,7 +103,7 @@ async function markJudged(
     return simpleMarking('open', checked.diagnostic.code, checked.diagnostic.message);
   if (checked.status !== 'rejected') {
     const { links } = checked.verdict;
-    if (links > 1 && checked.definitions?.size === 0 && isOneEllipsis(text))
+    if (links > 1 && checked.definitions && isOneEllipsis(text, checked.definitions))
       return simpleMarking('open', 'answer.unclear', RESTATES_QUESTION);
     return {
       status: 'right',

@@ -76,6 +76,8 @@ describe('the grade', () => {
 
   test.each([
     ['α^0 ≈ … ≈ α_3^0', 'open'],
+    ['X := 0000\nα^0 ~ … ~ α_3^0', 'open'],
+    ['α_j^i := α_j^i\nα_0^0 ~ … ~ α_3^0', 'right'],
     ['α^0 ~ α_1^0 ~ … ~ α_3^0', 'right'],
     ['A_j := 0^n p0@1-p_1..p_j\nA_1 ~ … ~ A_3', 'right'],
   ])('of %j is %s, since one ellipsis over α only restates a question', async (text, status) => {
