@@ -25,6 +25,13 @@ test.each([
   expect(namesIn(await drawn(line))).toBe(titles);
 });
 
+test('--blank-witnesses asks for every link of a list, and reports an invalid one', async () => {
+  const { stdout, stderr } = await sameview("draw 000 '000 p0@1-p2' 111 --blank-witnesses");
+  const valid = await sameview("draw 000 '000 p0@1-p2' '000 p0@1' --blank-witnesses");
+  expect(stdout.match(/~/g)).toEqual(valid.stdout.match(/~/g));
+  expect(stderr).toContain('link 2 is invalid');
+});
+
 test('an excerpt that is selected by name keeps the decision of the earlier links', async () => {
   expect(await drawn(`${BY_HAND} --strip alpha_2^0..beta_2^0`)).toBe(
     await drawn(`${BY_HAND} --strip 2..3`),

@@ -39,10 +39,12 @@ export type Drawn = ({ readonly picture: Drawable } | { readonly animation: Chai
  */
 export async function drawGiven(
   context: Context,
-  excerpt: Excerpt,
+  given: Excerpt,
   options: Omit<DrawOptions, 'failures'>,
-  arrangement: Arrangement = (['single', 'link'] as const)[excerpt.steps.length - 1] ?? 'strip',
+  arrangement: Arrangement = (['single', 'link'] as const)[given.steps.length - 1] ?? 'strip',
 ): Promise<Drawn> {
+  // Whoever asks for the witnesses means a chain, and a missing blank would give away an answer.
+  const excerpt = options.blankWitnesses ? { ...given, isList: false } : given;
   const drawn = await drawExcerpt(context, withLabels(excerpt), arrangement, options);
   for (const index of omittedLabels(excerpt))
     await context.note(
