@@ -42,21 +42,16 @@ async function runPipeline({ commands, directory, environment }: Pipeline): Prom
       const input = inputs[i]!;
       const output = inputs[i + 1];
       const closed = (output?.closed ?? new AbortController()).signal;
-      let ignoresPipe = false;
-      // A command only looks at its input like this if it does not read a pipe.
-      const peekStdin = (): 'pipe' => {
-        ignoresPipe = true;
-        return 'pipe';
-      };
       const stage = await runCommand(words, {
         ...shared,
-        ...(i > 0 && { peekStdin }),
-        stdin: input.stream,
+        ...(i > 0 && { peekStdin: () => 'pipe' as const }),
+        stdin: input.read(),
         stdout: output ?? stdout,
         closed,
       });
       input.stream.destroy();
       output?.stream.end();
+      const ignoresPipe = i > 0 && !input.isRead && stage.report.failure === undefined;
       return { ...stage, report: { ...stage.report, ignoresPipe } };
     }),
   );
@@ -89,6 +84,12 @@ class Pipe implements Output {
   readonly stream = new PassThrough()
     .on('error', () => undefined)
     .on('close', () => this.closed.abort(new ClosedPipe()));
+  isRead = false;
+
+  async *read(): AsyncGenerator<Uint8Array> {
+    this.isRead = true;
+    yield* this.stream;
+  }
 
   async write(text: string | Uint8Array): Promise<void> {
     // The writer reuses its buffers, so the stream gets a copy.

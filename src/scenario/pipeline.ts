@@ -40,7 +40,7 @@ export interface CommandReport {
   /** The values of the arguments and options that are declared as paths. */
   readonly inputs?: readonly string[];
   readonly outputs?: readonly string[];
-  /** Set if the command generated its own proof, although the command before it wrote to it. */
+  /** Set if the command ran without reading what the command before it wrote. */
   readonly ignoresPipe?: boolean;
 }
 
@@ -50,7 +50,7 @@ export function ignoresPipe(result: PipelineResult | undefined): boolean {
 }
 
 export const IGNORED_PIPE_NOTE =
-  'note: a command in this pipeline does not read its input; add the argument - to it\n';
+  'note: a command in this pipeline does not read its input; give it - as its file\n';
 
 /** The pipeline was stopped or could not start; the message says why. */
 export class PipelineStopped extends Error {}

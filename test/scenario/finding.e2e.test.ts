@@ -61,10 +61,14 @@ test('a scenario without an exit code expects 0', async () => {
 });
 
 test.each([
-  ['', true],
-  [' -', false],
-])('a pipeline that ends in "check -n 3 -f 1%s" gets a note: %s', async (argument, isNoted) => {
-  write('scenario.json', { run: `generate -n 3 -f 1 | check -n 3 -f 1${argument}`, expect: {} });
+  ['check -n 3 -f 1', true],
+  ['check -n 3 -f 1 -', false],
+  ['check mine.chain', true],
+  ['check', false],
+  ['view 000', true],
+])('a pipeline that ends in "%s" gets a note: %s', async (command, isNoted) => {
+  write('mine.chain', 'n=3 f=1\n000 ~ 000 p0@1-p2\n');
+  write('scenario.json', { run: `generate -n 3 -f 1 | ${command}`, expect: {} });
   const { exit, stderr } = await sameview(['scenarios', folder]);
   expect([exit, stderr.includes('does not read its input')]).toEqual([0, isNoted]);
 });
