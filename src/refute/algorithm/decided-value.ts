@@ -62,7 +62,7 @@ export function decidedValue(answer: unknown, model: AlgorithmModel): Value | un
   if (spelled !== undefined) return spelled;
   const isName = model.keepsNames && isValue(valueNamedBy(answer, model), model);
   if (!isName && !allowsAnyData(model) && model.adversary !== 'byzantine') return undefined;
-  const source = answer instanceof ForeignValue ? answer.source : undefined;
+  const source = ForeignValue.is(answer) ? answer.source : undefined;
   const foreign = { $text: source, ...(isName && { $word: wordOf(answer) }) };
   try {
     return normalized(copyMessage(source === undefined ? answer : foreign)) as Value;

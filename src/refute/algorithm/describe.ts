@@ -75,7 +75,7 @@ export function describeAtLength(value: unknown): string {
 }
 
 function inspected(value: unknown, detail: InspectOptions): string {
-  if (value instanceof ForeignValue) return value.text;
+  if (ForeignValue.is(value)) return value.text;
   return inspect(value, {
     compact: true,
     breakLength: Number.POSITIVE_INFINITY,
