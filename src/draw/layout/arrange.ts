@@ -81,8 +81,11 @@ export function textBlock(content: string, width: number, size: number, role: Te
   return centred(lines(content, width, size), size, role);
 }
 
-/** Where prose may break, best first: after a sentence, after a colon, or not before a number. */
-const BREAKS = [/(?<=\.) /, /(?<=[.:]) /, / (?!\d)/];
+/**
+ * Where prose may break, best first: after a sentence, after a colon, or not before a number. The
+ * "9." that numbers a step is not a sentence.
+ */
+const BREAKS = [/(?<=\.)(?<!^\d+\.) /, /(?<=[.:])(?<!^\d+\.) /, / (?!\d)/];
 
 /** Like `textBlock`, but with the best breaks that fit in as few lines. */
 export function proseBlock(content: string, width: number, size: number, role: TextRole): Block {

@@ -48,7 +48,10 @@ export function recoveryFigure(subject: NamedRun, recovery: Recovery, steps: boo
 /** Unless all steps are asked for, only this many rollbacks and the last one get a slide. */
 const MAX_SLIDE_ROLLBACKS = 30;
 
-/** Each of those slides repeats the whole run, so together they draw at most this many messages. */
+/**
+ * Each slide repeats the whole run, so a large run gets fewer slides. This limits the number of
+ * messages on the slides of its first rollbacks, all together.
+ */
 const MAX_SLIDE_MESSAGES = 1500;
 
 /**
