@@ -16,7 +16,7 @@ export interface PageFragment {
   /** Selects a ≈ instead of a link, by the index of the part that is opened at each level. */
   readonly level?: readonly number[] | undefined;
   readonly process?: number | undefined;
-  /** Defaults to the tab with both executions. */
+  /** Defaults to the tab that draws the executions. */
   readonly tab?: string | undefined;
   /** Selects a stop of the tour instead, by name or counted from 0. Infinity is the last one. */
   readonly stop?: number | string | undefined;

@@ -20,6 +20,9 @@ export interface RowExecution {
   readonly index?: bigint | undefined;
 }
 
+/** The links between two executions of the chain. */
+export type ChainSpan = Pick<ProofLevel, 'from' | 'to' | 'isLink'>;
+
 export interface RowSign {
   readonly isLink: boolean;
   readonly witness?: number | undefined;
@@ -31,6 +34,8 @@ export interface RowSign {
   readonly peak?: number | undefined;
   /** The part of the chain that the sign opens. */
   readonly opens?: ProofLevel | undefined;
+  /** The step's own links, if the part that it opens may have others too. */
+  readonly span?: ChainSpan | undefined;
   /** Whether the author states no links for this ≈. */
   readonly isGap?: boolean | undefined;
   /** If the sign stands for steps that are left out, the index of the middle one. */

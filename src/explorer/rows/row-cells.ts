@@ -44,16 +44,19 @@ export function rowCells({ executions, signs }: ShownRow, drawing: RowDrawing): 
   const steps = signs.map((_, i) =>
     compare(model, executions[i]!.execution, executions[i + 1]!.execution),
   );
-  const viewport = rowViewport(steps, signs, drawing);
+  // An equation has only one execution, and so no step.
+  const ends = compare(model, executions[0]!.execution, executions.at(-1)!.execution);
+  const viewport = rowViewport(ends, steps, signs, drawing);
   const senders = sendersOfInterest(executions.map((it) => it.execution));
   const omitsMessages =
     !drawing.hasAllMessages &&
+    steps.length > 0 &&
     viewer === undefined &&
     viewport.processes.some((p) => (senders.get(p) ?? Infinity) > viewport.from);
   const footnoteOf = failureCounter(executions, model);
   const cells = executions.map((it, i): LevelCell => {
     const [step, sign] = [steps[i - 1], signs[i - 1]];
-    const shown = step?.second ?? steps[0]!.first;
+    const shown = step?.second ?? ends.first;
     const marks = step && changesIn(step, sign!);
     const past = viewer === undefined ? undefined : new CausalPast(model, shown, viewer);
     const full = executionDiagram({ model, shown, marks, past, viewport });
@@ -72,6 +75,7 @@ export function rowCells({ executions, signs }: ShownRow, drawing: RowDrawing): 
 
 /** The same processes and rounds in every diagram, chosen for what the steps change. */
 function rowViewport(
+  ends: Comparison,
   steps: readonly Comparison[],
   signs: readonly RowSign[],
   { model, zoom, viewer }: RowDrawing,
@@ -84,7 +88,6 @@ function rowViewport(
     ];
   });
   const pinned = [viewer, ...named, ...signs.map((it) => it.witness)].flatMap((it) => it ?? []);
-  const ends = compare(model, steps[0]!.first.execution, steps.at(-1)!.second.execution);
   return viewportOf(ends, { ...zoom, centre: undefined, pinned });
 }
 

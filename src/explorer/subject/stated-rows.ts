@@ -5,6 +5,7 @@ import type { KeptStep } from '../../lower-bound/check/kept-steps.js';
 import type { StatementExample, StatementWords } from '../../lower-bound/statements/examples.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { canonical } from '../../model/notation/same-execution.js';
+import type { LevelStep } from '../../report/pictures/levels-picture.js';
 import {
   crashNotationIn,
   definitionText,
@@ -53,7 +54,7 @@ export function statedRows(
     const notation = crashNotationIn([example, ...definitions].map((it) => it.text));
     const notes = [...notation, renumberingText(first, names)].filter((it) => !explained.has(it));
     for (const it of notes) explained.add(it);
-    const row = exampleRow(example.steps, model, first, names).map(
+    const row = withoutMiddle(exampleRow(example.steps, model, first, names)).map(
       ({ execution, name, witness, step, isGap }, j, all): StatedRowStep => ({
         execution: formatExecution(execution),
         name,
@@ -68,7 +69,7 @@ export function statedRows(
       text: mathematics(example.text),
       explanation: exampleText(example),
       definitions: [...definitions.map(definitionText), ...(notes[0] ? [notes.join(' ')] : [])],
-      steps: withoutMiddle(row),
+      steps: row,
     };
   });
 }
@@ -111,9 +112,10 @@ function spanFinder({
   };
 }
 
-function withoutMiddle(row: readonly StatedRowStep[]): readonly StatedRowStep[] {
+function withoutMiddle(row: readonly LevelStep[]): readonly LevelStep[] {
   if (row.length <= MAX_EXECUTIONS) return row;
-  const [{ execution, name }, ...rest] = row.slice(-2) as [StatedRowStep, ...StatedRowStep[]];
-  const words = moreSteps(row.length - 3);
-  return [...row.slice(0, 2), { execution, name, words }, ...rest];
+  const { execution, name } = row.at(-2)!;
+  const isGap = row.slice(2, -1).some((it) => it.isGap);
+  const middle = { execution, name, step: moreSteps(row.length - 3), isGap };
+  return [...row.slice(0, 2), middle, row.at(-1)!];
 }

@@ -3,7 +3,12 @@ import { capitalize } from '../../text/capitalize.js';
 import type { Names } from '../../text/names.js';
 import { embeddedExecution } from '../embedded-chain.js';
 import { listedRow, type RowSign } from '../rows/proof-row.js';
-import { type GivenChain, MAX_OWN_STOPS, type StatedRow } from '../subject/subject.js';
+import {
+  type GivenChain,
+  MAX_OWN_STOPS,
+  type StatedRow,
+  type StatedRowStep,
+} from '../subject/subject.js';
 import { contradictionStop } from './ends.js';
 import type { TourStop } from './stop.js';
 
@@ -28,24 +33,26 @@ function statementStop(statement: StatedRow, whole: ProofLevel): TourStop {
     execution: embeddedExecution(execution),
     name,
   }));
-  const signs = steps.slice(1).map(
-    ({ witness, words = '', isGap, span }): RowSign => ({
-      isLink: witness !== undefined,
-      witness,
-      words,
-      isGap,
-      opens: span && levelAround(whole, BigInt(span[0]), BigInt(span[1])),
-    }),
-  );
+  const signs = steps.slice(1).map((step) => signOf(step, whole));
+  const isGap = signs.some((it) => it.isGap);
   return {
     kind: 'part',
     level: signs.find((it) => it.opens)?.opens ?? whole,
     title: `${title}: ${text}`,
     text: [['', explanation]],
     definitions,
-    row: signs.length > 0 ? listedRow({ executions, signs }) : undefined,
-    entry: { words: signs.some((it) => it.isGap) ? `${title} (gap)` : title },
+    row: listedRow({ executions, signs }),
+    entry: { words: isGap ? `${title} (gap)` : title, isGap },
   };
+}
+
+function signOf({ witness, words = '', isGap, span }: StatedRowStep, whole: ProofLevel): RowSign {
+  const sign = { isLink: witness !== undefined, witness, words, isGap };
+  if (span === undefined) return sign;
+  const from = BigInt(span[0]);
+  const to = BigInt(span[1]);
+  const opens = levelAround(whole, from, to);
+  return { ...sign, opens, span: opens && { from, to, isLink: to === from + 1n } };
 }
 
 /** The smallest level with both executions, unless the page ends before them. */

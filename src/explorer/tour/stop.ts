@@ -37,4 +37,6 @@ interface MapEntry {
   readonly words: string;
   /** How many crashes the move needs at once. */
   readonly crashes?: number;
+  /** Whether the statement has a gap, so that it must not be marked as done. */
+  readonly isGap?: boolean;
 }

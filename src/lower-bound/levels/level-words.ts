@@ -1,6 +1,7 @@
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Execution, Model } from '../../kernel/index.js';
 import { faultyIn } from '../../model/failures/omissions.js';
+import { isSame } from '../../model/notation/same-execution.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { count, plural } from '../../text/count.js';
 import { type Names, processName, valueName } from '../../text/names.js';
@@ -40,8 +41,13 @@ export function levelAction(level: ProofLevel, names: Names): string {
     case 'resend':
       return actionTitle(action, names);
     case 'other':
-      return own || (level.isLink ? 'change nothing' : `links ${level.from + 1n} to ${level.to}`);
+      return own || numberedAction(level);
   }
+}
+
+function numberedAction({ isLink, first, last, from, to, chain }: ProofLevel): string {
+  if (!isLink) return `links ${from + 1n} to ${to}`;
+  return isSame(first, last, chain.model.rounds) ? 'change nothing' : `link ${to}`;
 }
 
 function hasOwnNames(level: ProofLevel): boolean {

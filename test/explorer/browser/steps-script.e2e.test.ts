@@ -29,7 +29,7 @@ describe('the page of a run', () => {
     expect(await visit.title()).toMatch(/because it crashed$/);
   });
 
-  test('animates the recovery line unless the reader prefers reduced motion', async () => {
+  test('animates the cut unless the reader prefers reduced motion', async () => {
     const run = 'scenarios/recover-domino/domino.run';
     const address = `${await chromium.write(['explore', run])}#link=5`;
     const lines = async (reducedMotion: 'reduce' | 'no-preference'): Promise<readonly string[]> => {

@@ -2,17 +2,20 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { shownPart } from '../../../src/explorer/rows/proof-row.js';
 import type { TourStop } from '../../../src/explorer/tour/stop.js';
+import { levelAction } from '../../../src/lower-bound/levels/level-words.js';
 import { isSame } from '../../../src/model/notation/same-execution.js';
 import { sameview } from '../../cli/sameview.js';
 import { stopsOf, written } from './subjects.js';
 
 const TWO_CRASHES = readFileSync('examples/slides/two-crashes.chain', 'utf8');
 const SKETCH = 'n=4 f=1\nα^i ≈ α_{n-1}^i\nβ_{n-1}^i ≈ α^{i+1}\nα_{n-1}^i ~ β_{n-1}^i\n';
+const LINKS = 'α_j^i ~ α_{j+1}^i\nα_{n-1}^i ~ β_{n-1}^i\n';
+const EQUATION = `n=3 f=1\n${LINKS}β_j^i ~ β_{j+1}^i\nα_0^i = α^i\n`;
 
 const statementsOf = async (text: string) => stopsOf(await written(text)).filter((it) => it.entry);
 const signsOf = ({ row }: TourStop) => Array.from({ length: row!.size }, (_, i) => row!.sign(i));
 
-test.each([TWO_CRASHES, SKETCH])(
+test.each([TWO_CRASHES, SKETCH, EQUATION])(
   'a file’s tour has the headings, comments and steps of draw --levels (%#)',
   async (stdin) => {
     const { stdout } = await sameview('draw - --levels --format text --width 500', { stdin });
@@ -21,7 +24,7 @@ test.each([TWO_CRASHES, SKETCH])(
     expect(stops).toHaveLength(drawn.length);
     for (const [i, stop] of stops.entries()) {
       const [heading, explanation, ...rest] = drawn[i]!.trim().split('\n');
-      expect(heading!.slice(0, 12)).toBe(stop.title!.slice(0, 12));
+      expect(heading!.replace(/ \(.* here\)$/, '')).toBe(stop.title);
       expect(stop.text![0]![1].slice(0, 20)).toBe(explanation!.slice(0, 20));
       expect(rest).toHaveLength(stop.row!.size + 1);
       for (const [j, { words }] of signsOf(stop).entries()) expect(rest[j + 1]).toContain(words);
@@ -76,7 +79,16 @@ test('a long statement keeps both ends, and its steps add up', async () => {
   expect(signs.reduce((sum, it) => sum + Number(/^(\d+) more/.exec(it.words)?.[1] ?? 1), 0)).toBe(
     39,
   );
+  expect(signs.filter((it) => it.opens === undefined)).toEqual([]);
   expect(executions.at(-1)!.name).toMatch(/^α_\{?39/);
+});
+
+test.each([
+  ['000 p0@1- ~ 000 p0@2', 'change nothing'],
+  ['000 ≈ 111 p0@1', 'link 1'],
+])('the only link of %s is described as "%s"', async (chain, words) => {
+  const [, stop] = stopsOf(await written(`n=3 f=1 rounds=2\n${chain}\n`));
+  expect(levelAction(stop!.level, {})).toBe(words);
 });
 
 test('the tour of a plain chain visits its outermost parts', async () => {

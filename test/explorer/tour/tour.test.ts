@@ -144,7 +144,10 @@ describe.each(SIZES)('the tour for n=%d and f=%d', (n, f) => {
         unused.delete(pattern);
       }
     // With one round, no message of an earlier round is lost.
-    expect(unused.size).toBe(f === 1 ? 5 : 0);
+    const earlier = ['round left', 'already silent', 'now crashes', 'borrows', 'has more than'];
+    expect([...unused].map((it) => it.source)).toEqual(
+      f === 1 ? earlier.map((words) => expect.stringContaining(words)) : [],
+    );
   });
 
   test('uses only moves that it has shown', () => {

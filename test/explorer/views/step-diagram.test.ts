@@ -40,7 +40,7 @@ describe('the domino effect step by step', async () => {
     }
   });
 
-  test('animates the recovery line only backwards, from its old to its new position', () => {
+  test('animates the cut only backwards, from its old to its new position', () => {
     const [from, to] = [stepDiagram(subject, 3), stepDiagram(subject, 4)];
     const columns = [0, 0.25, 0.5, 0.75, 1].map((share) =>
       sweepingLine(from, to, share).map((spot) => (typeof spot === 'string' ? spot : spot.column)),

@@ -71,10 +71,10 @@ export class ProofMap {
     const position = this.tour.indexOf(current);
     const entries = this.tour.map(({ entry, level }, stop) => {
       if (entry === undefined) return undefined;
-      const { words, crashes } = entry;
+      const { words, crashes, isGap } = entry;
       const done = h('b', { role: 'img', 'aria-label': 'done' }, '\u00a0✓');
       const content = [
-        h('span', {}, label(words), stop < position ? done : undefined),
+        h('span', {}, label(words), stop < position && !isGap ? done : undefined),
         crashes === undefined ? undefined : this.#tokens(crashes),
       ];
       const look = { 'aria-current': stop === position && 'step' };

@@ -106,7 +106,8 @@ export class RowView {
         it.style.cssText = `left: ${x * scale}px; top: ${y * scale}px`;
         return it;
       };
-      if (!isNarrow) return h('div', { class: 'line' }, svg, signs.map(placed));
+      if (!isNarrow || signs.length === 0)
+        return h('div', { class: 'line' }, svg, signs.map(placed));
       const { sign } = symbolOf(cells[start]!.relation!);
       const between = placed(h('strong', { class: 'sign', 'aria-hidden': 'true' }, sign), 0);
       return h('div', { class: 'narrow' }, signs, h('div', { class: 'line' }, svg, between));
@@ -124,8 +125,12 @@ export class RowView {
         h('code', {}, summaries[i]),
       ]),
     );
-    if (hadFocus)
-      this.#lines.querySelector<HTMLElement>('[data-next], button')?.focus({ preventScroll: true });
+    if (hadFocus) this.#focusNext();
+  }
+
+  #focusNext(): void {
+    const find = (selector: string) => this.#lines.querySelector<HTMLElement>(selector);
+    (find('[data-next]') ?? find('button'))?.focus({ preventScroll: true });
   }
 
   #cells(width: number): RowCells {
@@ -152,9 +157,9 @@ export class RowView {
   }
 
   #sign(index: number, { relation }: LevelCell): HTMLElement {
-    const { words, basis, opens, hides, isGap, peak } = this.#row.signs[index]!;
+    const { words, basis, opens, span = opens, hides, isGap, peak } = this.#row.signs[index]!;
     const { subject, go } = this.page;
-    const status = isGap ? 'gap' : opens && statusOf(opens, subject);
+    const status = isGap ? 'gap' : span && statusOf(span, subject);
     const { sign, witness } = symbolOf(relation!);
     const isMarked = status !== undefined && status !== 'invalid' && status !== words;
     const content = [

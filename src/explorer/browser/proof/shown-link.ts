@@ -7,7 +7,7 @@ import { linkReason } from '../../../lower-bound/link/link-reason.js';
 import { valueName } from '../../../text/names.js';
 import { refutedIn, rejectionOf } from '../../embedded-chain.js';
 import { endsOf } from '../../indexed-chain.js';
-import { rowOf } from '../../rows/proof-row.js';
+import { type ChainSpan, rowOf } from '../../rows/proof-row.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { compareLonger } from '../../tour/limit.js';
 import type { TourStop } from '../../tour/stop.js';
@@ -46,7 +46,7 @@ export function shownLink(
   };
 }
 
-export function statusOf(level: ProofLevel, subject: ChainSubject): LevelStatus | undefined {
+export function statusOf(level: ChainSpan, subject: ChainSubject): LevelStatus | undefined {
   if (subject.kind === 'generated') return undefined;
   if (faultIn(level, subject)) return 'invalid';
   const gap = subject.filled?.find(
@@ -57,7 +57,7 @@ export function statusOf(level: ProofLevel, subject: ChainSubject): LevelStatus 
 }
 
 /** Why the checker rejects a level. A rejected chain ends at its invalid link. */
-function faultIn(level: ProofLevel, subject: ChainSubject): string | undefined {
+function faultIn(level: ChainSpan, subject: ChainSubject): string | undefined {
   const { link, reason, hint } = rejectionOf(subject) ?? {};
   if (link !== Number(level.to)) return undefined;
   if (!level.isLink) return `This part proves nothing, because link ${link} is invalid.`;

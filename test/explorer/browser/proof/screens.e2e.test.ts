@@ -53,7 +53,7 @@ test('a phone shows each claim and its first changed messages without scrolling'
   expect(results.filter(([, it]) => it.shown > 1).length).toBeGreaterThan(15);
 });
 
-test('no level has more than 150 words, apart from its map and its diagrams', async () => {
+test('no level has more than 150 words, apart from its map, diagrams and signs', async () => {
   const results = await measure(1366, 768, () => {
     const chosen = [...document.querySelectorAll('select')]
       .filter((it) => it.checkVisibility())

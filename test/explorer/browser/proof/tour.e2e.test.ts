@@ -95,6 +95,38 @@ test('a long row opens the steps that it leaves out', async () => {
   expect(await visit.title()).toBe('α15 ≈ α16');
 });
 
+test('going up a level puts the focus on the sign that was open', async () => {
+  const visit = await chromium.explore('-n 4 -f 2 #level=');
+  await visit.page.getByRole('button', { name: /change p2’s input/ }).focus();
+  for (const key of ['Enter', 'ArrowUp', 'Enter']) await visit.press(key);
+  expect(await visit.title()).toBe('α2 ≈ α3');
+});
+
+const SKETCH = [
+  'sameview/chain 1\nn=4 f=1',
+  'α_j^i ~ α_{j+1}^i',
+  'α_{n-1}^i ~ β_{n-1}^i',
+  'α^i ≈ β_{n-1}^i',
+  'β_{n-1}^i ≈ α^{i+1}',
+  'α_0^i = α^i',
+].join('\n\n');
+
+test.each(['desktop', 'phone'] as const)('a %s shows which statements are gaps', async (screen) => {
+  const visit = await chromium.explore('- #stop=2', { stdin: SKETCH, viewport: SCREENS[screen] });
+  const marked: number[] = [];
+  for (let i = 0; i < 3; i++) {
+    marked.push(await visit.count('.lines .sign[data-status]'));
+    await visit.click(/^Next$/);
+  }
+  // The third statement has two steps, and only its second is a gap.
+  expect(marked).toEqual([0, 0, 1]);
+  expect(await visit.count('.entry [aria-label=done]')).toBe(2);
+  expect([await visit.title(), await visit.executions()]).toEqual([
+    expect.stringMatching(/^Statement 4/),
+    ['1100'],
+  ]);
+});
+
 test('the URL of the former switch to f+1 rounds opens the last stop', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #link=46&extra-round');
   expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 47', '≁p3']);
