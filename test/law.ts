@@ -11,6 +11,9 @@ const USUAL = 100;
 export const IS_QUICK = process.env['SUITE'] === 'quick';
 export const IS_THOROUGH = process.env['SUITE'] === 'thorough';
 
+/** Mutation testing needs every case, but leaves out long tests, so it keeps the sizes of CI. */
+const IS_MUTATION = process.env['SUITE'] === 'mutation';
+
 /** A sample has one generated case in this many. */
 const ONE_IN = IS_THOROUGH ? 1 : IS_QUICK ? 16 : 8;
 
@@ -21,9 +24,11 @@ export function draws(count: number): number {
 
 /**
  * An evenly spread sample of generated cases, which is never empty. The seed selects it, so each
- * commit tries other cases. Do not sample examples that were written by hand.
+ * commit tries other cases. An example that was written by hand must also be in a test that does
+ * not sample, so sample only its variants, such as other sizes.
  */
 export function sampled<Case>(cases: readonly Case[]): readonly Case[] {
+  if (IS_MUTATION) return cases;
   const seed = Number(process.env['SEED'] ?? Math.floor(Math.random() * ONE_IN));
   const first = seed % Math.min(ONE_IN, cases.length);
   return cases.filter((_, i) => i % ONE_IN === first);

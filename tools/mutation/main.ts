@@ -82,7 +82,7 @@ async function fatesOf(mutants: readonly Mutant[]): Promise<readonly Fate[]> {
     maxWorkers: 1,
     exclude: SLOW,
     // A mutant must not survive because its case was left out of a sample.
-    env: { SUITE: 'thorough' },
+    env: { SUITE: 'mutation' },
     // The runner has a seed of its own.
     setupFiles: [],
     reporters: [{ onTestCaseResult: tellFailure, onUserConsoleLog: tell }],

@@ -106,6 +106,7 @@ export default class MutationRunner extends TestRunner {
     const milliseconds = performance.now() - start;
     const { fullTestName: name, file } = test;
     if (steps <= stepLimit) this.#tests.push({ name, file, run, reached, steps, milliseconds });
+    else console.log(`too long to repeat for each mutant: ${name}`);
     stepLimit = Number.POSITIVE_INFINITY;
     reached = new Set();
   }
