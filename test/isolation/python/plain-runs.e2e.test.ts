@@ -45,7 +45,7 @@ test.each([
 ])(
   'the search can copy a state that holds %s, and proves the algorithm',
   async (_, declarations, value) => {
-    const text = await refuting(holding(declarations, value), '-n 3 -f 2');
+    const text = await refuting(holding(declarations, value), '-n 3 -f 2 --why');
     expect(text).toMatch(UNCONDITIONAL);
     expect(text).not.toContain('replaying');
   },

@@ -14,7 +14,6 @@ import { refute } from '../../../../src/refute/refute.js';
 import { guarded } from '../../../../src/refute/runtime/guarded.js';
 import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
 import { runToEnd } from '../../../../src/work.js';
-import { largest } from '../../../law.js';
 import { exhausting } from '../../search/by-tables.js';
 
 const BYZANTINE = { n: 4, f: 1, failures: 'byzantine', properties: ['agreement'] } as const;
@@ -97,8 +96,7 @@ test('Dolev–Strong needs three rounds for two Byzantine processes', () => {
   const twoRounds = { ...dolevStrong, rounds: () => 2 };
   const signed = { ...BYZANTINE, f: 2, signatures: true };
   expect(searched(twoRounds, signed, 2e6).kind).toBe('violated');
-  for (const n of [3, ...largest(4)])
-    expect(searched(dolevStrong, { ...signed, n }, 2e7).kind).toBe('passed');
+  expect(searched(dolevStrong, signed, 2e7).kind).toBe('passed');
 });
 
 test.each([

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   formatExecution,
@@ -57,7 +58,10 @@ function compared(algorithm: Algorithm, setting: Omit<OracleSetting, 'messages'>
   return 'refuted';
 }
 
-const SEEDS = [...Array(IS_THOROUGH ? 500 : 8).keys()];
+/** The first four give both verdicts. In CI, each commit tries four more. */
+const SEEDS = IS_THOROUGH
+  ? [...Array(500).keys()]
+  : [0, 1, 2, 3, ...fc.sample(fc.noBias(fc.nat(499)), 4)];
 
 test('the search agrees with a naive oracle on variants of phase king', () => {
   const verdicts = SEEDS.map((seed) => compared(kingVariant(seed), { n: 5, f: 1 }));

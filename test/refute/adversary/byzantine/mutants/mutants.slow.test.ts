@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Algorithm } from '../../../../../src/refute/algorithm/algorithm.js';
 import { type MessageStructure, PLAIN_DATA } from '../../../../../src/refute/messages/structure.js';
@@ -72,7 +73,9 @@ test.each(sampled(CASES))(
   ({ protocol, helpers }) => {
     const mutants = mutantsOf(protocol.source);
     const broken = mutants.filter((it) => isBroken(protocol, compiled(helpers + it), ATTACKS));
-    const tested = sampled(broken);
+    // With the same offset that chose the case, most pairs would be in no commit's sample.
+    const [shuffled] = fc.sample(fc.shuffledSubarray(broken, { minLength: broken.length }), 1);
+    const tested = sampled(shuffled!);
     const verdicts = tested.map((it) => verdictOn(protocol, compiled(helpers + it)));
     expect(broken.length).toBeGreaterThan(mutants.length / 4);
     expect(tested.filter((_, i) => verdicts[i] === 'unconditional')).toEqual([]);
