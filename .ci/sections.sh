@@ -2,10 +2,13 @@
 # Runs and times the sections of .ci/run. The section NAME is the function run_NAME.
 
 scratch=$(mktemp -d)
-touch "$scratch/times" "$scratch/tests.log"
+touch "$scratch/times" "$scratch/skipped" "$scratch/tests.log"
 trap 'print_times; rm -rf "$scratch"' EXIT
 
 heading() { printf '\n=== %s (at %d s)\n' "$*" "$SECONDS"; }
+
+# skip REASON: says now, and again in the summary, that a section could not do its work.
+skip() { echo "Skipped: $*" | tee -a "$scratch/skipped"; }
 
 has_run() { grep -q " $1$" "$scratch/times"; }
 
@@ -47,4 +50,5 @@ print_times() {
   cat "$scratch/times"
   printf '%5d s  in total\n\n' "$SECONDS"
   grep -A 10 '^Slowest files:' "$scratch/tests.log" || true
+  cat "$scratch/skipped"
 }
