@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { everyCommand } from '../commands/every-command.js';
@@ -31,6 +31,11 @@ test('every command that a scenario may run has been recorded', async () => {
   const names = [...(await everyCommand()).keys()];
   const others = names.filter((name) => !lines.some((it) => it.startsWith(`${name} `)));
   expect(others).toEqual(['scenarios']);
+});
+
+test('every version that has recordings is listed as a release', () => {
+  const files = readdirSync(`${ROOT}test/compat/recordings`).filter((it) => it.endsWith('.ndjson'));
+  expect(files.sort()).toEqual(RELEASES.map((it) => `${it}.ndjson`).sort());
 });
 
 test('the scenarios that each release since 1.4.0 recorded still pass', () => {
