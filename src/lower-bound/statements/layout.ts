@@ -8,7 +8,7 @@ import { conditionsIn } from './statement.js';
 /** How far a row is from the one above it. A title counts like a blank line. */
 const DISTANCE = { adjacent: 0, comment: 1, blankLine: 2, noNeighbour: 3 } as const;
 
-/** A line with steps, or consecutive lines that have only clauses. */
+/** A line with steps, or consecutive lines that have only clauses, up to the end of a sentence. */
 interface Row {
   readonly index: number;
   readonly terms: ParsedTerm[];
@@ -24,7 +24,7 @@ interface Row {
 /** A clause on lines of its own above one or more statements. */
 export interface ClauseHeading {
   readonly conditions: readonly ClauseCondition[];
-  /** Whether the statement is indented below it, which leaves no doubt that it applies. */
+  /** Whether all of it clearly applies, because the statement is indented below it. */
   readonly isCertain: boolean;
 }
 
@@ -44,7 +44,8 @@ export class ClauseLayout {
     const above = this.#rows.at(-1);
     const distance = above ? this.#distanceTo(first) : DISTANCE.noNeighbour;
     const isClause = terms.every((it) => it.value.kind === 'clause');
-    if (isClause && above?.isClause && distance === DISTANCE.adjacent) above.terms.push(...terms);
+    const goesOn = above?.isClause && distance === DISTANCE.adjacent && !endsSentence(above.terms);
+    if (isClause && goesOn) above.terms.push(...terms);
     else {
       const index = this.#rows.length;
       const indent = typedSpan(line, line.indent).typed.search(/\S/);
@@ -90,8 +91,11 @@ export class ClauseLayout {
    */
   headingOf(statement: ChainStatement): ClauseHeading | undefined {
     const [{ clauseAbove: row, paragraph, indent }] = this.#endsOf(statement);
-    if (row?.paragraph !== paragraph || this.#sideOf(row) === 'above') return undefined;
-    return { conditions: conditionsIn(row.terms), isCertain: indent > row.indent };
+    if (row?.paragraph !== paragraph) return undefined;
+    const side = this.#sideOf(row);
+    if (side === 'above') return undefined;
+    const mayEndAnother = side === undefined && row.terms.length > 1;
+    return { conditions: conditionsIn(row.terms), isCertain: indent > row.indent && !mayEndAnother };
   }
 
   /**
@@ -119,7 +123,7 @@ export class ClauseLayout {
   /** On which side of a row of clauses their statement is, if that is clear. */
   #sideOf({ index, terms, distance, indent }: Row): 'above' | 'below' | undefined {
     const next = this.#rows[index + 1];
-    if (next === undefined || terms.at(-1)!.text.endsWith('.')) return 'above';
+    if (next === undefined || endsSentence(terms)) return 'above';
     if (terms[0]!.isLeading || distance > next.distance) return 'below';
     if (distance < next.distance) return 'above';
     // Of several clauses, some may end the statement above while others lead the one below.
@@ -135,4 +139,8 @@ export class ClauseLayout {
     const rowOf = (term = terms[0]!): Row => this.#byLine.get(term.line.number)!;
     return [rowOf(terms.find(isInStep)), rowOf(terms.findLast(isInStep))];
   }
+}
+
+function endsSentence(terms: readonly ParsedTerm[]): boolean {
+  return terms.at(-1)!.text.endsWith('.');
 }

@@ -43,6 +43,14 @@ law([fc.noBias(meaning).filter((it) => it.some(isFalse)), fc.noBias(styles)], op
   },
 );
 
+test.each([
+  ['for j ≥ 1.', { status: 'rejected' }],
+  ['for j ≥ 1', { status: 'proof', guesses: [{ at: { line: 5 } }] }],
+])('"%s" directly above a heading does not silently become part of it', async (clause, outcome) => {
+  const lines = ['α_{j-1}^i ~ α_j^i', clause, 'for j ≥ 0', '  α_j^i ~ β_j^i', 'β_j^i ~ β_{j+1}^i'];
+  expect(await guessesIn(['n=4 f=1', ...lines].join('\n'))).toMatchObject(outcome);
+});
+
 law([fc.noBias(meaning).filter(isProof)], options)(
   'a true proof with each clause on its own statement’s line is accepted without a guess',
   async (statements) => {
