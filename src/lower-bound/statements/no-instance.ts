@@ -35,7 +35,8 @@ export function noInstance(
   if (capped) {
     const { variable, cap } = capped;
     const limit = `${variable} could take infinitely many values, so it stops at ${cap}`;
-    return invalid('format.syntax', at, message, `${limit}; give it an upper bound in a clause`);
+    const hint = `${limit}; give it an upper bound in a clause`;
+    return invalid('format.syntax', at, `${message} among the values that were tried`, hint);
   }
   const hasWitness = terms.some((it) => it.witness?.variables.length);
   if (!term || !instance) {

@@ -113,7 +113,10 @@ law([execution, execution, fc.array(condition, { maxLength: 2 })], { numRuns: dr
       return expect(solutions(conditions).flat(), text).toContain(VALUES.at(-1));
     if (checked.status !== 'rejected')
       return expect(found, text).toMatchObject(summaryOf(expected));
-    const message = (await diagnosticsOf(checked))[0]!.message;
+    const { message } = (await diagnosticsOf(checked))[0]!;
+    // If such variables have no instance up to their cap, the error says that it has stopped there.
+    if (/values that were tried/.test(message) && expected.length > 0)
+      return expect(solutions(conditions).flat(), text).toContain(VALUES.at(-1));
     if (/ends before it starts/.test(message)) return;
     if (found === undefined) {
       expect(message, text).toMatch(/no instance/);
