@@ -58,10 +58,10 @@ function compared(algorithm: Algorithm, setting: Omit<OracleSetting, 'messages'>
   return 'refuted';
 }
 
-/** The first four give both verdicts. In CI, each commit tries four more. */
+/** The first eight give both verdicts. In CI, each commit tries two more. */
 const SEEDS = IS_THOROUGH
   ? [...Array(500).keys()]
-  : [0, 1, 2, 3, ...fc.sample(fc.noBias(fc.nat(499)), 4)];
+  : [...Array(8).keys(), ...fc.sample(fc.noBias(fc.nat(499)), 2)];
 
 test('the search agrees with a naive oracle on variants of phase king', () => {
   const verdicts = SEEDS.map((seed) => compared(kingVariant(seed), { n: 5, f: 1 }));
