@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { forcedValue } from '../../../src/kernel/chain/problem.js';
 import { type Similarity, similarity } from '../../../src/kernel/chain/similarity.js';
 import { x } from '../../notation.js';
 
@@ -143,4 +144,12 @@ test('similarity reports an invalid execution, checking the first one first', ()
   expect(similarity(model, x('000'), x('00'))).toEqual({ kind: 'invalid', side: 'first', fault });
   expect(similarity(model, x('00'), x('000'))).toEqual({ kind: 'invalid', side: 'second', fault });
   expect(similarity(model, x('000'), x('0000'))).toEqual({ kind: 'invalid', side: 'first', fault });
+});
+
+test.each([
+  ['message-loss', '100 p0/1', 1],
+  ['send-omission', '100 p0!1', undefined],
+] as const)('in a broadcast with %s, validity in %s forces %s', (failures, execution, value) => {
+  const problem = { validity: 'sender' } as const;
+  expect(forcedValue({ n: 3, f: 2, rounds: 1, failures, problem }, x(execution))).toBe(value);
 });
