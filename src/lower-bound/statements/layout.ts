@@ -95,7 +95,10 @@ export class ClauseLayout {
     const side = this.#sideOf(row);
     if (side === 'above') return undefined;
     const mayEndAnother = side === undefined && row.terms.length > 1;
-    return { conditions: conditionsIn(row.terms), isCertain: indent > row.indent && !mayEndAnother };
+    return {
+      conditions: conditionsIn(row.terms),
+      isCertain: indent > row.indent && !mayEndAnother,
+    };
   }
 
   /**
