@@ -122,6 +122,10 @@ export { StretchCheck } from './check/shard/stretch-check.js';
 export { type Connection, Connector } from './connect/connector.js';
 export type { Separation } from './connect/critical-round.js';
 export type { FilledGap, Gap, Sketch } from './connect/fill-gaps.js';
+export type {
+  WrittenGap,
+  /** @deprecated Now called WrittenGap. */ WrittenGap as Leap,
+} from './connect/written-gap.js';
 export { explainFault, explainFaults, type Hints } from './faults/explain-fault.js';
 export { explainRejection } from './faults/explain-rejection.js';
 export type { ChainFault, FaultyChain } from './faults/faults.js';
@@ -148,8 +152,6 @@ export { chainSchema } from './read/schema.js';
 export type {
   InvalidExecution,
   ReadResult,
-  WrittenGap,
-  /** @deprecated Now called WrittenGap. */ WrittenGap as Leap,
 } from './read/step.js';
 export type {
   ChainRequirements,

@@ -20,12 +20,12 @@ import type { Context } from '../framework/host/context.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 import { parseArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
-import type { SubjectOptions } from './options.js';
+import type { AlgorithmPageOptions } from './algorithm-page-options.js';
 import { pageCode } from './page-code.js';
 import { record } from './recording.js';
 import { tooFewProcesses } from './too-few-processes.js';
 
-type Options = Omit<SubjectOptions, 'failures'> & AlgorithmModelOptions;
+type Options = AlgorithmPageOptions & AlgorithmModelOptions;
 
 type PageOptions = SettingOptions &
   LimitOptions &

@@ -1,7 +1,7 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Value } from '../../kernel/model/execution.js';
 import { Random } from '../../random.js';
-import { allInputs } from '../../refute/adversary/executions/canonical.js';
+import { allInputs } from '../../refute/adversary/executions/every-execution.js';
 import { type Names, processName, valueName } from '../../text/names.js';
 import { type MakeExercise, type Question, sizeFor } from '../exercise.js';
 import { worded } from '../prose.js';

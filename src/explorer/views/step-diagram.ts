@@ -4,7 +4,8 @@ import { stageDiagram, withoutCrashes } from '../../draw/model/rollback.js';
 import type { Prefix } from '../../events/causal.js';
 import type { Event, Run } from '../../events/run.js';
 import { withNames } from '../../report/rollback-recovery/row-names.js';
-import type { AnnotatedRun, RunStep } from '../subject/subject.js';
+import type { AnnotatedRun } from '../subject/subject.js';
+import { logPart } from './log-part.js';
 
 /**
  * The diagram of a recovery or a replicated log at one step. It highlights the `kept` events, which
@@ -62,21 +63,6 @@ export function runExcerpt(run: Run, from: Prefix, to: Prefix): RunExcerpt {
     run: { ...run, events: places.map((own, p) => own.map((i) => run.events[p]![i]!)) },
     lengthsOf: (prefix) => places.map((own, p) => own.filter((i) => i < prefix[p]!).length),
   };
-}
-
-/** The number of steps in each part of a log, and the number of context steps on either side. */
-const [PART, MARGIN] = [60, 20];
-
-/** The first and last step of the part that is shown for `step`. A short log is shown in full. */
-export function logPart(
-  steps: readonly RunStep[],
-  step: number,
-): { readonly first: number; readonly last: number } {
-  const last = steps.length - 1;
-  const isLog = steps[0]!.learned !== undefined;
-  if (!isLog || steps.length <= PART + 2 * MARGIN) return { first: 0, last };
-  const start = step - (step % PART);
-  return { first: Math.max(0, start - MARGIN), last: Math.min(last, start + PART + MARGIN) };
 }
 
 type Line = NonNullable<Diagram['cut']>;

@@ -1,6 +1,7 @@
 import type { Diagnostic, Position } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js';
+import type { WrittenGap } from '../connect/written-gap.js';
 import type {
   ChainHeader,
   InvalidExecution,
@@ -8,7 +9,6 @@ import type {
   ReadStep,
   StepConsumer,
   Unreadable,
-  WrittenGap,
 } from '../read/step.js';
 
 /** Receives a chain while it is read. */

@@ -4,8 +4,9 @@ import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Claim, Rejected, Verdict } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import type { WrittenGap } from '../connect/written-gap.js';
 import { LinkTest } from '../link/link-test.js';
-import type { ReadStep, WrittenGap } from '../read/step.js';
+import type { ReadStep } from '../read/step.js';
 import { claimOf } from '../requirements/requirements.js';
 
 /**

@@ -7,9 +7,9 @@ import { abbreviated, grouped } from '../../text/count.js';
 import { scaleProgress, type Work } from '../../work.js';
 import { type Chain, Walk } from '../chain/chain.js';
 import { length } from '../chain/derivation.js';
-import type { WrittenGap } from '../read/step.js';
 import type { Connection, Connector } from './connector.js';
 import { explainNoChain, type NoChain } from './explain.js';
+import type { WrittenGap } from './written-gap.js';
 
 /*
  * A sketch is a chain with gaps. It is checked in three passes: `StepCheck` checks the author's

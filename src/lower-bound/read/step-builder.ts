@@ -10,15 +10,10 @@ import { briefExecution, FROM_ONE } from '../../model/notation/notation.js';
 import type { ExecutionPattern } from '../../model/notation/pattern.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { grouped } from '../../text/count.js';
+import type { WrittenGap } from '../connect/written-gap.js';
 import { FamilyEllipsis } from './family-ellipsis.js';
 import type { LabelReader } from './labels.js';
-import {
-  type ReadResult,
-  type ReadStep,
-  stepTo,
-  type Unreadable,
-  type WrittenGap,
-} from './step.js';
+import { type ReadResult, type ReadStep, stepTo, type Unreadable } from './step.js';
 import { positionIn, StepText } from './step-text.js';
 import type { ParsedTerm } from './terms.js';
 

@@ -3,6 +3,7 @@ import type { ExecutionFault } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import type { Step } from '../chain/chain.js';
+import type { WrittenGap } from '../connect/written-gap.js';
 import type { StepText } from './step-text.js';
 
 /* What reading a chain produces: a header, then one step after another, and finally a result. */
@@ -40,22 +41,6 @@ export interface ReadStep extends Step {
    * this works only until the next step is read.
    */
   readonly locate: (path: Path) => Position;
-}
-
-/** A step that claims a chain instead of one link: a ≈ without a witness, or `~ … ~`. */
-export interface WrittenGap {
-  readonly isEllipsis: boolean;
-  /** For an ellipsis, why it states no links, as a clause without "because". */
-  readonly obstacle?: string;
-  /** Where its sign starts, and where the execution after it starts. */
-  readonly at: Position;
-  readonly end: Position;
-  /** Its two executions, by name if that is how the author wrote them. */
-  readonly ends: readonly [from: string, to: string];
-  /** The same with the values of their variables, if they have any. */
-  readonly names?: readonly [from: string, to: string];
-  /** Set if the links that a file's statements give do not connect the two. */
-  readonly isStatement?: true;
 }
 
 /** The step that leads to an execution in a text. */

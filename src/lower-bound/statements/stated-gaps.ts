@@ -3,8 +3,8 @@ import type { Work } from '../../work.js';
 import { length } from '../chain/derivation.js';
 import type { Connector } from '../connect/connector.js';
 import { explainNoChain } from '../connect/explain.js';
+import type { WrittenGap } from '../connect/written-gap.js';
 import type { FaultList } from '../faults/faults.js';
-import type { WrittenGap } from '../read/step.js';
 import type { StatedGraph } from './stated-graph.js';
 import type { StatedGap } from './stated-links.js';
 

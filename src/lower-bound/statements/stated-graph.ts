@@ -4,7 +4,7 @@ import { UnionFind } from '../../collections/union-find.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import { compareOmissions } from '../../model/notation/notation.js';
 import { canonical } from '../../model/notation/same-execution.js';
-import type { WrittenGap } from '../read/step.js';
+import type { WrittenGap } from '../connect/written-gap.js';
 import type { StepText } from '../read/step-text.js';
 
 /** Two nodes of the graph, and the text that joins them. */

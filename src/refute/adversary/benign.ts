@@ -3,7 +3,7 @@ import { executionFault } from '../../model/failures/execution-fault.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { continuations, countExecutions, everyExecution } from './executions/every-execution.js';
 import { randomExecutions } from './executions/random.js';
-import type { Fates } from './fate.js';
+import { possibleFates } from './possible-fates.js';
 import type { AdversaryRules } from './rules.js';
 
 export const RELIABLE =
@@ -22,11 +22,8 @@ const NOT_BYZANTINE = 'Byzantine failures were not tried; use --failures byzanti
  * process in a round.
  * @param assumptions what a proof assumes about the failures, in sentences
  */
-export function benignAdversary(
-  model: Model,
-  fates: Fates,
-  assumptions: readonly string[],
-): AdversaryRules {
+export function benignAdversary(model: Model, assumptions: readonly string[]): AdversaryRules {
+  const fates = possibleFates(model);
   return {
     validate: (execution) => executionFault(model, execution),
     sample: (_, seed) => randomExecutions(model, seed),

@@ -3,7 +3,6 @@ import { crashesAtMost } from '../../model/failures/bounds.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { benignAdversary, RELIABLE } from './benign.js';
 import { canonicalExecutions, countCanonical } from './executions/canonical.js';
-import { CRASHES_MIDWAY, type ProcessFate, STAYS_CORRECT } from './fate.js';
 import type { AdversaryRules } from './rules.js';
 
 /**
@@ -24,7 +23,7 @@ export function crashAdversary(model: Model): AdversaryRules {
 /** Crashes with the limit per round that the model's failure kind sets. */
 export function limitedCrashAdversary(model: Model): AdversaryRules {
   const { mostAtOnce } = failuresOf(model);
-  return benignAdversary(model, () => [STAYS_CORRECT, CRASHES_MIDWAY], [
+  return benignAdversary(model, [
     'In this model, a faulty process may crash, even partway through sending.',
     ...(Number.isFinite(mostAtOnce) ? [`In each round, ${crashesAtMost(mostAtOnce)}.`] : []),
     RELIABLE,
@@ -32,12 +31,7 @@ export function limitedCrashAdversary(model: Model): AdversaryRules {
 }
 
 export function cleanCrashAdversary(model: Model): AdversaryRules {
-  const fates: readonly ProcessFate[] = [
-    STAYS_CORRECT,
-    { status: 'crashed', delivers: 'all' },
-    { status: 'crashed', delivers: 'none' },
-  ];
-  return benignAdversary(model, () => fates, [
+  return benignAdversary(model, [
     "In this model, a crashing process's last messages reach all processes or none.",
     RELIABLE,
   ]);

@@ -14,7 +14,7 @@
 import type { AlgorithmModel } from '../../model/failures/adversary.js';
 import { allPropose } from '../../model/failures/omissions.js';
 import type { Work } from '../../work.js';
-import { allInputs } from '../adversary/executions/canonical.js';
+import { allInputs } from '../adversary/executions/every-execution.js';
 import { COINS } from '../algorithm/coin.js';
 import { allowsAnyData, hasDecidedNull } from '../algorithm/decided-value.js';
 import type { Unjudged } from '../algorithm/fault.js';

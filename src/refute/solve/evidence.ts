@@ -19,7 +19,8 @@ import type { Proven } from '../plan/refutation.js';
 import type { Request } from '../plan/request.js';
 import { refuteInSteps } from '../refute.js';
 import type { SearchLimits } from '../search/extent.js';
-import { type DecisionTable, tableAlgorithm } from './table-algorithm.js';
+import type { DecisionTable } from './search.js';
+import { tableAlgorithm } from './table-algorithm.js';
 
 /**
  * Why no algorithm has this many rounds or fewer. The evidence is a `chain` that was checked link

@@ -1,8 +1,8 @@
 import type { Model } from '../../kernel/model/model.js';
 import { LimitReached } from '../../work.js';
-import { adversaryOf } from '../adversary/adversaries.js';
 import { everyRound } from '../adversary/executions/every-execution.js';
 import { isRunning, type ProcessStatus, type RoundEvents } from '../adversary/fate.js';
+import { possibleFates } from '../adversary/possible-fates.js';
 
 /** What has failed so far. */
 export interface FailureState {
@@ -54,7 +54,7 @@ export class RoundSteps {
     const { model } = this;
     const isLast = round === model.rounds;
     const steps = new Map<string, RoundStep>();
-    for (const events of everyRound(model, adversaryOf(model).fates, statuses, round)) {
+    for (const events of everyRound(model, possibleFates(model), statuses, round)) {
       if (++this.#count > Math.min(this.limit, MAX_STEPS)) throw new LimitReached();
       const after = events.fates.map(({ status }) => status);
       // Without uniform agreement, the last view of a faulty process does not matter.

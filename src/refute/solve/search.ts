@@ -11,16 +11,24 @@
  * and 1 in the rest.
  */
 
+import type { Rows } from '../../collections/rows.js';
+import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain, Step } from '../../lower-bound/chain/chain.js';
 import { chainFromSteps } from '../../lower-bound/chain/changes-between.js';
 import type { Work } from '../../work.js';
 import { ExecutionTable, NO_VIEW } from './execution-table.js';
-import type { DecisionTable } from './table-algorithm.js';
 
 export type SearchOutcome =
   | { readonly kind: 'chain'; readonly chain: Chain }
   | { readonly kind: 'table'; readonly table: DecisionTable };
+
+/** What the full-information protocol decides with each view. See `ExecutionTable.views`. */
+export interface DecisionTable {
+  readonly model: Model;
+  readonly views: Rows;
+  readonly decisionOf: (view: number) => Value | undefined;
+}
 
 /** The default for the number of executions in a search. They take up to 1 GiB. */
 export const DEFAULT_SEARCH_LIMIT = 6_000_000;

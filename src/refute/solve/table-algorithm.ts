@@ -1,17 +1,8 @@
-import type { Rows } from '../../collections/rows.js';
-import type { Value } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
 import { problemName } from '../../model/problem/describe.js';
 import { modelText } from '../../model/variant.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { NO_VIEW } from './execution-table.js';
-
-/** What the full-information protocol decides with each view. See `ExecutionTable.views`. */
-export interface DecisionTable {
-  readonly model: Model;
-  readonly views: Rows;
-  readonly decisionOf: (view: number) => Value | undefined;
-}
+import type { DecisionTable } from './search.js';
 
 /** An algorithm, and an ES module that has the same code. */
 interface WrittenAlgorithm {

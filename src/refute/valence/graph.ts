@@ -6,7 +6,7 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { upToRound } from '../../model/failures/omissions.js';
 import { LimitReached, type Work } from '../../work.js';
-import { allInputs } from '../adversary/executions/canonical.js';
+import { allInputs } from '../adversary/executions/every-execution.js';
 import { statusesIn, withRound } from '../adversary/fate.js';
 import { configurationsIn } from '../search/products/configurations.js';
 import type { Products } from '../search/products/layer.js';

@@ -14,7 +14,7 @@ import { provableRounds } from '../../lower-bound/generate/provable.js';
 import type { AlgorithmExecutionFault } from '../../model/failures/failure-kind.js';
 import { LimitReached, runToEnd, type Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
-import { allInputs } from '../adversary/executions/canonical.js';
+import { allInputs } from '../adversary/executions/every-execution.js';
 import { mayCrashMidway } from '../adversary/fate.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { COINS, checkedCoin } from '../algorithm/coin.js';

@@ -3,7 +3,7 @@ import { slotFigure } from '../../../draw/slots/slot-figure.js';
 import { cellText, type SlotTables } from '../../../draw/slots/slot-tables.js';
 import { PAXOS_WORDS, slotTables } from '../../../report/replication/slot-grid.js';
 import type { AnnotatedRun } from '../../subject/subject.js';
-import { logPart } from '../../views/step-diagram.js';
+import { logPart } from '../../views/log-part.js';
 import { each, fill, h, headerRow } from '../dom.js';
 import { downloadMenu } from '../widgets/download.js';
 import { blockElement } from '../widgets/drawing.js';

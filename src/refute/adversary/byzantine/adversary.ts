@@ -2,13 +2,11 @@ import type { Model } from '../../../kernel/model/model.js';
 import { type Forge, forgeOf, hasSignatures } from '../../../model/failures/adversary.js';
 import { executionFault } from '../../../model/failures/execution-fault.js';
 import { NO_FAILURES, RELIABLE } from '../benign.js';
-import { type ProcessFate, STAYS_CORRECT } from '../fate.js';
+import { possibleFates } from '../possible-fates.js';
 import type { AdversaryRules, Caveats } from '../rules.js';
 import { declaredMessages } from './declared-messages.js';
 import { refuteOnHexagon } from './hexagon.js';
 import { randomAttacks } from './random-attacks.js';
-
-const FORGES: ProcessFate = { status: 'byzantine', delivers: 'forged' };
 
 /**
  * In each round, a Byzantine process sends each receiver nothing, a declared message, or one of
@@ -19,7 +17,7 @@ export function byzantineAdversary(model: Model): AdversaryRules {
   return {
     validate: (execution) => executionFault(model, execution),
     sample: randomAttacks,
-    fates: (status) => [status === 'byzantine' ? FORGES : STAYS_CORRECT],
+    fates: possibleFates(model),
     forging: {
       forge: forgeOf(model),
       isSigned: hasSignatures(model),

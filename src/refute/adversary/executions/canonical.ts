@@ -1,6 +1,7 @@
 import { binomial } from '../../../collections/binomial.js';
-import type { Crash, Execution, Value } from '../../../kernel/model/execution.js';
+import type { Crash, Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { allInputs } from './every-execution.js';
 
 /*
  * Two failure patterns can be indistinguishable to every process that matters. A final message to a
@@ -121,15 +122,4 @@ function* subsetsOfSize(set: readonly number[], size: number): Generator<readonl
       for (const rest of subsetsOfSize(set.slice(i + 1), size - 1)) yield [set[i]!, ...rest];
     }
   }
-}
-
-/**
- * All input vectors for `n` processes. The first input varies fastest and high values come first,
- * so that counterexamples resemble those of the proof, in which p0 has input 0 and fails.
- */
-export function* allInputs(n: number, values: number): Generator<readonly Value[]> {
-  if (n === 0) yield [];
-  else
-    for (const others of allInputs(n - 1, values))
-      for (let value = values - 1; value >= 0; value--) yield [value, ...others];
 }

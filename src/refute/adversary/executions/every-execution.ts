@@ -1,5 +1,5 @@
 import { binomial } from '../../../collections/binomial.js';
-import type { Execution } from '../../../kernel/model/execution.js';
+import type { Execution, Value } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import {
@@ -12,7 +12,6 @@ import {
   statusesIn,
   withRound,
 } from '../fate.js';
-import { allInputs } from './canonical.js';
 
 /*
  * Enumerates the executions of an adversary that forges nothing. Any two differ in an input, in the
@@ -171,4 +170,15 @@ function countLosses(model: Model, correct: number, omitting: number): bigint {
   let sets = 0n;
   for (let lost = 0; lost <= mostLost(model); lost++) sets += binomial(losable, lost);
   return sets;
+}
+
+/**
+ * All input vectors for `n` processes. The first input varies fastest and high values come first,
+ * so that counterexamples resemble those of the proof, in which p0 has input 0 and fails.
+ */
+export function* allInputs(n: number, values: number): Generator<readonly Value[]> {
+  if (n === 0) yield [];
+  else
+    for (const others of allInputs(n - 1, values))
+      for (let value = values - 1; value >= 0; value--) yield [value, ...others];
 }
