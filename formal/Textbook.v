@@ -1,5 +1,5 @@
 (** * The lower bound, by the textbook's chain (docs/explanation/lower-bound.md;
-    src/lower-bound/generate/crash-chain.ts) *)
+    src/similarity/generate/crash-chain.ts) *)
 
 From Coq Require Import List Arith Bool Lia.
 From SameView Require Import Model Views Similarity.

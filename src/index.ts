@@ -10,9 +10,9 @@
  */
 
 // Deprecated names from the first release.
-export * from './compat/functions.js';
-export { checkTrace, readStory, refute, similarity } from './compat/functions.js';
-export * from './compat/names.js';
+export * from './app/library/compat/functions.js';
+export { checkTrace, readStory, refute, similarity } from './app/library/compat/functions.js';
+export * from './app/library/compat/names.js';
 export { layOutPicture } from './draw/layout/lay-out-picture.js';
 export {
   link as linkPicture,
@@ -23,27 +23,27 @@ export {
 export { svg as toSvg } from './draw/render/svg.js';
 export { text as toText } from './draw/render/text.js';
 export { tikz as toTikz } from './draw/render/tikz.js';
-export { readRun } from './events/format/read.js';
-export type { Run } from './events/run.js';
-export { unfold } from './events/unfold.js';
-export type { Diagnostic } from './input/diagnostic.js';
 export { Checker } from './kernel/chain/checker.js';
 export type { Similarity } from './kernel/chain/similarity.js';
 export type { Accepted, Rejected, Verdict } from './kernel/chain/verdict.js';
 export type { Crash, Execution, Omission } from './kernel/model/execution.js';
 export { type Model, modelFault } from './kernel/model/model.js';
 export { heard } from './kernel/model/view.js';
-export { at as stepAt, type Chain, type Step, Walk } from './lower-bound/chain/chain.js';
-export { length as countLinks } from './lower-bound/chain/derivation.js';
-export { readChain } from './lower-bound/check/library.js';
-export { explainRejection } from './lower-bound/faults/explain-rejection.js';
-export { alpha } from './lower-bound/generate/alpha.js';
-export { short as shortChain } from './lower-bound/generate/short/short.js';
-export { textbook } from './lower-bound/generate/textbook.js';
-export { chainWriter } from './lower-bound/write/write.js';
+export type { Run } from './model/events/run.js';
+export { unfold } from './model/events/unfold.js';
 export { formatExecution, parseExecution } from './model/notation/notation.js';
-export type { Algorithm } from './refute/algorithm/algorithm.js';
-export type { Refutation } from './refute/plan/refutation.js';
-export { playStory } from './replication/story/play-story.js';
-export type { Story } from './replication/story/story.js';
-export { type Recovery, recover } from './rollback-recovery/recovery.js';
+export { readChain } from './proof/check/library.js';
+export { explainRejection } from './proof/faults/explain-rejection.js';
+export { chainWriter } from './proof/write/write.js';
+export { at as stepAt, type Chain, type Step, Walk } from './similarity/chain/chain.js';
+export { length as countLinks } from './similarity/chain/derivation.js';
+export { alpha } from './similarity/generate/alpha.js';
+export { short as shortChain } from './similarity/generate/short/short.js';
+export { textbook } from './similarity/generate/textbook.js';
+export type { Diagnostic } from './support/input/diagnostic.js';
+export type { Algorithm } from './topics/algorithms/algorithm/algorithm.js';
+export type { Refutation } from './topics/algorithms/analyses/plan/refutation.js';
+export { playStory } from './topics/replication/story/play-story.js';
+export type { Story } from './topics/replication/story/story.js';
+export { readRun } from './topics/rollback-recovery/format/read.js';
+export { type Recovery, recover } from './topics/rollback-recovery/recovery.js';

@@ -38,7 +38,10 @@ test('inside lower-bound, every folder has a layer, and imports only from lower 
 });
 
 describe('inside refute', () => {
-  /** Lowest first, as in `src/refute/index.ts`. Its own files and `solve` are on top. */
+  /**
+   * Lowest first, as in `src/topics/algorithms/analyses/index.ts`. Its own files and `solve` are on
+   * top.
+   */
   const FOLDERS = (
     'algorithm messages bundled runtime adversary search plain-runs counterexample stages plan ' +
     'valence'
@@ -67,7 +70,9 @@ describe('inside refute', () => {
   });
 
   test('only plan/verdict.ts creates a "proven" result', () => {
-    expect(filesWith(/(?<!readonly )kind: 'proven'/)).toEqual(['refute/plan/verdict.ts']);
+    expect(filesWith(/(?<!readonly )kind: 'proven'/)).toEqual([
+      'topics/algorithms/analyses/plan/verdict.ts',
+    ]);
   });
 
   test('nothing reads a clock', () => {
@@ -88,7 +93,7 @@ test('the code for the proof imports nothing about algorithms, logs, recovery or
       if (otherSubject.test(it.target)) crossing.push(it);
       else reached.add(it.target);
   expect(crossing).toEqual([
-    { file: 'commands/chain/problem-chain.ts', target: 'refute/solve/search.ts' },
+    { file: 'commands/chain/problem-chain.ts', target: 'similarity/problem-search/search.ts' },
   ]);
 });
 
@@ -99,7 +104,7 @@ test('whatever a person types goes to one parser of executions', () => {
   expect(calling('parsePattern')).toEqual(notation('parse-pattern', 'parse'));
   expect(calling('parseTextbookName')).toEqual(notation('parse-pattern', 'textbook-name'));
   // These read the plain notation that sameview writes itself.
-  const own = ['explorer/embedded-chain.ts', 'lower-bound/check/shard/read.ts'];
+  const own = ['explorer/embedded-chain.ts', 'proof/check/shard/read.ts'];
   expect(calling('parseExecution')).toEqual([...own, ...notation('notation', 'parse')]);
 });
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { OMISSION_SIGNS } from '../src/model/failures/omissions.js';
-import { sameview } from './cli/sameview.js';
+import { sameview } from './app/cli/sameview.js';
 import { ROOT } from './folder.js';
 
 const SYNTAXES = `${ROOT}tools/editors/vscode/syntaxes/`;

@@ -1,4 +1,4 @@
-import type { Io } from '../src/cli/io.js';
+import type { Io } from '../src/app/cli/io.js';
 
 /**
  * What a test wants the world to look like; by default nothing is a terminal, and standard input is

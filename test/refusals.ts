@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { CODES, type Code } from '../src/input/codes.js';
-import type { Diagnostic, Position } from '../src/input/diagnostic.js';
+import { CODES, type Code } from '../src/support/input/codes.js';
+import type { Diagnostic, Position } from '../src/support/input/diagnostic.js';
 import { slowTest } from './law.js';
 
 /** An invalid input, and its expected code and location. The title says what is wrong. */

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'vitest';
-import type { UserShell } from '../src/text/shell.js';
+import type { UserShell } from '../src/support/text/shell.js';
 import { powerShell, tool } from './tool.js';
 
 /** A shell that is installed on this machine, and into which a test can paste commands. */

@@ -1,22 +1,18 @@
 import type { Ring } from '../draw/layout/ring.js';
-import { bytesOf } from '../input/bytes.js';
-import { CODES } from '../input/codes.js';
-import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import type { WindowProof } from '../kernel/byzantine/checker.js';
-import { lyingProof, namedWindows } from '../lower-bound/byzantine/construction.js';
-import { byzantineModel, windowsConclusion } from '../lower-bound/byzantine/explain.js';
-import {
-  type CheckedWindows,
-  checkWindows,
-  formatWindows,
-} from '../lower-bound/byzantine/format.js';
-import type { Hints } from '../lower-bound/faults/explain-fault.js';
 import { statedProblem } from '../model/problem/question.js';
+import { lyingProof, namedWindows } from '../proof/byzantine/construction.js';
+import { byzantineModel, windowsConclusion } from '../proof/byzantine/explain.js';
+import { type CheckedWindows, checkWindows, formatWindows } from '../proof/byzantine/format.js';
+import type { Hints } from '../proof/faults/explain-fault.js';
 import type { Answer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer, GENERATED } from '../report/chain/check-answer.js';
-import { MAX_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';
-import { count } from '../text/count.js';
-import { DEFAULT_NAMES, type Names } from '../text/names.js';
+import { MAX_ON_RING, windowsPicture } from '../report/figure-content/windows-picture.js';
+import { bytesOf } from '../support/input/bytes.js';
+import { CODES } from '../support/input/codes.js';
+import { type Diagnostic, diagnosticOf } from '../support/input/diagnostic.js';
+import { count } from '../support/text/count.js';
+import { DEFAULT_NAMES, type Names } from '../support/text/names.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import { assertApplicable } from './framework/declare/option-rules.js';
 import type { InputFile } from './framework/input/input.js';

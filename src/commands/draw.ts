@@ -1,7 +1,7 @@
 import type { Option } from '@commander-js/extra-typings';
 import { withPlainCharacters } from '../model/notation/forgery-notation.js';
-import { PICTURE_FORMATS } from '../report/pictures/render.js';
-import { visible } from '../text/escape.js';
+import { PICTURE_FORMATS } from '../report/figure-content/render.js';
+import { visible } from '../support/text/escape.js';
 import { assertAnimatable, drawAnimation } from './draw/animation.js';
 import { type Drawn, drawGiven } from './draw/draw-excerpt.js';
 import { drawProof } from './draw/draw-proof.js';
@@ -10,9 +10,9 @@ import { areExecutions, looksLikeName, namedExcerpt } from './draw/named.js';
 import { type DrawOptions, type GivenOptions, parsePlace } from './draw/options.js';
 import { usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
+import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { option, pathArgument, withTraits } from './framework/declare/option.js';
 import { OWN_FACTS } from './framework/declare/result.js';
-import { type HelpExample, withExamples } from './framework/help/examples.js';
 import type { Context } from './framework/host/context.js';
 import { exists } from './framework/host/files.js';
 import {

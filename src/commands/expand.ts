@@ -1,14 +1,14 @@
-import { isIncomplete } from '../input/code-kinds.js';
 import type { Answer } from '../report/answer.js';
 import { statusNote } from '../report/chain/status.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
+import { isIncomplete } from '../support/input/code-kinds.js';
 import { chainText } from './chain/chain-text.js';
 import { describedChain } from './chain/described-chain.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
+import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { pathArgument, withTraits } from './framework/declare/option.js';
 import { DIAGNOSTICS, OWN_FACTS, selected } from './framework/declare/result.js';
-import { type HelpExample, withExamples } from './framework/help/examples.js';
 import type { Context } from './framework/host/context.js';
 import { type ExecutionOptions, withExecutions } from './options/chain.js';
 import {

@@ -1,4 +1,9 @@
 import type { Model } from '../kernel/model/model.js';
+import { isBinaryCrashModel } from '../model/variant.js';
+import type { Answer } from '../report/answer.js';
+import { FIGURE_FORMATS } from '../report/figure-content/render.js';
+import { graphJson, graphText, sizesJson, sizesText } from '../report/similarity-graph.js';
+import type { Style } from '../report/style.js';
 import {
   canUseSymmetry,
   estimate,
@@ -7,20 +12,15 @@ import {
   type Survey,
   sizesOf,
   survey,
-} from '../lower-bound/similarity-graph/survey.js';
-import { isBinaryCrashModel } from '../model/variant.js';
-import type { Answer } from '../report/answer.js';
-import { FIGURE_FORMATS } from '../report/pictures/render.js';
-import { graphJson, graphText, sizesJson, sizesText } from '../report/similarity-graph.js';
-import type { Style } from '../report/style.js';
-import { grouped } from '../text/count.js';
-import { LimitReached } from '../work.js';
+} from '../similarity/graph/survey.js';
+import { grouped } from '../support/text/count.js';
+import { LimitReached } from '../support/work.js';
 import { usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
+import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { onFigure } from './framework/declare/ignored-options.js';
 import { option } from './framework/declare/option.js';
 import { reportFields } from './framework/declare/result.js';
-import { type HelpExample, withExamples } from './framework/help/examples.js';
 import type { Context } from './framework/host/context.js';
 import { performWithinLimit } from './framework/host/perform.js';
 import { type FigureNameOptions, figureNames } from './options/figure-names.js';

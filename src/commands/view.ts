@@ -7,13 +7,13 @@ import {
   processView,
   renderProcessView,
 } from '../report/chain/process-view.js';
-import { grouped, groupedCount, range } from '../text/count.js';
-import { jsonPieces } from '../text/json.js';
+import { grouped, groupedCount, range } from '../support/text/count.js';
+import { jsonPieces } from '../support/text/json.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
+import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { option } from './framework/declare/option.js';
 import { reportFields } from './framework/declare/result.js';
-import { type HelpExample, withExamples } from './framework/help/examples.js';
 import type { Context } from './framework/host/context.js';
 import { perform } from './framework/host/perform.js';
 import { modelFor, parseArguments } from './options/execution.js';

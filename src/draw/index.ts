@@ -4,10 +4,10 @@
  * @module sameview/draw
  */
 
-export type { Event, EventPosition, Message, Run } from '../events/run.js';
-export { unfold } from '../events/unfold.js';
-export type { ForcedDecision } from '../lower-bound/chain/forced-decision.js';
-export type { Names } from '../text/names.js';
+export type { Event, EventPosition, Message, Run } from '../model/events/run.js';
+export { unfold } from '../model/events/unfold.js';
+export type { ForcedDecision } from '../similarity/chain/forced-decision.js';
+export type { Names } from '../support/text/names.js';
 export type {
   BoxItem,
   Figure,

@@ -1,7 +1,7 @@
 import { Checker } from '../kernel/chain/checker.js';
 import type { Model } from '../kernel/model/model.js';
-import { type Chain, type Step, stepsFrom } from '../lower-bound/chain/chain.js';
-import { length } from '../lower-bound/chain/derivation.js';
+import { type Chain, type Step, stepsFrom } from '../similarity/chain/chain.js';
+import { length } from '../similarity/chain/derivation.js';
 
 /** The progress of a check. Potentially huge numbers are decimal strings. */
 export interface CheckProgress {

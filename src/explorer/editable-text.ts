@@ -1,7 +1,7 @@
-import { readableText } from '../input/bytes.js';
-import type { ChainRequirements } from '../lower-bound/requirements/requirements.js';
-import { TextWriter } from '../lower-bound/write/text-writer.js';
-import { abbreviated } from '../text/count.js';
+import type { ChainRequirements } from '../proof/requirements/requirements.js';
+import { TextWriter } from '../proof/write/text-writer.js';
+import { readableText } from '../support/input/bytes.js';
+import { abbreviated } from '../support/text/count.js';
 import { embeddedChain, rejectionOf } from './embedded-chain.js';
 import type { ChainSubject, PageSubject } from './subject/subject.js';
 

@@ -1,13 +1,13 @@
 import type { Execution } from '../kernel/model/execution.js';
-import type { Chain } from '../lower-bound/chain/chain.js';
-import { changesBetween } from '../lower-bound/chain/changes-between.js';
-import { type Derivation, lemmaOf } from '../lower-bound/chain/derivation.js';
-import { named } from '../lower-bound/chain/step-action.js';
-import { crashPathsIn } from '../lower-bound/connect/crash-path.js';
-import { STRATEGIES } from '../lower-bound/generate/strategy.js';
-import { groupSteps } from '../lower-bound/levels/group-steps.js';
-import { expand } from '../lower-bound/proof/expand.js';
 import { parseExecution } from '../model/notation/notation.js';
+import { expand } from '../proof/lemmas/expand.js';
+import { groupSteps } from '../proof/levels/group-steps.js';
+import type { Chain } from '../similarity/chain/chain.js';
+import { changesBetween } from '../similarity/chain/changes-between.js';
+import { type Derivation, lemmaOf } from '../similarity/chain/derivation.js';
+import { named } from '../similarity/chain/step-action.js';
+import { crashPathsIn } from '../similarity/connect/crash-path.js';
+import { STRATEGIES } from '../similarity/generate/strategy.js';
 import { type IndexedChain, indexChain } from './indexed-chain.js';
 import type {
   ChainSubject,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { properties } from '../draw/render/svg-style.js';
-import { visible } from '../text/escape.js';
+import { visible } from '../support/text/escape.js';
 import { type ChainSource, isEditable } from './editable-text.js';
 import type { PageSubject } from './subject/subject.js';
 

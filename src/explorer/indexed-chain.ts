@@ -1,8 +1,8 @@
 import type { Model } from '../kernel/model/model.js';
-import type { Chain } from '../lower-bound/chain/chain.js';
-import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
-import { ProofLevel } from '../lower-bound/levels/level.js';
 import { textbookNameOf } from '../model/notation/textbook-name.js';
+import { ProofLevel } from '../proof/levels/level.js';
+import type { Chain } from '../similarity/chain/chain.js';
+import type { NumberedStep } from '../similarity/chain/excerpt.js';
 import type { Milestone, PositionRange } from './position.js';
 
 /** A chain, or part of one, whose executions can be looked up by number. */

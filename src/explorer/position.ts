@@ -1,4 +1,4 @@
-import { abbreviated } from '../text/count.js';
+import { abbreviated } from '../support/text/count.js';
 
 /** Positions from `first` to `last`: links of a chain, or steps of a run. */
 export interface PositionRange {

@@ -1,5 +1,5 @@
-import { type Invalid, invalid } from '../input/diagnostic.js';
-import type { ChainReader } from '../lower-bound/read/chain-reader.js';
+import type { ChainReader } from '../proof/read/chain-reader.js';
+import { type Invalid, invalid } from '../support/input/diagnostic.js';
 
 /** A stub that replaces the much larger JSON chain reader in the editor script. */
 class NoJson implements ChainReader<never> {

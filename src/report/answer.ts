@@ -1,7 +1,7 @@
-import type { Diagnostic } from '../input/diagnostic.js';
-import type { TaskDescription } from '../work.js';
-import type { Drawable } from './pictures/render.js';
-import type { PictureWidth } from './pictures/width.js';
+import type { Diagnostic } from '../support/input/diagnostic.js';
+import type { TaskDescription } from '../support/work.js';
+import type { Drawable } from './figure-content/render.js';
+import type { PictureWidth } from './figure-content/width.js';
 import type { Style } from './style.js';
 
 /**

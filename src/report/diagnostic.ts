@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../input/diagnostic.js';
-import { visible, visibleLines } from '../text/escape.js';
+import type { Diagnostic } from '../support/input/diagnostic.js';
+import { visible, visibleLines } from '../support/text/escape.js';
 import { renderExcerpt } from './excerpt.js';
 import type { Style } from './style.js';
 

@@ -1,6 +1,6 @@
 import stringWidth from 'fast-string-width';
-import type { Position } from '../input/diagnostic.js';
-import { visible } from '../text/escape.js';
+import type { Position } from '../support/input/diagnostic.js';
+import { visible } from '../support/text/escape.js';
 import type { Style } from './style.js';
 
 /** Maximum width of the quoted text in terminal columns, not counting the ellipses. */

@@ -1,5 +1,5 @@
-import { CODES, type Code } from '../input/codes.js';
-import { EARLIER_CODES } from '../input/earlier-codes.js';
+import { CODES, type Code } from '../support/input/codes.js';
+import { EARLIER_CODES } from '../support/input/earlier-codes.js';
 import type { Style } from './style.js';
 import { columns } from './table.js';
 

@@ -1,5 +1,5 @@
-import { grouped } from '../text/count.js';
-import type { TaskDescription } from '../work.js';
+import { grouped } from '../support/text/count.js';
+import type { TaskDescription } from '../support/work.js';
 
 /** For example, "checked 1,200 links, 600 a second, 50 %, 2 s left". Text is kept as it is. */
 export function progressText(

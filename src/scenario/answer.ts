@@ -1,8 +1,8 @@
 import type { Answer, Finding } from '../report/answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import type { Style } from '../report/style.js';
-import { count } from '../text/count.js';
-import { visible } from '../text/escape.js';
+import { count } from '../support/text/count.js';
+import { visible } from '../support/text/escape.js';
 import { besidesCause, type FailureCause, failureCause } from './cause.js';
 import { isMishap } from './record.js';
 import type { BrokenScenario, FoundScenario, ScenarioOutcome } from './replay.js';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
-import type { Position } from '../input/diagnostic.js';
+import type { Position } from '../support/input/diagnostic.js';
 import type { PipelineResult } from './pipeline.js';
 import type { FoundScenario } from './replay.js';
 

@@ -1,6 +1,6 @@
 import type { Answer } from '../report/answer.js';
 import type { Style } from '../report/style.js';
-import { visible } from '../text/escape.js';
+import { visible } from '../support/text/escape.js';
 import { brokenText } from './answer.js';
 import type { BrokenScenario, FoundScenario } from './replay.js';
 

@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../input/diagnostic.js';
 import type { Facts } from '../report/answer.js';
+import type { Diagnostic } from '../support/input/diagnostic.js';
 
 /* What `scenarios` and its workers send each other. */
 

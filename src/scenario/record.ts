@@ -1,4 +1,4 @@
-import { CODES } from '../input/codes.js';
+import { CODES } from '../support/input/codes.js';
 import { isRecord, jsonIn } from './differences.js';
 import type { PipelineResult } from './pipeline.js';
 import type { Scenario } from './scenario.js';

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import type { Diagnostic } from '../input/diagnostic.js';
+import type { Diagnostic } from '../support/input/diagnostic.js';
 import { commandsOf } from './command-line.js';
 import { differences } from './differences.js';
 import type { ScenarioGroup } from './groups.js';

@@ -1,9 +1,9 @@
-import { type Invalid, invalid } from '../input/diagnostic.js';
-import { documentReader } from '../input/document.js';
-import type { Chunks } from '../input/input.js';
-import { MAX_LINE_BYTES } from '../input/lines.js';
-import { read, WholeReader } from '../input/reader.js';
 import type { Facts } from '../report/answer.js';
+import { type Invalid, invalid } from '../support/input/diagnostic.js';
+import { documentReader } from '../support/input/document.js';
+import type { Chunks } from '../support/input/input.js';
+import { MAX_LINE_BYTES } from '../support/input/lines.js';
+import { read, WholeReader } from '../support/input/reader.js';
 import { commandLineFault } from './command-line.js';
 
 /** The JSON Schema of `scenario.json`, which describes a scenario. */

@@ -3,14 +3,11 @@ import { expect, test } from 'vitest';
 import { similarity } from '../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import type { Model } from '../../src/kernel/model/model.js';
-import {
-  searchableGraph,
-  shortestBetween,
-} from '../../src/lower-bound/similarity-graph/between.js';
 import { formatExecution } from '../../src/model/notation/notation.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
-import { runToEnd } from '../../src/work.js';
-import { sameview } from '../cli/sameview.js';
+import { searchableGraph, shortestBetween } from '../../src/similarity/graph/between.js';
+import { runToEnd } from '../../src/support/work.js';
+import { sameview } from '../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
 import { check } from '../kernel/chain/judged.js';
 import { draws, law, premise } from '../law.js';

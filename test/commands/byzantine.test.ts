@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameview as captured, sameview } from '../../src/cli/index.js';
+import { sameview as captured, sameview } from '../../src/app/cli/index.js';
 
 const GENERATE = 'generate -n 3 -f 1 --failures lying';
 const FOUR = '-n 4 -f 1 --failures byzantine';

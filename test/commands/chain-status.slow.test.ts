@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { diagnose } from '../../src/app/language-server/diagnose.js';
 import { checkSource } from '../../src/explorer/editing/check-source.js';
-import { diagnose } from '../../src/language-server/diagnose.js';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 
 const HEADER = 'sameview/chain 1\nn=3 f=1\n';
 const TURN = 'α^i ~ α_1^i ~ α_2^i ~ β_2^i ~ β_1^i ~ α^{i+1}';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 
 describe('check', () => {

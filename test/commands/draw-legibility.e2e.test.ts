@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { FIGURE_KINDS } from '../../src/report/pictures/drawable.js';
-import { sameview } from '../cli/sameview.js';
+import type { FIGURE_KINDS } from '../../src/report/figure-content/drawable.js';
+import { sameview } from '../app/cli/sameview.js';
 
 const STORY = 'scenarios/replicate-slides/slides.json';
 const TWO_CRASHES = 'examples/slides/two-crashes.chain';

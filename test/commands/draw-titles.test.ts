@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { labelParts } from '../../src/draw/model/label.js';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
 
 const write = writerIn(sharedFolder());

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 
 const page = async (options = '-n 4 -f 2'): Promise<string> =>
   (await sameview(`generate ${options} --format proof`)).stdout;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { type FIGURE_KINDS, KIND_OPTIONS } from '../../src/report/pictures/drawable.js';
-import { sameview } from '../cli/sameview.js';
-import { searchInTestProcess } from '../isolation/in-test-process.js';
+import { type FIGURE_KINDS, KIND_OPTIONS } from '../../src/report/figure-content/drawable.js';
+import { sameview } from '../app/cli/sameview.js';
+import { searchInTestProcess } from '../topics/algorithms/isolation/in-test-process.js';
 
 searchInTestProcess();
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { Interrupted } from '../../src/cli/io.js';
-import { run } from '../../src/cli/run.js';
-import { sameview } from '../cli/sameview.js';
+import { Interrupted } from '../../src/app/cli/io.js';
+import { run } from '../../src/app/cli/run.js';
+import { sameview } from '../app/cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { testIo } from '../io.js';
 import { slowTest } from '../law.js';

@@ -9,15 +9,15 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { Interrupted } from '../../src/cli/io.js';
+import { Interrupted } from '../../src/app/cli/io.js';
 import { version } from '../../src/commands/framework/host/version.js';
-import { at as executionAt } from '../../src/lower-bound/chain/chain.js';
-import { length } from '../../src/lower-bound/chain/derivation.js';
-import { formatResult } from '../../src/lower-bound/check/shard/format-result.js';
-import { type Similar, WHOLE } from '../../src/lower-bound/check/shard/shard.js';
-import { textbook } from '../../src/lower-bound/generate/textbook.js';
-import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
-import { sameview } from '../cli/sameview.js';
+import { formatResult } from '../../src/proof/check/shard/format-result.js';
+import { type Similar, WHOLE } from '../../src/proof/check/shard/shard.js';
+import { textbookProof } from '../../src/proof/lemmas/textbook.js';
+import { at as executionAt } from '../../src/similarity/chain/chain.js';
+import { length } from '../../src/similarity/chain/derivation.js';
+import { textbook } from '../../src/similarity/generate/textbook.js';
+import { sameview } from '../app/cli/sameview.js';
 import { emptyFolder, PROGRAM } from '../folder.js';
 import { WAIT } from '../wait.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 
 test.each([
   ['view 000', { n: 3, f: 0, rounds: 1 }],

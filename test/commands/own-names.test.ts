@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { sameview } from '../../src/cli/index.js';
-import { hover } from '../../src/language-server/hover.js';
-import { quickFixLink } from '../../src/language-server/witness-edits.js';
+import { sameview } from '../../src/app/cli/index.js';
+import { hover } from '../../src/app/language-server/hover.js';
+import { quickFixLink } from '../../src/app/language-server/witness-edits.js';
 
 const DEFINITIONS = `sameview/chain 1
 n=3 f=1 first=1

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../../src/cli/index.js';
+import { sameview } from '../../src/app/cli/index.js';
 import { slowTest } from '../law.js';
 
 const UNANIMOUS = `sameview/chain 1

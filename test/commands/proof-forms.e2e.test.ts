@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Interrupted } from '../../src/cli/io.js';
-import { run } from '../../src/cli/run.js';
-import { sameview } from '../cli/sameview.js';
+import { Interrupted } from '../../src/app/cli/io.js';
+import { run } from '../../src/app/cli/run.js';
+import { sameview } from '../app/cli/sameview.js';
 import { PROGRAM, sharedFolder, writerIn } from '../folder.js';
 import { testIo, type World } from '../io.js';
 import { draws, posixTest } from '../law.js';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sameview } from '../../src/cli/index.js';
+import { sameview } from '../../src/app/cli/index.js';
 import { draws, law, premise } from '../law.js';
 
 const IN_MEMORY = { files: {} };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 
 /** A test for each row: with these options the command writes only the reason, and ends with 2. */
 export function refuses(

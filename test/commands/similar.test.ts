@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 
 test('the output says which processes are witnesses, faulty, or see a difference', async () => {
   const { exit, stdout } = await sameview(['similar', '0000', '0000 p0@1-p3', '-f', '1']);

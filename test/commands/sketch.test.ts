@@ -1,10 +1,10 @@
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { embeddedChain } from '../../src/explorer/embedded-chain.js';
-import { judgeChain, judgeSketch } from '../../src/lower-bound/check/library.js';
-import { checkFilled, type Sketch } from '../../src/lower-bound/connect/fill-gaps.js';
-import { runToEnd } from '../../src/work.js';
-import { sameview } from '../cli/sameview.js';
+import { judgeChain, judgeSketch } from '../../src/proof/check/library.js';
+import { checkFilled, type Sketch } from '../../src/similarity/connect/fill-gaps.js';
+import { runToEnd } from '../../src/support/work.js';
+import { sameview } from '../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
 import { slowTest } from '../law.js';
 

@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { once } from '../../src/collections/lazy.js';
-import { readAssignment } from '../../src/exercises/grading/read-assignment.js';
-import { readRun } from '../../src/explorer/algorithm/place.js';
-import { bytesOf } from '../../src/input/bytes.js';
-import { readExecution } from '../../src/lower-bound/read/execution.js';
+import { expectCorrect } from '../../src/app/library/testing/expect-correct.js';
+import { always } from '../../src/app/library/testing/index.js';
 import { formatExecution } from '../../src/model/notation/notation.js';
-import { bundled } from '../../src/refute/bundled/bundled.js';
-import { expectCorrect } from '../../src/testing/expect-correct.js';
-import { always } from '../../src/testing/index.js';
+import { readExecution } from '../../src/proof/read/execution.js';
+import { once } from '../../src/support/collections/lazy.js';
+import { bytesOf } from '../../src/support/input/bytes.js';
+import { bundled } from '../../src/topics/algorithms/algorithm/bundled/bundled.js';
+import { readRun } from '../../src/topics/algorithms/page/place.js';
+import { readAssignment } from '../../src/topics/teaching/grading/read-assignment.js';
+import { sameview } from '../app/cli/sameview.js';
 import { anyVariant, randomWalks } from '../arbitraries.js';
-import { sameview } from '../cli/sameview.js';
-import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { law } from '../law.js';
+import { searchInTestProcess } from '../topics/algorithms/isolation/in-test-process.js';
 
 searchInTestProcess();
 

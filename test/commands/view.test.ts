@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 
 test('a view lists received and missed messages, and inputs learned indirectly', async () => {
   const { stdout } = await sameview(['view', '0100 p0@1-p3', '-f', '2', '-p', '3', '--json']);

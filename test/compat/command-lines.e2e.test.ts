@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { commandsOf } from '../../src/scenario/command-line.js';
-import { pipeline } from '../cli/pipeline.js';
+import { pipeline } from '../app/cli/pipeline.js';
 import { sharedFolder } from '../folder.js';
 
 /** Files that commit `be407ac`, the first release, has written, or that its documentation shows. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { countLinks, FAILURES, failureModelOf, textbook } from '../../src/lower-bound/index.js';
+import { countLinks, FAILURES, failureModelOf, textbook } from '../../src/proof/index.js';
 
 test.each(FAILURES)('the failure model %s builds its textbook chain, as in 1.3.0', (failures) => {
   const model = { n: 3, f: 2, rounds: 1, failures };

@@ -1,7 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { FORMATS, type Format } from '../../src/input/format.js';
-import { REFUTATION, RUN_RESULT, VALENCE } from '../../src/report/refute/formats.js';
+import { FORMATS, type Format } from '../../src/support/input/format.js';
+import {
+  REFUTATION,
+  RUN_RESULT,
+  VALENCE,
+} from '../../src/topics/algorithms/report/refute/formats.js';
 
 test('the compatibility page lists every format with its latest version', () => {
   const page = readFileSync(

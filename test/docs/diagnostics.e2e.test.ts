@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { CODES } from '../../src/input/codes.js';
+import { CODES } from '../../src/support/input/codes.js';
 import { sideOf } from '../../tools/site/diff-block.js';
 import { tool } from '../tool.js';
 import { isOfTraces, refresh } from './refresh.js';

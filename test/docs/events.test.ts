@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { EVENT_FIELDS } from '../../src/replication/trace/paxos/shapes.js';
-import { RAFT_FIELDS } from '../../src/replication/trace/raft/shapes.js';
+import { EVENT_FIELDS } from '../../src/topics/replication/trace/paxos/shapes.js';
+import { RAFT_FIELDS } from '../../src/topics/replication/trace/raft/shapes.js';
 import { ROOT } from '../folder.js';
 
 const ROWS = Object.entries({ paxos: EVENT_FIELDS, raft: RAFT_FIELDS }).flatMap(

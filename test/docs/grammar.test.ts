@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { textLine } from '../../src/input/lines.js';
-import { Reading } from '../../src/input/reading.js';
-import { ChainGrammar } from '../../src/lower-bound/read/text.js';
+import { ChainGrammar } from '../../src/proof/read/text.js';
+import { textLine } from '../../src/support/input/lines.js';
+import { Reading } from '../../src/support/input/reading.js';
 import { ROOT } from '../folder.js';
 import { draws, law } from '../law.js';
-import { guessesIn } from '../lower-bound/statements/guessed.js';
+import { guessesIn } from '../proof/statements/guessed.js';
 import { languageOf } from './ebnf.js';
 
 const read = (path: string) => readFileSync(ROOT + path, 'utf8');

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { textbookProof } from '../../src/lower-bound/proof/textbook.js';
-import { sameview } from '../cli/sameview.js';
+import { textbookProof } from '../../src/proof/lemmas/textbook.js';
+import { sameview } from '../app/cli/sameview.js';
 import { withTable } from './refresh.js';
 
 const PAGE = new URL('../../docs/reference/limits.md', import.meta.url);

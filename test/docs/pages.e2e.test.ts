@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { COMMANDS } from '../../src/commands/command-list.js';
-import { CODES } from '../../src/input/codes.js';
-import { sameview } from '../cli/sameview.js';
+import { COMMANDS } from '../../src/app/program/command-list.js';
+import { CODES } from '../../src/support/input/codes.js';
+import { sameview } from '../app/cli/sameview.js';
 import { ROOT } from '../folder.js';
 import { tool } from '../tool.js';
 import { refresh } from './refresh.js';

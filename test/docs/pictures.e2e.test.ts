@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { commandsOf } from '../../src/scenario/command-line.js';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 
 const PICTURES = fileURLToPath(new URL('../../docs/pictures/', import.meta.url));
 

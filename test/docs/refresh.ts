@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { INPUT_FAULTS, isRule } from '../../src/replication/trace/rule.js';
+import { INPUT_FAULTS, isRule } from '../../src/topics/replication/trace/rule.js';
 import { applyDiff } from '../../tools/site/diff-block.js';
 import { PROGRAM, ROOT } from '../folder.js';
 import { printed } from './shell.js';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { bundledNamed, bundledScenarios } from '../../src/cli/commands/scenarios/bundled.js';
+import { bundledNamed, bundledScenarios } from '../../src/app/cli/commands/scenarios/bundled.js';
 import { SCENARIO_GROUPS } from '../../src/scenario/groups.js';
 import { ROOT } from '../folder.js';
 

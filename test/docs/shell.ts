@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { commandsOf } from '../../src/scenario/command-line.js';
-import { pipeline } from '../cli/pipeline.js';
+import { pipeline } from '../app/cli/pipeline.js';
 
 const WORD = String.raw`(?:'[^']*'|[^\s'"\`|&;<>()$\\*?#~{}]+)`;
 /** The exit code of a mistake in the program. */

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterAll, afterEach, expect, test } from 'vitest';
-import { parseSession } from '../../src/playground/session.js';
+import { parseSession } from '../../src/app/playground/session.js';
 import { MOVED } from '../../tools/site/redirects.js';
 import { DIST, fileOf } from '../../tools/site/server.js';
 import { Chromium } from '../explorer/browser/chromium.js';

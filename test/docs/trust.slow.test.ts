@@ -9,23 +9,23 @@ const PAGE = new URL('../../docs/reference/trusted-code.md', import.meta.url);
 const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`Checker` in a program': ['kernel/chain/checker.ts'],
   '`check` of a chain': [
-    'lower-bound/check/check-chain.ts',
-    'lower-bound/check/parallel/read-in-blocks.ts',
-    'lower-bound/check/parallel/check-block.ts',
+    'proof/check/check-chain.ts',
+    'proof/check/parallel/read-in-blocks.ts',
+    'proof/check/parallel/check-block.ts',
   ],
-  '`check` of a sketch or statements': ['lower-bound/check/check-chain.ts'],
-  '`check` of a proof': ['kernel/proof/checker.ts', 'lower-bound/proof/format/read.ts'],
-  '`check` of simplices': [
-    'kernel/set-agreement/checker.ts',
-    'lower-bound/set-agreement/format.ts',
+  '`check` of a sketch or statements': ['proof/check/check-chain.ts'],
+  '`check` of a proof': ['kernel/proof/checker.ts', 'proof/lemmas/format/read.ts'],
+  '`check` of simplices': ['kernel/set-agreement/checker.ts', 'proof/set-agreement/format.ts'],
+  '`check` of windows': ['proof/byzantine/format.ts'],
+  '`merge`': ['proof/check/shard/merge.ts', 'proof/check/shard/read.ts'],
+  '`graph`': ['similarity/graph/survey.ts'],
+  '`recover`': ['topics/rollback-recovery/recovery.ts', 'topics/rollback-recovery/format/read.ts'],
+  '`replicate trace`': ['topics/replication/trace/check.ts'],
+  '`replicate explore`': ['topics/replication/search/explore.ts'],
+  '`refute`, `run`': [
+    'topics/algorithms/isolation/job/run-job.ts',
+    'topics/algorithms/isolation/isolate.ts',
   ],
-  '`check` of windows': ['lower-bound/byzantine/format.ts'],
-  '`merge`': ['lower-bound/check/shard/merge.ts', 'lower-bound/check/shard/read.ts'],
-  '`graph`': ['lower-bound/similarity-graph/survey.ts'],
-  '`recover`': ['rollback-recovery/recovery.ts', 'events/format/read.ts'],
-  '`replicate trace`': ['replication/trace/check.ts'],
-  '`replicate explore`': ['replication/search/explore.ts'],
-  '`refute`, `run`': ['isolation/job/run-job.ts', 'isolation/isolate.ts'],
 };
 
 /** The code that `checkChain` loads only for gaps and statements. */

@@ -3,11 +3,11 @@ import type { Item, Point, SimpleItem } from '../../src/draw/layout/figure.js';
 import { moved } from '../../src/draw/layout/plane.js';
 import { changes } from '../../src/draw/model/changes.js';
 import { type Diagram, diagram } from '../../src/draw/model/diagram.js';
-import { stageDiagram } from '../../src/draw/model/rollback.js';
-import { unfold } from '../../src/events/unfold.js';
-import { linkPicture } from '../../src/report/pictures/chain-picture.js';
+import { unfold } from '../../src/model/events/unfold.js';
+import { linkPicture } from '../../src/report/figure-content/chain-picture.js';
+import { stageDiagram } from '../../src/topics/rollback-recovery/report/rollback-diagram.js';
 import { pairs, smallVariant } from '../arbitraries.js';
-import { anyRun } from '../events/any-run.js';
+import { anyRun } from '../model/events/any-run.js';
 import { run } from './examples.js';
 
 const ofChain = pairs(smallVariant).map(({ model: { rounds }, a, b }) =>

@@ -5,10 +5,10 @@ import { layOutPicture } from '../../src/draw/layout/lay-out-picture.js';
 import { overview } from '../../src/draw/layout/overview.js';
 import { link, single } from '../../src/draw/model/picture.js';
 import { svg } from '../../src/draw/render/svg.js';
-import { EXERCISES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
-import { textbook } from '../../src/lower-bound/generate/textbook.js';
+import { textbook } from '../../src/similarity/generate/textbook.js';
+import { EXERCISES, type ExerciseName, worksheet } from '../../src/topics/teaching/worksheet.js';
+import { sameview } from '../app/cli/sameview.js';
 import { launchBrowser } from '../browser.js';
-import { sameview } from '../cli/sameview.js';
 import { sampled } from '../law.js';
 import { OUTLINES, PICTURES, run, SIZES } from './examples.js';
 

@@ -8,13 +8,17 @@ import {
   single,
   strip,
 } from '../../src/draw/model/picture.js';
-import { stageDiagram } from '../../src/draw/model/rollback.js';
-import type { Event, Run } from '../../src/events/run.js';
-import { unfold } from '../../src/events/unfold.js';
-import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
-import { textbook } from '../../src/lower-bound/generate/textbook.js';
-import { chainPicture, lemmasOf, shownSteps } from '../../src/report/pictures/chain-picture.js';
-import { runToEnd } from '../../src/work.js';
+import type { Event, Run } from '../../src/model/events/run.js';
+import { unfold } from '../../src/model/events/unfold.js';
+import {
+  chainPicture,
+  lemmasOf,
+  shownSteps,
+} from '../../src/report/figure-content/chain-picture.js';
+import { excerpt } from '../../src/similarity/chain/excerpt.js';
+import { textbook } from '../../src/similarity/generate/textbook.js';
+import { runToEnd } from '../../src/support/work.js';
+import { stageDiagram } from '../../src/topics/rollback-recovery/report/rollback-diagram.js';
 import { x } from '../notation.js';
 
 export const run = (execution: string, rounds: number): Run => unfold(x(execution), rounds);

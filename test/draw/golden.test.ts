@@ -5,7 +5,7 @@ import { overview } from '../../src/draw/layout/overview.js';
 import type { DrawnOutline } from '../../src/draw/model/outline.js';
 import type { Picture } from '../../src/draw/model/picture.js';
 import { tikz } from '../../src/draw/render/tikz.js';
-import { render } from '../../src/report/pictures/render.js';
+import { render } from '../../src/report/figure-content/render.js';
 import { OUTLINES, PICTURES } from './examples.js';
 
 // `npx vitest run test/draw/golden.test.ts -u` writes the files again. Then open those that have

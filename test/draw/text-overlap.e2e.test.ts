@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { sameview } from '../app/cli/sameview.js';
 import { launchBrowser } from '../browser.js';
-import { sameview } from '../cli/sameview.js';
-import { searchInTestProcess } from '../isolation/in-test-process.js';
+import { searchInTestProcess } from '../topics/algorithms/isolation/in-test-process.js';
 
 searchInTestProcess();
 

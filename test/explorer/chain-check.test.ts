@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkEveryLink, checkSteps } from '../../src/explorer/chain-check.js';
-import { stepsFrom } from '../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../src/lower-bound/generate/textbook.js';
+import { stepsFrom } from '../../src/similarity/chain/chain.js';
+import { textbook } from '../../src/similarity/generate/textbook.js';
 
 describe('the in-browser chain check', () => {
   test('checks every link of a short chain and reports its progress', () => {

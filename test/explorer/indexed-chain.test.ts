@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { indexChain } from '../../src/explorer/indexed-chain.js';
-import { stepsFrom, Walk } from '../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../src/lower-bound/generate/textbook.js';
+import { stepsFrom, Walk } from '../../src/similarity/chain/chain.js';
+import { textbook } from '../../src/similarity/generate/textbook.js';
 
 const chain = textbook({ n: 4, f: 2, rounds: 2 });
 const MILESTONES = [0n, 37n, 74n, 111n, 148n].map((index, i) => ({ index, name: `α^${i}` }));

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EXIT } from '../../src/commands/framework/host/host.js';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { largest } from '../law.js';
 import { formal } from '../tool.js';

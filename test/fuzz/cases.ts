@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { Random } from '../../src/random.js';
+import { Random } from '../../src/support/random.js';
 import { mutated } from './mutate.js';
 
 /** One run of the program: its words, and what it reads from standard input. */

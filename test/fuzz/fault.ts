@@ -1,7 +1,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { Interrupted } from '../../src/cli/io.js';
-import { run } from '../../src/cli/run.js';
+import { Interrupted } from '../../src/app/cli/io.js';
+import { run } from '../../src/app/cli/run.js';
 import { testIo } from '../io.js';
 import { type Case, OUTPUT } from './cases.js';
 

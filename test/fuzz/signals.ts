@@ -2,9 +2,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { Random } from '../../src/random.js';
-import { LONG_WORK, WAITING, writeLargeFiles } from '../cli/long-work.js';
-import { Running } from '../cli/running.js';
+import { Random } from '../../src/support/random.js';
+import { LONG_WORK, WAITING, writeLargeFiles } from '../app/cli/long-work.js';
+import { Running } from '../app/cli/running.js';
 
 /*
  * npx jiti test/fuzz/signals.ts [SIGNALS] [FIRST] sends signals to commands at any moment, and

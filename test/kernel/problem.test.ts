@@ -4,12 +4,12 @@ import { Checker } from '../../src/kernel/chain/checker.js';
 import { forcedValue } from '../../src/kernel/chain/problem.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import { type Model, modelFault, VALIDITIES } from '../../src/kernel/model/model.js';
-import { type Step, stepsFrom } from '../../src/lower-bound/chain/chain.js';
 import { FAILURES } from '../../src/model/failures/failure-kinds.js';
 import { requiredValue } from '../../src/model/problem/problem.js';
-import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
-import { searchShortest } from '../../src/refute/solve/search.js';
-import { runToEnd } from '../../src/work.js';
+import { type Step, stepsFrom } from '../../src/similarity/chain/chain.js';
+import { searchShortest } from '../../src/similarity/problem-search/search.js';
+import { runToEnd } from '../../src/support/work.js';
+import { adversaryOf } from '../../src/topics/algorithms/engine/adversary/adversaries.js';
 import { draws, law } from '../law.js';
 import { x } from '../notation.js';
 

@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
+import type { Algorithm } from '../../src/topics/algorithms/algorithm/algorithm.js';
 
 /** The meaning of a module with state: every process of every execution loads it afresh. */
 export function inOwnInstances(load: () => Algorithm): Algorithm<[Algorithm, unknown]> {

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { afterAll, expect } from 'vitest';
-import { Program } from '../../src/isolation/external/program.js';
-import { timeLimit } from '../../src/isolation/stopwatch.js';
-import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { CONSENSUS } from '../../src/refute/algorithm/property.js';
-import type { Refutation } from '../../src/refute/plan/refutation.js';
+import type { Algorithm } from '../../src/topics/algorithms/algorithm/algorithm.js';
+import { CONSENSUS } from '../../src/topics/algorithms/algorithm/property.js';
+import type { Refutation } from '../../src/topics/algorithms/analyses/plan/refutation.js';
+import { Program } from '../../src/topics/algorithms/isolation/external/program.js';
+import { timeLimit } from '../../src/topics/algorithms/isolation/stopwatch.js';
 import { ROOT } from '../folder.js';
 import { IS_THOROUGH } from '../law.js';
 import { everyExecution } from './enumerate.js';

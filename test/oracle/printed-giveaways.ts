@@ -1,8 +1,8 @@
 import type { Diagram } from '../../src/draw/model/diagram.js';
-import type { Giveaway } from '../../src/exercises/giveaways.js';
-import { wholeForm } from '../../src/exercises/print/sheet-text.js';
-import type { Worksheet } from '../../src/exercises/worksheet.js';
 import { formatExecution } from '../../src/model/notation/notation.js';
+import type { Giveaway } from '../../src/topics/teaching/giveaways.js';
+import { wholeForm } from '../../src/topics/teaching/print/sheet-text.js';
+import type { Worksheet } from '../../src/topics/teaching/worksheet.js';
 
 /**
  * Finds giveaways by comparing the lines of the printed form and solution, for a model with one

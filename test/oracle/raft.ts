@@ -1,4 +1,4 @@
-import type { RaftEvent, RaftEventOf } from '../../src/replication/trace/event.js';
+import type { RaftEvent, RaftEventOf } from '../../src/topics/replication/trace/event.js';
 
 type Voters = readonly (readonly string[])[];
 type Log = readonly Entry[];

@@ -1,7 +1,7 @@
 import type { Execution } from '../../src/kernel/model/execution.js';
 import type { Model } from '../../src/kernel/model/model.js';
-import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import type { Problem } from '../../src/refute/algorithm/property.js';
+import type { Algorithm } from '../../src/topics/algorithms/algorithm/algorithm.js';
+import type { Problem } from '../../src/topics/algorithms/algorithm/property.js';
 import { isCorrect, isDelivered, isUp } from './views.js';
 
 /** What each process decides, and after which round; undefined where it decides nothing. */

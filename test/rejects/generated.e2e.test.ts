@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { run } from '../../src/cli/run.js';
+import { run } from '../../src/app/cli/run.js';
 import { EXIT } from '../../src/commands/framework/host/host.js';
 import { testIo } from '../io.js';
 import { judged } from './judged.js';

@@ -1,5 +1,5 @@
-import { run } from '../../src/cli/run.js';
-import type { Diagnostic } from '../../src/input/diagnostic.js';
+import { run } from '../../src/app/cli/run.js';
+import type { Diagnostic } from '../../src/support/input/diagnostic.js';
 import { testIo, type World } from '../io.js';
 import { type Found, found } from '../refusals.js';
 

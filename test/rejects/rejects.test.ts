@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EXIT } from '../../src/commands/framework/host/host.js';
-import { CODES, type Code } from '../../src/input/codes.js';
+import { CODES, type Code } from '../../src/support/input/codes.js';
 import { testMessages } from '../refusals.js';
 import { CASES } from './cases.js';
 import { judged } from './judged.js';
@@ -49,7 +49,7 @@ testMessages(
 /**
  * Codes that `check` never gives for a file. `format.too-long` and `file.unreadable` need files
  * that are not in a table: see generated.e2e.test.ts. For `format.other` see
- * test/cli/formats.e2e.test.ts, and for gaps and equations test/commands/sketch.test.ts.
+ * test/app/cli/formats.e2e.test.ts, and for gaps and equations test/commands/sketch.test.ts.
  */
 const ELSEWHERE: readonly Code[] = [
   'chain.not-connected',

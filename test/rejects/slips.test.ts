@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 import { testMessages } from '../refusals.js';
 import { judged } from './judged.js';
 

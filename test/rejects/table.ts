@@ -1,4 +1,4 @@
-import type { Code } from '../../src/input/codes.js';
+import type { Code } from '../../src/support/input/codes.js';
 
 /**
  * A file, and what `sameview check` must say of it. `rejected` (exit 1): it is a chain, or the

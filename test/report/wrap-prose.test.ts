@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { wrapProse } from '../../src/report/wrap-prose.js';
-import { sameview } from '../cli/sameview.js';
+import { sameview } from '../app/cli/sameview.js';
 import { law } from '../law.js';
 
 const RED = (text: string) => `\x1b[31m${text}\x1b[39m`;

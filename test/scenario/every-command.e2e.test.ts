@@ -8,15 +8,15 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { shellHost } from '../../src/cli/node-host.js';
-import { respond } from '../../src/commands/framework/respond.js';
+import { shellHost } from '../../src/app/cli/node-host.js';
+import { respond } from '../../src/app/program/respond.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
-import { pipeline } from '../cli/pipeline.js';
-import { sameview } from '../cli/sameview.js';
+import { pipeline } from '../app/cli/pipeline.js';
+import { sameview } from '../app/cli/sameview.js';
 import { everyCommand } from '../commands/every-command.js';
 import { sharedFolder } from '../folder.js';
 import { testIo } from '../io.js';
-import { searchInTestProcess } from '../isolation/in-test-process.js';
+import { searchInTestProcess } from '../topics/algorithms/isolation/in-test-process.js';
 import { shareScenarioWorker } from './shared-worker.js';
 
 searchInTestProcess();

@@ -3,8 +3,8 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { bundledNamed } from '../../src/cli/commands/scenarios/bundled.js';
-import { sameview } from '../cli/sameview.js';
+import { bundledNamed } from '../../src/app/cli/commands/scenarios/bundled.js';
+import { sameview } from '../app/cli/sameview.js';
 import { emptyFolder, ROOT, writerIn } from '../folder.js';
 import { law } from '../law.js';
 

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { commandsOf } from '../../src/scenario/command-line.js';
-import { pipeline } from '../cli/pipeline.js';
+import { pipeline } from '../app/cli/pipeline.js';
 import { sharedFolder } from '../folder.js';
 import { shareScenarioWorker } from './shared-worker.js';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { BUNDLED, bundledScenarios } from '../../src/cli/commands/scenarios/bundled.js';
+import { BUNDLED, bundledScenarios } from '../../src/app/cli/commands/scenarios/bundled.js';
 import { replay } from '../../src/scenario/replay.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { ScenarioWorker } from '../../src/scenario/worker.js';

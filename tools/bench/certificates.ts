@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
-import { length } from '../../src/lower-bound/chain/derivation.js';
-import { textbook } from '../../src/lower-bound/generate/textbook.js';
+import { length } from '../../src/similarity/chain/derivation.js';
+import { textbook } from '../../src/similarity/generate/textbook.js';
 import { measure } from './measure.js';
 
 /** How long it takes to check the textbook's proof, and how that grows with n; f = n−2. */

@@ -4,8 +4,8 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright-core';
-import { length } from '../../src/lower-bound/chain/derivation.js';
-import { textbook } from '../../src/lower-bound/generate/textbook.js';
+import { length } from '../../src/similarity/chain/derivation.js';
+import { textbook } from '../../src/similarity/generate/textbook.js';
 
 /*
  * How quick a page of `sameview explore` is in Chromium: from navigation to the first picture on

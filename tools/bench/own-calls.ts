@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { refute } from '../../src/refute/refute.js';
+import type { Algorithm } from '../../src/topics/algorithms/algorithm/algorithm.js';
+import { refute } from '../../src/topics/algorithms/analyses/refute.js';
 
 /** Calls that are timed together, while their arguments are still in the processor's cache. */
 const BATCH = 500;

@@ -17,7 +17,7 @@ import { fullTree, type SpinModel, search } from './spin.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const FLOODSET = 'examples/floodset/floodset';
-const PYTHON = 'test/isolation/python';
+const PYTHON = 'test/topics/algorithms/isolation/python';
 const BYZANTINE = '--failures byzantine';
 const [SECONDS, MEBIBYTES] = [900, 8192];
 const { values: options, positionals } = parseArgs({

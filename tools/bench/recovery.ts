@@ -9,7 +9,7 @@ import {
   uselessCheckpoints,
   withCrashes,
   workload,
-} from '../../src/rollback-recovery/index.js';
+} from '../../src/topics/rollback-recovery/index.js';
 
 /*
  * How long it takes to analyse the crash of p0 in runs of n processes and m messages, from the text

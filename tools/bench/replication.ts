@@ -1,4 +1,4 @@
-import { explore, runToEnd, usualInstance } from '../../src/replication/index.js';
+import { explore, runToEnd, usualInstance } from '../../src/topics/replication/index.js';
 
 /*
  * How many states of Multi-Paxos are visited in a second. With numbers, that instance: `npm run

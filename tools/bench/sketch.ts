@@ -11,8 +11,8 @@ const PROGRAM = fileURLToPath(new URL('../../bin/sameview.js', import.meta.url))
 const RUNS = 5;
 
 // The built program is measured, because a loader that rewrites the sources would slow it down.
-const COMMANDS = new URL('../../dist/cli/index.js', import.meta.url).href;
-const { sameview } = (await import(COMMANDS)) as typeof import('../../src/cli/index.js');
+const COMMANDS = new URL('../../dist/app/cli/index.js', import.meta.url).href;
+const { sameview } = (await import(COMMANDS)) as typeof import('../../src/app/cli/index.js');
 
 /** 98 crashes among 100 processes, one per round, which is the deepest case for the recursion. */
 function crowded(input: string, processOf: (round: number) => number): string {

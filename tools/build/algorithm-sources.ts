@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { KNOWN_ALGORITHMS } from '../../src/refute/solve/known-results.js';
+import { KNOWN_ALGORITHMS } from '../../src/topics/algorithms/analyses/solve/known-results.js';
 
 /** What `solve --algorithm` writes for each bundled algorithm. */
 export function algorithmSources(): Readonly<Record<string, string>> {

@@ -39,25 +39,25 @@ const OPTIONS = {
   metafile: true,
 } satisfies BuildOptions;
 
-const PROGRAM = ['src/cli/main.ts', 'src/cli/index.ts', 'src/cli/scenario-worker.ts'];
+const PROGRAM = ['src/app/cli/main.ts', 'src/app/cli/index.ts', 'src/app/cli/scenario-worker.ts'];
 /** Most commands need most of what `check` needs: inputs, models, executions, diagnostics. */
-const COMMON = ['src/cli/run.ts', 'src/commands/check.ts'];
+const COMMON = ['src/app/cli/run.ts', 'src/commands/check.ts'];
 const ENTRIES = Object.values(exports).flatMap(
   (it) => it.default?.replace(/^\.\/dist(.*)\.js$/, 'src$1.ts') ?? [],
 );
 
 /** What package.json names in `exports`, and in `imports` for the threads of `check`. */
-const LIBRARY = [...ENTRIES.filter((it) => !PROGRAM.includes(it)), 'src/cli/check-worker.ts'];
+const LIBRARY = [...ENTRIES.filter((it) => !PROGRAM.includes(it)), 'src/app/cli/check-worker.ts'];
 
 /**
  * The process and the threads that run a user's algorithm, and the code that they load on demand.
  * Each is a single CommonJS file, which a new thread loads faster than an ES module.
  */
 const HELPERS = [
-  'src/isolation/node/host.ts',
-  'src/isolation/node/worker.ts',
-  'src/isolation/node/type-stripper.ts',
-  'src/isolation/external/relay.ts',
+  'src/topics/algorithms/isolation/node/host.ts',
+  'src/topics/algorithms/isolation/node/worker.ts',
+  'src/topics/algorithms/isolation/node/type-stripper.ts',
+  'src/topics/algorithms/isolation/external/relay.ts',
 ];
 
 /** Commander is CommonJS, and needs `require` for Node's built-in modules. */
@@ -93,9 +93,12 @@ export async function buildCode(): Promise<void> {
   ]);
   // publint would take the code templates in Sucrase for exports of the file that package.json
   // names.
-  renameSync('dist/isolation/node/type-stripper.cjs', 'dist/isolation/node/sucrase.cjs');
+  renameSync(
+    'dist/topics/algorithms/isolation/node/type-stripper.cjs',
+    'dist/topics/algorithms/isolation/node/sucrase.cjs',
+  );
   writeFileSync(
-    'dist/isolation/node/type-stripper.cjs',
+    'dist/topics/algorithms/isolation/node/type-stripper.cjs',
     "module.exports = require('./sucrase.cjs');\n",
   );
   writeFileSync('dist/licenses.txt', licensesIn(builds.map(({ metafile }) => metafile)));

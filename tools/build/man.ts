@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { examplesSection } from '../../src/commands/framework/help/examples.js';
-import { GET_STARTED } from '../../src/commands/framework/help/help.js';
-import { NOTATION_HELP } from '../../src/commands/framework/help/notation-help.js';
+import { GET_STARTED } from '../../src/app/program/help/help.js';
+import { NOTATION_HELP } from '../../src/app/program/help/notation-help.js';
+import { examplesSection } from '../../src/commands/framework/declare/examples.js';
 import { version } from '../../src/commands/framework/host/version.js';
 import { declaredProgram } from './program.js';
 

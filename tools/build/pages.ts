@@ -2,9 +2,9 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
+import { playgroundPage } from '../../src/app/playground/html.js';
+import type { EmbeddedAssets } from '../../src/app/playground/program.js';
 import { hashesOf } from '../../src/explorer/html.js';
-import { playgroundPage } from '../../src/playground/html.js';
-import type { EmbeddedAssets } from '../../src/playground/program.js';
 import { algorithmSources } from './algorithm-sources.js';
 import { licensesIn } from './licenses.js';
 import { origin } from './origin.js';
@@ -15,14 +15,15 @@ import { origin } from './origin.js';
  */
 
 /**
- * Stand-ins for Node's built-in modules, in src/playground/node. `nothing.ts` stands for a module
- * whose users never run in a page, or check for it first. The scenarios test that in a browser.
+ * Stand-ins for Node's built-in modules, in src/app/playground/node. `nothing.ts` stands for a
+ * module whose users never run in a page, or check for it first. The scenarios test that in a
+ * browser.
  */
 const STAND_INS: Readonly<Record<string, string>> = {
   'node:buffer': 'nothing.ts',
   'node:crypto': 'crypto.ts',
   'node:events': 'commander.ts',
-  'node:fs': '../../isolation/browser/worker-context.ts',
+  'node:fs': '../../../topics/algorithms/isolation/browser/worker-context.ts',
   'node:module': 'module.ts',
   'node:path': 'path.ts',
   'node:path/posix': 'path.ts',
@@ -40,7 +41,7 @@ const standIns = (files = STAND_INS): Plugin => ({
     onResolve({ filter: /^node:/ }, ({ path, importer }) => {
       const file = files[path] ?? (importer.includes('node_modules') && 'nothing.ts');
       if (!file) return { errors: [{ text: `${path} is not available in a browser` }] };
-      return { path: resolve('src/playground/node', file), namespace: 'node' };
+      return { path: resolve('src/app/playground/node', file), namespace: 'node' };
     });
     onLoad({ filter: /./, namespace: 'node' }, ({ path }) => ({
       contents: `module.exports = require(${JSON.stringify(path)})`,
@@ -92,7 +93,7 @@ export async function buildPages({ withPlayground }: { withPlayground: boolean }
 async function explorerAssets(): Promise<EmbeddedAssets> {
   const [script, steps, style, editor, algorithm] = await Promise.all([
     bundled('src/explorer/browser/page.ts', { plugins: [glossary] }),
-    bundled('src/explorer/browser/steps-script.ts', { plugins: [glossary] }),
+    bundled('src/app/step-page/steps-script.ts', { plugins: [glossary] }),
     bundled('src/explorer/browser/page.css'),
     bundled('src/explorer/browser/editor-script.ts', { conditions: ['text-only'] }),
     algorithmScript(),
@@ -103,17 +104,17 @@ async function explorerAssets(): Promise<EmbeddedAssets> {
 }
 
 async function algorithmScript(): Promise<string> {
-  const define = { STYLE: JSON.stringify(await bundled('src/explorer/algorithm/page.css')) };
-  return bundled('src/explorer/algorithm/page-script.ts', { define });
+  const define = { STYLE: JSON.stringify(await bundled('src/topics/algorithms/page/page.css')) };
+  return bundled('src/topics/algorithms/page/page-script.ts', { define });
 }
 
 function algorithmWorker(): Promise<string> {
-  return searchWorker('src/explorer/algorithm/worker-script.ts');
+  return searchWorker('src/topics/algorithms/page/worker-script.ts');
 }
 
 /** The script for the workers in which the site's playground runs Python. */
 export function pythonWorker(): Promise<string> {
-  return searchWorker('src/playground/python/worker.ts');
+  return searchWorker('src/app/playground/python/worker.ts');
 }
 
 function searchWorker(file: string): Promise<string> {
@@ -131,7 +132,7 @@ export async function sitePlayground(): Promise<string> {
 
 async function playground(explorer: EmbeddedAssets, hasPython: boolean): Promise<string> {
   const [program, page, style] = await Promise.all([
-    bundled('src/playground/worker.ts', {
+    bundled('src/app/playground/worker.ts', {
       define: {
         'import.meta.url': '"/"',
         'process.versions.node': '"not used"',
@@ -143,10 +144,10 @@ async function playground(explorer: EmbeddedAssets, hasPython: boolean): Promise
       },
       plugins: [standIns()],
     }),
-    bundled(hasPython ? 'src/playground/python/page.ts' : 'src/playground/page.ts', {
+    bundled(hasPython ? 'src/app/playground/python/page.ts' : 'src/app/playground/page.ts', {
       conditions: ['text-only'],
     }),
-    bundled('src/playground/page.css'),
+    bundled('src/app/playground/page.css'),
   ]);
   const data = await (await import('./playground-data.js')).playgroundData(hasPython);
   return playgroundPage({ program, page, style, explorer, data, hasPython });

@@ -1,11 +1,11 @@
 import { isUtf8 } from 'node:buffer';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
-import { isPython } from '../../src/isolation/load/modules.js';
-import type { PlaygroundData } from '../../src/playground/html.js';
-import { declaredOptions } from '../../src/playground/options/declared.js';
-import type { Session } from '../../src/playground/session.js';
-import { EXAMPLES, TABS } from '../../src/playground/tabs.js';
+import type { PlaygroundData } from '../../src/app/playground/html.js';
+import { declaredOptions } from '../../src/app/playground/options/declared.js';
+import type { Session } from '../../src/app/playground/session.js';
+import { EXAMPLES, TABS } from '../../src/app/playground/tabs.js';
+import { isPython } from '../../src/topics/algorithms/isolation/load/modules.js';
 import { declaredProgram } from './program.js';
 
 /** The examples that a playground can run, and the options for its form fields. */

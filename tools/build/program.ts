@@ -1,9 +1,9 @@
 import { Command, type CommandUnknownOpts } from '@commander-js/extra-typings';
-import { nodeIo } from '../../src/cli/io.js';
-import { shellHost } from '../../src/cli/node-host.js';
-import { COMMANDS } from '../../src/commands/command-list.js';
-import { declareProgram } from '../../src/commands/framework/dispatch.js';
-import { contextOf } from '../../src/commands/framework/respond.js';
+import { nodeIo } from '../../src/app/cli/io.js';
+import { shellHost } from '../../src/app/cli/node-host.js';
+import { COMMANDS } from '../../src/app/program/command-list.js';
+import { declareProgram } from '../../src/app/program/dispatch.js';
+import { contextOf } from '../../src/app/program/respond.js';
 
 /** The program with the arguments and options of every command, for generating documentation. */
 export async function declaredProgram(): Promise<CommandUnknownOpts> {

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { CODES } from '../../src/input/codes.js';
-import { EARLIER_CODES } from '../../src/input/earlier-codes.js';
-import { TRACE_RULES } from '../../src/replication/trace/paxos/rules.js';
-import { RAFT_RULES } from '../../src/replication/trace/raft/rules.js';
+import { CODES } from '../../src/support/input/codes.js';
+import { EARLIER_CODES } from '../../src/support/input/earlier-codes.js';
+import { TRACE_RULES } from '../../src/topics/replication/trace/paxos/rules.js';
+import { RAFT_RULES } from '../../src/topics/replication/trace/raft/rules.js';
 import { declaredProgram, helpOf } from './program.js';
 
 const EXAMPLES = 'docs/reference/diagnostics';

@@ -15,15 +15,14 @@ import type { Fate } from './runner.js';
 /** The tests that have to notice changes in a folder. Those of formats are in test/rejects, too. */
 const TESTS: Readonly<Record<string, readonly string[]>> = {
   'src/kernel': ['test/kernel', 'test/rejects'],
-  'src/input': ['test/input'],
-  'src/lower-bound/read': [
-    'test/lower-bound/read',
-    'test/lower-bound/check/check-chain.test.ts',
-    'test/rejects',
+  'src/support/input': ['test/support/input'],
+  'src/proof/read': ['test/proof/read', 'test/proof/check/check-chain.test.ts', 'test/rejects'],
+  'src/proof/lemmas/format': ['test/proof/lemmas/format', 'test/kernel/proof/rejects'],
+  'src/topics/rollback-recovery/format': [
+    'test/topics/rollback-recovery/format',
+    'test/model/events',
   ],
-  'src/lower-bound/proof/format': ['test/lower-bound/proof/format', 'test/kernel/proof/rejects'],
-  'src/events/format': ['test/events'],
-  'src/rollback-recovery': ['test/rollback-recovery', 'test/commands/recover'],
+  'src/topics/rollback-recovery': ['test/topics/rollback-recovery'],
 };
 
 /** These write gigabytes, or wait for a SAT solver. */

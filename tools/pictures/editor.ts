@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { escapeXml } from '../../src/text/escape.js';
+import { escapeXml } from '../../src/support/text/escape.js';
 
 /*
  * Takes the picture of the language server in Neovim, which runs in tmux:

@@ -8,4 +8,4 @@ cd "$(dirname "$0")/../.."
 for check in check 'format --check'; do
   git ls-files -z '*.py' | xargs -0 ruff $check --no-cache --config tools/python/ruff.toml
 done
-mypy --strict --cache-dir node_modules/.cache/mypy src/isolation/external/sameview_driver
+mypy --strict --cache-dir node_modules/.cache/mypy src/topics/algorithms/isolation/external/sameview_driver

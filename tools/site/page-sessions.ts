@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Session } from '../../src/playground/session.js';
+import type { Session } from '../../src/app/playground/session.js';
 import { commandLineFault, commandsOf } from '../../src/scenario/command-line.js';
 import { commandsIn } from './console-block.js';
 import { applyDiff } from './diff-block.js';

@@ -4,10 +4,10 @@ import { layOutPanel } from '../../src/draw/layout/layout.js';
 import { METRICS, type Metrics } from '../../src/draw/layout/metrics.js';
 import { type PictureCell, symbolOf } from '../../src/draw/model/picture.js';
 import { elements } from '../../src/draw/render/svg.js';
-import { length } from '../../src/lower-bound/chain/derivation.js';
-import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
-import { textbook } from '../../src/lower-bound/generate/textbook.js';
-import { chainAnimation } from '../../src/report/pictures/chain-animation.js';
+import { chainAnimation } from '../../src/report/figure-content/chain-animation.js';
+import { length } from '../../src/similarity/chain/derivation.js';
+import { excerpt } from '../../src/similarity/chain/excerpt.js';
+import { textbook } from '../../src/similarity/generate/textbook.js';
 
 /** One scene of the landing page's animation. */
 export interface ProofFrame extends Omit<AnimationScene, 'picture'> {

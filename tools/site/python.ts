@@ -1,11 +1,11 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadPyodide, version } from 'pyodide';
-import { PYTHON_FILES } from '../../src/isolation/browser/python-assets.js';
+import { PYTHON_FILES } from '../../src/topics/algorithms/isolation/browser/python-assets.js';
 import { pythonWorker } from '../build/pages.js';
 
 const PYODIDE = 'tools/node_modules/pyodide';
-const DRIVER = 'src/isolation/external/sameview_driver';
+const DRIVER = 'src/topics/algorithms/isolation/external/sameview_driver';
 
 const NOTICE = `This folder contains Pyodide ${version} (Mozilla Public License 2.0),
 which includes CPython (Python Software Foundation License).

@@ -1,15 +1,15 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { at, type Chain, Walk } from '../../lower-bound/chain/chain.js';
-import { length } from '../../lower-bound/chain/derivation.js';
-import { inNames } from '../../lower-bound/chain/name.js';
-import { type Shard, type Stretch, stretchOf } from '../../lower-bound/check/shard/shard.js';
-import { TextWriter } from '../../lower-bound/write/text-writer.js';
-import { type ChainFormat, chainWriter } from '../../lower-bound/write/write.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { normalizeModel } from '../../model/variant.js';
+import { type Shard, type Stretch, stretchOf } from '../../proof/check/shard/shard.js';
+import { TextWriter } from '../../proof/write/text-writer.js';
+import { type ChainFormat, chainWriter } from '../../proof/write/write.js';
 import type { Facts, Pieces } from '../../report/answer.js';
-import { groupedCount } from '../../text/count.js';
-import { exactNumber } from '../../text/json.js';
+import { at, type Chain, Walk } from '../../similarity/chain/chain.js';
+import { length } from '../../similarity/chain/derivation.js';
+import { inNames } from '../../similarity/chain/name.js';
+import { groupedCount } from '../../support/text/count.js';
+import { exactNumber } from '../../support/text/json.js';
 import { usageError } from '../framework/command-error.js';
 import type { ExecutionOptions } from '../options/chain.js';
 

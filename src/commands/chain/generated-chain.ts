@@ -1,8 +1,8 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { notBuilt, type Strategy } from '../../lower-bound/generate/strategy.js';
 import { isPlainConsensus } from '../../model/problem/question.js';
 import { isBinaryCrashModel } from '../../model/variant.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import { notBuilt, type Strategy } from '../../similarity/generate/strategy.js';
 import type { Context } from '../framework/host/context.js';
 import { assertBuilt, chainFor } from '../options/chain.js';
 import { type ModelOptions, modelOf } from '../options/model.js';

@@ -1,10 +1,10 @@
-import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { constructedChain } from '../../lower-bound/generate/construction.js';
-import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import { describeModel } from '../../model/variant.js';
-import { LimitReached } from '../../work.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import { constructedChain } from '../../similarity/generate/construction.js';
+import type { Strategy } from '../../similarity/generate/strategy.js';
+import { diagnosticOf } from '../../support/input/diagnostic.js';
+import { LimitReached } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { performWithinLimit } from '../framework/host/perform.js';
@@ -22,7 +22,7 @@ export async function problemChain(
   const constructed = strategy === 'shortest' ? undefined : constructedChain(model, strategy);
   if (constructed) return constructed;
   const { DEFAULT_SEARCH_LIMIT, searchProblem, searchShortest } = await import(
-    '../../refute/solve/search.js'
+    '../../similarity/problem-search/search.js'
   );
   const search = strategy === 'shortest' ? searchShortest : searchProblem;
   const task = { doing: 'searched', unit: 'executions' };

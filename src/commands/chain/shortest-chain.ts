@@ -1,15 +1,11 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { chainFromSteps } from '../../lower-bound/chain/changes-between.js';
-import { notBuilt } from '../../lower-bound/generate/strategy.js';
-import {
-  canUseSymmetry,
-  MAX_PROCESSES,
-  shortest,
-} from '../../lower-bound/similarity-graph/survey.js';
 import { describeModel } from '../../model/variant.js';
-import { grouped } from '../../text/count.js';
-import { LimitReached } from '../../work.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import { chainFromSteps } from '../../similarity/chain/changes-between.js';
+import { notBuilt } from '../../similarity/generate/strategy.js';
+import { canUseSymmetry, MAX_PROCESSES, shortest } from '../../similarity/graph/survey.js';
+import { grouped } from '../../support/text/count.js';
+import { LimitReached } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { performWithinLimit } from '../framework/host/perform.js';

@@ -1,9 +1,9 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
-import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
 import { formatNamed } from '../../model/notation/notation.js';
-import { shellWord, type UserShell } from '../../text/shell.js';
+import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import { shellWord, type UserShell } from '../../support/text/shell.js';
 import { modelArguments } from '../options/model.js';
 
 /** Whether `generate --between` searches the model within seconds. */

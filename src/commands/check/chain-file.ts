@@ -1,17 +1,16 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import { type Model, modelFault } from '../../kernel/model/model.js';
-import { checkChain } from '../../lower-bound/check/check-chain.js';
+import { checkChain } from '../../proof/check/check-chain.js';
 import {
   type CheckedChain,
   diagnosticsOf,
   NUMBER_FROM_ONE,
   type RejectedChain,
-} from '../../lower-bound/check/checked-chain.js';
-import type { CheckPool } from '../../lower-bound/check/parallel/task.js';
-import { isUnparsed } from '../../lower-bound/faults/faults.js';
-import { NO_MODEL } from '../../lower-bound/read/text.js';
+} from '../../proof/check/checked-chain.js';
+import type { CheckPool } from '../../proof/check/parallel/task.js';
+import { isUnparsed } from '../../proof/faults/faults.js';
+import { NO_MODEL } from '../../proof/read/text.js';
 import type { Answer } from '../../report/answer.js';
 import {
   allFaultsAnswer,
@@ -23,6 +22,7 @@ import {
 import { NEEDS_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { sketchAnswer } from '../../report/chain/sketch.js';
 import { withReading } from '../../report/chain/statements.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';

@@ -1,10 +1,8 @@
 import type { Rejected } from '../../kernel/chain/verdict.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { length } from '../../lower-bound/chain/derivation.js';
-import type { StretchTask } from '../../lower-bound/check/parallel/task.js';
-import { formatResult } from '../../lower-bound/check/shard/format-result.js';
-import { matchesChain } from '../../lower-bound/check/shard/inconsistent-shard.js';
-import type { ReadShard } from '../../lower-bound/check/shard/read.js';
+import type { StretchTask } from '../../proof/check/parallel/task.js';
+import { formatResult } from '../../proof/check/shard/format-result.js';
+import { matchesChain } from '../../proof/check/shard/inconsistent-shard.js';
+import type { ReadShard } from '../../proof/check/shard/read.js';
 import {
   type Origin,
   type ShardOutcome,
@@ -13,16 +11,18 @@ import {
   stretchOf,
   titleOf,
   WHOLE,
-} from '../../lower-bound/check/shard/shard.js';
-import { StretchCheck } from '../../lower-bound/check/shard/stretch-check.js';
-import { explainRejection } from '../../lower-bound/faults/explain-rejection.js';
-import { claimOf } from '../../lower-bound/requirements/requirements.js';
+} from '../../proof/check/shard/shard.js';
+import { StretchCheck } from '../../proof/check/shard/stretch-check.js';
+import { explainRejection } from '../../proof/faults/explain-rejection.js';
+import { claimOf } from '../../proof/requirements/requirements.js';
 import type { Answer } from '../../report/answer.js';
 import { firstFaultAnswer, GENERATED, provenAnswer } from '../../report/chain/check-answer.js';
 import type { ProvenChain } from '../../report/chain/conclusion.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { PLAIN } from '../../report/style.js';
-import type { AsyncWork } from '../../work.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import { length } from '../../similarity/chain/derivation.js';
+import type { AsyncWork } from '../../support/work.js';
 import { type GeneratorOptions, generatedChain } from '../chain/generated-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';

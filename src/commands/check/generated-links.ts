@@ -1,9 +1,9 @@
 import type { Rejected } from '../../kernel/chain/verdict.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { SplitStretchCheck } from '../../lower-bound/check/parallel/split-stretch-check.js';
-import type { CheckPool, StretchTask } from '../../lower-bound/check/parallel/task.js';
-import type { Similar } from '../../lower-bound/check/shard/shard.js';
-import { StretchCheck } from '../../lower-bound/check/shard/stretch-check.js';
+import { SplitStretchCheck } from '../../proof/check/parallel/split-stretch-check.js';
+import type { CheckPool, StretchTask } from '../../proof/check/parallel/task.js';
+import type { Similar } from '../../proof/check/shard/shard.js';
+import { StretchCheck } from '../../proof/check/shard/stretch-check.js';
+import type { Chain } from '../../similarity/chain/chain.js';
 
 /** The amount of work between checks of the clock and signals, measured as links × n². */
 const BATCH_WORK = 1 << 18;

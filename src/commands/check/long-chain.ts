@@ -1,9 +1,9 @@
-import { bytesOf } from '../../input/bytes.js';
-import { textbookProof } from '../../lower-bound/proof/textbook.js';
 import { isPlainConsensus } from '../../model/problem/question.js';
+import { textbookProof } from '../../proof/lemmas/textbook.js';
 import type { Answer } from '../../report/answer.js';
 import { GENERATED } from '../../report/chain/check-answer.js';
-import { abbreviated } from '../../text/count.js';
+import { bytesOf } from '../../support/input/bytes.js';
+import { abbreviated } from '../../support/text/count.js';
 import { type GeneratorOptions, hasProofWithLemmas } from '../chain/generated-chain.js';
 import type { Context } from '../framework/host/context.js';
 import { openFile } from '../framework/input/input.js';

@@ -1,9 +1,9 @@
 import type { Claim } from '../../kernel/chain/verdict.js';
-import type { CheckPool } from '../../lower-bound/check/parallel/task.js';
-import type { Shard } from '../../lower-bound/check/shard/shard.js';
-import type { Hints } from '../../lower-bound/faults/explain-fault.js';
-import type { Strategy } from '../../lower-bound/generate/strategy.js';
+import type { CheckPool } from '../../proof/check/parallel/task.js';
+import type { Shard } from '../../proof/check/shard/shard.js';
+import type { Hints } from '../../proof/faults/explain-fault.js';
 import type { Answer } from '../../report/answer.js';
+import type { Strategy } from '../../similarity/generate/strategy.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { ModelOptions } from '../options/model.js';

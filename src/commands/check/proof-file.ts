@@ -1,4 +1,4 @@
-import { readProof } from '../../lower-bound/proof/format/read.js';
+import { readProof } from '../../proof/lemmas/format/read.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import { assertTextbookAnswers } from '../options/problem.js';

@@ -1,8 +1,8 @@
-import { type Diagnostic, toInvalid } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { ReadShardResult } from '../../lower-bound/check/shard/read.js';
-import { type ShardOutcome, WHOLE } from '../../lower-bound/check/shard/shard.js';
+import type { ReadShardResult } from '../../proof/check/shard/read.js';
+import { type ShardOutcome, WHOLE } from '../../proof/check/shard/shard.js';
 import type { ProvenChain } from '../../report/chain/conclusion.js';
+import { type Diagnostic, toInvalid } from '../../support/input/diagnostic.js';
 import type { Context } from '../framework/host/context.js';
 import { version } from '../framework/host/version.js';
 import type { InputFile } from '../framework/input/input.js';
@@ -21,7 +21,7 @@ export async function saveResult(
     'code' in found
       ? { kind: 'rejected', fault: found }
       : { ...found, kind: 'complete', links: BigInt(found.links) };
-  const { formatResult } = await import('../../lower-bound/check/shard/format-result.js');
+  const { formatResult } = await import('../../proof/check/shard/format-result.js');
   const text = formatResult({ tool: version(), model, shard, generated: undefined, outcome });
   const file = await context.files.resultFile(result);
   await file.write(text);
@@ -29,7 +29,7 @@ export async function saveResult(
 
 /** Reads a shard's result. The schema validator is imported lazily because it loads slowly. */
 export async function readResultFile(file: InputFile): Promise<ReadShardResult> {
-  const { readShardResult } = await import('../../lower-bound/check/shard/read.js');
+  const { readShardResult } = await import('../../proof/check/shard/read.js');
   const other = otherCommand(file, 'merge');
   return other ? toInvalid(other) : readShardResult(file.input);
 }

@@ -1,12 +1,12 @@
-import { type Diagnostic, diagnosticOf, type Position } from '../../input/diagnostic.js';
 import type { Path } from '../../kernel/model/model.js';
 import { SimplicesChecker } from '../../kernel/set-agreement/checker.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
-import { explainSimplicesFault } from '../../lower-bound/set-agreement/explain.js';
-import { readSimplices, type SimplexSink } from '../../lower-bound/set-agreement/format.js';
+import { explainSimplicesFault } from '../../proof/set-agreement/explain.js';
+import { readSimplices, type SimplexSink } from '../../proof/set-agreement/format.js';
 import { faultAnswer } from '../../report/chain/check-answer.js';
 import { simplicesAnswer } from '../../report/set-agreement/conclusion.js';
-import { grouped } from '../../text/count.js';
+import { type Diagnostic, diagnosticOf, type Position } from '../../support/input/diagnostic.js';
+import { grouped } from '../../support/text/count.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import { assertSimplicesAnswer } from '../options/problem.js';
 import type { CheckFile } from './options.js';

@@ -1,9 +1,9 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
-import { GrowingBuffer } from '../../input/bytes.js';
-import { openInput } from '../../input/input.js';
-import { MAX_LINE_BYTES, tooLong } from '../../input/lines.js';
 import { parseSizeRange, type SizeRange, sizeRangeFault } from '../../model/size-range.js';
-import { capitalize } from '../../text/capitalize.js';
+import { GrowingBuffer } from '../../support/input/bytes.js';
+import { openInput } from '../../support/input/input.js';
+import { MAX_LINE_BYTES, tooLong } from '../../support/input/lines.js';
+import { capitalize } from '../../support/text/capitalize.js';
 import { CommandError } from '../framework/command-error.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../options/model.js';

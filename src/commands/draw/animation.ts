@@ -1,10 +1,10 @@
 import { type ChainAnimation, layOutAnimation } from '../../draw/layout/animation.js';
 import { withCaption } from '../../draw/model/picture.js';
 import { animatedSvg } from '../../draw/render/animated-svg.js';
-import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
-import { chainAnimation } from '../../report/pictures/chain-animation.js';
-import { PICTURE_FORMATS } from '../../report/pictures/render.js';
-import { pixels } from '../../report/pictures/width.js';
+import { chainAnimation } from '../../report/figure-content/chain-animation.js';
+import { PICTURE_FORMATS } from '../../report/figure-content/render.js';
+import { pixels } from '../../report/figure-content/width.js';
+import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { usageError } from '../framework/command-error.js';
 import { tooLarge } from '../framework/output/drawable.js';
 import { formatOf } from '../options/output.js';

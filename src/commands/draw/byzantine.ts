@@ -1,11 +1,11 @@
 import { type DrawnStep, type Picture, single, strip } from '../../draw/model/picture.js';
-import type { Run } from '../../events/run.js';
-import { unfold } from '../../events/unfold.js';
 import type { Execution } from '../../kernel/model/execution.js';
+import type { Run } from '../../model/events/run.js';
+import { unfold } from '../../model/events/unfold.js';
 import { forgeriesIn } from '../../model/failures/adversary.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import { quotedNamed } from '../../model/notation/notation.js';
-import { visible } from '../../text/escape.js';
+import { visible } from '../../support/text/escape.js';
 import { usageError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import { assertChainDrawable } from '../framework/output/drawable.js';

@@ -1,7 +1,6 @@
 import type { ChainAnimation } from '../../draw/layout/animation.js';
-import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
 import type { Facts } from '../../report/answer.js';
-import { asksSimilarity } from '../../report/pictures/blanks.js';
+import { asksSimilarity } from '../../report/figure-content/blanks.js';
 import {
   type Arrangement,
   brokenLink,
@@ -9,15 +8,16 @@ import {
   endsPicture,
   isMereList,
   whyBroken,
-} from '../../report/pictures/chain-picture.js';
-import type { Drawable } from '../../report/pictures/drawable.js';
-import { excerptFacts } from '../../report/pictures/facts.js';
+} from '../../report/figure-content/chain-picture.js';
+import type { Drawable } from '../../report/figure-content/drawable.js';
+import { excerptFacts } from '../../report/figure-content/facts.js';
 import {
   MAX_LABEL_LENGTH,
   omittedLabels,
   withLabels,
   withoutStaleLabels,
-} from '../../report/pictures/step-titles.js';
+} from '../../report/figure-content/step-titles.js';
+import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';

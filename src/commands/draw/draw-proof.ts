@@ -1,14 +1,18 @@
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { length } from '../../lower-bound/chain/derivation.js';
-import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
-import { inNames } from '../../lower-bound/chain/name.js';
-import type { CheckedChain } from '../../lower-bound/check/checked-chain.js';
-import { isAboutEnd } from '../../lower-bound/check/read-excerpt.js';
+import type { CheckedChain } from '../../proof/check/checked-chain.js';
+import { isAboutEnd } from '../../proof/check/read-excerpt.js';
 import { placeOf, statusNote } from '../../report/chain/status.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
-import { brokenLink, lemmasOf, MAX_STRIP_LINKS } from '../../report/pictures/chain-picture.js';
-import { ringFacts } from '../../report/pictures/facts.js';
-import { exactNumber } from '../../text/json.js';
+import {
+  brokenLink,
+  lemmasOf,
+  MAX_STRIP_LINKS,
+} from '../../report/figure-content/chain-picture.js';
+import { ringFacts } from '../../report/figure-content/facts.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import { length } from '../../similarity/chain/derivation.js';
+import type { Excerpt } from '../../similarity/chain/excerpt.js';
+import { inNames } from '../../similarity/chain/name.js';
+import { exactNumber } from '../../support/text/json.js';
 import { generatedChain } from '../chain/generated-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';

@@ -1,22 +1,26 @@
 import type { ProofLevels } from '../../draw/levels/proof-levels.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { children } from '../../lower-bound/chain/derivation.js';
-import type { KeptStep } from '../../lower-bound/check/kept-steps.js';
-import { groupSteps } from '../../lower-bound/levels/group-steps.js';
-import { ProofLevel } from '../../lower-bound/levels/level.js';
 import { formatExecution } from '../../model/notation/notation.js';
+import type { KeptStep } from '../../proof/check/kept-steps.js';
+import { groupSteps } from '../../proof/levels/group-steps.js';
+import { ProofLevel } from '../../proof/levels/level.js';
 import type { Facts } from '../../report/answer.js';
 import { statusNote } from '../../report/chain/status.js';
-import { levelRowFacts } from '../../report/pictures/facts.js';
-import { levelsPicture, mostLabelled } from '../../report/pictures/levels-picture.js';
-import { fileStatements } from '../../report/pictures/statement-rows.js';
+import { levelRowFacts } from '../../report/figure-content/facts.js';
+import { levelsPicture, mostLabelled } from '../../report/figure-content/levels-picture.js';
+import { fileStatements } from '../../report/figure-content/statement-rows.js';
 import {
   type DrawnStatements,
   statementsPicture,
-} from '../../report/pictures/statements-picture.js';
-import { isGeneratedComment, isStaleLabel, ownNamesOf } from '../../report/pictures/step-titles.js';
-import { groupedCount } from '../../text/count.js';
-import { exactNumber } from '../../text/json.js';
+} from '../../report/figure-content/statements-picture.js';
+import {
+  isGeneratedComment,
+  isStaleLabel,
+  ownNamesOf,
+} from '../../report/figure-content/step-titles.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import { children } from '../../similarity/chain/derivation.js';
+import { groupedCount } from '../../support/text/count.js';
+import { exactNumber } from '../../support/text/json.js';
 import { type DescribedChain, describedChain } from '../chain/described-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';

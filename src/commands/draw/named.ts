@@ -1,12 +1,4 @@
-import { Reading } from '../../input/reading.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { length } from '../../lower-bound/chain/derivation.js';
-import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
-import { findMilestone } from '../../lower-bound/chain/find-milestone.js';
-import { type ChainPlace, isAt, knownPattern } from '../../lower-bound/check/places.js';
-import { parseLeniently, readExecution, resolvePattern } from '../../lower-bound/read/execution.js';
-import { plainNotation } from '../../lower-bound/read/markup.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import { Definitions, indicesOf } from '../../model/notation/definitions.js';
 import {
@@ -17,8 +9,16 @@ import {
 import { textbookNameIn } from '../../model/notation/parse.js';
 import { type ExecutionPattern, formatName, formatPattern } from '../../model/notation/pattern.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
-import { visible } from '../../text/escape.js';
-import { quote } from '../../text/json.js';
+import { type ChainPlace, isAt, knownPattern } from '../../proof/check/places.js';
+import { parseLeniently, readExecution, resolvePattern } from '../../proof/read/execution.js';
+import { plainNotation } from '../../proof/read/markup.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import { length } from '../../similarity/chain/derivation.js';
+import type { Excerpt, NumberedStep } from '../../similarity/chain/excerpt.js';
+import { findMilestone } from '../../similarity/chain/find-milestone.js';
+import { Reading } from '../../support/input/reading.js';
+import { visible } from '../../support/text/escape.js';
+import { quote } from '../../support/text/json.js';
 import { usageError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';

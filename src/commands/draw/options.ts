@@ -1,11 +1,14 @@
 import type { Failures } from '../../kernel/model/model.js';
-import type { ChainPlace } from '../../lower-bound/check/places.js';
-import type { Strategy } from '../../lower-bound/generate/strategy.js';
 import type { AlgorithmModel } from '../../model/failures/adversary.js';
 import { namesFor } from '../../model/problem/describe.js';
-import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
-import type { PictureFormat } from '../../report/pictures/render.js';
-import type { Names } from '../../text/names.js';
+import type { ChainPlace } from '../../proof/check/places.js';
+import type {
+  Arrangement,
+  ChainPictureOptions,
+} from '../../report/figure-content/chain-picture.js';
+import type { PictureFormat } from '../../report/figure-content/render.js';
+import type { Strategy } from '../../similarity/generate/strategy.js';
+import type { Names } from '../../support/text/names.js';
 import { usageError } from '../framework/command-error.js';
 import { figureNames } from '../options/figure-names.js';
 import type { ModelOptions } from '../options/model.js';

@@ -1,9 +1,9 @@
 import { chainOf } from '../../explorer/embedded-chain.js';
 import { onPage } from '../../explorer/subject/given-chain.js';
 import type { PageSubject } from '../../explorer/subject/subject.js';
-import { stepsFrom } from '../../lower-bound/chain/chain.js';
 import type { Facts } from '../../report/answer.js';
-import { ringFacts } from '../../report/pictures/facts.js';
+import { ringFacts } from '../../report/figure-content/facts.js';
+import { stepsFrom } from '../../similarity/chain/chain.js';
 
 /** What the page for a file shows, without its wording. */
 export function pageFacts(subject: PageSubject): Facts {

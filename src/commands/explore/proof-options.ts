@@ -1,5 +1,5 @@
 import type { GeneratedChain } from '../../explorer/subject/subject.js';
-import type { Strategy } from '../../lower-bound/generate/strategy.js';
+import type { Strategy } from '../../similarity/generate/strategy.js';
 import type { FigureNameOptions } from '../options/figure-names.js';
 import type { ModelOptions } from '../options/model.js';
 import type { QuestionOptions } from '../options/problem.js';

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { RingSubject } from '../../explorer/subject/subject.js';
-import { windowsConclusion } from '../../lower-bound/byzantine/explain.js';
 import { statedProblem } from '../../model/problem/question.js';
+import { windowsConclusion } from '../../proof/byzantine/explain.js';
 import { ringOf, windowsOf } from '../byzantine.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../options/model.js';

@@ -1,11 +1,11 @@
 import { basename } from 'node:path';
 import type { ChainSource } from '../../explorer/editable-text.js';
 import type { GivenChain } from '../../explorer/subject/subject.js';
-import { GrowingBuffer, readableText } from '../../input/bytes.js';
-import { Input } from '../../input/input.js';
-import { readProof } from '../../lower-bound/proof/format/read.js';
-import { writeProof } from '../../lower-bound/proof/format/write.js';
-import { shellWord } from '../../text/shell.js';
+import { readProof } from '../../proof/lemmas/format/read.js';
+import { writeProof } from '../../proof/lemmas/format/write.js';
+import { GrowingBuffer, readableText } from '../../support/input/bytes.js';
+import { Input } from '../../support/input/input.js';
+import { shellWord } from '../../support/text/shell.js';
 import { modelArguments } from '../options/model.js';
 import { modelRequirements } from '../options/requirements.js';
 import type { ProofPageOptions } from './proof-options.js';

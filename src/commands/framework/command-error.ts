@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
 
 /**
  * Thrown for invalid input, invalid usage or work that exceeds a limit. The command ends without a

@@ -1,5 +1,5 @@
-import type { Shard } from '../../lower-bound/check/shard/shard.js';
-import type { Strategy } from '../../lower-bound/generate/strategy.js';
+import type { Shard } from '../../proof/check/shard/shard.js';
+import type { Strategy } from '../../similarity/generate/strategy.js';
 import type { ExecutionOptions } from '../options/chain.js';
 import type { ModelOptions } from '../options/model.js';
 import type { QuestionOptions } from '../options/problem.js';

@@ -3,13 +3,13 @@ import {
   setAgreementModelFault,
 } from '../../kernel/set-agreement/model.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
-import { explainSetAgreementModelFault } from '../../lower-bound/set-agreement/explain.js';
-import { simplexLine, simplicesHeader } from '../../lower-bound/set-agreement/format.js';
-import { notProvable } from '../../lower-bound/set-agreement/provable.js';
-import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
+import { explainSetAgreementModelFault } from '../../proof/set-agreement/explain.js';
+import { simplexLine, simplicesHeader } from '../../proof/set-agreement/format.js';
+import { notProvable } from '../../proof/set-agreement/provable.js';
+import { subdivision } from '../../proof/set-agreement/subdivision.js';
 import type { Pieces } from '../../report/answer.js';
-import { groupedCount } from '../../text/count.js';
-import { LimitReached } from '../../work.js';
+import { groupedCount } from '../../support/text/count.js';
+import { LimitReached } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';

@@ -1,14 +1,11 @@
 import type { Model } from '../../kernel/model/model.js';
-import {
-  componentsOf,
-  similarityGraph,
-} from '../../lower-bound/similarity-graph/similarity-graph.js';
 import { writtenModel } from '../../model/variant.js';
 import type { Answer } from '../../report/answer.js';
-import { graphPicture } from '../../report/pictures/graph-picture.js';
-import { grouped } from '../../text/count.js';
-import type { Names } from '../../text/names.js';
-import { LimitReached } from '../../work.js';
+import { graphPicture } from '../../report/figure-content/graph-picture.js';
+import { componentsOf, similarityGraph } from '../../similarity/graph/similarity-graph.js';
+import { grouped } from '../../support/text/count.js';
+import type { Names } from '../../support/text/names.js';
+import { LimitReached } from '../../support/work.js';
 import type { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { performWithinLimit } from '../framework/host/perform.js';

@@ -1,16 +1,13 @@
 import type { Model } from '../../kernel/model/model.js';
-import { algorithmModule } from '../../lower-bound/similarity-graph/export/algorithm.js';
-import { dimacs } from '../../lower-bound/similarity-graph/export/dimacs.js';
-import { csv, dot, graphml } from '../../lower-bound/similarity-graph/export/outline-formats.js';
-import { notationOf, outline } from '../../lower-bound/similarity-graph/outline.js';
-import { ruleOf } from '../../lower-bound/similarity-graph/rule.js';
-import {
-  type SimilarityGraph,
-  similarityGraph,
-} from '../../lower-bound/similarity-graph/similarity-graph.js';
 import { describeModel } from '../../model/variant.js';
-import type { Names } from '../../text/names.js';
-import type { Work } from '../../work.js';
+import { algorithmModule } from '../../similarity/graph/export/algorithm.js';
+import { dimacs } from '../../similarity/graph/export/dimacs.js';
+import { csv, dot, graphml } from '../../similarity/graph/export/outline-formats.js';
+import { notationOf, outline } from '../../similarity/graph/outline.js';
+import { ruleOf } from '../../similarity/graph/rule.js';
+import { type SimilarityGraph, similarityGraph } from '../../similarity/graph/similarity-graph.js';
+import type { Names } from '../../support/text/names.js';
+import type { Work } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
 import { modelArguments } from '../options/model.js';
 

@@ -1,7 +1,7 @@
 import type { Command, OptionValues } from '@commander-js/extra-typings';
 import type { Model } from '../../kernel/model/model.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { notBuilt, STRATEGIES, type Strategy } from '../../lower-bound/generate/strategy.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import { notBuilt, STRATEGIES, type Strategy } from '../../similarity/generate/strategy.js';
 import { CommandError } from '../framework/command-error.js';
 import { option } from '../framework/declare/option.js';
 import { ALWAYS_WHOLE } from '../framework/declare/subjects.js';

@@ -1,22 +1,22 @@
-import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
-import { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
-import {
-  type KnownModel,
-  type NoExecution,
-  readExecution,
-  type TypedExecution,
-} from '../../lower-bound/read/execution.js';
 import { isByzantine } from '../../model/failures/adversary.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import type { AlgorithmExecutionFault } from '../../model/failures/failure-kind.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
 import { FORGERY_SIGN, withPlainCharacters } from '../../model/notation/forgery-notation.js';
 import { formatNumbered, parseByzantineExecution } from '../../model/notation/notation.js';
-import { count } from '../../text/count.js';
-import { visible } from '../../text/escape.js';
-import { quote } from '../../text/json.js';
+import {
+  type KnownModel,
+  type NoExecution,
+  readExecution,
+  type TypedExecution,
+} from '../../proof/read/execution.js';
+import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
+import { Reading } from '../../support/input/reading.js';
+import { count } from '../../support/text/count.js';
+import { visible } from '../../support/text/escape.js';
+import { quote } from '../../support/text/json.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { type AlgorithmModelOptions, algorithmModelOf } from './model.js';
 

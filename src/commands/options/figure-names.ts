@@ -1,4 +1,4 @@
-import type { Names } from '../../text/names.js';
+import type { Names } from '../../support/text/names.js';
 import { type NamingOptions, namingOf } from './naming.js';
 
 export interface FigureNameOptions extends NamingOptions {

@@ -7,7 +7,6 @@ import {
   modelFault,
 } from '../../kernel/model/model.js';
 import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
-import { notProvable } from '../../lower-bound/generate/provable.js';
 import {
   type AlgorithmFailures,
   type AlgorithmModel,
@@ -17,6 +16,7 @@ import {
 import { ALGORITHM_FAILURES, FAILURES } from '../../model/failures/failure-kinds.js';
 import { explainModelFault } from '../../model/notation/explain-execution.js';
 import { normalizeModel } from '../../model/variant.js';
+import { notProvable } from '../../similarity/generate/provable.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { option } from '../framework/declare/option.js';
 import { WITH_OWN_SIZE } from '../framework/declare/subjects.js';

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
-import type { Names } from '../../text/names.js';
+import type { Names } from '../../support/text/names.js';
 import { option } from '../framework/declare/option.js';
 import { ALL_BUT_CHAIN_FILES } from '../framework/declare/subjects.js';
 import { itemsOf } from './list.js';

@@ -1,7 +1,7 @@
 import { extname } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { visible } from '../../text/escape.js';
-import { list } from '../../text/list.js';
+import { visible } from '../../support/text/escape.js';
+import { list } from '../../support/text/list.js';
 import { usageError } from '../framework/command-error.js';
 import { option } from '../framework/declare/option.js';
 import type { Context } from '../framework/host/context.js';

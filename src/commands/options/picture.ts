@@ -6,8 +6,8 @@ import {
 } from '@commander-js/extra-typings';
 import type { PictureOptions } from '../../draw/model/picture.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
-import { type PictureWidth, parseWidth } from '../../report/pictures/width.js';
-import { range } from '../../text/count.js';
+import { type PictureWidth, parseWidth } from '../../report/figure-content/width.js';
+import { range } from '../../support/text/count.js';
 import { usageError } from '../framework/command-error.js';
 import { IMAGES, LAID_OUT, LATEX } from '../framework/declare/ignored-options.js';
 import { option } from '../framework/declare/option.js';

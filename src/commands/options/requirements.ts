@@ -1,13 +1,10 @@
 import type { Command, OptionValues } from '@commander-js/extra-typings';
-import { Reading } from '../../input/reading.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import { readExecution } from '../../lower-bound/read/execution.js';
-import type {
-  ChainRequest,
-  ChainRequirements,
-} from '../../lower-bound/requirements/requirements.js';
+import { readExecution } from '../../proof/read/execution.js';
+import type { ChainRequest, ChainRequirements } from '../../proof/requirements/requirements.js';
+import { Reading } from '../../support/input/reading.js';
 import { option, withTraits } from '../framework/declare/option.js';
 import { ALL_BUT_CHAIN_FILES } from '../framework/declare/subjects.js';
 import { parseArgument } from './execution.js';

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
-import { parseShard, type Shard } from '../../lower-bound/check/shard/shard.js';
+import { parseShard, type Shard } from '../../proof/check/shard/shard.js';
 import { option } from '../framework/declare/option.js';
 import { ALWAYS_WHOLE } from '../framework/declare/subjects.js';
 

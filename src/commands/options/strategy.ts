@@ -1,4 +1,4 @@
-import type { Strategy } from '../../lower-bound/generate/strategy.js';
+import type { Strategy } from '../../similarity/generate/strategy.js';
 import { option } from '../framework/declare/option.js';
 
 /** Listed here, so that checking a file does not load the generators. */

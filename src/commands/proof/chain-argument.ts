@@ -1,9 +1,9 @@
-import { bytesOf } from '../../input/bytes.js';
-import { openInput } from '../../input/input.js';
-import { plainNotation } from '../../lower-bound/read/markup.js';
-import { termsOf } from '../../lower-bound/read/terms.js';
 import { isExecution } from '../../model/notation/parse.js';
-import { shellWord } from '../../text/shell.js';
+import { plainNotation } from '../../proof/read/markup.js';
+import { termsOf } from '../../proof/read/terms.js';
+import { bytesOf } from '../../support/input/bytes.js';
+import { openInput } from '../../support/input/input.js';
+import { shellWord } from '../../support/text/shell.js';
 import type { Context } from '../framework/host/context.js';
 import { exists } from '../framework/host/files.js';
 import { type InputFile, openFile, readFrom } from '../framework/input/input.js';

@@ -1,8 +1,8 @@
 import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { checkingProof, explainVerdict } from '../../lower-bound/proof/check.js';
-import type { ReadProof } from '../../lower-bound/proof/format/result.js';
+import { checkingProof, explainVerdict } from '../../proof/lemmas/check.js';
+import type { ReadProof } from '../../proof/lemmas/format/result.js';
 import type { NotAccepted } from '../../report/chain/check-answer.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';

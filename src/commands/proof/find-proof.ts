@@ -1,7 +1,7 @@
-import { readableText } from '../../input/bytes.js';
-import type { Diagnostic } from '../../input/diagnostic.js';
-import type { Input } from '../../input/input.js';
-import { plainNotation } from '../../lower-bound/read/markup.js';
+import { plainNotation } from '../../proof/read/markup.js';
+import { readableText } from '../../support/input/bytes.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import type { Input } from '../../support/input/input.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import { otherCommand } from '../framework/input/other-command.js';

@@ -1,7 +1,7 @@
-import { bytesOf } from '../../input/bytes.js';
 import type { Model } from '../../kernel/model/model.js';
-import { readProof } from '../../lower-bound/proof/format/read.js';
-import { writeProofJson } from '../../lower-bound/proof/format/write.js';
+import { readProof } from '../../proof/lemmas/format/read.js';
+import { writeProofJson } from '../../proof/lemmas/format/write.js';
+import { bytesOf } from '../../support/input/bytes.js';
 
 /** Converts a generated proof from the text format to JSON. */
 export async function proofAsJson(text: string, model: Model): Promise<string> {

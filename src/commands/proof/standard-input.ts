@@ -1,6 +1,6 @@
-import { leadingSpaces } from '../../input/bytes.js';
-import type { FormatName } from '../../input/format.js';
-import { openInput } from '../../input/input.js';
+import { leadingSpaces } from '../../support/input/bytes.js';
+import type { FormatName } from '../../support/input/format.js';
+import { openInput } from '../../support/input/input.js';
 import type { Context } from '../framework/host/context.js';
 import { type InputFile, openFile } from '../framework/input/input.js';
 

@@ -1,5 +1,5 @@
 import type { Finding, Report } from '../../report/answer.js';
-import { visibleLines } from '../../text/escape.js';
+import { visibleLines } from '../../support/text/escape.js';
 
 /** GitHub shows this many errors and this many notices per step. The rest are only logged. */
 const MAX_ANNOTATIONS = 10;

@@ -1,5 +1,5 @@
 import type { Finding, Report } from '../../report/answer.js';
-import { jsonDocument } from '../../text/json.js';
+import { jsonDocument } from '../../support/text/json.js';
 
 /**
  * The findings as the `results.json` of a Gradescope autograder, with one test each. A finding

@@ -1,8 +1,8 @@
-import { groupBy } from '../../collections/groups.js';
 import type { Finding, Report } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { PLAIN } from '../../report/style.js';
-import { escapeXml } from '../../text/escape.js';
+import { groupBy } from '../../support/collections/groups.js';
+import { escapeXml } from '../../support/text/escape.js';
 
 /** The findings as a JUnit test suite, with one test case each. */
 export function junit({ command, findings }: Report): string {

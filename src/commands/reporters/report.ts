@@ -1,7 +1,7 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
-import { EARLIER_CODES } from '../../input/earlier-codes.js';
 import type { Report } from '../../report/answer.js';
-import { jsonDocument } from '../../text/json.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import { EARLIER_CODES } from '../../support/input/earlier-codes.js';
+import { jsonDocument } from '../../support/text/json.js';
 import { option } from '../framework/declare/option.js';
 import { github } from './github.js';
 import { gradescope } from './gradescope.js';

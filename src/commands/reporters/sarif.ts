@@ -1,8 +1,8 @@
 import { sep } from 'node:path';
-import { CODES } from '../../input/codes.js';
-import { EARLIER_CODES } from '../../input/earlier-codes.js';
 import type { Finding, Report } from '../../report/answer.js';
-import { jsonDocument } from '../../text/json.js';
+import { CODES } from '../../support/input/codes.js';
+import { EARLIER_CODES } from '../../support/input/earlier-codes.js';
+import { jsonDocument } from '../../support/text/json.js';
 import { version } from '../framework/host/version.js';
 import { STDIN } from '../framework/input/input.js';
 

@@ -1,4 +1,4 @@
-import { count } from '../../text/count.js';
+import { count } from '../../support/text/count.js';
 import type { Item } from '../layout/figure.js';
 import { box, line, text } from '../layout/items.js';
 import { drawnPart } from '../layout/layout.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../collections/groups.js';
+import { groupBy } from '../../support/collections/groups.js';
 import { type Label, placeLabels } from '../layout/arrow-labels.js';
 import type { CentredBox } from '../layout/figure.js';
 import type { Geometry } from '../layout/geometry.js';

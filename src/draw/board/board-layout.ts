@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import { type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../support/text/names.js';
 import type { CentredBox, Point } from '../layout/figure.js';
 import { Geometry, stretched } from '../layout/geometry.js';
 import { METRICS, type Metrics } from '../layout/metrics.js';

@@ -1,4 +1,4 @@
-import { DEFAULT_NAMES, processName } from '../../text/names.js';
+import { DEFAULT_NAMES, processName } from '../../support/text/names.js';
 import { stack, textBlock } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point } from '../layout/figure.js';
 import { Geometry } from '../layout/geometry.js';

@@ -1,6 +1,6 @@
-import type { Comparison } from '../../lower-bound/link/comparison.js';
 import type { MessageSlot } from '../../model/failures/delivery.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import type { Comparison } from '../../similarity/link/comparison.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../support/text/names.js';
 import type { Spot } from '../layout/grid.js';
 import type { Arrow, Diagram, Mark } from '../model/diagram.js';
 

@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { escapeXml } from '../../text/escape.js';
+import { escapeXml } from '../../support/text/escape.js';
 import { disc as discItems } from '../layout/symbols.js';
 import { FONT_FAMILY } from '../render/arial.js';
 import { elements } from '../render/svg.js';

@@ -1,4 +1,4 @@
-import type { GraphComponent } from '../../lower-bound/similarity-graph/component.js';
+import type { GraphComponent } from '../../similarity/graph/component.js';
 
 /**
  * The part of a similarity graph that is connected to α^0 or α^n, the failure-free executions with

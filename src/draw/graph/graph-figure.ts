@@ -1,4 +1,4 @@
-import type { GraphComponent } from '../../lower-bound/similarity-graph/component.js';
+import type { GraphComponent } from '../../similarity/graph/component.js';
 import { padded, stack, textBlock } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point, TextItem } from '../layout/figure.js';
 import type { Room } from '../layout/geometry.js';

@@ -1,4 +1,4 @@
-import type { GraphComponent } from '../../lower-bound/similarity-graph/component.js';
+import type { GraphComponent } from '../../similarity/graph/component.js';
 import type { Point } from '../layout/figure.js';
 import type { Room } from '../layout/geometry.js';
 

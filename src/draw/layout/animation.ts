@@ -1,4 +1,4 @@
-import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
+import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
 import { measure } from '../model/label.js';
 import type { Picture } from '../model/picture.js';
 import { space, stack } from './arrange.js';

@@ -1,5 +1,5 @@
-import { groupBy } from '../../collections/groups.js';
 import { isFault, OMISSION_SIGNS } from '../../model/failures/omissions.js';
+import { groupBy } from '../../support/collections/groups.js';
 import type { Arrow, Diagram, Row } from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import { isCrossed, type Segment } from './crossing.js';

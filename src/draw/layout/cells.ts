@@ -1,4 +1,4 @@
-import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
+import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
 import { decisionPhrases } from '../model/decision.js';
 import { measure } from '../model/label.js';
 import {

@@ -1,4 +1,4 @@
-import { groupBy } from '../../collections/groups.js';
+import { groupBy } from '../../support/collections/groups.js';
 import { type Arrow, type Diagram, type Mark, rowName } from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import type { CentredBox, Point } from './figure.js';

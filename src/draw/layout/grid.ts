@@ -1,6 +1,6 @@
-import { columns as causalColumns } from '../../events/causal.js';
-import { fates } from '../../events/fates.js';
-import type { Event, Run } from '../../events/run.js';
+import { columns as causalColumns } from '../../model/events/causal.js';
+import { fates } from '../../model/events/fates.js';
+import type { Event, Run } from '../../model/events/run.js';
 
 /**
  * A time interval: a round, a single step of a run without rounds, or the omitted rounds `from` to

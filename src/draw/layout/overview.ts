@@ -1,4 +1,4 @@
-import { abbreviated } from '../../text/count.js';
+import { abbreviated } from '../../support/text/count.js';
 import { lines, measure } from '../model/label.js';
 import {
   type ChainOutline,

@@ -1,4 +1,4 @@
-import { groupBy } from '../../collections/groups.js';
+import { groupBy } from '../../support/collections/groups.js';
 import type { Arrow, Diagram, LinePlace, Row } from '../model/diagram.js';
 import type { Spot } from './grid.js';
 

@@ -1,4 +1,4 @@
-import { grouped } from '../../text/count.js';
+import { grouped } from '../../support/text/count.js';
 import type { Diagram } from '../model/diagram.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
 import { type Picture, type PictureCell, symbolOf } from '../model/picture.js';

@@ -1,5 +1,5 @@
-import { crashRounds, fateIfLost, fates } from '../../events/fates.js';
-import type { Message, Run } from '../../events/run.js';
+import { crashRounds, fateIfLost, fates } from '../../model/events/fates.js';
+import type { Message, Run } from '../../model/events/run.js';
 
 /** The differences between two runs, as sets of process and message numbers. */
 export interface Changes {

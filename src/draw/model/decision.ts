@@ -1,4 +1,4 @@
-import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
+import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
 
 /**
  * Says which decision a chain forces in an execution, and whether that contradicts validity. The

@@ -1,12 +1,12 @@
-import { groupBy } from '../../collections/groups.js';
-import { fates } from '../../events/fates.js';
-import type { Event, Message, Run } from '../../events/run.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
+import { fates } from '../../model/events/fates.js';
+import type { Event, Message, Run } from '../../model/events/run.js';
 import { isFault, OMISSION_KINDS, OMISSION_SIGNS } from '../../model/failures/omissions.js';
 import { FORGERY_SIGN } from '../../model/notation/forgery-notation.js';
-import { count } from '../../text/count.js';
-import { list } from '../../text/list.js';
-import { DEFAULT_NAMES, type Names, processName, valueName } from '../../text/names.js';
+import { groupBy } from '../../support/collections/groups.js';
+import { count } from '../../support/text/count.js';
+import { list } from '../../support/text/list.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../../support/text/names.js';
 
 /** More processes than this are counted, not listed. */
 const MAX_LISTED = 6;

@@ -1,10 +1,10 @@
-import { causalPast, type Prefix } from '../../events/causal.js';
-import { crashRounds, type Fate, fates } from '../../events/fates.js';
-import type { Event, Message, Run } from '../../events/run.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
-import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
+import { causalPast, type Prefix } from '../../model/events/causal.js';
+import { crashRounds, type Fate, fates } from '../../model/events/fates.js';
+import type { Event, Message, Run } from '../../model/events/run.js';
 import { OMISSION_SIGNS } from '../../model/failures/omissions.js';
 import { FORGERY_SIGN } from '../../model/notation/forgery-notation.js';
+import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
 import { type Column, type Grid, grid, type Spot } from '../layout/grid.js';
 import type { Changes } from './changes.js';
 import type { ShownOmissions } from './describe.js';

@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { CausalPast } from '../../lower-bound/link/causal-past.js';
-import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
-import { type LinkMarks, messageNumber } from '../../lower-bound/link/link-marks.js';
+import type { CausalPast } from '../../similarity/link/causal-past.js';
+import type { ComparedExecution, Comparison } from '../../similarity/link/comparison.js';
+import { type LinkMarks, messageNumber } from '../../similarity/link/link-marks.js';
 import type { Column, Spot } from '../layout/grid.js';
 import type { Arrow, Diagram, Emphasis, Mark, Row } from './diagram.js';
 import type { Viewport } from './viewport.js';

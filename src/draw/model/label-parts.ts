@@ -1,6 +1,6 @@
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
 import { SCRIPT_LETTERS } from '../../model/notation/math-alphabets.js';
-import { visible } from '../../text/escape.js';
+import { visible } from '../../support/text/escape.js';
 import { ACCENTS, LOWERED, SIGNS, withoutCommands } from './math-characters.js';
 
 /*

@@ -1,8 +1,8 @@
-import { CausalPast } from '../../lower-bound/link/causal-past.js';
-import type { Comparison } from '../../lower-bound/link/comparison.js';
-import { earlyDecision } from '../../lower-bound/link/deadline-witness.js';
-import { type LinkMarks, linkMarks } from '../../lower-bound/link/link-marks.js';
-import type { LinkReason } from '../../lower-bound/link/link-reason.js';
+import { CausalPast } from '../../similarity/link/causal-past.js';
+import type { Comparison } from '../../similarity/link/comparison.js';
+import { earlyDecision } from '../../similarity/link/deadline-witness.js';
+import { type LinkMarks, linkMarks } from '../../similarity/link/link-marks.js';
+import type { LinkReason } from '../../similarity/link/link-reason.js';
 import type { Arrow, Diagram } from './diagram.js';
 import { comparedRows, type DecisionMarks, executionDiagram } from './execution-diagram.js';
 import type { Viewport } from './viewport.js';

@@ -1,4 +1,4 @@
-import { type Names, processName } from '../../text/names.js';
+import { type Names, processName } from '../../support/text/names.js';
 import { eventValueName } from './describe.js';
 import type { Diagram, Row } from './diagram.js';
 

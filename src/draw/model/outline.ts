@@ -1,4 +1,4 @@
-import { groupedCount } from '../../text/count.js';
+import { groupedCount } from '../../support/text/count.js';
 
 /**
  * A part of a chain, titled by its lemma. `length` counts links, and a single link has no parts.

@@ -1,7 +1,7 @@
-import type { Run } from '../../events/run.js';
-import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
-import { count, plural } from '../../text/count.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import type { Run } from '../../model/events/run.js';
+import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
+import { count, plural } from '../../support/text/count.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../support/text/names.js';
 import { changes } from './changes.js';
 import { describe, processText } from './describe.js';
 import { type Diagram, type DiagramOptions, diagram, type Row } from './diagram.js';

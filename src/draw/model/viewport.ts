@@ -1,7 +1,7 @@
 import type { Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
-import type { LinkReason } from '../../lower-bound/link/link-reason.js';
+import type { ComparedExecution, Comparison } from '../../similarity/link/comparison.js';
+import type { LinkReason } from '../../similarity/link/link-reason.js';
 
 /** The processes (in increasing order) and rounds of two executions that are drawn. */
 export interface Viewport {

@@ -1,4 +1,4 @@
-import { groupBy } from '../../collections/groups.js';
+import { groupBy } from '../../support/collections/groups.js';
 import type { CentredBox, Point } from '../layout/figure.js';
 import { along } from '../layout/plane.js';
 import { measure } from '../model/label.js';

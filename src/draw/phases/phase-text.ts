@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import { visible } from '../../text/escape.js';
+import { visible } from '../../support/text/escape.js';
 import { type TextOptions, textParagraph } from '../render/text.js';
 import {
   detailsText,

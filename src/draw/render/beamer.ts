@@ -1,4 +1,4 @@
-import { grouped } from '../../text/count.js';
+import { grouped } from '../../support/text/count.js';
 import type { Figure } from '../layout/figure.js';
 import type { Room } from '../layout/geometry.js';
 import { group } from '../layout/items.js';

@@ -1,4 +1,4 @@
-import { escapeXml } from '../../text/escape.js';
+import { escapeXml } from '../../support/text/escape.js';
 import type { Point, TextItem } from '../layout/figure.js';
 import { decimal } from '../layout/plane.js';
 import { scriptWidth } from '../model/label.js';

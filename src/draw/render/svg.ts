@@ -1,4 +1,4 @@
-import { escapeXml } from '../../text/escape.js';
+import { escapeXml } from '../../support/text/escape.js';
 import type { BoxItem, Figure, Item, LineItem, Point, SimpleItem } from '../layout/figure.js';
 import { box } from '../layout/items.js';
 import { lookOf } from '../layout/looks.js';

@@ -1,5 +1,5 @@
 import { SUBSCRIPTS, SUPERSCRIPTS } from '../../model/notation/math-alphabets.js';
-import { withoutLookalikes } from '../../text/lookalike.js';
+import { withoutLookalikes } from '../../support/text/lookalike.js';
 import { codePoint } from '../model/label.js';
 import { type LabelPart, labelParts } from '../model/label-parts.js';
 import { ACCENTS, MATH } from '../model/math-characters.js';

@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import { abbreviated } from '../../text/count.js';
+import { abbreviated } from '../../support/text/count.js';
 import { evenFlow, flow } from '../layout/arrange.js';
 import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
 import { decisionPhrases } from '../model/decision.js';

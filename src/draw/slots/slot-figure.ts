@@ -1,4 +1,4 @@
-import { grouped } from '../../text/count.js';
+import { grouped } from '../../support/text/count.js';
 import { flow, flowedRows, padded, row, stack } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point } from '../layout/figure.js';
 import { box, text } from '../layout/items.js';

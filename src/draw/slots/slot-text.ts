@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import { visible } from '../../text/escape.js';
+import { visible } from '../../support/text/escape.js';
 import { flow } from '../layout/arrange.js';
 import { type SlotCell, type SlotTable, type SlotTables, slotLegend } from './slot-tables.js';
 

@@ -1,10 +1,10 @@
-import type { Diagnostic } from '../../input/diagnostic.js';
-import type { Input } from '../../input/input.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { checkingProof, explainVerdict } from '../../lower-bound/proof/check.js';
-import { readProof } from '../../lower-bound/proof/format/read.js';
+import { checkingProof, explainVerdict } from '../../proof/lemmas/check.js';
+import { readProof } from '../../proof/lemmas/format/read.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import type { Input } from '../../support/input/input.js';
 
 /** How long a check may block the page, in milliseconds. */
 const SLICE_MS = 30;

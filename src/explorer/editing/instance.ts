@@ -1,13 +1,13 @@
 import type { Board } from '../../draw/board/board.js';
-import type { Position } from '../../input/diagnostic.js';
-import { openInput } from '../../input/input.js';
-import { Reading } from '../../input/reading.js';
-import { compare } from '../../lower-bound/link/comparison.js';
-import { suppliedModel } from '../../lower-bound/requirements/requirements.js';
-import { stepShownFor } from '../../lower-bound/statements/examples.js';
-import { readStatements } from '../../lower-bound/statements/read-statements.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
+import { suppliedModel } from '../../proof/requirements/requirements.js';
+import { stepShownFor } from '../../proof/statements/examples.js';
+import { readStatements } from '../../proof/statements/read-statements.js';
 import { statementLines } from '../../report/chain/statements.js';
+import { compare } from '../../similarity/link/comparison.js';
+import type { Position } from '../../support/input/diagnostic.js';
+import { openInput } from '../../support/input/input.js';
+import { Reading } from '../../support/input/reading.js';
 import type { ChainOptions } from '../editable-text.js';
 
 /** The editor waits for this work, so it gives up after this many milliseconds. */

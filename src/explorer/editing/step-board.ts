@@ -3,9 +3,9 @@ import { Checker } from '../../kernel/chain/checker.js';
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { compare } from '../../lower-bound/link/comparison.js';
-import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { formatNumbered } from '../../model/notation/notation.js';
+import { claimOf } from '../../proof/requirements/requirements.js';
+import { compare } from '../../similarity/link/comparison.js';
 import { input } from '../lesson/move.js';
 import type { Draft, DraftStep } from './draft.js';
 

@@ -1,7 +1,7 @@
 import { type Board, type Handle, handleName } from '../../draw/board/board.js';
 import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
-import { compare } from '../../lower-bound/link/comparison.js';
 import { isSame } from '../../model/notation/same-execution.js';
+import { compare } from '../../similarity/link/comparison.js';
 import { applyMove } from './move.js';
 import { type BoardPair, chainBoard, contradictionPair, pairOf } from './pair.js';
 import type { Puzzle, PuzzleState, Scene, SceneReply, Solutions } from './scene.js';

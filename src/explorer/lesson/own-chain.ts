@@ -1,17 +1,17 @@
 import type { Handle } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
-import { changesBetween } from '../../lower-bound/chain/changes-between.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { type Chain, stepsFrom } from '../../similarity/chain/chain.js';
+import { changesBetween } from '../../similarity/chain/changes-between.js';
 import {
   type Derivation,
   type Lemma,
   type Link,
   length,
-} from '../../lower-bound/chain/derivation.js';
-import { PATH_NAMES } from '../../lower-bound/chain/name.js';
-import { compare } from '../../lower-bound/link/comparison.js';
-import { formatExecution } from '../../model/notation/notation.js';
+} from '../../similarity/chain/derivation.js';
+import { PATH_NAMES } from '../../similarity/chain/name.js';
+import { compare } from '../../similarity/link/comparison.js';
 import { applyMove, renamed } from './move.js';
 
 /**

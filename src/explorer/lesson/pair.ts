@@ -1,7 +1,7 @@
 import type { Board } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { compare } from '../../lower-bound/link/comparison.js';
+import { compare } from '../../similarity/link/comparison.js';
 import { knownValues, type ViewsTable, viewsTable } from './views.js';
 
 /** What an execution means for the reader, if anything. Its caption gives the reason. */

@@ -1,5 +1,5 @@
-import type { ProofLevel } from '../../lower-bound/levels/level.js';
-import { type Names, processName } from '../../text/names.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
+import { type Names, processName } from '../../support/text/names.js';
 import { positionText } from '../position.js';
 
 /**

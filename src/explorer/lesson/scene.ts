@@ -1,8 +1,8 @@
 import type { Board, Handle } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import type { Comparison } from '../../lower-bound/link/comparison.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import type { Comparison } from '../../similarity/link/comparison.js';
 
 /** One screen of the lesson. */
 export type Scene = Puzzle | Walkthrough;

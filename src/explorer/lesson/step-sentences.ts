@@ -1,6 +1,6 @@
-import type { Comparison } from '../../lower-bound/link/comparison.js';
-import { plural } from '../../text/count.js';
-import { list } from '../../text/list.js';
+import type { Comparison } from '../../similarity/link/comparison.js';
+import { plural } from '../../support/text/count.js';
+import { list } from '../../support/text/list.js';
 
 /*
  * The lesson's sentences about a step from one execution to the next. Like the diagram, they are

@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
-import { compare } from '../../lower-bound/link/comparison.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
+import { type Chain, stepsFrom } from '../../similarity/chain/chain.js';
+import { compare } from '../../similarity/link/comparison.js';
 import type { Puzzle, PuzzleState } from './scene.js';
 
 /**

@@ -1,5 +1,5 @@
 import { type Board, lineEnd } from '../../draw/board/board.js';
-import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
+import type { ComparedExecution, Comparison } from '../../similarity/link/comparison.js';
 
 /** What each process knows at the end of two executions. */
 export interface ViewsTable {

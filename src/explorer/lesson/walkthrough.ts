@@ -1,7 +1,7 @@
 import type { ChainStrip } from '../../draw/board/strip-svg.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { count, grouped } from '../../text/count.js';
-import { DEFAULT_NAMES } from '../../text/names.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import { count, grouped } from '../../support/text/count.js';
+import { DEFAULT_NAMES } from '../../support/text/names.js';
 import { type IndexedChain, indexChain } from '../indexed-chain.js';
 import { type BoardPair, chainBoard, contradictionPair, endsPair, pairOf } from './pair.js';
 import { purposeOf } from './purpose.js';

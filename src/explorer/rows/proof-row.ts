@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import type { ProofLevel } from '../../lower-bound/levels/level.js';
-import { grouped } from '../../text/count.js';
-import type { Names } from '../../text/names.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
+import { grouped } from '../../support/text/count.js';
+import type { Names } from '../../support/text/names.js';
 import { actionOf } from '../views/level-reasons.js';
 
 /** Executions with a sign between each two. They are built on demand, as there may be thousands. */

@@ -4,17 +4,17 @@ import { executionDiagram, lastRoundOf } from '../../draw/model/execution-diagra
 import { type DrawnRelation, namedCell } from '../../draw/model/picture.js';
 import { type Viewport, viewportOf, type Zoom } from '../../draw/model/viewport.js';
 import type { Execution, Model } from '../../kernel/index.js';
-import { changesBetween } from '../../lower-bound/chain/changes-between.js';
-import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
-import { actionBetween } from '../../lower-bound/levels/level-action.js';
-import { failureCount } from '../../lower-bound/levels/level-words.js';
-import { CausalPast } from '../../lower-bound/link/causal-past.js';
-import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
-import { shortNotation } from '../../lower-bound/link/execution-summary.js';
-import { type LinkMarks, marksOf } from '../../lower-bound/link/link-marks.js';
 import { faultyIn, isFailureFree } from '../../model/failures/omissions.js';
-import { count } from '../../text/count.js';
-import type { Names } from '../../text/names.js';
+import { actionBetween } from '../../proof/levels/level-action.js';
+import { failureCount } from '../../proof/levels/level-words.js';
+import { changesBetween } from '../../similarity/chain/changes-between.js';
+import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
+import { CausalPast } from '../../similarity/link/causal-past.js';
+import { type Comparison, compare } from '../../similarity/link/comparison.js';
+import { shortNotation } from '../../similarity/link/execution-summary.js';
+import { type LinkMarks, marksOf } from '../../similarity/link/link-marks.js';
+import { count } from '../../support/text/count.js';
+import type { Names } from '../../support/text/names.js';
 import type { RowExecution, RowSign, ShownRow } from './proof-row.js';
 
 export interface RowDrawing {

@@ -1,20 +1,20 @@
 import type { Model } from '../../kernel/model/model.js';
-import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
-import { length } from '../../lower-bound/chain/derivation.js';
-import { STRATEGIES, type Strategy } from '../../lower-bound/generate/strategy.js';
-import { componentAround } from '../../lower-bound/similarity-graph/component.js';
-import { facetOf } from '../../lower-bound/similarity-graph/facet-of.js';
-import { notationOf } from '../../lower-bound/similarity-graph/outline.js';
+import { impossibility } from '../../report/chain/conclusion.js';
+import { type Chain, stepsFrom } from '../../similarity/chain/chain.js';
+import { length } from '../../similarity/chain/derivation.js';
+import { STRATEGIES, type Strategy } from '../../similarity/generate/strategy.js';
+import { componentAround } from '../../similarity/graph/component.js';
+import { facetOf } from '../../similarity/graph/facet-of.js';
+import { notationOf } from '../../similarity/graph/outline.js';
 import {
   distancesFrom,
   type SimilarityGraph,
   shortestPath,
   similarityGraph,
-} from '../../lower-bound/similarity-graph/similarity-graph.js';
-import { impossibility } from '../../report/chain/conclusion.js';
-import { capitalize } from '../../text/capitalize.js';
-import { DEFAULT_NAMES, type Names } from '../../text/names.js';
-import { LimitReached, runToEnd } from '../../work.js';
+} from '../../similarity/graph/similarity-graph.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import { DEFAULT_NAMES, type Names } from '../../support/text/names.js';
+import { LimitReached, runToEnd } from '../../support/work.js';
 import type { ExecutionGraph, GeneratedChain, RefutedAlgorithm } from './subject.js';
 
 /**

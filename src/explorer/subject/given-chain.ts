@@ -1,24 +1,24 @@
-import type { Chunks } from '../../input/input.js';
 import type { Accepted, LinkFault, Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
-import { type Step, stepsFrom } from '../../lower-bound/chain/chain.js';
-import { length } from '../../lower-bound/chain/derivation.js';
-import { checkChain } from '../../lower-bound/check/check-chain.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { checkChain } from '../../proof/check/check-chain.js';
 import {
   type ChainContents,
   diagnosticsOf,
   type RejectedChain,
-} from '../../lower-bound/check/checked-chain.js';
-import type { KeptStep, StepKeeper } from '../../lower-bound/check/kept-steps.js';
-import { explainFault } from '../../lower-bound/faults/explain-fault.js';
-import { explainLinkFault, isLinkFault } from '../../lower-bound/faults/explain-rejection.js';
-import { isUnparsed } from '../../lower-bound/faults/faults.js';
-import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
-import { type ChainRequirements, claimOf } from '../../lower-bound/requirements/requirements.js';
-import { formatExecution } from '../../model/notation/notation.js';
+} from '../../proof/check/checked-chain.js';
+import type { KeptStep, StepKeeper } from '../../proof/check/kept-steps.js';
+import { explainFault } from '../../proof/faults/explain-fault.js';
+import { explainLinkFault, isLinkFault } from '../../proof/faults/explain-rejection.js';
+import { isUnparsed } from '../../proof/faults/faults.js';
+import { type ChainRequirements, claimOf } from '../../proof/requirements/requirements.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
 import { sketchConclusion } from '../../report/chain/sketch.js';
-import { ownNamesOf } from '../../report/pictures/step-titles.js';
+import { ownNamesOf } from '../../report/figure-content/step-titles.js';
+import { type Step, stepsFrom } from '../../similarity/chain/chain.js';
+import { length } from '../../similarity/chain/derivation.js';
+import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
+import type { Chunks } from '../../support/input/input.js';
 import { statedRows } from './stated-rows.js';
 import { type GivenChain, refused, type SubjectResult } from './subject.js';
 

@@ -1,8 +1,8 @@
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { claimOf } from '../../lower-bound/requirements/requirements.js';
+import { claimOf } from '../../proof/requirements/requirements.js';
 import { conclusion } from '../../report/chain/conclusion.js';
-import type { Names } from '../../text/names.js';
+import type { Names } from '../../support/text/names.js';
 import type { GivenChain } from './subject.js';
 
 /** Builds the data that a page embeds (its subject) to show an accepted proof with lemmas. */

@@ -1,11 +1,10 @@
-import { groupBy } from '../../collections/groups.js';
 import type { Execution, Model } from '../../kernel/index.js';
-import type { ChainContents } from '../../lower-bound/check/checked-chain.js';
-import type { KeptStep } from '../../lower-bound/check/kept-steps.js';
-import type { StatementExample, StatementWords } from '../../lower-bound/statements/examples.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { canonical } from '../../model/notation/same-execution.js';
-import type { LevelStep } from '../../report/pictures/levels-picture.js';
+import type { ChainContents } from '../../proof/check/checked-chain.js';
+import type { KeptStep } from '../../proof/check/kept-steps.js';
+import type { StatementExample, StatementWords } from '../../proof/statements/examples.js';
+import type { LevelStep } from '../../report/figure-content/levels-picture.js';
 import {
   crashNotationIn,
   definitionText,
@@ -14,8 +13,9 @@ import {
   fileStatements,
   mathematics,
   renumberingText,
-} from '../../report/pictures/statement-rows.js';
-import type { Names } from '../../text/names.js';
+} from '../../report/figure-content/statement-rows.js';
+import { groupBy } from '../../support/collections/groups.js';
+import type { Names } from '../../support/text/names.js';
 import { moreSteps } from '../rows/proof-row.js';
 import { MAX_OWN_STOPS, type StatedRow, type StatedRowStep } from './subject.js';
 

@@ -1,14 +1,14 @@
 import type { Ring } from '../../draw/layout/ring.js';
 import type { Decisions } from '../../draw/model/execution-diagram.js';
 import type { SlotHistory, SlotStep } from '../../draw/slots/slot-history.js';
-import type { Run } from '../../events/run.js';
-import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { ProvenCase } from '../../kernel/proof/verdict.js';
-import type { Strategy } from '../../lower-bound/generate/strategy.js';
-import type { GraphComponent } from '../../lower-bound/similarity-graph/component.js';
-import type { Names } from '../../text/names.js';
+import type { Run } from '../../model/events/run.js';
+import type { Strategy } from '../../similarity/generate/strategy.js';
+import type { GraphComponent } from '../../similarity/graph/component.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import type { Names } from '../../support/text/names.js';
 
 /**
  * What a page shows. It is embedded as plain JSON, so big integers are decimal strings and

@@ -1,8 +1,8 @@
 import { linkCount } from '../../draw/model/outline.js';
-import type { ProofLevel } from '../../lower-bound/levels/level.js';
-import { contradictionAt } from '../../lower-bound/levels/level-words.js';
-import { supposition } from '../../report/pictures/chain-decisions.js';
-import type { Names } from '../../text/names.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
+import { contradictionAt } from '../../proof/levels/level-words.js';
+import { supposition } from '../../report/figure-content/chain-decisions.js';
+import type { Names } from '../../support/text/names.js';
 import { listedRow } from '../rows/proof-row.js';
 import type { Paragraph, TourStop } from './stop.js';
 

@@ -1,6 +1,6 @@
-import type { ProofLevel } from '../../lower-bound/levels/level.js';
-import { capitalize } from '../../text/capitalize.js';
-import type { Names } from '../../text/names.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import type { Names } from '../../support/text/names.js';
 import { embeddedExecution } from '../embedded-chain.js';
 import { listedRow, type RowSign } from '../rows/proof-row.js';
 import {

@@ -1,4 +1,4 @@
-import type { ProofLevel } from '../../lower-bound/levels/level.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
 import type { TourStop } from './stop.js';
 
 /**

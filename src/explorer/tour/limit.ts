@@ -1,10 +1,10 @@
-import type { ProofLevel } from '../../lower-bound/levels/level.js';
-import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
-import { linkReason } from '../../lower-bound/link/link-reason.js';
-import { changeSentences } from '../../lower-bound/link/reason-sentences.js';
-import { count, plural } from '../../text/count.js';
-import { processNames } from '../../text/list.js';
-import { type Names, processName } from '../../text/names.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
+import { type Comparison, compare } from '../../similarity/link/comparison.js';
+import { linkReason } from '../../similarity/link/link-reason.js';
+import { changeSentences } from '../../similarity/link/reason-sentences.js';
+import { count, plural } from '../../support/text/count.js';
+import { processNames } from '../../support/text/list.js';
+import { type Names, processName } from '../../support/text/names.js';
 import { withAnotherRound } from '../views/spread.js';
 import type { TourStop } from './stop.js';
 

@@ -1,8 +1,8 @@
-import type { ProofLevel } from '../../lower-bound/levels/level.js';
-import { levelPlan } from '../../lower-bound/levels/level-words.js';
-import { capitalize } from '../../text/capitalize.js';
-import { count } from '../../text/count.js';
-import { type Names, processName } from '../../text/names.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
+import { levelPlan } from '../../proof/levels/level-words.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import { count } from '../../support/text/count.js';
+import { type Names, processName } from '../../support/text/names.js';
 import { type ProofRow, type RowSign, rowOf } from '../rows/proof-row.js';
 import type { Paragraph, TourStop } from './stop.js';
 

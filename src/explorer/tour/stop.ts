@@ -1,4 +1,4 @@
-import type { ProofLevel } from '../../lower-bound/levels/level.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
 import type { ProofRow } from '../rows/proof-row.js';
 
 /** The heading may be empty. */

@@ -1,6 +1,6 @@
-import type { ProofLevel } from '../../lower-bound/levels/level.js';
-import { levelAction } from '../../lower-bound/levels/level-words.js';
-import { type Names, processName } from '../../text/names.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
+import { levelAction } from '../../proof/levels/level-words.js';
+import { type Names, processName } from '../../support/text/names.js';
 import type { ChainSubject, GeneratedChain } from '../subject/subject.js';
 import { contradictionStop, goalStop } from './ends.js';
 import { fileStops } from './file-stops.js';

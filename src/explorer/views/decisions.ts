@@ -1,11 +1,11 @@
-import { groupBy } from '../../collections/groups.js';
 import type { Board, WrongDecisions } from '../../draw/board/board.js';
 import type { Decisions } from '../../draw/model/execution-diagram.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { ComparedExecution, Comparison } from '../../lower-bound/link/comparison.js';
-import { plural } from '../../text/count.js';
-import { processNames } from '../../text/list.js';
-import { type Names, processName } from '../../text/names.js';
+import type { ComparedExecution, Comparison } from '../../similarity/link/comparison.js';
+import { groupBy } from '../../support/collections/groups.js';
+import { plural } from '../../support/text/count.js';
+import { processNames } from '../../support/text/list.js';
+import { type Names, processName } from '../../support/text/names.js';
 import type { RefutedAlgorithm } from '../subject/subject.js';
 
 /** What the processes decide in an execution, and which decisions break a rule. */

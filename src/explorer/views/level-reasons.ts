@@ -1,11 +1,11 @@
-import type { ProofLevel } from '../../lower-bound/levels/level.js';
-import { levelAction, levelPlan, levelTitle } from '../../lower-bound/levels/level-words.js';
-import type { Comparison } from '../../lower-bound/link/comparison.js';
-import type { LinkReason } from '../../lower-bound/link/link-reason.js';
 import { faultyIn } from '../../model/failures/omissions.js';
-import { grouped } from '../../text/count.js';
-import { processNames } from '../../text/list.js';
-import { type Names, processName } from '../../text/names.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
+import { levelAction, levelPlan, levelTitle } from '../../proof/levels/level-words.js';
+import type { Comparison } from '../../similarity/link/comparison.js';
+import type { LinkReason } from '../../similarity/link/link-reason.js';
+import { grouped } from '../../support/text/count.js';
+import { processNames } from '../../support/text/list.js';
+import { type Names, processName } from '../../support/text/names.js';
 
 /** A level's title: the author's names for its ends if both have one, or else what it changes. */
 export function titleOf(level: ProofLevel, names: Names): string {

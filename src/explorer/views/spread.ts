@@ -4,14 +4,14 @@ import { comparedRows, executionDiagram, lastRoundOf } from '../../draw/model/ex
 import type { Viewport } from '../../draw/model/viewport.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
-import { whyWitnessIn } from '../../lower-bound/link/deadline-witness.js';
-import { comparisonText } from '../../lower-bound/link/explain-difference.js';
-import { marksOf } from '../../lower-bound/link/link-marks.js';
-import { silenceAfter } from '../../lower-bound/link/link-reason.js';
-import { plural } from '../../text/count.js';
-import { processNames } from '../../text/list.js';
-import { type Names, processName } from '../../text/names.js';
+import { type Comparison, compare } from '../../similarity/link/comparison.js';
+import { whyWitnessIn } from '../../similarity/link/deadline-witness.js';
+import { comparisonText } from '../../similarity/link/explain-difference.js';
+import { marksOf } from '../../similarity/link/link-marks.js';
+import { silenceAfter } from '../../similarity/link/link-reason.js';
+import { plural } from '../../support/text/count.js';
+import { processNames } from '../../support/text/list.js';
+import { type Names, processName } from '../../support/text/names.js';
 
 /*
  * Diagrams and sentences that show how the difference between two executions spreads: which

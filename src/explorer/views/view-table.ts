@@ -1,5 +1,5 @@
 import { heard } from '../../kernel/model/view.js';
-import type { Comparison } from '../../lower-bound/link/comparison.js';
+import type { Comparison } from '../../similarity/link/comparison.js';
 
 /**
  * A process whose message is received in a round, in one or both executions. `differs` is true if

@@ -1,4 +1,4 @@
-import type { Comparison } from '../../lower-bound/link/comparison.js';
+import type { Comparison } from '../../similarity/link/comparison.js';
 import { viewRows } from './view-table.js';
 
 /**

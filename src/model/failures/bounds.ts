@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { SetAgreementModel } from '../../kernel/set-agreement/model.js';
-import { count, plural } from '../../text/count.js';
+import { count, plural } from '../../support/text/count.js';
 import type { Bound } from './failure-kind.js';
 
 /*

@@ -1,6 +1,6 @@
-import { subsetsOf } from '../../collections/bits.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
-import { count } from '../../text/count.js';
+import { subsetsOf } from '../../support/collections/bits.js';
+import { count } from '../../support/text/count.js';
 import { setAgreement } from './bounds.js';
 import type { FailureKind, RoundOutcome, UncleanCrash } from './failure-kind.js';
 

@@ -1,6 +1,6 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import type { Failures, OmissionKind } from '../../kernel/model/model.js';
-import { count } from '../../text/count.js';
+import { count } from '../../support/text/count.js';
 import type { Adversary, AlgorithmFailures, AlgorithmModel } from './adversary.js';
 import {
   BYZANTINE,

@@ -1,8 +1,8 @@
-import { binomial } from '../../collections/binomial.js';
-import { fullSet } from '../../collections/bits.js';
 import type { Execution, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { count } from '../../text/count.js';
+import { binomial } from '../../support/collections/binomial.js';
+import { fullSet } from '../../support/collections/bits.js';
+import { count } from '../../support/text/count.js';
 import { setAgreement } from './bounds.js';
 import type { FailedSoFar, FailureKind, History, RoundOutcome } from './failure-kind.js';
 import { withFailures } from './omissions.js';

@@ -1,6 +1,6 @@
-import { fullSet, membersOf, sizeOf, subsetsOf } from '../../collections/bits.js';
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
+import { fullSet, membersOf, sizeOf, subsetsOf } from '../../support/collections/bits.js';
 import type { FailedSoFar, History, RoundOutcome } from './failure-kind.js';
 import { withFailures } from './omissions.js';
 

@@ -1,5 +1,5 @@
-import { BoundedCache } from '../../collections/bounded-cache.js';
-import { LimitReached } from '../../work.js';
+import { BoundedCache } from '../../support/collections/bounded-cache.js';
+import { LimitReached } from '../../support/work.js';
 import type { ClauseCondition } from './clause.js';
 import { regionsOf } from './existence.js';
 import {

@@ -1,5 +1,5 @@
-import { once } from '../../collections/lazy.js';
 import type { Model } from '../../kernel/model/model.js';
+import { once } from '../../support/collections/lazy.js';
 import { Assignments } from './assignments.js';
 import type { ClauseCondition } from './clause.js';
 import { memberRegions, regionAmong, regionsOf, textbookRegion } from './existence.js';

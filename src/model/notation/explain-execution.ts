@@ -1,4 +1,3 @@
-import type { Diagnostic, Position } from '../../input/diagnostic.js';
 import type { ExecutionFault } from '../../kernel/model/execution.js';
 import {
   type Failures,
@@ -11,8 +10,9 @@ import {
   type OmissionKind,
   VALIDITIES,
 } from '../../kernel/model/model.js';
-import { count, ordinal, range } from '../../text/count.js';
-import { list } from '../../text/list.js';
+import type { Diagnostic, Position } from '../../support/input/diagnostic.js';
+import { count, ordinal, range } from '../../support/text/count.js';
+import { list } from '../../support/text/list.js';
 import { isByzantine } from '../failures/adversary.js';
 import { crashesAtMost } from '../failures/bounds.js';
 import type { AlgorithmExecutionFault } from '../failures/failure-kind.js';

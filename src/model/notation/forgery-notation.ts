@@ -1,5 +1,5 @@
-import { withoutLookalikes } from '../../text/lookalike.js';
-import { type Names, processName } from '../../text/names.js';
+import { withoutLookalikes } from '../../support/text/lookalike.js';
+import { type Names, processName } from '../../support/text/names.js';
 import type { Forgery } from '../failures/adversary.js';
 
 /*

@@ -1,6 +1,6 @@
-import { once } from '../../collections/lazy.js';
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { once } from '../../support/collections/lazy.js';
 import { OMISSION_KINDS, OMISSION_SIGNS, withFailures } from '../failures/omissions.js';
 import { type Explanation, explainExecutionFault } from './explain-execution.js';
 import { type IndexSum, type IndexValues, modelValues } from './index-expression.js';

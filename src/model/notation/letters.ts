@@ -1,4 +1,4 @@
-import type { EditedText } from '../../input/edited-text.js';
+import type { EditedText } from '../../support/input/edited-text.js';
 import { SCRIPT_LETTERS, SUBSCRIPTS, SUPERSCRIPTS } from './math-alphabets.js';
 
 /* The letters of names, and the Unicode subscripts and superscripts of their indices. */

@@ -1,6 +1,6 @@
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import { MAX_PROCESSES, type Path } from '../../kernel/model/model.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../text/names.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../support/text/names.js';
 import { byzantineIn, type Forgery } from '../failures/adversary.js';
 import {
   FAILURE_SIGN,

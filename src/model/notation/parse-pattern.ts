@@ -1,4 +1,4 @@
-import { EditedText } from '../../input/edited-text.js';
+import { EditedText } from '../../support/input/edited-text.js';
 import { FAILURE_SIGN } from '../failures/omissions.js';
 import { INDEX, INDEX_TERM, IndexSum, variablesOf } from './index-expression.js';
 import { parseList } from './index-list.js';

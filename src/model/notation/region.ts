@@ -1,4 +1,4 @@
-import { LimitReached } from '../../work.js';
+import { LimitReached } from '../../support/work.js';
 
 /*
  * Sets of values for variables, described by linear inequalities. They say how far a variable

@@ -1,6 +1,6 @@
 /**
  * The signs of a chain, each with its other spellings: in LaTeX, in Typst, and as a PDF or a
- * keyboard gives them. Characters that only look like `~` are in `text/lookalike.ts`.
+ * keyboard gives them. Characters that only look like `~` are in `support/text/lookalike.ts`.
  */
 export const SPELLINGS = {
   '~': ['\\sim', '\\textasciitilde', 'tilde.op', 'tilde'],

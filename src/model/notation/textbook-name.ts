@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Names } from '../../text/names.js';
+import type { Names } from '../../support/text/names.js';
 import { INDEX } from './index-expression.js';
 import { SUBSCRIPTS, SUPERSCRIPTS } from './math-alphabets.js';
 import { others, truncatedNotation } from './notation.js';

@@ -1,9 +1,9 @@
 import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { AgreementProblem, Model } from '../../kernel/model/model.js';
-import { count } from '../../text/count.js';
-import { list } from '../../text/list.js';
-import { type Names, processName, valueName } from '../../text/names.js';
+import { count } from '../../support/text/count.js';
+import { list } from '../../support/text/list.js';
+import { type Names, processName, valueName } from '../../support/text/names.js';
 import { type AlgorithmModel, isByzantine } from '../failures/adversary.js';
 import type { Validity } from './problem.js';
 import { consensusValidity } from './question.js';

@@ -3,12 +3,6 @@ import type { Accepted } from '../../kernel/chain/verdict.js';
 import { isUnanimous } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import type { StatementsSummary } from '../../lower-bound/check/checked-chain.js';
-import type { AcceptedLong, Merged } from '../../lower-bound/check/shard/merge.js';
-import { formatShard, type Shard } from '../../lower-bound/check/shard/shard.js';
-import { describeWrongEnd } from '../../lower-bound/faults/explain-rejection.js';
-import { hasMoreWitnesses } from '../../lower-bound/link/deadline-witness.js';
-import { claimOf, provesBoundUnder } from '../../lower-bound/requirements/requirements.js';
 import { failureFields } from '../../model/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../../model/failures/bounds.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
@@ -22,10 +16,16 @@ import {
 } from '../../model/problem/describe.js';
 import { type ProblemQuestion, statedProblem } from '../../model/problem/question.js';
 import type { SizeRange } from '../../model/size-range.js';
-import { capitalize } from '../../text/capitalize.js';
-import { count } from '../../text/count.js';
-import { exactNumber } from '../../text/json.js';
-import { DEFAULT_NAMES, valueName } from '../../text/names.js';
+import type { StatementsSummary } from '../../proof/check/checked-chain.js';
+import type { AcceptedLong, Merged } from '../../proof/check/shard/merge.js';
+import { formatShard, type Shard } from '../../proof/check/shard/shard.js';
+import { describeWrongEnd } from '../../proof/faults/explain-rejection.js';
+import { claimOf, provesBoundUnder } from '../../proof/requirements/requirements.js';
+import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import { count } from '../../support/text/count.js';
+import { exactNumber } from '../../support/text/json.js';
+import { DEFAULT_NAMES, valueName } from '../../support/text/names.js';
 
 /**
  * An accepted chain, or a proof that expands to one. `shard` is set for part of a chain. Only a

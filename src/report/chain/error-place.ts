@@ -1,6 +1,6 @@
-import type { Code } from '../../input/codes.js';
-import type { Position } from '../../input/diagnostic.js';
-import { termsOf } from '../../lower-bound/read/terms.js';
+import { termsOf } from '../../proof/read/terms.js';
+import type { Code } from '../../support/input/codes.js';
+import type { Position } from '../../support/input/diagnostic.js';
 import type { Facts } from '../answer.js';
 
 /** Reads the lines of an input from `from` to `to`. A line that it cannot read is undefined. */

@@ -3,7 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { heard } from '../../kernel/model/view.js';
 import { isFault } from '../../model/failures/omissions.js';
-import type { Work } from '../../work.js';
+import type { Work } from '../../support/work.js';
 import { columns } from '../table.js';
 
 /** A process's view of an execution, and how the process fails. The view ends at its crash. */

@@ -2,18 +2,18 @@ import type { ProcessComparison } from '../../kernel/chain/process-comparison.js
 import type { Similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Separation } from '../../lower-bound/connect/critical-round.js';
-import { whySeparate } from '../../lower-bound/connect/explain.js';
+import { briefExecution } from '../../model/notation/notation.js';
+import { problemSentence } from '../../model/problem/describe.js';
+import { describeModel } from '../../model/variant.js';
+import type { Separation } from '../../similarity/connect/critical-round.js';
+import { whySeparate } from '../../similarity/connect/explain.js';
 import {
   hasMoreWitnesses,
   whyNoWitness,
   whyWitness,
-} from '../../lower-bound/link/deadline-witness.js';
-import { explainComparison, faultyText } from '../../lower-bound/link/explain-difference.js';
-import { briefExecution } from '../../model/notation/notation.js';
-import { problemSentence } from '../../model/problem/describe.js';
-import { describeModel } from '../../model/variant.js';
-import { list } from '../../text/list.js';
+} from '../../similarity/link/deadline-witness.js';
+import { explainComparison, faultyText } from '../../similarity/link/explain-difference.js';
+import { list } from '../../support/text/list.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import { sameDecisionText } from './conclusion.js';

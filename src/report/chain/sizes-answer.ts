@@ -1,8 +1,8 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { ProblemQuestion } from '../../model/problem/question.js';
 import type { SizeRange } from '../../model/size-range.js';
-import { capitalize } from '../../text/capitalize.js';
-import { abbreviated } from '../../text/count.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import { abbreviated } from '../../support/text/count.js';
 import { type Answer, combineAnswers, type Screen } from '../answer.js';
 import { verdictHead, withOrigin, withSizeNamed } from './check-answer.js';
 import { askedModel, byzantineCorollary, impossibility } from './conclusion.js';

@@ -1,11 +1,11 @@
-import { groupBy } from '../../collections/groups.js';
-import { length } from '../../lower-bound/chain/derivation.js';
-import type { StatementsSummary } from '../../lower-bound/check/checked-chain.js';
-import type { FilledGap, Sketch } from '../../lower-bound/connect/fill-gaps.js';
-import { claimOf } from '../../lower-bound/requirements/requirements.js';
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
-import { count, grouped, groupedCount } from '../../text/count.js';
-import { exactNumber } from '../../text/json.js';
+import type { StatementsSummary } from '../../proof/check/checked-chain.js';
+import { claimOf } from '../../proof/requirements/requirements.js';
+import { length } from '../../similarity/chain/derivation.js';
+import type { FilledGap, Sketch } from '../../similarity/connect/fill-gaps.js';
+import { groupBy } from '../../support/collections/groups.js';
+import { count, grouped, groupedCount } from '../../support/text/count.js';
+import { exactNumber } from '../../support/text/json.js';
 import type { Answer } from '../answer.js';
 import { columns } from '../table.js';
 import { verdictHead } from './check-answer.js';

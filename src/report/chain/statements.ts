@@ -1,8 +1,8 @@
-import { variablesText } from '../../input/diagnostic.js';
-import type { StatementsSummary } from '../../lower-bound/check/checked-chain.js';
-import type { StatementValues } from '../../lower-bound/statements/values.js';
-import { capitalize } from '../../text/capitalize.js';
-import { groupedCount } from '../../text/count.js';
+import type { StatementsSummary } from '../../proof/check/checked-chain.js';
+import type { StatementValues } from '../../proof/statements/values.js';
+import { variablesText } from '../../support/input/diagnostic.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import { groupedCount } from '../../support/text/count.js';
 import type { Answer } from '../answer.js';
 
 /* What a verdict adds for a file with statements. Each function has nothing to add for another. */

@@ -1,6 +1,6 @@
-import type { Position } from '../../input/diagnostic.js';
-import type { CheckedChain } from '../../lower-bound/check/checked-chain.js';
-import { positionOf } from '../../lower-bound/faults/faults.js';
+import type { CheckedChain } from '../../proof/check/checked-chain.js';
+import { positionOf } from '../../proof/faults/faults.js';
+import type { Position } from '../../support/input/diagnostic.js';
 
 /* How a figure or a document says that the chain in it is no finished proof. */
 

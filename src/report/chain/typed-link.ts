@@ -1,8 +1,8 @@
-import type { Position } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { termsOf } from '../../lower-bound/read/terms.js';
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
 import { parseTyped } from '../../model/notation/parse.js';
+import { termsOf } from '../../proof/read/terms.js';
+import type { Position } from '../../support/input/diagnostic.js';
 
 /** Maximum number of lines, counting comments and blank ones, that a link is looked for in. */
 const MAX_LINES = 20;

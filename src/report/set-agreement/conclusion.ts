@@ -1,5 +1,5 @@
 import type { SimplicesAccepted } from '../../kernel/set-agreement/verdict.js';
-import { count } from '../../text/count.js';
+import { count } from '../../support/text/count.js';
 import type { Answer } from '../answer.js';
 import { acceptedAnswer } from '../chain/check-answer.js';
 import { modelPhrase } from '../chain/conclusion.js';

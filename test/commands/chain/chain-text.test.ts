@@ -2,10 +2,10 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { DiskFiles } from '../../../src/cli/disk-files.js';
+import { DiskFiles } from '../../../src/app/cli/disk-files.js';
 import { chainText } from '../../../src/commands/chain/chain-text.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import { sameview } from '../../cli/sameview.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { testIo } from '../../io.js';
 import { posixTest, slowTest } from '../../law.js';
 

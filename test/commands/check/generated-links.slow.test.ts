@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { GeneratedLinks } from '../../../src/commands/check/generated-links.js';
-import { length } from '../../../src/lower-bound/chain/derivation.js';
-import { type CheckPool, TaskRunner } from '../../../src/lower-bound/check/parallel/task.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
+import { type CheckPool, TaskRunner } from '../../../src/proof/check/parallel/task.js';
+import { length } from '../../../src/similarity/chain/derivation.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
 
 test('a check does not block on busy worker threads, and uses their results later', async () => {
   const model = { n: 9, f: 7, rounds: 7 };

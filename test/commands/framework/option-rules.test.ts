@@ -1,7 +1,7 @@
 import { readdirSync, symlinkSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { traitsOf } from '../../../src/commands/framework/declare/option.js';
-import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { sharedFolder } from '../../folder.js';
 import { posixTest } from '../../law.js';
 import { everyCommand } from '../every-command.js';

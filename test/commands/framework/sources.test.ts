@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Files } from '../../../src/commands/framework/host/files.js';
 import { Sources } from '../../../src/commands/framework/input/sources.js';
-import { bytesOf } from '../../../src/input/bytes.js';
 import { PLAIN } from '../../../src/report/style.js';
-import { sameview } from '../../cli/sameview.js';
+import { bytesOf } from '../../../src/support/input/bytes.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 /** A file system in which every path has this content and kind. */
 function holding(bytes: Uint8Array, kind = 'file'): Sources {

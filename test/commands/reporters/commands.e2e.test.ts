@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
-import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../../folder.js';
-import { searchInTestProcess } from '../../isolation/in-test-process.js';
+import { searchInTestProcess } from '../../topics/algorithms/isolation/in-test-process.js';
 
 searchInTestProcess();
 

@@ -1,9 +1,9 @@
 import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
 import { formatReport } from '../../../src/commands/reporters/report.js';
-import { CODES } from '../../../src/input/codes.js';
 import type { Report } from '../../../src/report/answer.js';
-import { sameview } from '../../cli/sameview.js';
+import { CODES } from '../../../src/support/input/codes.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 const HOSTILE = 'a<b>&"%,:\u001b[31m';
 

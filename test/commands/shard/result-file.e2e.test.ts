@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { PROGRAM, sharedFolder } from '../../folder.js';
 import { WAIT } from '../../wait.js';
 

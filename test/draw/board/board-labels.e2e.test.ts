@@ -4,7 +4,7 @@ import { BoardLayout } from '../../../src/draw/board/board-layout.js';
 import { minimumSize } from '../../../src/draw/board/board-size.js';
 import type { CentredBox } from '../../../src/draw/layout/figure.js';
 import { moved } from '../../../src/draw/layout/plane.js';
-import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
 
 /** The first `faulty` processes are Byzantine, and the first `senders` have handles. */
 function boardOf(n: number, faulty: number, senders: number, label: string): Board {

@@ -3,7 +3,7 @@ import { type Board, boardMessages } from '../../../src/draw/board/board.js';
 import { BoardLayout } from '../../../src/draw/board/board-layout.js';
 import { minimumSize } from '../../../src/draw/board/board-size.js';
 import { distance } from '../../../src/draw/layout/plane.js';
-import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
 
 test('no two beads cover each other on a board with five processes', () => {
   const model = { n: 5, f: 3, rounds: 3 };

@@ -4,12 +4,12 @@ import type { Item, Point, SimpleItem } from '../../../src/draw/layout/figure.js
 import { moved } from '../../../src/draw/layout/plane.js';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { componentAround } from '../../../src/lower-bound/similarity-graph/component.js';
-import { executionWith } from '../../../src/lower-bound/similarity-graph/outline.js';
-import { similarityGraph } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
-import { survey } from '../../../src/lower-bound/similarity-graph/survey.js';
-import { graphPicture } from '../../../src/report/pictures/graph-picture.js';
-import { runToEnd } from '../../../src/work.js';
+import { graphPicture } from '../../../src/report/figure-content/graph-picture.js';
+import { componentAround } from '../../../src/similarity/graph/component.js';
+import { executionWith } from '../../../src/similarity/graph/outline.js';
+import { similarityGraph } from '../../../src/similarity/graph/similarity-graph.js';
+import { survey } from '../../../src/similarity/graph/survey.js';
+import { runToEnd } from '../../../src/support/work.js';
 
 const MODELS: readonly Model[] = [
   { n: 1, f: 0, rounds: 0 },

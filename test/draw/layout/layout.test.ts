@@ -12,7 +12,7 @@ import { diagram } from '../../../src/draw/model/diagram.js';
 import { strip } from '../../../src/draw/model/picture.js';
 import { UNICODE } from '../../../src/draw/render/glyphs.js';
 import { TextDiagram } from '../../../src/draw/render/text-diagram.js';
-import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { draws, law } from '../../law.js';
 import { anyDiagram, flattened } from '../any-diagram.js';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { stack } from '../../../src/draw/layout/arrange.js';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
 import { asRows, rowsOf, unbrokenParts } from '../../../src/draw/layout/pages.js';
-import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { PICTURES } from '../examples.js';
 
 test('rows that arrows connect are one part, unless they are taller than a page', () => {

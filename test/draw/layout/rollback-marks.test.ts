@@ -3,9 +3,9 @@ import type { Point } from '../../../src/draw/layout/figure.js';
 import { panelsOf } from '../../../src/draw/layout/layout.js';
 import { METRICS } from '../../../src/draw/layout/metrics.js';
 import { recoveryLine } from '../../../src/draw/layout/rollback-marks.js';
-import { recoveryFigure } from '../../../src/report/rollback-recovery/picture.js';
-import { recover, withCrashes } from '../../../src/rollback-recovery/index.js';
-import { always } from '../../rollback-recovery/runs.js';
+import { recover, withCrashes } from '../../../src/topics/rollback-recovery/index.js';
+import { recoveryFigure } from '../../../src/topics/rollback-recovery/report/picture.js';
+import { always } from '../../topics/rollback-recovery/runs.js';
 
 function isLeftTurn(a: Point, b: Point, c: Point): boolean {
   return (b.x - a.x) * (c.y - a.y) > (b.y - a.y) * (c.x - a.x);

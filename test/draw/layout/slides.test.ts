@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import type { Item, SimpleItem } from '../../../src/draw/layout/figure.js';
 import { frames, pictureSlides } from '../../../src/draw/layout/slides.js';
 import { tex } from '../../../src/draw/render/tex.js';
-import { excerpt } from '../../../src/lower-bound/chain/excerpt.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import { chainPicture } from '../../../src/report/pictures/chain-picture.js';
-import { runToEnd } from '../../../src/work.js';
-import { sameview } from '../../cli/sameview.js';
+import { chainPicture } from '../../../src/report/figure-content/chain-picture.js';
+import { excerpt } from '../../../src/similarity/chain/excerpt.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { runToEnd } from '../../../src/support/work.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { slowTest } from '../../law.js';
 import { PICTURES } from '../examples.js';
 

@@ -10,9 +10,9 @@ import { diagram, rowName } from '../../../src/draw/model/diagram.js';
 import { link, single, strip } from '../../../src/draw/model/picture.js';
 import { svg } from '../../../src/draw/render/svg.js';
 import { text } from '../../../src/draw/render/text.js';
-import { view } from '../../../src/events/view.js';
-import { anyRun } from '../../events/any-run.js';
+import { view } from '../../../src/model/events/view.js';
 import { largest, law, slowTest } from '../../law.js';
+import { anyRun } from '../../model/events/any-run.js';
 import { run, stretch } from '../examples.js';
 
 law([anyRun])('every message of a run is drawn once, from its sender to its receiver', (any) => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { defaultZoom, viewportOf } from '../../../src/draw/model/viewport.js';
-import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
 

@@ -4,7 +4,7 @@ import { text } from '../../../src/draw/layout/items.js';
 import { SlidesTooLarge } from '../../../src/draw/layout/slides-too-large.js';
 import { beamer } from '../../../src/draw/render/beamer.js';
 import { slotFrames } from '../../../src/draw/slots/slot-figure.js';
-import { PAXOS_WORDS, slotTables } from '../../../src/report/replication/slot-grid.js';
+import { PAXOS_WORDS, slotTables } from '../../../src/topics/replication/report/slot-grid.js';
 
 function figure(label: string, labels: number, height = 100): Figure {
   const items = Array(labels).fill(text({ x: 0, y: 0 }, 'start', label, 12, 'name'));

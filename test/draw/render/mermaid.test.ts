@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { namedCell } from '../../../src/draw/model/picture.js';
-import { linkPicture } from '../../../src/report/pictures/chain-picture.js';
-import { render } from '../../../src/report/pictures/render.js';
+import { linkPicture } from '../../../src/report/figure-content/chain-picture.js';
+import { render } from '../../../src/report/figure-content/render.js';
 import { x } from '../../notation.js';
 import { PICTURES } from '../examples.js';
 

@@ -1,5 +1,5 @@
 import { stripPoster } from '../../../src/draw/board/strip-svg.js';
-import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 /** Runs a command line that draws, on the template that `sameview new` prints for `input`. */
 function drawn(line: string, input?: string): () => Promise<string> {

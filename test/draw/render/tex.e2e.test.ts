@@ -8,11 +8,11 @@ import { outlineSlides, pictureSlides } from '../../../src/draw/layout/slides.js
 import { MATH } from '../../../src/draw/model/math-characters.js';
 import { tex } from '../../../src/draw/render/tex.js';
 import { tikz } from '../../../src/draw/render/tikz.js';
-import { latex } from '../../../src/exercises/print/latex.js';
-import { EXERCISES, type ExerciseName, worksheet } from '../../../src/exercises/worksheet.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import { render } from '../../../src/report/pictures/render.js';
-import { parseWidth } from '../../../src/report/pictures/width.js';
+import { render } from '../../../src/report/figure-content/render.js';
+import { parseWidth } from '../../../src/report/figure-content/width.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { latex } from '../../../src/topics/teaching/print/latex.js';
+import { EXERCISES, type ExerciseName, worksheet } from '../../../src/topics/teaching/worksheet.js';
 import { sharedFolder } from '../../folder.js';
 import { largest, sampled } from '../../law.js';
 import { tool } from '../../tool.js';

@@ -3,7 +3,7 @@ import { missingCharacters, tex } from '../../../src/draw/render/tex.js';
 import { NAME_LETTER } from '../../../src/model/notation/letters.js';
 import { SUBSCRIPTS, SUPERSCRIPTS } from '../../../src/model/notation/math-alphabets.js';
 import { CLAUSE_SPELLINGS, SPELLINGS } from '../../../src/model/notation/signs.js';
-import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 const spelled = (table: Readonly<Record<string, readonly string[]>>): readonly string[] =>
   Object.entries(table).flat(2);

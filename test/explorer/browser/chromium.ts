@@ -5,8 +5,8 @@ import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeEach, expect, type TestContext } from 'vitest';
+import { sameview } from '../../app/cli/sameview.js';
 import { launchBrowser } from '../../browser.js';
-import { sameview } from '../../cli/sameview.js';
 import type { World } from '../../io.js';
 import { WAIT } from '../../wait.js';
 

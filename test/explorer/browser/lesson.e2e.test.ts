@@ -1,7 +1,7 @@
 import { parseXml } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
 import { BONUS, SCENES } from '../../../src/explorer/lesson/scenes.js';
-import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { sharedChromium } from './chromium.js';
 
 const chromium = sharedChromium();

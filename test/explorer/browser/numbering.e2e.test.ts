@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../../cli/sameview.js';
-import { searchInTestProcess } from '../../isolation/in-test-process.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { searchInTestProcess } from '../../topics/algorithms/isolation/in-test-process.js';
 import { sharedChromium, type Visit } from './chromium.js';
 
 searchInTestProcess();

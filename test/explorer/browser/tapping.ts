@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 import type { Visit } from './chromium.js';
 
 export const PHONE = { viewport: { width: 390, height: 740 }, hasTouch: true };

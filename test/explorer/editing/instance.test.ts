@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { instanceAt } from '../../../src/explorer/editing/instance.js';
-import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 test.each([
   ['α^i ~ α_2^i', 'α^0 ≁ α_2^0'],

@@ -23,9 +23,9 @@ import { ownTrail } from '../../../src/explorer/lesson/trail.js';
 import { ChainWalkthrough } from '../../../src/explorer/lesson/walkthrough.js';
 import { currentFragment } from '../../../src/explorer/url-fragment.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
-import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { draws, law } from '../../law.js';
-import { disagreements } from '../../text/agreement.js';
+import { disagreements } from '../../support/text/agreement.js';
 
 const PUZZLES = [...SCENES, ...BONUS].filter((scene) => 'model' in scene);
 const touches = fc.array(fc.nat(100), { maxLength: 25, size: 'max' });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { purposeOf } from '../../../src/explorer/lesson/purpose.js';
 import { describeSpread } from '../../../src/explorer/lesson/step-sentences.js';
-import { at } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import { ProofLevel } from '../../../src/lower-bound/levels/level.js';
-import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { ProofLevel } from '../../../src/proof/levels/level.js';
+import { at } from '../../../src/similarity/chain/chain.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
 
 const lemmas = new ProofLevel(textbook({ n: 4, f: 2, rounds: 2 }));
 

@@ -3,9 +3,9 @@ import { expect } from 'vitest';
 import { type ProofRow, rowOf, shownPart } from '../../../src/explorer/rows/proof-row.js';
 import { arrangeRow, rowZoom } from '../../../src/explorer/rows/row-arrangement.js';
 import { rowCells } from '../../../src/explorer/rows/row-cells.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import { ProofLevel } from '../../../src/lower-bound/levels/level.js';
-import { DEFAULT_NAMES as names } from '../../../src/text/names.js';
+import { ProofLevel } from '../../../src/proof/levels/level.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { DEFAULT_NAMES as names } from '../../../src/support/text/names.js';
 import { draws, law } from '../../law.js';
 
 law([fc.integer({ min: 1, max: 2000 }), fc.nat()])(

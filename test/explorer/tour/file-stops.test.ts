@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { shownPart } from '../../../src/explorer/rows/proof-row.js';
 import type { TourStop } from '../../../src/explorer/tour/stop.js';
-import { levelAction } from '../../../src/lower-bound/levels/level-words.js';
 import { isSame } from '../../../src/model/notation/same-execution.js';
-import { sameview } from '../../cli/sameview.js';
+import { levelAction } from '../../../src/proof/levels/level-words.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { stopsOf, written } from './subjects.js';
 
 const TWO_CRASHES = readFileSync('examples/slides/two-crashes.chain', 'utf8');

@@ -2,10 +2,10 @@ import { embeddedChain } from '../../../src/explorer/embedded-chain.js';
 import { givenChainSubject } from '../../../src/explorer/subject/given-chain.js';
 import type { ChainSubject } from '../../../src/explorer/subject/subject.js';
 import { tourOf } from '../../../src/explorer/tour/tour.js';
-import { openInput } from '../../../src/input/input.js';
 import type { Model } from '../../../src/kernel/index.js';
-import type { Strategy } from '../../../src/lower-bound/generate/strategy.js';
-import { DEFAULT_NAMES } from '../../../src/text/names.js';
+import type { Strategy } from '../../../src/similarity/generate/strategy.js';
+import { openInput } from '../../../src/support/input/input.js';
+import { DEFAULT_NAMES } from '../../../src/support/text/names.js';
 
 export function generated(model: Model, strategy: Strategy = 'textbook'): ChainSubject {
   return {

@@ -5,8 +5,8 @@ import type { TourStop } from '../../../src/explorer/tour/stop.js';
 import { lemmaText } from '../../../src/explorer/views/level-reasons.js';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../../src/kernel/index.js';
-import type { ProofLevel } from '../../../src/lower-bound/levels/level.js';
-import { DEFAULT_NAMES } from '../../../src/text/names.js';
+import type { ProofLevel } from '../../../src/proof/levels/level.js';
+import { DEFAULT_NAMES } from '../../../src/support/text/names.js';
 import { generated, stopsOf, written } from './subjects.js';
 
 type Ends = Pick<ProofLevel, 'chain' | 'first' | 'last'>;

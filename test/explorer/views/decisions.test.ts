@@ -4,7 +4,7 @@ import {
   brokenConclusion,
   forcedDecisions,
 } from '../../../src/explorer/views/decisions.js';
-import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
 import { x } from '../../notation.js';
 
 const ZEROS = { inputs: [0, 0, 0], crashes: [] };

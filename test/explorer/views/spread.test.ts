@@ -10,9 +10,9 @@ import {
   withAnotherRound,
 } from '../../../src/explorer/views/spread.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
-import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { stepsFrom } from '../../../src/similarity/chain/chain.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { draws, law, premise } from '../../law.js';
 import { x } from '../../notation.js';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { type ViewNode, viewTree } from '../../../src/explorer/views/view-tree.js';
-import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { draws, law, premise } from '../../law.js';
 import { isCorrect, nestedView } from '../../oracle/views.js';

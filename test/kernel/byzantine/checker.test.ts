@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { type WindowProof, windowProofFault } from '../../../src/kernel/byzantine/checker.js';
-import { lyingProof } from '../../../src/lower-bound/byzantine/construction.js';
-import { checkWindows, formatWindows } from '../../../src/lower-bound/byzantine/format.js';
-import { Random } from '../../../src/random.js';
+import { lyingProof } from '../../../src/proof/byzantine/construction.js';
+import { checkWindows, formatWindows } from '../../../src/proof/byzantine/format.js';
+import { Random } from '../../../src/support/random.js';
 import { IS_THOROUGH } from '../../law.js';
 import { provesLiars } from '../../oracle/windows.js';
 

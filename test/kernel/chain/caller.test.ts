@@ -4,7 +4,7 @@ import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Claim } from '../../../src/kernel/chain/verdict.js';
 import type { Execution, Value } from '../../../src/kernel/model/execution.js';
 import { heard } from '../../../src/kernel/model/view.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { x } from '../../notation.js';
 
 describe('misusing the kernel’s API never produces a false verdict', () => {

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Claim, Verdict } from '../../../src/kernel/chain/verdict.js';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { type Chain, Walk } from '../../../src/lower-bound/chain/chain.js';
+import { type Chain, Walk } from '../../../src/similarity/chain/chain.js';
 import type { Judgement, Step } from '../../oracle/judge.js';
 
 /** What the kernel says of a whole chain. */

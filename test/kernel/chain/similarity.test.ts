@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { unfold } from '../../../src/events/unfold.js';
-import { sameView } from '../../../src/events/view.js';
 import type { ProcessComparison } from '../../../src/kernel/chain/process-comparison.js';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
+import { unfold } from '../../../src/model/events/unfold.js';
+import { sameView } from '../../../src/model/events/view.js';
 import {
   anExecution,
   anyVariant,

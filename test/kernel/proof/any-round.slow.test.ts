@@ -4,9 +4,9 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import type { Proof, Statement } from '../../../src/kernel/proof/proof.js';
 import type { ProofVerdict } from '../../../src/kernel/proof/verdict.js';
 import { draws, law } from '../../law.js';
-import { mutants } from '../../lower-bound/proof/mutants.js';
-import { check, proofOf, resolvedOf, shipped } from '../../lower-bound/proof/read.js';
 import { unroll } from '../../oracle/unroll.js';
+import { mutants } from '../../proof/lemmas/mutants.js';
+import { check, proofOf, resolvedOf, shipped } from '../../proof/lemmas/read.js';
 import { SILENCE } from './silence.js';
 
 const BEGINNING = `sameview/proof 1\n${SILENCE}`;

@@ -3,8 +3,8 @@ import type { Claim } from '../../../src/kernel/chain/verdict.js';
 import { ProofChecker } from '../../../src/kernel/proof/checker.js';
 import type { Clause, Proof } from '../../../src/kernel/proof/proof.js';
 import type { ProofAccepted } from '../../../src/kernel/proof/verdict.js';
-import { textbookProof } from '../../../src/lower-bound/proof/textbook.js';
-import { check, proofOf } from '../../lower-bound/proof/read.js';
+import { textbookProof } from '../../../src/proof/lemmas/textbook.js';
+import { check, proofOf } from '../../proof/lemmas/read.js';
 
 const MODEL = { n: 4, f: 2, rounds: 2 };
 const { proof } = await proofOf(textbookProof(MODEL));

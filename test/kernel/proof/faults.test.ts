@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { check, proofOf } from '../../lower-bound/proof/read.js';
+import { check, proofOf } from '../../proof/lemmas/read.js';
 
 /** What a verdict says beside its code: which process is wrong, and which number. */
 const FAULTS: readonly (readonly [

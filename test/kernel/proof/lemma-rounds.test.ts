@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Proof } from '../../../src/kernel/proof/proof.js';
-import { check, proofOf } from '../../lower-bound/proof/read.js';
+import { check, proofOf } from '../../proof/lemmas/read.js';
 import { SILENCE } from './silence.js';
 
 const MODEL = { n: 8, f: 6, rounds: 4 };

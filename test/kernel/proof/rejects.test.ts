@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { writeProofJson } from '../../../src/lower-bound/proof/format/write.js';
-import { sameview } from '../../cli/sameview.js';
+import { writeProofJson } from '../../../src/proof/lemmas/format/write.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { slowTest } from '../../law.js';
-import { proofOf } from '../../lower-bound/proof/read.js';
+import { proofOf } from '../../proof/lemmas/read.js';
 import { type ByCode, codesWithoutRow, rowsOf } from '../../refusals.js';
 import { judged } from '../../rejects/judged.js';
 import { pageWith, type Slips, slips } from '../slips.js';

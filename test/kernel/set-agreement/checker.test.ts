@@ -6,8 +6,8 @@ import {
   setAgreementModelFault,
 } from '../../../src/kernel/set-agreement/model.js';
 import type { Simplex } from '../../../src/kernel/set-agreement/verdict.js';
-import { Walk } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
+import { Walk } from '../../../src/similarity/chain/chain.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { x } from '../../notation.js';
 import { simplicesOf, verdictOn } from './simplices.js';
 

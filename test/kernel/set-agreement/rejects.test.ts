@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Code } from '../../../src/input/codes.js';
-import { sameview } from '../../cli/sameview.js';
+import type { Code } from '../../../src/support/input/codes.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { codesWithoutRow } from '../../refusals.js';
 import { judged } from '../../rejects/judged.js';
 import { type Slips, slips } from '../slips.js';

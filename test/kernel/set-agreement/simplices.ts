@@ -1,8 +1,8 @@
 import { SimplicesChecker } from '../../../src/kernel/set-agreement/checker.js';
 import type { SetAgreementModel } from '../../../src/kernel/set-agreement/model.js';
 import type { Simplex, SimplicesVerdict } from '../../../src/kernel/set-agreement/verdict.js';
-import { subdivision } from '../../../src/lower-bound/set-agreement/subdivision.js';
-import { runToEnd } from '../../../src/work.js';
+import { subdivision } from '../../../src/proof/set-agreement/subdivision.js';
+import { runToEnd } from '../../../src/support/work.js';
 
 /** The generator's simplices, all at once. */
 export function simplicesOf(model: SetAgreementModel): readonly Simplex[] {

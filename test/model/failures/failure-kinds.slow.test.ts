@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
-import { Deliveries } from '../../../src/lower-bound/similarity-graph/deliveries.js';
 import type { Delivery } from '../../../src/model/failures/failure-kind.js';
 import { failuresOf } from '../../../src/model/failures/failure-kinds.js';
 import { faultyIn } from '../../../src/model/failures/omissions.js';
 import { explainExecutionFault } from '../../../src/model/notation/explain-execution.js';
+import { Deliveries } from '../../../src/similarity/graph/deliveries.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { PROCESS_FAILURES } from '../../process-failures.js';
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import type { Execution, Omission } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import { shortest } from '../../../src/lower-bound/similarity-graph/survey.js';
-import { runToEnd } from '../../../src/work.js';
+import { stepsFrom } from '../../../src/similarity/chain/chain.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { shortest } from '../../../src/similarity/graph/survey.js';
+import { runToEnd } from '../../../src/support/work.js';
 import type { Claimed } from '../../arbitraries.js';
 
 export function lossy(n: number, f: number, rounds: number): Model {

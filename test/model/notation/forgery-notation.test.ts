@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Forgery } from '../../../src/model/failures/adversary.js';
 import { formatNumbered, parseByzantineExecution } from '../../../src/model/notation/notation.js';
-import { readData, writeData } from '../../../src/refute/algorithm/data-text.js';
-import { Recorder } from '../../../src/refute/runtime/recorder.js';
+import { readData, writeData } from '../../../src/topics/algorithms/algorithm/data-text.js';
+import { Recorder } from '../../../src/topics/algorithms/engine/runtime/recorder.js';
 import { unicodeText } from '../../any-text.js';
 import { draws, law } from '../../law.js';
 

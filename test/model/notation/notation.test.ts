@@ -4,8 +4,8 @@ import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { formatExecution, parseExecution } from '../../../src/model/notation/notation.js';
 import { anExecution, anyModel } from '../../arbitraries.js';
 import { draws, law } from '../../law.js';
-import { inOrder } from '../../lower-bound/read/reading.js';
 import { x } from '../../notation.js';
+import { inOrder } from '../../proof/read/reading.js';
 
 const executions = anyModel.chain(anExecution);
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { length } from '../../../src/lower-bound/chain/derivation.js';
-import { excerpt } from '../../../src/lower-bound/chain/excerpt.js';
-import { textbook } from '../../../src/lower-bound/generate/textbook.js';
-import { readExecution } from '../../../src/lower-bound/read/execution.js';
 import { textbookNameIn } from '../../../src/model/notation/parse.js';
 import { textbookNameOf } from '../../../src/model/notation/textbook-name.js';
-import { sameview } from '../../cli/sameview.js';
+import { readExecution } from '../../../src/proof/read/execution.js';
+import { length } from '../../../src/similarity/chain/derivation.js';
+import { excerpt } from '../../../src/similarity/chain/excerpt.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../../folder.js';
 import { x } from '../../notation.js';
 

@@ -1,17 +1,14 @@
 import { expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { NONE } from '../../../src/lower-bound/similarity-graph/execution-tree.js';
-import {
-  distancesFrom,
-  similarityGraph,
-} from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
 import {
   randomisedBoundData,
   randomisedBoundText,
   shortestData,
 } from '../../../src/report/chain/conclusion.js';
-import { runToEnd } from '../../../src/work.js';
-import { sameview } from '../../cli/sameview.js';
+import { NONE } from '../../../src/similarity/graph/execution-tree.js';
+import { distancesFrom, similarityGraph } from '../../../src/similarity/graph/similarity-graph.js';
+import { runToEnd } from '../../../src/support/work.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 test.each([
   ['check -n 3 -f 1 --why', /probability at least 1\/16,/],

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { knownInputs, processView } from '../../../src/report/chain/process-view.js';
-import { runToEnd } from '../../../src/work.js';
+import { runToEnd } from '../../../src/support/work.js';
 import { anExecution, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
 import { isUp, nestedView, sendersTo } from '../../oracle/views.js';

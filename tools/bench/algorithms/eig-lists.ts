@@ -1,5 +1,5 @@
 import type { Value } from '../../../src/kernel/model/execution.js';
-import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
+import type { Algorithm } from '../../../src/topics/algorithms/algorithm/algorithm.js';
 
 /**
  * What somebody said that somebody said …: `[[2, 0], 1]` is "p2 told me that p0 proposes 1". The

@@ -1,5 +1,5 @@
 import type { Value } from '../../../src/kernel/model/execution.js';
-import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
+import type { Algorithm } from '../../../src/topics/algorithms/algorithm/algorithm.js';
 
 /** The tree by labels, a digit for each process: "02" is what p2 said that p0 proposes. */
 interface State {

@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
+import type { Algorithm } from '../../../src/topics/algorithms/algorithm/algorithm.js';
 
 interface State {
   readonly p: number;

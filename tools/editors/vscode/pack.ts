@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { strToU8, zipSync } from 'fflate';
-import { escapeXml } from '../../../src/text/escape.js';
+import { escapeXml } from '../../../src/support/text/escape.js';
 
 /*
  * Packs the extension as `sameview.vsix`, which VS Code installs. Such a file is a zip archive with

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
-import { formatSession } from '../../../src/playground/session.ts';
+import { formatSession } from '../../../src/app/playground/session.ts';
 import { PageSessions } from '../page-sessions.ts';
 
 /** The name of a heading in an address, as GitHub makes it: the pages have links for both. */

@@ -4,7 +4,7 @@
  */
 
 import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { list } from '../../../text/list.js';
+import { list } from '../../../support/text/list.js';
 import { type OptionUse, traitsOf } from './option.js';
 import { inapplicableOptionNotes } from './option-rules.js';
 
@@ -65,7 +65,7 @@ async function whyNotSupported(
   { long }: Option,
   answers: readonly Answered[],
 ): Promise<string | undefined> {
-  const { KIND_OPTIONS, kindOf } = await import('../../../report/pictures/drawable.js');
+  const { KIND_OPTIONS, kindOf } = await import('../../../report/figure-content/drawable.js');
   const flag = KIND_OPTIONS.find((it) => it === long);
   const picture = answers.find((it) => diagramFormat(it).length > 0)?.answer.picture;
   if (flag === undefined || picture === undefined) return undefined;

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { list } from '../../../text/list.js';
+import { list } from '../../../support/text/list.js';
 import { usageError } from '../command-error.js';
 import type { Files } from '../host/files.js';
 import { type GivenPath, pathsOf, traitsOf } from './option.js';

@@ -1,5 +1,5 @@
 import type { Answer, Facts } from '../../../report/answer.js';
-import { jsonDocument } from '../../../text/json.js';
+import { jsonDocument } from '../../../support/text/json.js';
 
 /**
  * Declares the facts that are a command's result, which scenarios record and compare. A fact must

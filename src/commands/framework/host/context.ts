@@ -1,10 +1,10 @@
 import type { PageAssets } from '../../../explorer/html.js';
-import type { Reading } from '../../../input/reading.js';
-import type { CheckPool } from '../../../lower-bound/check/parallel/task.js';
+import type { CheckPool } from '../../../proof/check/parallel/task.js';
 import type { Answer } from '../../../report/answer.js';
 import type { Style } from '../../../report/style.js';
-import type { UserShell } from '../../../text/shell.js';
-import type { TaskDescription } from '../../../work.js';
+import type { Reading } from '../../../support/input/reading.js';
+import type { UserShell } from '../../../support/text/shell.js';
+import type { TaskDescription } from '../../../support/work.js';
 import type { Files } from './files.js';
 
 /** Files and supervision, as the terminal, the library and the playground each provide them. */

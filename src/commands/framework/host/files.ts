@@ -1,5 +1,5 @@
-import { diagnosticOf } from '../../../input/diagnostic.js';
-import type { Chunks } from '../../../input/input.js';
+import { diagnosticOf } from '../../../support/input/diagnostic.js';
+import type { Chunks } from '../../../support/input/input.js';
 import { CommandError } from '../command-error.js';
 
 /**

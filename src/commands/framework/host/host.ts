@@ -1,5 +1,5 @@
-import type { Chunks } from '../../../input/input.js';
 import type { Screen } from '../../../report/answer.js';
+import type { Chunks } from '../../../support/input/input.js';
 import { type CommandError, usageError } from '../command-error.js';
 import type { Declare } from '../declare/declaration.js';
 import type { System } from './context.js';

@@ -1,5 +1,5 @@
 import { basename, dirname, resolve, sep } from 'node:path';
-import { bytesOf, GrowingBuffer } from '../../../input/bytes.js';
+import { bytesOf, GrowingBuffer } from '../../../support/input/bytes.js';
 import { usageError } from '../command-error.js';
 import { type Files, type FolderEntry, type ResultFile, type Sink, unwritable } from './files.js';
 

@@ -1,5 +1,10 @@
-import type { Chunks } from '../../../input/input.js';
-import { type AsyncWork, LimitReached, type TaskDescription, type Work } from '../../../work.js';
+import type { Chunks } from '../../../support/input/input.js';
+import {
+  type AsyncWork,
+  LimitReached,
+  type TaskDescription,
+  type Work,
+} from '../../../support/work.js';
 import type { Progress, System } from './context.js';
 
 /** Milliseconds of work between checks for signals. */

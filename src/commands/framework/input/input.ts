@@ -1,5 +1,5 @@
-import { type Chunks, type Input, linesOf, openInput } from '../../../input/input.js';
-import { shellWord } from '../../../text/shell.js';
+import { type Chunks, type Input, linesOf, openInput } from '../../../support/input/input.js';
+import { shellWord } from '../../../support/text/shell.js';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../host/context.js';
 import { reasonOf, unreadable } from '../host/files.js';

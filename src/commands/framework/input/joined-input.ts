@@ -1,13 +1,13 @@
-import { leadingSpaces } from '../../../input/bytes.js';
-import type { Diagnostic, Position } from '../../../input/diagnostic.js';
-import { openInput } from '../../../input/input.js';
-import { LINE_FEED } from '../../../input/lines.js';
-import { visible } from '../../../text/escape.js';
-import { list } from '../../../text/list.js';
+import { leadingSpaces } from '../../../support/input/bytes.js';
+import type { Diagnostic, Position } from '../../../support/input/diagnostic.js';
+import { openInput } from '../../../support/input/input.js';
+import { LINE_FEED } from '../../../support/input/lines.js';
+import { visible } from '../../../support/text/escape.js';
+import { list } from '../../../support/text/list.js';
 import { usageError } from '../command-error.js';
+import { commandLine } from '../command-line.js';
 import type { Context } from '../host/context.js';
 import { exists } from '../host/files.js';
-import { commandLine } from '../usage/command-line.js';
 import type { InputFile } from './input.js';
 
 /** A line of the joint text, such as `line 7` or `lines 7 and 9`, or else a quoted string. */

@@ -1,6 +1,6 @@
-import { type Diagnostic, diagnosticOf } from '../../../input/diagnostic.js';
-import { FORMATS, type Format } from '../../../input/format.js';
-import type { Input } from '../../../input/input.js';
+import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
+import { FORMATS, type Format } from '../../../support/input/format.js';
+import type { Input } from '../../../support/input/input.js';
 
 /** A file whose first bytes have been read. `quoted` is its path, quoted for the user's shell. */
 interface OpenedFile {

@@ -1,6 +1,6 @@
-import type { Chunks, TextSource } from '../../../input/input.js';
-import { pickLines } from '../../../input/pick-lines.js';
 import type { Style } from '../../../report/style.js';
+import type { Chunks, TextSource } from '../../../support/input/input.js';
+import { pickLines } from '../../../support/input/pick-lines.js';
 import type { Files } from '../host/files.js';
 
 /** How many bytes of a stream are kept, because a stream cannot be read twice. */

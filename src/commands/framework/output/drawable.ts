@@ -1,5 +1,5 @@
 import type { Model } from '../../../kernel/model/model.js';
-import { grouped, groupedCount } from '../../../text/count.js';
+import { grouped, groupedCount } from '../../../support/text/count.js';
 import { CommandError } from '../command-error.js';
 
 /** Beyond these numbers of messages or diagrams, a drawing of a run is unreadable. */

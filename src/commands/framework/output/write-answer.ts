@@ -1,11 +1,11 @@
 import { SlidesTooLarge } from '../../../draw/layout/slides-too-large.js';
 import type { Answer, Content, Pieces, Screen } from '../../../report/answer.js';
-import { colourText } from '../../../report/pictures/colour-text.js';
-import type { Drawable, PictureFormat } from '../../../report/pictures/render.js';
+import { colourText } from '../../../report/figure-content/colour-text.js';
+import type { Drawable, PictureFormat } from '../../../report/figure-content/render.js';
 import { PLAIN } from '../../../report/style.js';
-import { byteSize } from '../../../text/count.js';
-import { jsonDocument } from '../../../text/json.js';
-import type { AsyncWork } from '../../../work.js';
+import { byteSize } from '../../../support/text/count.js';
+import { jsonDocument } from '../../../support/text/json.js';
+import type { AsyncWork } from '../../../support/work.js';
 import type { Reporter } from '../../reporters/report.js';
 import { usageError } from '../command-error.js';
 import type { CommandAnswer, OutputForm } from '../declare/declaration.js';
@@ -148,7 +148,7 @@ async function renderDrawable(
   screen: Screen,
   stderr: Stream,
 ): Promise<string> {
-  const { render } = await import('../../../report/pictures/render.js');
+  const { render } = await import('../../../report/figure-content/render.js');
   const format = form.format as PictureFormat;
   const width = form.width ?? (format === 'text' || format === 'ascii' ? screen.width : undefined);
   try {

@@ -1,10 +1,9 @@
 import { type Board, handleName } from '../../../draw/board/board.js';
 import { minimumSize } from '../../../draw/board/board-size.js';
-import type { Editor } from '../../../editor/editor.js';
-import { readableText } from '../../../input/bytes.js';
-import type { Position } from '../../../input/diagnostic.js';
-import { TextWriter } from '../../../lower-bound/write/text-writer.js';
 import { formatNumbered } from '../../../model/notation/notation.js';
+import { TextWriter } from '../../../proof/write/text-writer.js';
+import { readableText } from '../../../support/input/bytes.js';
+import type { Position } from '../../../support/input/diagnostic.js';
 import type { ChainOptions } from '../../editable-text.js';
 import {
   afterTap,
@@ -16,6 +15,7 @@ import {
 import { instanceAt } from '../../editing/instance.js';
 import { goalOf } from '../../editing/status.js';
 import { promptFor, tappableBoard, withStep } from '../../editing/step-board.js';
+import type { Editor } from '../../editor/editor.js';
 import { type Child, fill, h, set } from '../dom.js';
 import type { BoardView } from '../widgets/board-view.js';
 import { textButton } from '../widgets/controls.js';

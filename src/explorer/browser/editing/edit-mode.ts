@@ -1,4 +1,4 @@
-import { once } from '../../../collections/lazy.js';
+import { once } from '../../../support/collections/lazy.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { h } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';

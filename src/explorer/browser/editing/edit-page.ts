@@ -1,11 +1,11 @@
-import { Editor } from '../../../editor/editor.js';
-import { languageOf } from '../../../editor/language.js';
-import { packText, unpackText } from '../../../editor/packed-text.js';
-import { Documents } from '../../../editor/store/documents.js';
-import { isSameSession, type Session } from '../../../editor/store/session.js';
-import { capitalize } from '../../../text/capitalize.js';
+import { capitalize } from '../../../support/text/capitalize.js';
 import { type ChainSource, writtenSource } from '../../editable-text.js';
 import { checkSource, formatOf, sourceSubject } from '../../editing/check-source.js';
+import { Editor } from '../../editor/editor.js';
+import { languageOf } from '../../editor/language.js';
+import { packText, unpackText } from '../../editor/packed-text.js';
+import { Documents } from '../../editor/store/documents.js';
+import { isSameSession, type Session } from '../../editor/store/session.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { fill, h, set } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';

@@ -1,8 +1,8 @@
-import type { Editor, ErrorMark } from '../../../editor/editor.js';
-import type { DocumentHistory } from '../../../editor/store/document-history.js';
-import type { Documents } from '../../../editor/store/documents.js';
-import { SMALLER_LINKS } from '../../../lower-bound/faults/explain-rejection.js';
+import { SMALLER_LINKS } from '../../../proof/faults/explain-rejection.js';
 import type { ChainOptions } from '../../editable-text.js';
+import type { Editor, ErrorMark } from '../../editor/editor.js';
+import type { DocumentHistory } from '../../editor/store/document-history.js';
+import type { Documents } from '../../editor/store/documents.js';
 import { type Child, each, fill, h, set } from '../dom.js';
 import type { BoardView } from '../widgets/board-view.js';
 import { menu, textButton } from '../widgets/controls.js';

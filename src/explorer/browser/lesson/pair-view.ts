@@ -1,5 +1,5 @@
 import type { BoardLayout } from '../../../draw/board/board-layout.js';
-import { grouped } from '../../../text/count.js';
+import { grouped } from '../../../support/text/count.js';
 import type { BoardPair } from '../../lesson/pair.js';
 import type { ViewsRow, ViewsTable } from '../../lesson/views.js';
 import { type Child, each, fill, h, set } from '../dom.js';

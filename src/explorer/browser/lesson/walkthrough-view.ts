@@ -1,4 +1,4 @@
-import { grouped } from '../../../text/count.js';
+import { grouped } from '../../../support/text/count.js';
 import { chainTrail } from '../../lesson/trail.js';
 import type { ChainWalkthrough } from '../../lesson/walkthrough.js';
 import { h, set } from '../dom.js';

@@ -1,7 +1,7 @@
 import { linkCount } from '../../../draw/model/outline.js';
-import { capitalize } from '../../../text/capitalize.js';
-import { count } from '../../../text/count.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../../text/names.js';
+import { capitalize } from '../../../support/text/capitalize.js';
+import { count } from '../../../support/text/count.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../../support/text/names.js';
 import { embeddedChain, refutedIn, rejectionOf } from '../../embedded-chain.js';
 import type { IndexedChain } from '../../indexed-chain.js';
 import { hasLesson } from '../../lesson/scenes.js';

@@ -1,9 +1,9 @@
-import { whyWitnessIn } from '../../../lower-bound/link/deadline-witness.js';
+import { whyWitnessIn } from '../../../similarity/link/deadline-witness.js';
 import {
   changeSentences,
   propagationSentences,
-} from '../../../lower-bound/link/reason-sentences.js';
-import { processName } from '../../../text/names.js';
+} from '../../../similarity/link/reason-sentences.js';
+import { processName } from '../../../support/text/names.js';
 import { positionText } from '../../position.js';
 import { brokenConclusion, conclusion } from '../../views/decisions.js';
 import { claimName, claimText, lemmaText, proofText } from '../../views/level-reasons.js';

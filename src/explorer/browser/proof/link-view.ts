@@ -19,10 +19,10 @@ import {
   viewportOf,
   type Zoom,
 } from '../../../draw/model/viewport.js';
-import type { NumberedStep } from '../../../lower-bound/chain/excerpt.js';
-import type { ForcedDecision } from '../../../lower-bound/chain/forced-decision.js';
-import { executionSummary, shortNotation } from '../../../lower-bound/link/execution-summary.js';
-import type { Names } from '../../../text/names.js';
+import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
+import type { ForcedDecision } from '../../../similarity/chain/forced-decision.js';
+import { executionSummary, shortNotation } from '../../../similarity/link/execution-summary.js';
+import type { Names } from '../../../support/text/names.js';
 import { arrange } from '../../pair-arrangement.js';
 import { positionText } from '../../position.js';
 import { fill, h, label, set } from '../dom.js';

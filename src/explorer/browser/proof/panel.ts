@@ -1,11 +1,11 @@
 import type { Figure } from '../../../draw/layout/figure.js';
 import type { Decisions } from '../../../draw/model/execution-diagram.js';
-import type { NumberedStep } from '../../../lower-bound/chain/excerpt.js';
-import type { ForcedDecision } from '../../../lower-bound/chain/forced-decision.js';
-import type { ProofLevel } from '../../../lower-bound/levels/level.js';
-import type { Comparison } from '../../../lower-bound/link/comparison.js';
-import type { LinkReason } from '../../../lower-bound/link/link-reason.js';
-import type { Names } from '../../../text/names.js';
+import type { ProofLevel } from '../../../proof/levels/level.js';
+import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
+import type { ForcedDecision } from '../../../similarity/chain/forced-decision.js';
+import type { Comparison } from '../../../similarity/link/comparison.js';
+import type { LinkReason } from '../../../similarity/link/link-reason.js';
+import type { Names } from '../../../support/text/names.js';
 import type { IndexedChain } from '../../indexed-chain.js';
 import type { ProofRow } from '../../rows/proof-row.js';
 import type { ChainSubject } from '../../subject/subject.js';

@@ -1,9 +1,9 @@
 import { linkCount } from '../../../draw/model/outline.js';
-import type { ProofLevel } from '../../../lower-bound/levels/level.js';
 import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../../model/failures/omissions.js';
-import { processNames } from '../../../text/list.js';
-import { processName } from '../../../text/names.js';
+import type { ProofLevel } from '../../../proof/levels/level.js';
+import { processNames } from '../../../support/text/list.js';
+import { processName } from '../../../support/text/names.js';
 import { refutedIn } from '../../embedded-chain.js';
 import { informerOf } from '../../tour/limit.js';
 import type { TourStop } from '../../tour/stop.js';

@@ -1,10 +1,10 @@
 import { forcedValue } from '../../../kernel/chain/problem.js';
-import type { NumberedStep } from '../../../lower-bound/chain/excerpt.js';
-import type { ForcedDecision } from '../../../lower-bound/chain/forced-decision.js';
-import type { ProofLevel } from '../../../lower-bound/levels/level.js';
-import { compare } from '../../../lower-bound/link/comparison.js';
-import { linkReason } from '../../../lower-bound/link/link-reason.js';
-import { valueName } from '../../../text/names.js';
+import type { ProofLevel } from '../../../proof/levels/level.js';
+import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
+import type { ForcedDecision } from '../../../similarity/chain/forced-decision.js';
+import { compare } from '../../../similarity/link/comparison.js';
+import { linkReason } from '../../../similarity/link/link-reason.js';
+import { valueName } from '../../../support/text/names.js';
 import { refutedIn, rejectionOf } from '../../embedded-chain.js';
 import { endsOf } from '../../indexed-chain.js';
 import { type ChainSpan, rowOf } from '../../rows/proof-row.js';

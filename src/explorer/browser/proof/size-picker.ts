@@ -1,4 +1,4 @@
-import { count } from '../../../text/count.js';
+import { count } from '../../../support/text/count.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { h } from '../dom.js';
 import { siteUrl } from '../lesson/site.js';

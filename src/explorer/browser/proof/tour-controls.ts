@@ -1,4 +1,4 @@
-import { failureCount } from '../../../lower-bound/levels/level-words.js';
+import { failureCount } from '../../../proof/levels/level-words.js';
 import { nearestStop } from '../../tour/find-stop.js';
 import type { TourStop } from '../../tour/stop.js';
 import { fill, h, set } from '../dom.js';

@@ -1,4 +1,4 @@
-import { abbreviated } from '../../../text/count.js';
+import { abbreviated } from '../../../support/text/count.js';
 import type { CheckProgress } from '../../chain-check.js';
 import { checkEveryLink } from '../../chain-check.js';
 import { UNFINISHED } from '../../editing/status.js';

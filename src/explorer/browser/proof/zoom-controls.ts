@@ -4,7 +4,7 @@ import {
   type Viewport,
   type Zoom,
 } from '../../../draw/model/viewport.js';
-import type { ComparedExecution, Comparison } from '../../../lower-bound/link/comparison.js';
+import type { ComparedExecution, Comparison } from '../../../similarity/link/comparison.js';
 import { fill, h, path, pointIn, svgElement } from '../dom.js';
 import { button, type IconName, icon } from '../widgets/controls.js';
 import { pathLegend } from '../widgets/drawing.js';

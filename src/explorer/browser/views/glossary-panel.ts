@@ -1,5 +1,5 @@
 import source from '../../../../docs/reference/glossary.md';
-import { once } from '../../../collections/lazy.js';
+import { once } from '../../../support/collections/lazy.js';
 import { Explainer, parseGlossary, type Term } from '../../views/glossary.js';
 import { h, label } from '../dom.js';
 import { onKeys } from '../keys.js';

@@ -6,7 +6,7 @@ import { disc } from '../../../draw/layout/symbols.js';
 import { linkCount } from '../../../draw/model/outline.js';
 import { elements } from '../../../draw/render/svg.js';
 import { formatNamed } from '../../../model/notation/notation.js';
-import { grouped } from '../../../text/count.js';
+import { grouped } from '../../../support/text/count.js';
 import { embeddedExecution } from '../../embedded-chain.js';
 import type { ExecutionGraph } from '../../subject/subject.js';
 import { fill, h, label, path, pointIn, set, svgElement } from '../dom.js';

@@ -1,7 +1,7 @@
-import type { Comparison } from '../../../lower-bound/link/comparison.js';
-import { count } from '../../../text/count.js';
-import { processNames } from '../../../text/list.js';
-import { type Names, processName } from '../../../text/names.js';
+import type { Comparison } from '../../../similarity/link/comparison.js';
+import { count } from '../../../support/text/count.js';
+import { processNames } from '../../../support/text/list.js';
+import { type Names, processName } from '../../../support/text/names.js';
 import { type HeardProcess, inputDiffers, type ViewRow, viewRows } from '../../views/view-table.js';
 import { type ViewNode, viewTree } from '../../views/view-tree.js';
 import { type Child, each, fill, h, headerRow, label } from '../dom.js';

@@ -4,8 +4,8 @@ import { layOutPicture } from '../../../draw/layout/lay-out-picture.js';
 import { METRICS } from '../../../draw/layout/metrics.js';
 import { namedCell, type PictureCell, picture } from '../../../draw/model/picture.js';
 import { defaultZoom, firstDifference, viewportOf } from '../../../draw/model/viewport.js';
-import type { Comparison } from '../../../lower-bound/link/comparison.js';
-import type { Names } from '../../../text/names.js';
+import type { Comparison } from '../../../similarity/link/comparison.js';
+import type { Names } from '../../../support/text/names.js';
 import {
   endText,
   hidingText,

@@ -4,7 +4,7 @@ import { BoardLayout } from '../../../draw/board/board-layout.js';
 import { boardFigure, boardSvg } from '../../../draw/board/board-svg.js';
 import { tag } from '../../../draw/board/strip-svg.js';
 import type { Figure } from '../../../draw/layout/figure.js';
-import { escapeXml } from '../../../text/escape.js';
+import { escapeXml } from '../../../support/text/escape.js';
 import { fill, h, pointIn, set } from '../dom.js';
 import { arrowKeys, onKeys } from '../keys.js';
 import { legendItem, legendList } from './drawing.js';

@@ -1,4 +1,4 @@
-import { abbreviated } from '../../../text/count.js';
+import { abbreviated } from '../../../support/text/count.js';
 import { clamp, type Milestone, type PositionRange, parsePosition } from '../../position.js';
 import { type Child, h, label, set } from '../dom.js';
 import type { HistoryMode } from '../frame/address-bar.js';

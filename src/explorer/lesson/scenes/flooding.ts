@@ -1,7 +1,7 @@
 import { type Board, type BoardMessage, boardMessages } from '../../../draw/board/board.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { compare } from '../../../lower-bound/link/comparison.js';
+import { compare } from '../../../similarity/link/comparison.js';
 import { applyMove, crashIn } from '../move.js';
 import type { Puzzle, PuzzleState } from '../scene.js';
 import { withVerb } from '../step-sentences.js';

@@ -1,7 +1,7 @@
 import type { BrowserContextOptions } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { unpackText } from '../../../../src/editor/packed-text.js';
-import { sameview } from '../../../cli/sameview.js';
+import { unpackText } from '../../../../src/explorer/editor/packed-text.js';
+import { sameview } from '../../../app/cli/sameview.js';
 import { sharedChromium, type Visit } from '../chromium.js';
 import { editorText, expectProofByTapping, hasStatus, PHONE, tapLink } from '../tapping.js';
 

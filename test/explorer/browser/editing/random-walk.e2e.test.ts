@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { Random } from '../../../../src/random.js';
+import { Random } from '../../../../src/support/random.js';
 import { headerAssets } from '../../../../tools/site/header/assets.js';
 import { withHeader } from '../../../../tools/site/header/header.js';
-import { sameview } from '../../../cli/sameview.js';
+import { sameview } from '../../../app/cli/sameview.js';
 import { IS_THOROUGH } from '../../../law.js';
 import { WAIT } from '../../../wait.js';
 import { sharedChromium, Visit } from '../chromium.js';

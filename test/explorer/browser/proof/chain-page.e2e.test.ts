@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { at } from '../../../../src/lower-bound/chain/chain.js';
-import { length } from '../../../../src/lower-bound/chain/derivation.js';
-import { short } from '../../../../src/lower-bound/generate/short/short.js';
-import { textbook } from '../../../../src/lower-bound/generate/textbook.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
+import { at } from '../../../../src/similarity/chain/chain.js';
+import { length } from '../../../../src/similarity/chain/derivation.js';
+import { short } from '../../../../src/similarity/generate/short/short.js';
+import { textbook } from '../../../../src/similarity/generate/textbook.js';
 import { sharedChromium } from '../chromium.js';
 
 const chromium = sharedChromium();

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sameview } from '../../../cli/sameview.js';
+import { sameview } from '../../../app/cli/sameview.js';
 import { sharedChromium, type Visit } from '../chromium.js';
 
 const chromium = sharedChromium();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { textbook } from '../../../../src/lower-bound/generate/textbook.js';
-import { ProofLevel } from '../../../../src/lower-bound/levels/level.js';
+import { ProofLevel } from '../../../../src/proof/levels/level.js';
+import { textbook } from '../../../../src/similarity/generate/textbook.js';
 import { generated, stopsOf } from '../../tour/subjects.js';
 import { sharedChromium } from '../chromium.js';
 

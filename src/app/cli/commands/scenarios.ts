@@ -1,0 +1,161 @@
+import { Argument } from '@commander-js/extra-typings';
+import { usageError } from '../../../commands/framework/command-error.js';
+import type { Declare } from '../../../commands/framework/declare/declaration.js';
+import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
+import { option } from '../../../commands/framework/declare/option.js';
+import { NO_RESULT } from '../../../commands/framework/declare/result.js';
+import type { Context } from '../../../commands/framework/host/context.js';
+import type { Stream } from '../../../commands/framework/host/host.js';
+import { withCompletions } from '../../../commands/options/completions.js';
+import { numberBetween } from '../../../commands/options/number.js';
+import { type Reporter, reporterOption } from '../../../commands/reporters/report.js';
+import type { Answer } from '../../../report/answer.js';
+import {
+  brokenText,
+  bundledNotice,
+  type ReplayedScenario,
+  scenariosAnswer,
+  scenarioText,
+} from '../../../scenario/answer.js';
+import { SCENARIO_GROUPS } from '../../../scenario/groups.js';
+import { groupHeading, listAnswer } from '../../../scenario/listing.js';
+import { IGNORED_PIPE_NOTE, ignoresPipe } from '../../../scenario/pipeline.js';
+import { type FoundScenario, replayAll } from '../../../scenario/replay.js';
+import { visible } from '../../../support/text/escape.js';
+import type { Io } from '../io.js';
+import { assertNoScenario } from '../scenario-guard.js';
+import { bundledScenarios } from './scenarios/bundled.js';
+import { findScenarios, projectFolders } from './scenarios/find.js';
+import { DEFAULT_TIMEOUT, updateScenario } from './scenarios/save.js';
+import { MANIFEST } from './scenarios/search.js';
+
+const HELP = `
+Record a scenario with "sameview new scenario FOLDER -- COMMAND".
+A scenario can read any file that you can read.
+Run "sameview schema scenario" for the format of ${MANIFEST}.`;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Replay all bundled scenarios', 'scenarios'],
+  ['Replay the lecture, slide by slide', 'scenarios slides'],
+  ['List the bundled groups and their scenarios', 'scenarios --list'],
+  ['Replay one bundled scenario', 'scenarios drawn-omission'],
+];
+
+export const declareScenarios =
+  (io: Io, stdout: Stream): Declare =>
+  (command, context, toAction) => {
+    withExamples(command, EXAMPLES)
+      .description(
+        'Replays scenarios and checks their results. A scenario is a folder whose ' +
+          `${MANIFEST} file holds a command line and its expected result.`,
+      )
+      .addArgument(
+        withCompletions(
+          new Argument(
+            '[path...]',
+            'folders, JSON files, or names of bundled scenarios or groups ' +
+              '(default: all bundled scenarios)',
+          ),
+          () => [...SCENARIO_GROUPS.map(({ name }) => name), ...bundledScenarios()],
+        ),
+      )
+      .addOption(
+        option('--timeout <seconds>', 'time limit per scenario', { group: 'algorithm' })
+          .argParser(numberBetween(1, 86_400))
+          .default(DEFAULT_TIMEOUT),
+      )
+      .addOption(
+        option('--trust', 'allow scenarios to run code and write files in their folders', {
+          group: 'other',
+        }),
+      )
+      .addOption(
+        option(
+          '--update',
+          'record the changed results in the scenarios, and show what has changed',
+          { group: 'other' },
+        ),
+      )
+      .addOption(
+        option('--list', 'show the titles without running anything', { group: 'output' }).conflicts(
+          'update',
+        ),
+      )
+      .addOption(reporterOption())
+      .addHelpText('after', HELP)
+      .action(
+        toAction(NO_RESULT, (paths, options) => answerTo({ io, stdout, context }, paths, options)),
+      );
+  };
+
+interface ScenariosOptions {
+  readonly timeout: number;
+  readonly trust?: true;
+  readonly update?: true;
+  readonly list?: true;
+  readonly reporter: Reporter;
+}
+
+async function answerTo(
+  { io, stdout, context }: { readonly io: Io; readonly stdout: Stream; readonly context: Context },
+  paths: readonly string[],
+  { timeout, trust, update, list, reporter }: ScenariosOptions,
+): Promise<Answer> {
+  assertNoScenario(io);
+  if (update && paths.length === 0)
+    throw usageError('--update requires a folder', 'name the folder with your scenarios');
+  const { found, broken } = await findScenarios(context, paths, {
+    isTrusted: trust,
+    isUpdating: update,
+  });
+  // A list in a format for CI could be taken for a report of success.
+  if (list && reporter !== 'human' && reporter !== 'json')
+    throw usageError(`--list cannot be used with --reporter ${reporter}`);
+  if (list) return listAnswer(found, broken);
+  const ownFolders = paths.length === 0 ? await projectFolders() : undefined;
+  const liveOutput = reporter === 'human' ? stdout : undefined;
+  const notice = ownFolders && bundledNotice(ownFolders);
+  if (notice) await (liveOutput ? liveOutput.write(notice) : context.note(notice));
+  for (const it of broken) await liveOutput?.write(brokenText(it, liveOutput.screen.style));
+  // Each command leads its own process group, which Ctrl-C at a terminal does not reach.
+  const release = io.holdInterrupts();
+  const options = { timeout, update, liveOutput };
+  const replayed = await replayEach(io, found, options).finally(release);
+  await noteIgnoredPipes(context, replayed);
+  const answer = scenariosAnswer(replayed, broken, { isUpdating: update, ownFolders });
+  return notice && !liveOutput ? { ...answer, error: () => notice } : answer;
+}
+
+async function noteIgnoredPipes(
+  context: Context,
+  replayed: readonly ReplayedScenario[],
+): Promise<void> {
+  for (const { found, outcome } of replayed)
+    if (ignoresPipe(outcome.result))
+      await context.note(`${visible(found.name)}: ${IGNORED_PIPE_NOTE}`);
+}
+
+interface ReplayOptions {
+  readonly timeout: number;
+  readonly update: true | undefined;
+  readonly liveOutput: Stream | undefined;
+}
+
+/** Prints the outcomes in order, each as early as possible. */
+async function replayEach(
+  io: Io,
+  scenarios: readonly FoundScenario[],
+  { timeout, update, liveOutput }: ReplayOptions,
+): Promise<readonly ReplayedScenario[]> {
+  const width = Math.max(...scenarios.map((it) => it.name.length));
+  const replayed: ReplayedScenario[] = [];
+  for await (const first of replayAll(scenarios, timeout, io.signal)) {
+    const found = scenarios[replayed.length]!;
+    await liveOutput?.write(groupHeading(scenarios, replayed.length, liveOutput.screen.style));
+    io.signal.throwIfAborted();
+    const outcome = update ? await updateScenario(io, found, first) : first;
+    replayed.push({ found, outcome });
+    await liveOutput?.write(scenarioText(found, outcome, width, liveOutput.screen.style));
+  }
+  return replayed;
+}

@@ -1,0 +1,248 @@
+import { closeSync, createReadStream, type Dirent, openSync, readSync, type Stats } from 'node:fs';
+import {
+  access,
+  chmod,
+  constants,
+  type FileHandle,
+  mkdir,
+  open,
+  readdir,
+  readFile,
+  realpath,
+  rename,
+  rm,
+  stat,
+} from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { CommandError } from '../../commands/framework/command-error.js';
+import {
+  type Files,
+  type FolderEntry,
+  type ResultFile,
+  reasonOf,
+  type Sink,
+  unwritable,
+} from '../../commands/framework/host/files.js';
+import { realPathOf } from '../../scenario/permissions.js';
+import { GuardedResultFile, type Publish } from './guarded-result-file.js';
+import type { Io, ProcessState } from './io.js';
+import { freeBytesAt } from './redirection.js';
+import { assertMayRun, assertMayWrite } from './scenario-guard.js';
+
+/** Chunk size for reading, in bytes. */
+const CHUNK_SIZE = 1 << 18;
+
+/** The disk, for one command. `isForced` lets it overwrite inputs and read-only files. */
+export class DiskFiles implements Files {
+  readonly #inputs = new Set<string>();
+  readonly #results = new Map<string, ResultFile>();
+
+  constructor(
+    readonly io: ProcessState,
+    readonly isForced = false,
+  ) {}
+
+  get directory(): string {
+    return process.cwd();
+  }
+
+  async status(path: string): ReturnType<Files['status']> {
+    const found = await stat(path);
+    return { kind: kindOf(found), size: found.size };
+  }
+
+  realPath(path: string): Promise<string> {
+    return realPathOf(resolve(path));
+  }
+
+  async list(folder: string): Promise<readonly FolderEntry[]> {
+    const entries = await readdir(folder, { withFileTypes: true });
+    return entries.map((it) => ({ name: it.name, kind: kindOf(it) }));
+  }
+
+  async *read(path: string, reusesBuffer = false): AsyncGenerator<Uint8Array> {
+    await this.#protect(path);
+    if (reusesBuffer) yield* readChunks(path);
+    else yield* createReadStream(path, { highWaterMark: CHUNK_SIZE, signal: this.io.signal });
+  }
+
+  readWhole(path: string): Promise<Uint8Array> {
+    return readFile(path);
+  }
+
+  /**
+   * Writes to a temporary file in the same folder, and renames it when complete. Devices and pipes
+   * are written directly. `publish` replaces the rename, and can still throw.
+   */
+  async write(
+    path: string,
+    produce: (sink: Sink) => Promise<void>,
+    publish: Publish = rename,
+  ): Promise<void> {
+    const target = await this.#open(path, publish);
+    try {
+      await produce(target);
+      await target.finish();
+    } catch (error) {
+      await target.abandon();
+      throw error;
+    }
+  }
+
+  async assertWritable(path: string): Promise<void> {
+    await this.#writable(path);
+  }
+
+  /** A file that is replaced frees no space, because it stays until the new one is complete. */
+  async freeSpace(path: string): Promise<bigint | undefined> {
+    const existing = await this.#writable(path);
+    if (existing !== undefined && !existing.isFile()) return undefined;
+    return freeBytesAt(existing === undefined ? dirname(path) : path);
+  }
+
+  async assertRunnable(reference: string, source: string): Promise<void> {
+    assertMayRun(this.io, reference);
+    await this.#protect(source);
+  }
+
+  async makeFolder(path: string): Promise<void> {
+    await assertMayWrite(this.io, path);
+    await mkdir(path, { recursive: true }).catch((error: unknown) => {
+      throw unwritable(path, reasonOf(error));
+    });
+  }
+
+  async resultFile(path: string): Promise<ResultFile> {
+    const file =
+      this.#results.get(path) ??
+      (await GuardedResultFile.open(path, this.isForced, (text, publish) =>
+        this.write(path, (sink) => sink.write(text), publish),
+      ));
+    this.#results.set(path, file);
+    return file;
+  }
+
+  async #protect(input: string): Promise<void> {
+    const file = await stat(input).catch(() => undefined);
+    if (file?.isFile()) this.#inputs.add(identityOf(file));
+  }
+
+  async #open(path: string, publish: Publish): Promise<Target> {
+    const existing = await this.#writable(path);
+    if (existing !== undefined && !existing.isFile())
+      return openTarget(path, path, 'w', async () => undefined);
+    const destination = existing === undefined ? path : await realpath(path);
+    // The name cannot be guessed. If it is taken, even by a link, opening the file fails.
+    const temporary = join(dirname(destination), `.sameview-${crypto.randomUUID()}.tmp`);
+    return lazyTarget(this.io, () =>
+      openTarget(path, temporary, 'wx', async (isComplete) => {
+        if (!isComplete) return rm(temporary, { force: true });
+        if (existing !== undefined) await chmod(temporary, existing.mode & 0o7777);
+        await publish(temporary, destination);
+      }),
+    );
+  }
+
+  /** Checks that a file may be written, and returns its status if it exists. */
+  async #writable(path: string): Promise<Stats | undefined> {
+    await assertMayWrite(this.io, path);
+    const existing = await stat(path).catch(() => undefined);
+    if (existing?.isDirectory()) throw unwritable(path, 'it is a folder');
+    if (existing !== undefined && !existing.isFile()) return existing;
+    await access(dirname(path), constants.W_OK).catch((error: unknown) => {
+      throw unwritable(path, reasonOf(error));
+    });
+    const reason = existing && !this.isForced ? this.#protectionOf(existing) : undefined;
+    if (reason !== undefined) throw unwritable(path, reason, 'use --force to overwrite it');
+    return existing;
+  }
+
+  /** Why a file must not be overwritten. Checks the mode, because root can write any file. */
+  #protectionOf(existing: Stats): string | undefined {
+    if (this.#inputs.has(identityOf(existing))) return 'it is an input of this command';
+    return (existing.mode & 0o222) === 0 ? 'it is read-only' : undefined;
+  }
+}
+
+function kindOf(it: Stats | Dirent): FolderEntry['kind'] {
+  if (it.isSymbolicLink()) return 'link';
+  return it.isFile() ? 'file' : it.isDirectory() ? 'folder' : 'other';
+}
+
+function identityOf({ dev, ino }: Stats): string {
+  return `${dev}:${ino}`;
+}
+
+/** A file that is being written. It becomes visible only after `finish`. */
+interface Target extends Sink {
+  finish(): Promise<void>;
+  abandon(): Promise<void>;
+}
+
+/**
+ * Opens a target on the first write. From then on, Ctrl-C waits for the target to be cleaned up.
+ * Until then there is nothing to clean up, so long work can be interrupted at once.
+ */
+function lazyTarget(io: Pick<Io, 'holdInterrupts'>, open: () => Promise<Target>): Target {
+  let target: Target | undefined;
+  let release = async (): Promise<void> => undefined;
+  const ensureOpen = async (): Promise<Target> => {
+    if (target === undefined) release = io.holdInterrupts();
+    target ??= await open();
+    return target;
+  };
+  return {
+    write: async (text) => (await ensureOpen()).write(text),
+    finish: async () => {
+      await (await ensureOpen()).finish();
+      await release();
+    },
+    abandon: async () => {
+      await target?.abandon();
+      await release();
+    },
+  };
+}
+
+/**
+ * A target that writes to the file `actual`, but is called `path` in messages. At the end, `settle`
+ * is told whether the file is complete.
+ */
+async function openTarget(
+  path: string,
+  actual: string,
+  flags: 'w' | 'wx',
+  settle: (isComplete: boolean) => Promise<void>,
+): Promise<Target> {
+  const attempt = async <R>(step: Promise<R>): Promise<R> => {
+    try {
+      return await step;
+    } catch (error) {
+      throw error instanceof CommandError ? error : unwritable(path, reasonOf(error));
+    }
+  };
+  const file: FileHandle = await attempt(open(actual, flags));
+  return {
+    write: (text) => attempt(file.appendFile(text)),
+    finish: async () => {
+      await attempt(file.close());
+      await attempt(settle(true));
+    },
+    abandon: async () => {
+      await file.close().catch(() => undefined);
+      await settle(false);
+    },
+  };
+}
+
+/** The bytes of a plain file, read into one reused buffer. */
+function* readChunks(path: string): Generator<Uint8Array> {
+  const file = openSync(path, 'r');
+  try {
+    const buffer = Buffer.allocUnsafe(CHUNK_SIZE);
+    for (let size = readSync(file, buffer); size > 0; size = readSync(file, buffer))
+      yield buffer.subarray(0, size);
+  } finally {
+    closeSync(file);
+  }
+}

@@ -1,0 +1,43 @@
+import { realpath } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { CommandError } from '../../commands/framework/command-error.js';
+import { isWithin, permissionsIn, realPathOf } from '../../scenario/permissions.js';
+import type { Io } from './io.js';
+
+const TRUST_HINT = 'add --trust if you trust the author of the scenario';
+
+/** @throws CommandError if a scenario runs this command, and is not trusted to run user code */
+export function assertMayRun({ env }: Pick<Io, 'env'>, program: string): void {
+  if (permissionsIn(env)?.isTrusted === false)
+    throw forbidden(`this scenario runs the program ${program}`, TRUST_HINT);
+}
+
+/** @throws CommandError if a scenario runs this command, and may not write there */
+export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Promise<void> {
+  const permissions = permissionsIn(env);
+  if (permissions === undefined) return;
+  if (!permissions.isTrusted) throw forbidden(`this scenario writes the file ${path}`, TRUST_HINT);
+  const [folder, target] = await Promise.all([
+    realpath(permissions.folder),
+    realPathOf(resolve(path)),
+  ]);
+  if (!isWithin(folder, target))
+    throw forbidden(
+      `${path} is outside the scenario's folder`,
+      'write the file inside that folder',
+    );
+}
+
+/** @throws CommandError if a scenario runs this command, which could recurse forever */
+export function assertNoScenario({ env }: Pick<Io, 'env'>): void {
+  if (permissionsIn(env)) throw forbidden('a scenario cannot replay scenarios');
+}
+
+function forbidden(message: string, hint?: string): CommandError {
+  return new CommandError({
+    code: 'scenario.forbidden',
+    at: undefined,
+    message,
+    ...(hint && { hint }),
+  });
+}

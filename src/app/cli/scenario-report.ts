@@ -1,0 +1,42 @@
+import type { Answer, Facts } from '../../report/answer.js';
+import type { CommandReport } from '../../scenario/pipeline.js';
+import { couldNotRun } from '../../support/input/code-kinds.js';
+import { jsonDocument } from '../../support/text/json.js';
+import type { Responded } from '../program/respond.js';
+import { recordedFacts } from './scenario-facts.js';
+
+/** What a command tells the scenario that runs it about its answer. */
+export async function scenarioReport({
+  answer,
+  result,
+  paths = [],
+  sources,
+  numberings,
+}: Responded): Promise<CommandReport> {
+  const errors = (answer.findings ?? []).flatMap((it) => ('diagnostic' in it ? it : []));
+  // A student's program that cannot run is part of a grade, which is a result.
+  const own = answer.outcome === 'invalid' ? errors : [];
+  const cause = errors.find((it) => !it.score && (it.diagnostic.at || !own.includes(it)));
+  const declared = result?.(answer);
+  const files: readonly { readonly file: string }[] | undefined = Object(answer.data).files;
+  const report: CommandReport = {
+    facts: declared && (await recordedFacts(declared, errors, sources)),
+    earlierFacts: { diagnostics: declared?.['diagnostics'], files: declared?.['files'] },
+    numberings: files?.map((it) => numberings.get(it.file) ?? 0) ?? [...numberings.values()],
+    failure: own.find((it) => couldNotRun(it.diagnostic.code))?.diagnostic,
+    shortfall: shortfallOf(answer),
+    cause: cause && { source: cause.source, diagnostic: cause.diagnostic },
+    inputs: paths.filter((it) => it.kind !== 'output').map((it) => it.value),
+    outputs: paths.filter((it) => it.kind === 'output').map((it) => it.value),
+  };
+  // The facts are compared with those in a JSON file, so they take the same form.
+  return JSON.parse(jsonDocument(report));
+}
+
+/** The conclusion of the first chain that is valid, but is only a sketch or unfinished. */
+function shortfallOf({ data, findings = [] }: Answer): string | undefined {
+  const whole = Object(data) as Facts;
+  const files = (whole['files'] ?? [whole]) as readonly (Facts | undefined)[];
+  const finding = findings[files.findIndex((it) => it?.['claim'] === 'similar')];
+  return finding && 'conclusion' in finding ? finding.conclusion : undefined;
+}

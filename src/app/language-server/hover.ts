@@ -1,0 +1,160 @@
+import type { Hover, Position } from 'vscode-languageserver';
+import type { TextDocument } from 'vscode-languageserver-textdocument';
+import type { Path } from '../../kernel/model/model.js';
+import { briefExecution } from '../../model/notation/notation.js';
+import { describeByzantine } from '../../proof/byzantine/explain.js';
+import { checkWindows } from '../../proof/byzantine/format.js';
+import type { StepText } from '../../proof/read/step-text.js';
+import { knownInputs, processView, renderProcessView } from '../../report/chain/process-view.js';
+import { renderComparisons, similarityText } from '../../report/chain/similarity.js';
+import { statementLines } from '../../report/chain/statements.js';
+import { typedLink } from '../../report/chain/typed-link.js';
+import { PLAIN } from '../../report/style.js';
+import { variablesText } from '../../support/input/diagnostic.js';
+import { readRun } from '../../topics/rollback-recovery/format/read.js';
+import { withCrashes } from '../../topics/rollback-recovery/pattern.js';
+import { recover } from '../../topics/rollback-recovery/recovery.js';
+import {
+  EXTENT_WORDS,
+  rollbackText,
+  verdictText,
+} from '../../topics/rollback-recovery/report/text.js';
+import { lineOf, linkOf, type StepInText, stepAt, witnessRange } from './chain-text.js';
+import { formatOf } from './diagnose.js';
+import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
+
+/** Returns the hover text for a position, or null if there is none. */
+export async function hover(
+  document: TextDocument,
+  position: Position,
+  signal: AbortSignal,
+): Promise<Hover | null> {
+  const words = await HOVERS[formatOf(document)](document, position, signal);
+  if (words === undefined) return null;
+  return { contents: { kind: 'markdown', value: `\`\`\`text\n${words.trimEnd()}\n\`\`\`` } };
+}
+
+const HOVERS = {
+  chain: chainText,
+  proof: lemmaText,
+  run: rollbackOf,
+  windows: doubleText,
+} as const;
+
+/**
+ * Hovering over a process shows its view, and over a name its execution. Hovering over a witness
+ * shows which processes can distinguish the two executions, and how.
+ */
+async function chainText(
+  document: TextDocument,
+  { line, character }: Position,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const step = await stepAt(document.getText(), { line, character }, signal);
+  if (step === undefined) return undefined;
+  const { written } = step;
+  const { execution, name, definitions, variables } = written;
+  const { model, first } = definitions;
+  const instance = variables ? `For ${variablesText(variables)}:\n` : '';
+  const reading = variables && step.values ? `\n\n${statementLines(step.values).join('\n')}` : '';
+  if (character <= (witnessRange(written)?.end.character ?? -1)) {
+    const text = linkText(document, step);
+    return text && instance + text.trimEnd() + reading;
+  }
+  if (name !== undefined)
+    return `${instance}${name} = ${briefExecution(execution, first)}${reading}`;
+  const process = processAt(written, character);
+  if (process === undefined) return undefined;
+  const known = await runTimeSliced(knownInputs(model, execution), signal);
+  return renderProcessView(processView(model, execution, known, process), first);
+}
+
+function linkText(document: TextDocument, step: StepInText): string | undefined {
+  const link = linkOf(step);
+  if (link === undefined) return undefined;
+  const { before, written, nameBefore } = step;
+  const { model, first } = written.definitions;
+  const executions = [before!, written.execution] as const;
+  const named = { executions, names: [nameBefore, written.name] };
+  const names = typedLink(named, written.locate([]), (it) => lineOf(document, it - 1), first);
+  const table = renderComparisons(...executions, link.standings, PLAIN, first, names);
+  return `${table}\n${similarityText(model, link, PLAIN, first)}`;
+}
+
+/** Returns the process whose input or failure is at this column. */
+function processAt(written: StepText, column: number): number | undefined {
+  const { inputs, crashes, omissions = [] } = written.execution;
+  const startOf = (...path: Path): number => written.locate(path).column - 1;
+  const input = column - startOf('inputs');
+  if (input < inputs.length) return input < 0 ? undefined : input;
+  const failures = [
+    ...crashes.map(({ process }, i) => ({ process, start: startOf('crashes', i) })),
+    ...omissions.map(({ process }, i) => ({ process, start: startOf('omissions', i) })),
+  ];
+  const before = failures.filter(({ start }) => start <= column);
+  return before.sort((a, b) => b.start - a.start)[0]?.process;
+}
+
+/** Hovering over a lemma call shows the lemma's statement and its comment. */
+async function lemmaText(
+  document: TextDocument,
+  { line, character }: Position,
+): Promise<string | undefined> {
+  const lines = document.getText().split(/\r\n?|\n/);
+  const use = wordAt(lineOf(document, line), character, /[\p{L}_][\p{L}\p{N}_]*(?=\()/gu);
+  const start = lines.findIndex((it) => use && it.startsWith(`lemma ${use}(`));
+  if (start < 0) return undefined;
+  const comment = lines.slice(0, start).findLastIndex((it) => !it.startsWith('#')) + 1;
+  return lines.slice(comment, start + 3).join('\n');
+}
+
+function wordAt(text: string, column: number, words: RegExp): string | undefined {
+  const found = [...text.matchAll(words)];
+  return found.find(({ 0: word, index }) => index <= column && column <= index + word.length)?.[0];
+}
+
+/** Hovering over a double shows whom it hears and, in a window, which processes are Byzantine. */
+async function doubleText(
+  document: TextDocument,
+  { line, character }: Position,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const read = await checkWindows(timeSlicedChunks(document.getText(), signal));
+  if (read.kind === 'invalid') return undefined;
+  const { doubles, names } = read.proof;
+  const [text, words] = [lineOf(document, line).replace(/#.*/, ''), /[^\s,]+/g];
+  const name = wordAt(text, character, words) ?? '';
+  const double = doubles[names.indexOf(name)];
+  if (double === undefined) return undefined;
+  const hears = `${name} hears ${double.hears.map((it) => names[it]).join(' ')}`;
+  const members = text.match(words)!.map((it) => names.indexOf(it));
+  const isWindow = members.every((it) => it in doubles);
+  return isWindow ? `${hears}\nIn this window, ${describeByzantine(read.proof, members)}.` : hears;
+}
+
+/** Maximum number of rollback steps to show. */
+const MAX_STEPS = 12;
+
+/** Hovering over a process in a run shows the rollback that follows if it crashes at the end. */
+async function rollbackOf(
+  document: TextDocument,
+  { line }: Position,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const named = await readRun(timeSlicedChunks(document.getText(), signal));
+  if (named.kind === 'invalid' || named.placeOf === undefined) return undefined;
+  const { placeOf } = named;
+  const process = named.run.events.findIndex(
+    (_, it) => placeOf({ process: it, index: 0 }).line === line + 1,
+  );
+  if (process < 0) return undefined;
+  const run = withCrashes(named.run, [process]);
+  const recovery = recover(run);
+  const { pattern, steps, extent } = recovery;
+  const rollbacks = steps
+    .slice(0, MAX_STEPS)
+    .map((step) => `  ${rollbackText({ ...named, run }, pattern, step)}`);
+  const more = steps.length > MAX_STEPS ? ['  …'] : [];
+  const verdict = `${EXTENT_WORDS[extent]}: ${verdictText({ ...named, run }, recovery)}`;
+  return [`If ${named.names[process]} crashes:`, ...rollbacks, ...more, verdict].join('\n');
+}

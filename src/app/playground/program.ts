@@ -1,0 +1,95 @@
+import { EXIT } from '../../commands/framework/host/host.js';
+import type { FileRemark } from '../../explorer/browser/editing/source-editor.js';
+import { embeddedText } from '../../explorer/browser/frame/embedded.js';
+import type { PageAssets } from '../../explorer/html.js';
+import type { TracedRound } from '../../topics/algorithms/engine/runtime/simulator/trace.js';
+import type { PythonAssets } from '../../topics/algorithms/isolation/browser/python-assets.js';
+import { WorkerSupervisor } from '../../topics/algorithms/isolation/browser/supervisor.js';
+
+/** A command pipeline: each command's arguments, and the files available to the commands. */
+export interface ProgramInput {
+  readonly commands: readonly (readonly string[])[];
+  readonly files: readonly (readonly [path: string, content: string | Uint8Array])[];
+  readonly folder: string;
+  /** Set if the commands can run Python. */
+  readonly python?: PythonAssets | undefined;
+}
+
+/** The scripts that a worker gets from the page. */
+export interface ProgramScripts {
+  /** The worker's own script, which also runs in the workers of its searches and its pages. */
+  readonly script: string;
+  /** The assets for the pages that the worker writes. */
+  readonly assets: EmbeddedAssets;
+}
+
+/** The explorer's assets in the playground. The editor script is not packed yet. */
+export type EmbeddedAssets = Omit<PageAssets, 'algorithmWorker'>;
+
+/** A pipeline's output, and the exit code of its last command. */
+export interface ProgramOutput {
+  readonly exit: number;
+  readonly stdout: string;
+  readonly stderr: string;
+  /** The end of what the user's algorithm printed. */
+  readonly printed?: string;
+  /** The verdict in a word or two, if the command gives one. */
+  readonly verdict?: string | undefined;
+  /** If the input is valid but unfinished, what it lacks. */
+  readonly missing?: string | undefined;
+  readonly remarks?: readonly FileRemark[];
+  readonly counterexample?: CounterexampleData | undefined;
+  /** The files that the commands wrote, as text. */
+  readonly written?: Readonly<Record<string, string>>;
+}
+
+/** The fields of a refutation's JSON that the page shows. */
+export interface CounterexampleData {
+  /** The command line that reproduces it. */
+  readonly again: string;
+  readonly notes: readonly string[];
+  readonly trace?: readonly TracedRound[] | undefined;
+}
+
+/** Runs a pipeline. If the job is stopped, the promise never settles. */
+export type RunPipeline = (input: ProgramInput) => Promise<ProgramOutput>;
+
+/**
+ * Runs command lines in a worker, which can be terminated at any time. A spare worker waits for the
+ * next job, because starting one takes longer than checking a chain.
+ */
+export class PlaygroundProgram {
+  readonly #scripts: ProgramScripts = {
+    script: embeddedText('program'),
+    assets: {
+      script: embeddedText('script'),
+      steps: embeddedText('steps'),
+      style: embeddedText('style'),
+      editor: document.currentScript!.textContent,
+      algorithm: embeddedText('algorithm'),
+    },
+  };
+  readonly #scriptUrl = URL.createObjectURL(
+    new Blob([this.#scripts.script], { type: 'text/javascript' }),
+  );
+  readonly #supervisor = new WorkerSupervisor(() => new Worker(this.#scriptUrl));
+
+  /** Stops the current job, and begins one that runs its pipelines one at a time. */
+  begin(onProgress: (words: string) => void): RunPipeline {
+    this.#supervisor.begin();
+    return async (input) => {
+      const request = { ...input, ...this.#scripts };
+      const end = await this.#supervisor.ask<string, ProgramOutput>(request, {
+        onReport: onProgress,
+      });
+      if (end.kind === 'answer') return end.answer;
+      return { exit: EXIT.bug, stdout: '', stderr: 'message' in end ? end.message : '' };
+    };
+  }
+
+  /** Stops the current job, and prepares for the next. `python` also starts an interpreter. */
+  stop(python?: PythonAssets): void {
+    this.#supervisor.stop();
+    this.#supervisor.prepare(python && { prepare: python });
+  }
+}

@@ -1,0 +1,46 @@
+import { commandsOf } from '../../../scenario/command-line.js';
+import type { ProgramOutput } from '../program.js';
+import type { Session } from '../session.js';
+import { drawCommands, solvedAlgorithm, withoutFormat } from './drawing.js';
+
+type Commands = readonly (readonly string[])[];
+
+/** Everything that the page shows for a command line. */
+export interface Evaluation extends ProgramOutput {
+  /** An SVG diagram. */
+  readonly figure?: string | undefined;
+  /** The algorithm that `solve` has found, with a command line that tests it. */
+  readonly algorithm?: Session | undefined;
+}
+
+/**
+ * Runs a command line, and then the commands that draw its subject at most `width` pixels wide. It
+ * yields the result before it is drawn, for a user who stops the drawing, and then the whole.
+ */
+export async function* evaluate(
+  commands: Commands,
+  run: (commands: Commands) => Promise<ProgramOutput>,
+  width: number,
+): AsyncGenerator<Evaluation> {
+  const output = await run(withTrace(commands));
+  if (output.stdout.startsWith('<svg')) {
+    yield { ...output, stdout: '', figure: output.stdout };
+    return;
+  }
+  yield output;
+  const again = output.counterexample?.again;
+  const drawing = drawCommands(commands, again, width);
+  if (drawing === undefined) return;
+  const { stdout, written = {} } = await run(drawing);
+  // The search printed from many executions, so the counterexample runs once more on its own.
+  const alone = again && output.printed ? await run(commandsOf(again).map(withoutFormat)) : output;
+  const figure = [stdout, ...Object.values(written)].find((it) => it.startsWith('<svg'));
+  const algorithm = solvedAlgorithm(commands, written);
+  yield { ...output, printed: alone.printed ?? '', figure, algorithm };
+}
+
+/** Makes `refute` record the messages and states of its counterexample. */
+function withTrace(commands: Commands): Commands {
+  const [name, ...rest] = commands.at(-1) ?? [];
+  return name === 'refute' ? commands.with(-1, [name, '--trace', ...rest]) : commands;
+}

@@ -1,0 +1,25 @@
+import { EXIT } from '../../../commands/framework/host/host.js';
+import { missingFrom, UNFINISHED } from '../../../explorer/editing/status.js';
+import type { Captured } from '../../program/capture.js';
+
+/** The verdicts whose JSON value is not what a reader would call them. */
+const VERDICT_WORDS: Readonly<Record<string, string>> = {
+  'not-found': 'not refuted',
+  domino: 'domino effect',
+  incomplete: 'not finished',
+};
+
+/** A command's verdict in a word or two, from its data. Undefined if it only writes a document. */
+export function verdictOf(
+  result: Pick<Captured, 'exit' | 'data' | 'findings'>,
+): string | undefined {
+  if (result.exit === EXIT.invalid) return 'error';
+  if (result.data?.['verdict'] === 'accepted' && missingFrom(result.data)) return UNFINISHED;
+  const [finding, ...others] = result.findings;
+  // A finding also says whether a proof needs assumptions.
+  if (finding && others.length === 0 && 'verdict' in finding) return finding.verdict;
+  const { verdict, similar } = result.data ?? {};
+  if (typeof similar === 'boolean') return similar ? 'similar' : 'not similar';
+  if (typeof verdict === 'string') return VERDICT_WORDS[verdict] ?? verdict.replaceAll('-', ' ');
+  return result.exit === EXIT.incomplete ? VERDICT_WORDS['incomplete'] : undefined;
+}

@@ -1,0 +1,23 @@
+import { GrowingBuffer } from '../../../support/input/bytes.js';
+import { decode, toUtf8 } from '../../../support/input/encoding.js';
+import { Reading } from '../../../support/input/reading.js';
+
+/** The editor and the browser's storage are not meant for more. */
+const MAX_MEGABYTES = 1;
+
+/** The texts of files from the user's disk by name, or a sentence on why one cannot be opened. */
+export async function textsOf(files: readonly File[]): Promise<Record<string, string> | string> {
+  const texts: [string, string][] = [];
+  for (const file of files) {
+    if (file.size > MAX_MEGABYTES * 1e6)
+      return `Cannot open ${file.name}, because it is larger than ${MAX_MEGABYTES} MB.`;
+    const reading = new Reading(false);
+    const buffer = new GrowingBuffer();
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    for await (const chunk of toUtf8([bytes], reading)) buffer.add(chunk);
+    const decoded = decode(buffer.bytes, { line: 1, column: 1 }, reading);
+    if (decoded.kind !== 'text') return `Cannot open ${file.name}, because it is not a text file.`;
+    texts.push([file.name, decoded.text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')]);
+  }
+  return Object.fromEntries(texts);
+}

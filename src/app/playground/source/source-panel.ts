@@ -1,0 +1,160 @@
+import { type Child, fill, h, set } from '../../../explorer/browser/dom.js';
+import { type FileRemark, SourceEditor } from '../../../explorer/browser/editing/source-editor.js';
+import { BoardView } from '../../../explorer/browser/widgets/board-view.js';
+import { textButton } from '../../../explorer/browser/widgets/controls.js';
+import type { ChainOptions } from '../../../explorer/editable-text.js';
+import { Editor, type UndoHistory } from '../../../explorer/editor/editor.js';
+import type { DocumentHistory } from '../../../explorer/editor/store/document-history.js';
+import type { Documents } from '../../../explorer/editor/store/documents.js';
+import { type Example, mainFile, type Session, textFiles, withRenamed } from '../session.js';
+import { hintFor, type Tab } from '../tabs.js';
+import { languageIn } from './languages.js';
+import { questionButtons } from './questions.js';
+
+/**
+ * What the user can do in the panel. The owner applies each action and then calls `show`. A session
+ * is a command line and its files.
+ */
+export interface SourceActions extends UndoHistory {
+  /** An edit by a keystroke. Several in quick succession are undone together. */
+  type(session: Session): void;
+  /** An edit that is an undo step of its own, such as renaming a file. */
+  change(session: Session): void;
+  /** Runs one of the tab's ready-made command lines. */
+  readonly ask: (line: string) => void;
+  open(files: readonly File[]): void;
+  readonly openChain: (text: string) => void;
+  /** Resets the tab's first document, or deletes another one. */
+  discard(): void;
+}
+
+/**
+ * The playground's editor for a tab's files, with its toolbar and error list. A tab without files
+ * shows its questions instead, which are ready-made command lines.
+ */
+export class SourcePanel {
+  readonly #hint = h('p', {
+    class: 'hint',
+    // A phone shows only its first line until it is tapped.
+    onclick: (): boolean => this.#hint.classList.toggle('open'),
+  });
+  readonly #name = h('input', {
+    class: 'name',
+    'aria-label': 'File name',
+    title: 'Rename the file',
+    spellcheck: 'false',
+    autocapitalize: 'off',
+    onchange: () => this.#rename(this.#name.value.trim()),
+  });
+  readonly #files = h('select', {
+    'aria-label': 'File',
+    onchange: () => this.#showFile(this.#files.value),
+  });
+  readonly #picker = h('input', { type: 'file', multiple: true, hidden: true });
+  readonly #discard = textButton('', () => this.actions.discard());
+  readonly #toolbar = h('div', { class: 'toolbar row' });
+  readonly #questions = h('div', { class: 'questions' });
+  readonly editing: SourceEditor;
+  readonly element: HTMLElement;
+  #history: DocumentHistory | undefined;
+  #session: Session = { line: '', files: {} };
+
+  constructor(readonly actions: SourceActions) {
+    const editor = new Editor((text, isTyped) => this.#edit(text, isTyped), languageIn, actions);
+    this.editing = new SourceEditor(
+      editor,
+      BoardView,
+      () => this.#chainOptions(),
+      actions.openChain,
+    );
+    this.#picker.onchange = () => {
+      actions.open([...this.#picker.files!]);
+      this.#picker.value = '';
+    };
+    const toolbar = [
+      this.#files,
+      this.#name,
+      textButton('Open', () => this.#picker.click(), { title: 'Open files from your computer' }),
+      this.editing.buttons,
+      this.#discard,
+    ];
+    fill(this.#toolbar, toolbar, this.#picker);
+    this.element = h(
+      'section',
+      { class: 'source', 'aria-label': 'Input' },
+      this.#hint,
+      this.#questions,
+      this.#toolbar,
+      this.editing.body,
+    );
+  }
+
+  /** `start` is the session with which the tab began. */
+  show(tab: Tab, start: Example, documents: Documents): void {
+    const history = documents.history();
+    const session = history.current;
+    const { editor, builder, download } = this.editing;
+    const isSameLine = session.line === this.#session.line;
+    const names = textFiles(session);
+    const isSameFile = history === this.#history && names.includes(this.editing.file);
+    this.#session = session;
+    if (isSameFile) editor.update(session.files[this.editing.file] as string);
+    else this.#showFile(mainFile(session) ?? '');
+    if (!isSameLine) builder.show(this.#chainOptions());
+    if (history !== this.#history) fill(this.#questions, questionButtons(tab, this.actions.ask));
+    this.#history = history;
+    fill(this.#discard, documents.id === tab.id ? 'Reset' : 'Delete');
+    fill(this.#hint, withCode(hintFor(tab, start, session)));
+    fill(this.#files, ...names.map((it) => new Option(it, it, false, it === this.editing.file)));
+    set(this.#files, 'hidden', names.length < 2);
+    set(this.#toolbar, 'hidden', names.length === 0 && !history.isEdited);
+    for (const it of [this.#name, download, editor.element]) set(it, 'hidden', names.length === 0);
+    set(this.#questions, 'hidden', names.length > 0);
+    for (const it of this.#questions.querySelectorAll('button'))
+      set(it, 'aria-pressed', String(it.value === session.line));
+    this.editing.showHistory(history);
+  }
+
+  mark(all: readonly FileRemark[]): void {
+    const remarks = all.filter(({ file }) => textFiles(this.#session).includes(file));
+    this.editing.mark(remarks, (file) => this.#showFile(file));
+  }
+
+  #chainOptions(): ChainOptions | string | undefined {
+    const { file, editor } = this.editing;
+    if (!file.endsWith('.chain') && !editor.text.startsWith('sameview/chain')) return undefined;
+    const [option] = /--(first|problem|validity|uniform|deadline)\b/.exec(this.#session.line) ?? [];
+    return option ? `To tap, remove ${option} and state it in the file’s header instead.` : {};
+  }
+
+  #showFile(name: string): void {
+    this.#files.value = name;
+    this.#name.value = name;
+    this.editing.open(name, name === '' ? '' : (this.#session.files[name] as string));
+  }
+
+  #edit(text: string, isTyped: boolean): void {
+    const files = { ...this.#session.files, [this.editing.file]: text };
+    this.actions[isTyped ? 'type' : 'change']({ ...this.#session, files });
+  }
+
+  /** A name without an extension keeps the old one. */
+  #rename(typed: string): void {
+    const name = typed.includes('.')
+      ? typed
+      : typed + (/\.\w+$/.exec(this.editing.file)?.[0] ?? '');
+    this.#name.value = this.editing.file;
+    if (name === this.editing.file) return;
+    if (!/^[\p{L}\p{N}_][^#\\]*$/u.test(name))
+      this.editing.tell(
+        'A file name must start with a letter or a digit, and cannot contain # or \\.',
+      );
+    else if (Object.hasOwn(this.#session.files, name)) this.editing.tell(`${name} already exists.`);
+    else this.actions.change(withRenamed(this.#session, this.editing.file, name));
+  }
+}
+
+/** Sets the words between typographic quotes as code. */
+function withCode(text: string): Child {
+  return text.split(/[“”]/).map((part, i) => (i % 2 === 0 ? part : h('code', {}, part)));
+}

@@ -1,0 +1,119 @@
+import type { Progress } from '../../commands/framework/host/context.js';
+import { EXIT } from '../../commands/framework/host/host.js';
+import { MemoryFiles } from '../../commands/framework/host/memory-files.js';
+import type { FileRemark } from '../../explorer/browser/editing/source-editor.js';
+import { missingFrom } from '../../explorer/editing/status.js';
+import { packText } from '../../explorer/editor/packed-text.js';
+import { hashesOf } from '../../explorer/html.js';
+import { progressText } from '../../report/progress.js';
+import { readableText } from '../../support/input/bytes.js';
+import type { TaskDescription } from '../../support/work.js';
+import { serveAlgorithm } from '../../topics/algorithms/isolation/browser/algorithm-worker.js';
+import { preparePython } from '../../topics/algorithms/isolation/browser/run-in-worker.js';
+import { postToSupervisor } from '../../topics/algorithms/isolation/browser/supervisor.js';
+import { workerContext } from '../../topics/algorithms/isolation/browser/worker-context.js';
+import { serveQuestion } from '../../topics/algorithms/page/serve-question.js';
+import { type Captured, capture, type HostWithoutStreams } from '../program/capture.js';
+import type { CounterexampleData, ProgramInput, ProgramOutput, ProgramScripts } from './program.js';
+import { verdictOf } from './result/verdict.js';
+
+/*
+ * The script for every playground worker. It checks an algorithm, runs a pipeline, or answers an
+ * algorithm's page. A separate script for that page would be a second copy of all the searches.
+ */
+
+self.onmessage = async ({ data }: MessageEvent) => {
+  if ('task' in data) await serveAlgorithm(data);
+  else if ('question' in data) serveQuestion(data);
+  else if ('prepare' in data) preparePython(data.prepare);
+  else say({ kind: 'answer', answer: await serveProgram(data) });
+};
+
+/** A report describes the progress. */
+const say = postToSupervisor<string, ProgramOutput>();
+
+const nothing = async (): Promise<void> => undefined;
+
+/** The number of characters that are kept of what an algorithm prints. */
+const MAX_PRINTED = 50_000;
+
+/** Runs a pipeline on in-memory files. The page stops it by terminating the worker. */
+async function serveProgram(input: ProgramInput & ProgramScripts): Promise<ProgramOutput> {
+  const files = new MemoryFiles(input.files, input.folder, true);
+  Object.assign(workerContext, {
+    files: files.contents,
+    script: input.script,
+    python: input.python,
+  });
+  let printed = '';
+  const host: HostWithoutStreams = {
+    files,
+    signal: new AbortController().signal,
+    progress: progressOf,
+    printed(text) {
+      printed += text;
+      if (printed.length > 2 * MAX_PRINTED) printed = `…${printed.slice(-MAX_PRINTED)}`;
+    },
+    isPage: true,
+    holdInterrupts: () => nothing,
+    pageAssets: async () => {
+      const { assets, script } = input;
+      const editor = `${hashesOf(assets.editor)} ${packText(assets.editor)}`;
+      return { ...assets, editor, algorithmWorker: script };
+    },
+  };
+  try {
+    const result = await capture(input.commands, () => host);
+    const { exit, stdout, stderr } = result;
+    const written = [...files.written].map(([path, bytes]) => [path, readableText(bytes)]);
+    return {
+      exit,
+      stdout,
+      stderr,
+      printed,
+      verdict: verdictOf(result),
+      missing: missingFrom(result.data),
+      remarks: remarksOf(result),
+      counterexample:
+        input.commands.at(-1)?.[0] === 'refute' ? counterexampleOf(result) : undefined,
+      written: Object.fromEntries(written),
+    };
+  } catch (error) {
+    return { exit: EXIT.bug, stdout: '', stderr: `${String(error)}\n` };
+  }
+}
+
+/** Milliseconds between two progress reports. */
+const INTERVAL = 250;
+
+function progressOf(task: TaskDescription): Progress {
+  const start = Date.now();
+  let last = start;
+  return {
+    async at(done) {
+      if (Date.now() - last < INTERVAL) return;
+      last = Date.now();
+      say({ kind: 'report', report: progressText(task, done, (last - start) / 1000) });
+    },
+    end: nothing,
+  };
+}
+
+function counterexampleOf({ data }: Captured): CounterexampleData | undefined {
+  if (data?.['verdict'] !== 'refuted') return undefined;
+  const { again, notes, trace } = data as unknown as CounterexampleData;
+  return { again, notes, trace };
+}
+
+function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {
+  const faults = findings.flatMap((it) => {
+    if (!('diagnostic' in it)) return [];
+    const { code, at, message, hint } = it.diagnostic;
+    // The error of an algorithm's own language says more than sameview's code for it.
+    const words = code.startsWith('algorithm.') ? message : `${code}: ${message}`;
+    return at === undefined ? [] : [{ source: it.source, at, message: words, hint }];
+  });
+  return [...notes.map((it) => ({ ...it, message: `note: ${it.message}` })), ...faults].map(
+    ({ source, at, ...words }) => ({ file: source.replace(/^\.\//, ''), ...at, ...words }),
+  );
+}

@@ -1,0 +1,81 @@
+import type { Argument, CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { completionsFor } from '../../../../commands/options/completions.js';
+
+/** A possible completion of the word at the cursor. */
+export interface Suggestion {
+  readonly word: string;
+  readonly description: string;
+}
+
+/** The parser's state after the words before the cursor. */
+interface ParserState {
+  readonly command: CommandUnknownOpts;
+  /** The number of arguments that the command has received so far. */
+  readonly given: number;
+  /** The option whose value comes next. */
+  readonly option?: Option | undefined;
+}
+
+/** The completions for the last word, in the order in which the help lists them. */
+export function suggestions(
+  program: CommandUnknownOpts,
+  words: readonly string[],
+): readonly Suggestion[] {
+  const [before, current] = splitLastWord(words);
+  const isHelp = before[0] === 'help';
+  const place = (isHelp ? before.slice(1) : before).reduce(nextState, {
+    command: program,
+    given: 0,
+  });
+  const possible = isHelp ? commandsAt(place) : candidatesAt(place, current);
+  return possible.filter(({ word }) => word.startsWith(current));
+}
+
+/** Bash splits at equals signs, so `--format=s` arrives as `--format`, `=` and `s`. */
+function splitLastWord(words: readonly string[]): readonly [readonly string[], string] {
+  const [current = '', ...before] = words.toReversed();
+  return [before.filter((word) => word !== '=').toReversed(), current === '=' ? '' : current];
+}
+
+function nextState({ command, given, option }: ParserState, word: string): ParserState {
+  if (option !== undefined) return { command, given };
+  if (word.startsWith('-') && word !== '-')
+    return { command, given, option: optionTakingValue(command, word) };
+  const subcommand = given === 0 && command.commands.find((it) => it.name() === word);
+  return subcommand ? { command: subcommand, given: 0 } : { command, given: given + 1 };
+}
+
+function optionTakingValue(command: CommandUnknownOpts, word: string): Option | undefined {
+  return command.options.find(
+    (it) => (it.long === word || it.short === word) && (it.required || it.optional),
+  );
+}
+
+function candidatesAt(place: ParserState, current: string): readonly Suggestion[] {
+  const { command, given, option } = place;
+  if (option !== undefined) return valuesOf(option);
+  const [, name = '', start] = /^(--[^=]+)(=)/.exec(current) ?? [];
+  const named = start && optionTakingValue(command, name);
+  if (named) return valuesOf(named).map((it) => ({ ...it, word: `${name}=${it.word}` }));
+  if (current.startsWith('-')) return optionsOf(command);
+  const argument = command.registeredArguments[given] ?? command.registeredArguments.at(-1);
+  const isOpen = argument !== undefined && (argument.variadic || given === 0);
+  return [...commandsAt(place), ...(isOpen ? valuesOf(argument) : [])];
+}
+
+function commandsAt({ command, given }: ParserState): readonly Suggestion[] {
+  if (given > 0) return [];
+  const commands = command.createHelp().visibleCommands(command);
+  return commands.map((it) => ({ word: it.name(), description: it.summary() || it.description() }));
+}
+
+function optionsOf(command: CommandUnknownOpts): readonly Suggestion[] {
+  const options = command.createHelp().visibleOptions(command);
+  return options.flatMap(({ long, description }) =>
+    long === undefined || long === null ? [] : [{ word: long, description }],
+  );
+}
+
+function valuesOf(it: Argument | Option): readonly Suggestion[] {
+  return completionsFor(it).map((word) => ({ word, description: '' }));
+}

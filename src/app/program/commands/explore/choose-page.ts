@@ -1,0 +1,155 @@
+import { pageFacts } from '../../../../commands/explore/facts.js';
+import { proofPage } from '../../../../commands/explore/proof-page.js';
+import { type CommandError, usageError } from '../../../../commands/framework/command-error.js';
+import { assertApplicable } from '../../../../commands/framework/declare/option-rules.js';
+import type { Context } from '../../../../commands/framework/host/context.js';
+import { type InputFile, openFile, openFor } from '../../../../commands/framework/input/input.js';
+import { assertNoOutputAmong } from '../../../../commands/framework/input/joined-input.js';
+import type { AlgorithmModelOptions, OrByzantine } from '../../../../commands/options/model.js';
+import { findProof, proofIn } from '../../../../commands/proof/find-proof.js';
+import { explorerPage } from '../../../../explorer/html.js';
+import { isAdversary } from '../../../../model/failures/adversary.js';
+import type { Answer } from '../../../../report/answer.js';
+import { shellWord } from '../../../../support/text/shell.js';
+import { commandOf } from '../../../../topics/algorithms/isolation/load/modules.js';
+import { logOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
+import type { SubjectOptions } from './options.js';
+
+/* The one place that chooses among the subjects of `explore`: an algorithm, a run or a proof. */
+
+const RUN_FORMATS: readonly unknown[] = ['run', 'spans', 'replication', 'replication-trace'];
+
+/**
+ * The page that a command line asks for.
+ * @param isBare whether it has no option but -o. Without a proof, it then asks for the lesson
+ * @throws CommandError
+ */
+export async function choosePage(
+  context: Context,
+  paths: readonly string[],
+  given: GivenOptions,
+  { isBare }: { readonly isBare: boolean },
+): Promise<Answer & { readonly isLesson?: boolean }> {
+  const [path] = paths;
+  if (paths.length > 1) await assertLogsOfHosts(context, paths, given);
+  if (given.algorithm === undefined) assertApplicable(given, 'proofPage');
+  else if (path === undefined) return pageOfAlgorithm(context, given.algorithm, given);
+  const options = proofOptions(given);
+  const logs: InputFile[] = [];
+  for (const it of paths) {
+    const log = await logAt(context, it, options);
+    if (log) logs.push(log);
+  }
+  if (logs.length > 0) return pageOfRun(context, logs, options);
+  const asked = await findProof(context, 'explore', path, options);
+  const { file } = asked;
+  if (file && RUN_FORMATS.includes(file.input.format?.name))
+    return pageOfRun(context, [file], options);
+  if (file && options.crash !== undefined) throw usageError('--crash requires a run file');
+  const isLesson = isBare && file === undefined;
+  const found = isLesson ? proofIn(undefined, 'explore', { ...options, ...LESSON }) : asked;
+  if (found.kind === 'none') throw missingSizeError(context, given);
+  const { subject, source } = await proofPage(context, found, options);
+  const page = explorerPage(subject, await context.pageAssets(), { source });
+  return { outcome: 'holds', page, facts: file && (() => pageFacts(subject)), isLesson };
+}
+
+/** @throws CommandError unless these paths can be the vector-clock logs of one run */
+async function assertLogsOfHosts(
+  context: Context,
+  paths: readonly string[],
+  options: GivenOptions,
+): Promise<void> {
+  await assertNoOutputAmong(paths, context);
+  if (options.header !== undefined)
+    throw usageError(
+      'explore reads only one Raft log or Paxos trace',
+      'concatenate the logs, and add "order":"servers" to the header',
+    );
+  if (logOptions(options) === undefined)
+    throw usageError(
+      'too many arguments: explore reads one file',
+      'add --log if these are the vector-clock logs of several hosts',
+    );
+  if ((options.separator ?? options.execution) !== undefined)
+    throw usageError('cannot choose an execution in several logs', 'first cut it out of each log');
+}
+
+/** Opens the file if an option says that it is a log. @throws CommandError for an algorithm */
+async function logAt(
+  context: Context,
+  path: string,
+  options: OrByzantine<SubjectOptions>,
+): Promise<InputFile | undefined> {
+  if (/\.(py|[cm]?[jt]s)$/.test(path))
+    throw usageError(
+      'this file is an algorithm, but explore expects a chain, a proof, a run or a log',
+      'test it with "sameview refute FILE -n 4 -f 2", or step through it with --algorithm FILE',
+    );
+  if (options.header !== undefined) return openFile(context, path);
+  return logOptions(options) ? openFor(context, path, 'explore --log') : undefined;
+}
+
+const LESSON = { processes: 4, faulty: 2, opensOn: 'lesson' } as const;
+
+async function pageOfAlgorithm(
+  context: Context,
+  algorithm: string,
+  given: GivenOptions,
+): Promise<Answer> {
+  const { processes, faulty } = given;
+  if (processes === undefined || faulty === undefined) throw missingSizeError(context, given);
+  assertApplicable(given, 'generated');
+  const { algorithmPage } = await import(
+    '../../../../topics/algorithms/commands/explore/algorithm-page.js'
+  );
+  return {
+    outcome: 'holds',
+    page: await algorithmPage(context, algorithm, { ...given, processes, faulty }),
+  };
+}
+
+async function pageOfRun(
+  context: Context,
+  files: readonly InputFile[],
+  options: OrByzantine<SubjectOptions>,
+): Promise<Answer> {
+  const subject = await (await import('./run-subject.js')).runSubject(context, files, options);
+  const page = explorerPage(subject, await context.pageAssets());
+  return { outcome: 'holds', page, facts: () => pageFacts(subject) };
+}
+
+type GivenOptions = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'failures'>;
+
+/**
+ * The options for a page without an algorithm, in which Byzantine failures are called `lying`.
+ * @throws CommandError
+ */
+function proofOptions({ failures, ...others }: GivenOptions): OrByzantine<SubjectOptions> {
+  if (failures === 'byzantine') return { ...others, failures: 'lying' };
+  if (failures !== undefined && isAdversary(failures))
+    throw usageError(
+      `--failures ${failures} requires --algorithm`,
+      'the lower bound does not hold in this failure model, so there is no chain to show',
+    );
+  return { ...others, failures };
+}
+
+/** Names whichever of -n and -f is missing, and completes the command with a size that works. */
+function missingSizeError({ shell }: Context, options: GivenOptions): CommandError {
+  // An option that needs a file is the more likely mistake.
+  assertApplicable(options, 'generated');
+  const { processes, faulty, rounds, failures = 'crash', algorithm } = options;
+  const missing = [processes === undefined && '-n', faulty === undefined && '-f'].filter(Boolean);
+  const f = faulty ?? Math.max(1, (processes ?? 4) - 2);
+  const program = commandOf(algorithm ?? '');
+  const option = program === undefined ? '--algorithm' : '--exec';
+  const words = [
+    'sameview explore',
+    algorithm !== undefined && `${option} ${shellWord(program ?? algorithm, shell)}`,
+    `-n ${processes ?? f + 2} -f ${f}`,
+    rounds !== undefined && `-r ${rounds}`,
+    failures !== 'crash' && `--failures ${failures}`,
+  ];
+  return usageError(`missing ${missing.join(' and ')}`, `try: ${words.filter(Boolean).join(' ')}`);
+}

@@ -1,0 +1,65 @@
+import { basename } from 'node:path';
+import { CommandError, usageError } from '../../../../commands/framework/command-error.js';
+import { assertApplicable } from '../../../../commands/framework/declare/option-rules.js';
+import type { Context } from '../../../../commands/framework/host/context.js';
+import type { InputFile } from '../../../../commands/framework/input/input.js';
+import type { OrByzantine } from '../../../../commands/options/model.js';
+import { assertTextbookAnswers } from '../../../../commands/options/problem.js';
+import type { PageSubject, SubjectResult } from '../../../../explorer/subject/subject.js';
+import { playStoryFile } from '../../../../topics/replication/commands/story.js';
+import { headerIn } from '../../../../topics/replication/commands/trace-options.js';
+import { replicationSubject, traceSubject } from '../../../../topics/replication/page/subject.js';
+import { recordTrace } from '../../../../topics/replication/trace/recorded-trace.js';
+import { logOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
+import { crashedRun } from '../../../../topics/rollback-recovery/commands/names.js';
+import { readNamedRun } from '../../../../topics/rollback-recovery/commands/run-file.js';
+import { recoverySubject } from '../../../../topics/rollback-recovery/page/subject.js';
+import type { SubjectOptions } from './options.js';
+
+/**
+ * Reads a file that holds no proof as the subject of a page:
+ * - a `run`, tracing `spans` or a vector-clock log is shown as a rollback recovery;
+ * - a `replication-trace` (recorded) or a `replication` story (scripted) is shown as Multi-Paxos.
+ *
+ * Only vector-clock logs can be several files, one for each host.
+ * @throws CommandError if the page cannot show it
+ */
+export async function runSubject(
+  context: Context,
+  files: readonly InputFile[],
+  options: OrByzantine<SubjectOptions>,
+): Promise<PageSubject> {
+  assertApplicable(options, 'file');
+  assertTextbookAnswers(options.question, 'this file');
+  assertApplicable(options, 'runFile');
+  const result = await subjectOf(context, files, options);
+  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, files[0]!.name);
+  return result.subject;
+}
+
+async function subjectOf(
+  context: Context,
+  files: readonly InputFile[],
+  options: OrByzantine<SubjectOptions>,
+): Promise<SubjectResult> {
+  const file = files[0]!;
+  const name = files
+    .map((it) => basename(it.name))
+    .sort()
+    .join(', ');
+  const header = await headerIn(context, options.header);
+  if (header && logOptions(options))
+    throw usageError('--header cannot be used with a vector-clock log');
+  const format = header ? 'replication-trace' : file.input.format?.name;
+  if (logOptions(options) || format === 'run' || format === 'spans') {
+    const run = await readNamedRun(context, files, options);
+    return recoverySubject(
+      options.crash === undefined ? run : crashedRun(run, options.crash),
+      name,
+    );
+  }
+  if (options.crash !== undefined) throw usageError('--crash requires a run file');
+  if (format === 'replication') return replicationSubject(await playStoryFile(file), name);
+  const trace = await recordTrace(file.input, { header });
+  return trace.kind === 'invalid' ? trace : traceSubject(trace, name);
+}

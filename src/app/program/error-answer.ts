@@ -1,0 +1,45 @@
+import type { CommandError } from '../../commands/framework/command-error.js';
+import type { CommandAnswer } from '../../commands/framework/declare/declaration.js';
+import { DIAGNOSTICS, reportFields } from '../../commands/framework/declare/result.js';
+import { isReporter, type Reporter } from '../../commands/reporters/report.js';
+import type { Answer } from '../../report/answer.js';
+import { renderDiagnostic } from '../../report/diagnostic.js';
+import { isIncomplete } from '../../support/input/code-kinds.js';
+import { REFUTATION, RUN_RESULT, VALENCE } from '../../topics/algorithms/report/refute/formats.js';
+
+/** The JSON headers of the commands for which `--json` is short for `--reporter json`. */
+const HEADERS: Readonly<Record<string, object>> = {
+  refute: REFUTATION,
+  run: RUN_RESULT,
+  valence: VALENCE,
+};
+
+/**
+ * Turns a `CommandError` into an answer for the requested reporter. The reporter is read from the
+ * raw arguments, because parsing them may be what failed.
+ */
+export function errorAnswer(
+  argv: readonly string[],
+  { diagnostic, source }: CommandError,
+): CommandAnswer {
+  const [command = ''] = argv;
+  const answer: Answer = {
+    outcome: isIncomplete(diagnostic.code) ? 'incomplete' : 'invalid',
+    error: ({ style }) => `${renderDiagnostic(diagnostic, source, style)}\n`,
+    data: { ...HEADERS[command], verdict: 'invalid', source, diagnostics: [diagnostic] },
+    findings: [{ source: source ?? `sameview ${command}`, diagnostic }],
+  };
+  return {
+    command,
+    answer,
+    result: reportFields(...DIAGNOSTICS),
+    form: { reporter: reporterIn(argv) },
+  };
+}
+
+function reporterIn(argv: readonly string[]): Reporter {
+  const words = argv.flatMap((it) => (it.startsWith('--reporter=') ? it.split('=', 2) : [it]));
+  const named = words[words.indexOf('--reporter') + 1] ?? '';
+  if (words.includes('--reporter') && isReporter(named)) return named;
+  return words.includes('--json') && Object.hasOwn(HEADERS, argv[0] ?? '') ? 'json' : 'human';
+}

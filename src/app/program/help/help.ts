@@ -1,0 +1,103 @@
+import type { EventEmitter } from 'node:events';
+import { type CommandUnknownOpts, Help, type HelpConfiguration } from '@commander-js/extra-typings';
+import { examplesSection } from '../../../commands/framework/declare/examples.js';
+import { GROUPS, traitsOf } from '../../../commands/framework/declare/option.js';
+
+/** Opens the main help, and is printed when no command is given. */
+export const GET_STARTED = `Get started:
+  sameview check -n 3 -f 1     generate the proof for one crash, and check it
+  sameview draw -n 3 -f 1      draw its chain of executions
+  sameview explore -n 4 -f 2   open a larger proof in your browser
+  sameview scenarios           replay the bundled examples
+`;
+
+const { prototype: standard } = Help;
+
+/** The number of examples that `-h` shows. */
+const SHORT_EXAMPLES = 3;
+
+/** How every help page is laid out: examples first, then subcommands or grouped options. */
+export const HELP_LAYOUT: HelpConfiguration = {
+  formatHelp(command: CommandUnknownOpts, help: Help): string {
+    const examples = command.parent === null ? `${GET_STARTED}\n` : examplesSection(command);
+    const text = standard.formatHelp
+      .call(help, command, help)
+      .replace(/^(?=[A-Z].*:\n {2})/m, () => examples);
+    if (command.commands.length === 0) return text;
+    // Commander lists options before subcommands, but the subcommands matter more.
+    return text.replace(/^(Options:\n(?: .*\n)+)\n([\s\S]*)/m, '$2\n$1');
+  },
+  groupItems: (all, visible, groupOf) => inHelpOrder(standard.groupItems(all, visible, groupOf)),
+  subcommandTerm: (command) => command.name(),
+  optionDescription: (option) =>
+    standard
+      .optionDescription(option)
+      .replace(/\(choices: .*\)$/, (it) => it.replaceAll('"', '').replace(', default', '; default'))
+      .replace(/(\(default: [^()]*)\) \(choices: /, '$1; choices: '),
+};
+
+/** Makes a command's help fit one screen: its purpose, a few examples and its common options. */
+export function useShortHelp(command: CommandUnknownOpts): void {
+  // The notes that a command adds after its options are left to --help.
+  (command as unknown as EventEmitter).removeAllListeners('afterHelp');
+  command.configureHelp({ ...HELP_LAYOUT, formatHelp: shortHelp });
+}
+
+function shortHelp(command: CommandUnknownOpts, help: Help): string {
+  const section = (heading: string, items: readonly (readonly [string, string])[]): string => {
+    const width = Math.max(0, ...items.map(([term]) => term.length));
+    const lines = items.map(([term, text]) => `${help.formatItem(term, width, text, help)}\n`);
+    return items.length === 0 ? '' : `${heading}:\n${lines.join('')}\n`;
+  };
+  const isProgram = command.parent === null;
+  const options = command.options.filter((it) => !it.hidden && isCommon(command, it));
+  const summary = command.summary() || command.description();
+  const purpose = summary.replace(/^./, (it) => it.toUpperCase()).replace(/\.?$/, '.');
+  const path = help.commandUsage(command).replace(/ [[<(].*/, '');
+  return [
+    `Usage: ${help.commandUsage(command)}\n\n`,
+    `${help.boxWrap(purpose, help.helpWidth ?? 80)}\n\n`,
+    isProgram ? `${GET_STARTED}\n` : examplesSection(command, SHORT_EXAMPLES),
+    section(
+      'Commands',
+      command.commands.map((it) => [it.name(), help.subcommandDescription(it)]),
+    ),
+    section(
+      'Arguments',
+      command.registeredArguments.map((it) => [it.name(), help.argumentDescription(it)]),
+    ),
+    isProgram
+      ? ''
+      : section(
+          'Common options',
+          options.map((it) => [it.flags, help.optionDescription(it)]),
+        ),
+    `Run "${path} --help" for the full help.\n`,
+  ].join('');
+}
+
+/** A help page with fewer options than this is easier to read as one list. */
+const MIN_GROUPED = 7;
+
+/** Puts each option under its heading. */
+export function groupOptions({ options }: CommandUnknownOpts): void {
+  if (options.length < MIN_GROUPED) return;
+  for (const option of options) {
+    const { group = 'other' } = traitsOf(option);
+    if (group !== 'other') option.helpGroup(GROUPS[group]);
+  }
+}
+
+/** Commander's default group, which has --help, comes last. */
+function inHelpOrder<Item>(groups: Map<string, Item>): Map<string, Item> {
+  const known = Object.values(GROUPS).filter((heading) => groups.has(heading));
+  if (known.length === 0) return groups;
+  const entries = known.map((heading) => [heading, groups.get(heading)!] as const);
+  return new Map([...entries, [GROUPS.other, groups.get('Options:')!]]);
+}
+
+/** Whether `-h` lists an option. A command with few options lists them all. */
+function isCommon(command: CommandUnknownOpts, option: object): boolean {
+  const { common = [] } = traitsOf(option);
+  return command.options.length < MIN_GROUPED || common === true || common.includes(command.name());
+}

@@ -1,0 +1,160 @@
+/* What a user probably meant by a command or an option that does not exist. */
+
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import type { Files } from '../../../commands/framework/host/files.js';
+import { closest } from '../../../support/text/closest.js';
+import { CATALOGUE } from '../../../topics/algorithms/algorithm/bundled/catalogue.js';
+import { withUnusedOutputs } from './overwrite.js';
+
+/** For each command, the words that people try instead. */
+const COMMANDS: Readonly<Record<string, string>> = {
+  lesson: 'tutorial learn',
+  generate: 'prove proof chain',
+  check: 'verify validate',
+  solve: 'bound rounds',
+  draw: 'render plot diagram figure picture show',
+  similar: 'compare diff indistinguishable',
+  new: 'init create starter template',
+  refute: 'test fuzz counterexample',
+  run: 'simulate replay trace debug',
+  worksheet: 'exercise exercises homework quiz exam',
+  grade: 'mark autograde',
+  'replicate trace': 'raft',
+};
+
+/** Words that name a subject and not a command, and a complete command line for each subject. */
+const SUBJECTS: Readonly<Record<string, string>> = {
+  'refute --list': 'list algorithms',
+  'help notation': 'notation',
+  'draw -n 3 -f 1 --failures byzantine': 'byzantine hexagon',
+  'new assignment -o homework.json': 'assignment',
+  'new run -o domino.run': 'domino recovery rollback checkpoint',
+  'new story -o story.json': 'paxos replication',
+};
+
+/** For each option, the names that people try instead. */
+const OPTIONS: Readonly<Record<string, string>> = {
+  '-n': '--n -N --nodes --procs --size --servers',
+  '-f': '--f -t --faults --crashes --traitors',
+  '-r': '--r --round',
+  '-o': '--out --file --save',
+  '--failures': '--model --fault-model --failure-model --adversary',
+  '--failures message-loss': '--lossy --loss',
+  '--failures general-omission': '--omission --omissions',
+  '--problem commit': '--atomic-commit',
+  '--format': '--type --to',
+  '--format tikz': '--latex --tex',
+  '--export': '--format',
+  '--signatures': '--signed --sign --authenticated',
+  '--solution': '--answers --key',
+  '--roster': '--students --class',
+  '--language': '--lang',
+  '--why': '--explain --details',
+  '--trace': '--debug --step --steps',
+  '--agreement': '-k',
+  '--servers': '-n --processes',
+  '--processes': '-n',
+};
+
+/** The intended command line, if an unknown command is a synonym, a subject or an algorithm. */
+export async function suggestCommand(
+  name: string,
+  rest: readonly string[],
+  files: Files,
+): Promise<readonly string[] | undefined> {
+  if (isBundled(name)) return ['refute', name, ...rest];
+  const [command] = synonymsOf(COMMANDS, name);
+  if (command) return [...command.split(' '), ...rest];
+  const [example] = synonymsOf(SUBJECTS, name);
+  return example ? (await withUnusedOutputs(files, example)).split(' ') : undefined;
+}
+
+export function isBundled(name: string): boolean {
+  return CATALOGUE.some(({ entries }) => entries.some((it) => it.name === name));
+}
+
+/** Command lines with an unknown option replaced by a synonym or a similar spelling, best first. */
+export function suggestOption(
+  command: CommandUnknownOpts,
+  argv: readonly string[],
+  typed: string,
+): readonly (readonly string[])[] {
+  const at = argv.indexOf(typed);
+  if (at < 0) return [];
+  const [flag = '', attached] = typed.split(/=(.*)/s);
+  const value = attached ?? argv[at + 1] ?? '';
+  const rest = attached === undefined ? [] : [attached];
+  const byName = equivalentArguments(command, flag, value);
+  const names = command.options.flatMap(({ long, hidden }) =>
+    long && !hidden ? long.slice(2) : [],
+  );
+  const closestSpelling =
+    flag.startsWith('--') && flag !== '--format' && closest(flag.slice(2), names);
+  // A longer option may take the value, as --blank-executions does for `--blanks 3,5`.
+  const spellings = closestSpelling
+    ? [closestSpelling, ...names.filter((it) => it.startsWith(`${closestSpelling}-`))]
+    : [];
+  const replacements = [...(byName ? [byName] : []), ...spellings.map((it) => [`--${it}`])];
+  // The value may say what was meant, as in `--format json` or `--task broadcast`.
+  const byValue = equivalentArguments(command, `--${value}`);
+  return [
+    ...withStrip(argv),
+    ...replacements.map((words) => argv.toSpliced(at, 1, ...words, ...rest)),
+    ...(byValue ? [argv.toSpliced(at, attached === undefined ? 2 : 1, ...byValue)] : []),
+  ];
+}
+
+/** `generate` selects executions with --from, but `draw` takes a range. */
+function withStrip(argv: readonly string[]): readonly (readonly string[])[] {
+  const at = argv.indexOf('--from');
+  const [, from, option, to] = argv.slice(at);
+  return at >= 0 && option === '--to' ? [argv.toSpliced(at, 4, '--strip', `${from}..${to}`)] : [];
+}
+
+/** The command line with the option that writes a format which `--format` does not offer. */
+export function suggestFormat(
+  command: CommandUnknownOpts,
+  argv: readonly string[],
+): readonly string[] | undefined {
+  const words = argv.flatMap((it) => (it.startsWith('--format=') ? it.split('=') : it));
+  const at = words.indexOf('--format');
+  const format = words[at + 1] ?? '';
+  const offered = command.options.find(({ long }) => long === '--format')?.argChoices;
+  if (at < 0 || offered?.includes(format)) return undefined;
+  const synonym = equivalentArguments(command, `--${format}`);
+  return synonym && words.toSpliced(at, 2, ...synonym);
+}
+
+/** The command line with a surplus argument replaced by the option that it stands for. */
+export function suggestArgument(
+  command: CommandUnknownOpts,
+  argv: readonly string[],
+  typed: string,
+): readonly string[] | undefined {
+  const isOutput = /\.\w+$/.test(typed) && command.getOptionValueSource('output') === 'default';
+  const words = isOutput ? ['-o', typed] : equivalentArguments(command, `--${typed}`);
+  return words && argv.toSpliced(argv.lastIndexOf(typed), 1, ...words);
+}
+
+/** The option or argument of this command that means the same as `flag`, which `value` follows. */
+function equivalentArguments(
+  command: CommandUnknownOpts,
+  flag: string,
+  value?: string,
+): readonly string[] | undefined {
+  const word = flag.slice(2);
+  if (command.registeredArguments.some((it) => it.argChoices?.includes(word))) return [word];
+  const options = command.options.filter((it) => !it.hidden);
+  const fits = ([name, choice = value]: readonly string[]): boolean => {
+    const option = options.find((it) => [it.long, it.short].includes(name));
+    if (option === undefined || !option.required) return option !== undefined;
+    return choice !== undefined && (option.argChoices?.includes(choice) ?? true);
+  };
+  const choices = options.flatMap((it) => (it.argChoices ? [[it.long!, word]] : []));
+  const synonyms = synonymsOf(OPTIONS, flag).map((it) => it.split(' '));
+  return [[flag], ...synonyms, ...choices].find(fits);
+}
+
+function synonymsOf(table: Readonly<Record<string, string>>, word: string): readonly string[] {
+  return Object.keys(table).filter((key) => table[key]!.split(' ').includes(word));
+}

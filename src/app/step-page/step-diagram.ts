@@ -1,0 +1,95 @@
+import type { Spot } from '../../draw/layout/grid.js';
+import type { Diagram } from '../../draw/model/diagram.js';
+import type { AnnotatedRun } from '../../explorer/subject/subject.js';
+import type { Prefix } from '../../model/events/causal.js';
+import type { Event, Run } from '../../model/events/run.js';
+import { logPart } from '../../topics/replication/page/log-part.js';
+import {
+  stageDiagram,
+  withoutCrashes,
+} from '../../topics/rollback-recovery/report/rollback-diagram.js';
+import { withNames } from '../../topics/rollback-recovery/report/row-names.js';
+
+/**
+ * The diagram of a recovery or a replicated log at one step. It highlights the `kept` events, which
+ * have happened and are not rolled back, and marks the message that causes the step. A log, whose
+ * steps have `learned`, has too many message labels, so only this step's are shown.
+ */
+export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
+  const { steps } = subject;
+  const { blamed, learned, phase } = steps[step]!;
+  const { run, lengthsOf } = partAround(subject, step);
+  const kept = lengthsOf(steps[step]!.kept);
+  const drawn = withNames(stageDiagram(run, { kept, orphan: blamed }), subject.names);
+  if (phase === 'running') return withoutCrashes(drawn);
+  if (phase === 'recovered') return { ...drawn, rollbacks: [] };
+  if (learned === undefined) return drawn;
+  const current = messagesOf(run, step === 0 ? kept : lengthsOf(steps[step - 1]!.kept), kept);
+  const arrows = drawn.arrows.map((arrow) =>
+    current.has(arrow.message) ? arrow : { ...arrow, label: undefined },
+  );
+  return { ...drawn, arrows };
+}
+
+/** The part of a long log that contains a step, or else the whole run. */
+function partAround({ run, steps }: AnnotatedRun, step: number): RunExcerpt {
+  const { first, last } = logPart(steps, step);
+  if (last - first === steps.length - 1) return { run, lengthsOf: (prefix) => prefix };
+  return runExcerpt(run, steps[first]!.kept, steps[last]!.kept);
+}
+
+/** The messages that are sent or received in the events between two steps. */
+function messagesOf(run: Run, before: Prefix, after: Prefix): ReadonlySet<number> {
+  const events = run.events.flatMap((log, p): readonly Event[] => log.slice(before[p], after[p]));
+  return new Set(events.flatMap((event) => ('message' in event ? [event.message] : [])));
+}
+
+/** Part of a run. `lengthsOf` counts how many of its events are in a prefix of the whole run. */
+export interface RunExcerpt {
+  readonly run: Run;
+  readonly lengthsOf: (prefix: Prefix) => Prefix;
+}
+
+/**
+ * The events of a run between two prefixes. If only a message's send or receive is in that range,
+ * its other event is included too, so the excerpt is itself a run. Messages keep their numbers.
+ */
+export function runExcerpt(run: Run, from: Prefix, to: Prefix): RunExcerpt {
+  const messages = messagesOf(run, from, to);
+  const places = run.events.map((log, p) =>
+    log.flatMap((event, i) => {
+      const isWithin = i >= from[p]! && i < to[p]!;
+      return isWithin || ('message' in event && messages.has(event.message)) ? [i] : [];
+    }),
+  );
+  return {
+    run: { ...run, events: places.map((own, p) => own.map((i) => run.events[p]![i]!)) },
+    lengthsOf: (prefix) => places.map((own, p) => own.filter((i) => i < prefix[p]!).length),
+  };
+}
+
+type Line = NonNullable<Diagram['cut']>;
+
+/**
+ * Interpolates the cut between two diagrams of a run, as `share` grows from 0 to 1. A
+ * diagram without a line keeps all events, so its line is taken to be at the end.
+ */
+export function sweepingLine(from: Diagram, to: Diagram, share: number): Line {
+  const last = to.columns.length - 1;
+  const columnOf = (place: Line[number] | undefined): number => {
+    if (place === undefined || place === 'after') return last;
+    return place === 'before' ? -1 : place.column;
+  };
+  return to.rows.map((_, row): Spot => {
+    const [start, end] = [columnOf(from.cut?.[row]), columnOf(to.cut?.[row])];
+    return { row, column: start + (end - start) * share, side: 'right' };
+  });
+}
+
+/** Whether a step rolls back events that the previous step keeps, so that a domino falls. */
+export function isRollback(
+  before: readonly number[] | undefined,
+  kept: readonly number[],
+): boolean {
+  return before !== undefined && kept.some((count, p) => count < before[p]!);
+}

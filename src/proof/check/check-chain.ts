@@ -1,0 +1,88 @@
+import { openInput, type TextSource } from '../../support/input/input.js';
+import { Reading } from '../../support/input/reading.js';
+import { explainFault } from '../faults/explain-fault.js';
+import { faultyChain } from '../faults/faults.js';
+import { type ChainPreview, lookAhead } from '../read/look-ahead.js';
+import type { ChainHeader } from '../read/step.js';
+import { RequirementCheck } from '../requirements/requirement-check.js';
+import { settleQuestion, suppliedModel } from '../requirements/requirements.js';
+import type { CheckedChain } from './checked-chain.js';
+import { GapList } from './gaps.js';
+import { KeptSteps } from './kept-steps.js';
+import { LinkCheck } from './links.js';
+import type { ChainCheckOptions } from './options.js';
+import { readAndCheck } from './read-and-check.js';
+import { decideGapsOf, statusOf } from './status.js';
+import { StepCheck } from './step-check.js';
+
+/**
+ * Reads a chain in any format, and checks it. Whatever shows, expands, grades or reports a chain
+ * file gets it from here, together with its status. A plain chain is checked while it is read.
+ */
+export async function checkChain(
+  source: TextSource,
+  asked: ChainCheckOptions,
+): Promise<CheckedChain> {
+  // 1. The start of the text shows whether it has statements, and whether it can have another size.
+  const asWritten = withOwnSize(asked);
+  const preview = await lookAhead(await openInput(source), suppliedModel(asWritten));
+  const options = (await canBeResized(preview, asked)) ? asked : asWritten;
+
+  // 2. Either kind gives a header and steps, each of which goes through the parts below.
+  const read = await readAndCheck(preview, options, startCheck);
+
+  const { reading } = preview.input;
+  for (const guess of read.check?.parts.gaps.guesses.values() ?? []) reading.guess(guess);
+  // 3. The gaps were only collected so far. Each is now found to be true, false or undecided.
+  const gaps = await decideGapsOf(read, options);
+
+  // 4. The faults and the gaps give the status. For a sketch, the kernel checks the filled gaps.
+  return statusOf(read, gaps, options, async () => {
+    const { whole } = preview;
+    return read.first === 0 && whole !== undefined && holdsFromOne(whole, reading, options);
+  });
+}
+
+/** The parts of a check: a step is a link or a gap, meets the requirements, and may be kept. */
+export function startCheck(header: ChainHeader, options: ChainCheckOptions): StepCheck {
+  const { model, requirements } = settleQuestion(options, header);
+  const parts = {
+    links: new LinkCheck(model, requirements.claim),
+    gaps: new GapList(model, options.gaps !== 'reject'),
+    requirements: new RequirementCheck(model, requirements),
+    kept: options.keep && new KeptSteps(options.keep(model, header.definitions)),
+  };
+  return new StepCheck(header, parts, options.all ?? false);
+}
+
+function withOwnSize(options: ChainCheckOptions): ChainCheckOptions {
+  const { replacesN, ...requirements } = options.requirements ?? {};
+  return replacesN ? { ...options, requirements } : options;
+}
+
+/** Whether the text states another n than the required one, but its executions fit any n. */
+async function canBeResized(
+  { model, whole, input: { reading } }: ChainPreview,
+  { requirements = {}, perform }: ChainCheckOptions,
+): Promise<boolean> {
+  const processes = requirements.model?.n;
+  if (!requirements.replacesN || !whole || !model || model.n === processes) return false;
+  const input = await openInput(whole, new Reading(reading.isStrict, reading.first));
+  const trial = { requirements, processes, perform, gaps: 'decide' } as const;
+  const read = await readAndCheck(await lookAhead(input, suppliedModel(trial)), trial, startCheck);
+  if (read.faults.isEmpty) return true;
+  const [fault] = faultyChain(read, model, read.first, false).faults;
+  return explainFault(fault, model, requirements, 'few').code !== 'execution.inputs-length';
+}
+
+/** Whether every step of a text would hold if its processes were numbered from p1. */
+async function holdsFromOne(
+  text: Uint8Array,
+  { isStrict }: Reading,
+  options: ChainCheckOptions,
+): Promise<boolean> {
+  const gaps = options.gaps === 'reject' ? 'reject' : 'decide';
+  const quickly = { ...options, gaps, all: false, keep: undefined, pool: undefined } as const;
+  const { status } = await checkChain(await openInput(text, new Reading(isStrict, 1)), quickly);
+  return status !== 'rejected' && status !== 'undecided';
+}

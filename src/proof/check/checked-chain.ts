@@ -1,0 +1,103 @@
+import type { Accepted } from '../../kernel/chain/verdict.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Definitions } from '../../model/notation/definitions.js';
+import type { DecidedGap, Sketch } from '../../similarity/connect/fill-gaps.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import { explainFaults, type Hints } from '../faults/explain-fault.js';
+import type { FaultyChain } from '../faults/faults.js';
+import type { ChainRequirements } from '../requirements/requirements.js';
+import type { FileInstances } from '../statements/file-instances.js';
+import type { StatementValues } from '../statements/values.js';
+import type { KeptStep } from './kept-steps.js';
+
+/**
+ * A chain file and everything that is known about it.
+ * - `proof`: every link is written out and valid, and validity forces the ends apart.
+ * - `unfinished`: the same, but the ends prove no bound.
+ * - `sketch`: every step holds, but the author left out links.
+ * - `rejected`: a step is false, a requirement is not met, or the text cannot be read.
+ * - `undecided`: no step is known to be false, but a gap is beyond the limits, or the caller's
+ *   keeper has left the rest of the text unread.
+ */
+export type CheckedChain = ValidChain | RejectedChain | UndecidedChain;
+
+export type ValidChain = AcceptedChain | SketchedChain;
+
+export interface ChainContents {
+  /** The number of the first process in the text. */
+  readonly first: number;
+  readonly requirements: ChainRequirements;
+  /** The steps that the caller's keeper has kept. */
+  readonly steps: readonly KeptStep[];
+  readonly gaps: readonly DecidedGap[];
+  /** Undefined only if the model is. */
+  readonly definitions: Definitions | undefined;
+  /** Set if the text has definitions or variables. */
+  readonly statements: StatementsSummary | undefined;
+}
+
+/** What a report says about a file's statements. The functions take time, so they are lazy. */
+export interface StatementsSummary {
+  /** Undefined if the statements could not be read. */
+  readonly file?: FileInstances;
+  readonly values: () => readonly StatementValues[];
+  /** Whether the file is one chain with variables, whose instances follow one another. */
+  readonly isOneChain: boolean;
+  /** Whether the chain is a path among the statements, so that its links have no numbers. */
+  readonly isPath: boolean;
+  /** Whether the path only joins the ends of the last statement, for want of better ones. */
+  readonly hasArbitraryEnds: boolean;
+  /** For a path, what is known about all statements, such as "every statement holds". */
+  readonly summary?: string | undefined;
+  /** How far the stated links lead and which link is missing there, if they break off. */
+  readonly breakOff: () => string | undefined;
+}
+
+interface AcceptedChain extends ChainContents {
+  readonly status: 'proof' | 'unfinished';
+  readonly model: Model;
+  readonly verdict: Accepted;
+}
+
+interface SketchedChain extends ChainContents {
+  readonly status: 'sketch';
+  readonly model: Model;
+  readonly sketch: Sketch;
+}
+
+export interface RejectedChain extends ChainContents {
+  readonly status: 'rejected';
+  /** Undefined if the error is in or before the model line. */
+  readonly model: Model | undefined;
+  readonly faulty: FaultyChain;
+  /** Whether every step would hold if the processes were numbered from p1. */
+  readonly holdsFromOne: () => Promise<boolean>;
+}
+
+interface UndecidedChain extends ChainContents {
+  readonly status: 'undecided';
+  readonly model: Model;
+  readonly diagnostic: Diagnostic;
+  /** Set if all gaps are connected, and only have too many links to check. */
+  readonly sketch?: Sketch;
+}
+
+export const NUMBER_FROM_ONE =
+  'every step holds if the processes are numbered from p1, so add first=1 to the model line';
+
+/** One diagnostic for each fault, with processes numbered as in the text. */
+export async function diagnosticsOf(
+  checked: RejectedChain,
+  hints: Hints = 'all',
+): Promise<readonly [Diagnostic, ...Diagnostic[]]> {
+  const [first, ...others] = explainFaults(checked.faulty, checked.requirements, hints);
+  const hint = (await checked.holdsFromOne())
+    ? NUMBER_FROM_ONE
+    : mayLackLink(first!) && hints === 'all' && checked.statements?.breakOff();
+  return [hint ? { ...first!, hint } : first!, ...others];
+}
+
+/** Whether a missing statement may be the cause of an error. */
+export function mayLackLink({ code }: { readonly code: string }): boolean {
+  return code === 'claim.start' || code === 'claim.end' || code === 'claim.gap';
+}

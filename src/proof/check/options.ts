@@ -1,0 +1,31 @@
+import type { Model } from '../../kernel/model/model.js';
+import type { Definitions } from '../../model/notation/definitions.js';
+import { runToEnd, type TaskDescription, type Work } from '../../support/work.js';
+import type { ChainRequest } from '../requirements/requirements.js';
+import type { StepKeeper } from './kept-steps.js';
+import type { CheckPool } from './parallel/task.js';
+
+export interface ChainCheckOptions extends ChainRequest {
+  /** Whether to go on after a fault, as if a new chain started there. */
+  readonly all?: boolean | undefined;
+  /**
+   * What happens to a gap. `decide` finds out whether a chain fills it, and `check` also passes
+   * that chain to the kernel.
+   */
+  readonly gaps: 'reject' | 'decide' | 'check';
+  /** Chooses the steps to keep, for a figure, a page or an expansion. */
+  readonly keep?: ((model: Model, definitions: Definitions) => StepKeeper) | undefined;
+  /** The part of the usual limit on filled links that the caller has time for. */
+  readonly share?: number | undefined;
+  /** The number of the first process in the messages about gaps, if it is not that of the text. */
+  readonly shownFirst?: number | undefined;
+  /** Runs long work, for a caller that shows progress or can be interrupted. */
+  readonly perform?: (<T>(task: TaskDescription, work: Work<T>) => Promise<T>) | undefined;
+  /** Threads that check a long chain ahead of the reader. */
+  readonly pool?: CheckPool | undefined;
+}
+
+/** Runs long work in the way that the caller has asked for. */
+export async function run<T>(options: ChainCheckOptions, doing: string, work: Work<T>): Promise<T> {
+  return options.perform ? options.perform({ doing }, work) : runToEnd(work);
+}

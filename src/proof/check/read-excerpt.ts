@@ -1,0 +1,168 @@
+import { forcedValue } from '../../kernel/chain/problem.js';
+import type { Value } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Definitions } from '../../model/notation/definitions.js';
+import type { Excerpt, NumberedStep } from '../../similarity/chain/excerpt.js';
+import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
+import { type Invalid, namingInstance, toInvalid } from '../../support/input/diagnostic.js';
+import type { TextSource } from '../../support/input/input.js';
+import { explainFault } from '../faults/explain-fault.js';
+import type { ChainFault } from '../faults/faults.js';
+import { FIRST_STEPS } from '../read/step-builder.js';
+import { checkChain } from './check-chain.js';
+import type { CheckedChain } from './checked-chain.js';
+import type { KeptStep, StepKeeper } from './kept-steps.js';
+import type { ChainCheckOptions } from './options.js';
+import { type ChainPlace, isAt } from './places.js';
+
+/**
+ * Executions `from` to `to` of a chain file, or up to the end without `to`. `too-long` means that
+ * there are more than `limit`, and `reversed` that `to` comes only before `from`. `beyond-end`
+ * means that the chain ends at index `last` without the place that is `missing`.
+ */
+export type ReadExcerpt =
+  | { readonly kind: 'excerpt'; readonly excerpt: Excerpt; readonly checked: CheckedChain }
+  | { readonly kind: 'too-long' | 'reversed' }
+  | { readonly kind: 'beyond-end'; readonly last: bigint; readonly missing: ChainPlace }
+  | Invalid;
+
+/** The executions to read: from `from` to `to` or the end, and at most `limit`. */
+export interface ExcerptRequest {
+  readonly from: ChainPlace;
+  readonly to: ChainPlace | undefined;
+  readonly limit: number;
+}
+
+/** Checks a chain, and keeps a part of it. Its links may be invalid, but not its executions. */
+export async function readExcerpt(
+  source: TextSource,
+  request: ExcerptRequest,
+  options: Pick<ChainCheckOptions, 'requirements' | 'perform'> = {},
+): Promise<ReadExcerpt> {
+  let keeper: ExcerptKeeper | undefined;
+  const keep = (model: Model, definitions: Definitions): StepKeeper => {
+    keeper = new ExcerptKeeper(model, request, definitions);
+    return keeper;
+  };
+  const reading = { ...options, problemFrom: 'text', gaps: 'decide', all: true, keep } as const;
+  const checked = await checkChain(source, reading);
+  const { model, requirements, first, steps, gaps } = checked;
+  // Statements that give no chain have nothing to show.
+  const isEmpty = checked.status === 'rejected' && !keeper?.count;
+  const fault = isEmpty ? checked.faulty.faults[0] : keeper!.obstacle;
+  if (fault) return toInvalid(explainFault(fault, model, requirements, 'all', first));
+  if (checked.status === 'undecided' && keeper!.count === 0) return toInvalid(checked.diagnostic);
+  const unmet = keeper!.unmet;
+  if (unmet) return unmet;
+  const inside = gaps.filter(
+    ({ index }) => index > steps[0]!.index && index <= steps.at(-1)!.index,
+  );
+  const { at, noChain } = inside.find((it) => it.connection.kind === 'undecided') ?? {};
+  if (noChain) return toInvalid(namingInstance({ ...noChain, at }));
+  const kinds = new Map(inside.map((it) => [it.index, it.connection.kind as NumberedStep['gap']]));
+  const excerpt: Excerpt = {
+    model: model!,
+    steps: steps.map(({ index, execution, witness, label }) => {
+      const name = label?.trim() || undefined;
+      return { index: BigInt(index), execution, witness, name, gap: kinds.get(index) };
+    }),
+    forced: keeper!.forced(gaps.flatMap((it) => (it.noChain ? it.index : []))),
+    hasLabels: true,
+    statedNames: steps.length === 2 ? steps[1]!.statedNames : undefined,
+    definitions: checked.definitions,
+    isSketch: gaps.some((it) => it.connection.kind === 'connected'),
+  };
+  return { kind: 'excerpt', excerpt, checked };
+}
+
+/** Whether a fault only says that a valid execution is no suitable end of the chain. */
+export function isAboutEnd(fault: ChainFault): boolean {
+  return fault.kind === 'demand' && ['claim.start', 'claim.end'].includes(fault.fault.code);
+}
+
+/** Keeps the requested executions, and then reads on for a while to learn the chain's status. */
+class ExcerptKeeper implements StepKeeper {
+  readonly steps: KeptStep[] = [];
+  count = 0;
+  isComplete = false;
+  /** Whether the last execution to keep has come up before the first. */
+  hasPassedEnd = false;
+  /** A fault that leaves an execution missing before the excerpt is complete. */
+  obstacle: ChainFault | undefined;
+  /** The first execution with a forced decision after the last invalid link, and after each gap. */
+  #anchors: { readonly index: number; readonly value: Value }[] = [];
+  #needsAnchor = true;
+  readonly #isFirst: ReturnType<typeof isAt>;
+  readonly #isLast: ReturnType<typeof isAt> | undefined;
+
+  constructor(
+    readonly model: Model,
+    readonly request: ExcerptRequest,
+    definitions: Definitions,
+  ) {
+    const { from, to } = request;
+    this.#isFirst = isAt(from, definitions);
+    this.#isLast = to === undefined ? undefined : isAt(to, definitions);
+  }
+
+  get needsOutline(): boolean {
+    const { from } = this.request;
+    return typeof from === 'bigint' ? this.count + 1 >= from : this.steps.length > 0;
+  }
+
+  add(step: KeptStep): boolean {
+    const { steps } = this;
+    this.count++;
+    if (this.isComplete) return step.index < steps.at(-1)!.index + FIRST_STEPS;
+    if (steps.length === 0) this.#track(step);
+    if (steps.length > 0 || this.#isFirst(step)) steps.push(step);
+    if (this.#isLast?.(step)) {
+      this.isComplete = steps.length > 0;
+      this.hasPassedEnd = steps.length === 0;
+    }
+    return this.isComplete || steps.length <= this.request.limit;
+  }
+
+  fault(fault: ChainFault): boolean {
+    if (this.isComplete) return false;
+    const isLink = fault.kind === 'rejected' && fault.rejected.fault.code.startsWith('link.');
+    const canBeShown = isLink || isAboutEnd(fault);
+    if (!canBeShown) this.obstacle = fault;
+    return canBeShown;
+  }
+
+  /** Why the kept executions are not the requested ones, once the reading has ended. */
+  get unmet(): ReadExcerpt | undefined {
+    const { steps, hasPassedEnd, request } = this;
+    const { from, to, limit } = request;
+    if (steps.length > limit && !hasPassedEnd) return { kind: 'too-long' };
+    if (to === undefined || this.isComplete) return undefined;
+    if (hasPassedEnd && steps.length > 0) return { kind: 'reversed' };
+    const lacksStart = steps.length === 0 && (typeof from !== 'bigint' || hasPassedEnd);
+    return { kind: 'beyond-end', last: BigInt(this.count - 1), missing: lacksStart ? from : to };
+  }
+
+  #track({ index, execution, isLinked, isAfterGap }: KeptStep): void {
+    if (!isLinked) this.#anchors = [];
+    this.#needsAnchor ||= !isLinked || isAfterGap;
+    const value = this.#needsAnchor ? forcedValue(this.model, execution) : undefined;
+    if (value === undefined) return;
+    this.#anchors.push({ index, value });
+    this.#needsAnchor = false;
+  }
+
+  /**
+   * The decision that the steps up to the first kept execution force in it.
+   * @param openGaps the executions after a gap that is not known to hold
+   */
+  forced(openGaps: readonly number[]): ForcedDecision | undefined {
+    const { index, execution } = this.steps[0]!;
+    const since = openGaps.findLast((it) => it <= index) ?? 0;
+    const anchor = this.#anchors.find((it) => it.index >= since);
+    if (anchor === undefined) return undefined;
+    const { value } = anchor;
+    if (anchor.index === index) return { value, reason: 'validity' };
+    const valid = forcedValue(this.model, execution);
+    return { value, reason: 'link', required: valid === value ? undefined : valid };
+  }
+}

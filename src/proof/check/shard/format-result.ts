@@ -1,0 +1,59 @@
+import { createHash } from 'node:crypto';
+import { formatExecution } from '../../../model/notation/notation.js';
+import { normalizeModel } from '../../../model/variant.js';
+import { jsonDocument } from '../../../support/text/json.js';
+import { formatShard, type ShardOutcome, type ShardResult } from './shard.js';
+
+/**
+ * Formats a shard's result file. Counts are strings, because JSON parsers may round large numbers.
+ */
+export function formatResult(result: ShardResult): string {
+  const data = dataOf(result);
+  return jsonDocument({ ...data, digest: digestOf(data) });
+}
+
+function dataOf({ tool, model, shard, generated, outcome }: ShardResult): object {
+  return {
+    format: 'sameview/shard',
+    version: 1,
+    tool,
+    model: normalizeModel(model),
+    shard: formatShard(shard),
+    ...(generated && {
+      generated: { strategy: generated.strategy, from: `${generated.from}`, to: `${generated.to}` },
+    }),
+    ...outcomeData(outcome),
+  };
+}
+
+function outcomeData(outcome: ShardOutcome): object {
+  const { kind: state } = outcome;
+  if (outcome.kind === 'rejected')
+    return { state, fault: { code: outcome.fault.code, message: outcome.fault.message } };
+  return {
+    state,
+    links: `${outcome.links}`,
+    start: formatExecution(outcome.start),
+    end: formatExecution(outcome.end),
+  };
+}
+
+/**
+ * The digest of a result's data without its digest: SHA-256 of its canonical JSON (RFC 8785). It
+ * detects accidental changes, not forgery.
+ */
+export function digestOf(data: object): string {
+  return `sha256:${createHash('sha256').update(canonical(data)).digest('hex')}`;
+}
+
+/**
+ * JSON with sorted keys and no whitespace. This is enough because a result contains no arrays, and
+ * its only numbers are small integers.
+ */
+function canonical(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+  const members = Object.entries(value)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, member]) => `${JSON.stringify(key)}:${canonical(member)}`);
+  return `{${members.join(',')}}`;
+}

@@ -1,0 +1,132 @@
+import type { Rejected } from '../../kernel/chain/verdict.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Diagnostic, Position } from '../../support/input/diagnostic.js';
+import type { InvalidExecution, Unreadable } from '../read/step.js';
+import type { RequirementFault } from '../requirements/requirements.js';
+
+/**
+ * An error in a chain: the kernel rejects it, it misses a requirement, or it cannot be parsed. A
+ * missed requirement or a false gap has the kind `demand`, and usually a code such as `claim.end`.
+ */
+export type ChainFault = (
+  | {
+      readonly kind: 'rejected';
+      readonly at: Position;
+      readonly rejected: Rejected;
+      /** Whether the step is a ≈ that takes more than one link. */
+      readonly isGap?: true;
+      /** What the author calls the link's two executions, where that is not plain notation. */
+      readonly names?: readonly [before: string | undefined, after: string | undefined];
+      /** Whether the link is part of a statement, and so has no number in a chain. */
+      readonly isStatement?: true;
+    }
+  | { readonly kind: 'demand'; readonly at: Position; readonly fault: RequirementFault }
+  | {
+      readonly kind: 'unreadable';
+      readonly diagnostic: Diagnostic;
+      readonly cause?: InvalidExecution;
+    }
+) & {
+  /** The number of instances that fail, if the fault's line has variables and several do. */
+  readonly instances?: number;
+};
+
+export interface FaultyChain {
+  readonly kind: 'faulty';
+  /** The number of the first process in the text, if that is not 0. */
+  readonly first?: number;
+  /** Undefined if the error is in or before the model line. */
+  readonly model: Model | undefined;
+  /** The first faults. */
+  readonly faults: readonly [ChainFault, ...ChainFault[]];
+  /** The number of further faults. */
+  readonly more: number;
+  /** The number of links read, and the number of valid ones. */
+  readonly links: number;
+  readonly right: number;
+}
+
+/**
+ * Whether the first fault makes the text no chain at all. An execution that does not fit the model
+ * is only rejected.
+ */
+export function isUnparsed({ faults: [fault] }: FaultyChain): boolean {
+  return fault.kind === 'unreadable' && !fault.diagnostic.code.startsWith('execution.');
+}
+
+export function codeOf(it: ChainFault): string {
+  if (it.kind === 'unreadable') return it.diagnostic.code;
+  return it.kind === 'rejected' ? it.rejected.fault.code : it.fault.code;
+}
+
+export function unreadableFault({ diagnostic, cause }: Unreadable): ChainFault {
+  return { kind: 'unreadable', diagnostic, ...(cause && { cause }) };
+}
+
+/** The faults found so far, the number of links read, and the number of valid ones. */
+export interface FaultTally {
+  readonly faults: FaultList;
+  readonly links: number;
+  readonly right: number;
+}
+
+/** The result for a chain with at least one fault. Unless `all` is set, it has only the first. */
+export function faultyChain(
+  { faults, links, right }: FaultTally,
+  model: Model | undefined,
+  first: number,
+  all: boolean,
+): FaultyChain {
+  const numbering = first === 0 ? {} : { first };
+  return { kind: 'faulty', model, ...faults.faults(all), links, right, ...numbering };
+}
+
+export function positionOf(fault: ChainFault): Position | undefined {
+  return fault.kind === 'unreadable' ? fault.diagnostic.at : fault.at;
+}
+
+/** Maximum number of faults to keep. More would not help the reader. */
+const MAX_KEPT = 100;
+
+interface ListedFault {
+  readonly fault: ChainFault;
+  readonly index: number;
+  /** The values of the variables in each instance of the line that fails. */
+  readonly instances: Set<object>;
+}
+
+/** The first faults of a chain, in its order. A line with variables is listed only once. */
+export class FaultList {
+  readonly #listed: ListedFault[] = [];
+  #omitted = 0;
+
+  get isEmpty(): boolean {
+    return this.#listed.length === 0;
+  }
+
+  /** @param index the number of the execution that the fault is at */
+  add(fault: ChainFault, index: number): void {
+    const listed = this.#listed;
+    const { line, variables } = positionOf(fault) ?? {};
+    const same =
+      variables &&
+      listed.find((it) => it.instances.size > 0 && positionOf(it.fault)?.line === line);
+    const instances = same?.instances ?? new Set<object>();
+    if (variables) instances.add(variables);
+    if (same && same.index <= index) return;
+    if (same) listed.splice(listed.indexOf(same), 1);
+    const place = listed.findLastIndex((it) => it.index <= index) + 1;
+    listed.splice(place, 0, { fault, index, instances });
+    this.#omitted += listed.splice(MAX_KEPT).length;
+  }
+
+  /** All faults, or only the first. There must be one. */
+  faults(all: boolean): Pick<FaultyChain, 'faults' | 'more'> {
+    const [first, ...others] = this.#listed.map(({ fault, instances: { size } }) =>
+      all && size > 1 ? { ...fault, instances: size } : fault,
+    );
+    return all
+      ? { faults: [first!, ...others], more: this.#omitted }
+      : { faults: [first!], more: 0 };
+  }
+}

@@ -1,0 +1,359 @@
+import type { Crash } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import {
+  type Clause,
+  type Condition,
+  evaluate,
+  holds,
+  type LemmaUse,
+  type Loop,
+  type Messages,
+  type ProcessSelection,
+  type Proof,
+  type ProofLemma,
+  type Proposal,
+  type Statement,
+  type Sum,
+} from '../../kernel/proof/proof.js';
+import { type Change, crashChange, type Link } from '../../similarity/chain/derivation.js';
+
+/** A lemma with its arguments, or the theorem if there is no lemma. `alive` is sorted. */
+export interface AppliedLemma {
+  readonly lemma: ProofLemma<number> | undefined;
+  readonly processes: readonly number[];
+  readonly round: number;
+  readonly numbers: readonly number[];
+  readonly alive: readonly number[];
+}
+
+/**
+ * A step of a body, with at least one link. `failing` lists the failures after it, and `proposals`
+ * the inputs that it changes.
+ */
+export interface BodyStep {
+  readonly action: BodyAction;
+  readonly links: bigint;
+  readonly failing: readonly Crash[];
+  readonly proposals: readonly Change[];
+}
+
+/** A link, a use of a lemma (reversed if undone), or one iteration of a loop. */
+export type BodyAction =
+  | { readonly kind: 'link'; readonly link: Link }
+  | { readonly kind: 'use'; readonly applied: AppliedLemma; readonly back: boolean }
+  | LoopIteration;
+
+/** One iteration of a loop. `from` lists the failures before it. */
+export interface LoopIteration {
+  readonly kind: 'turn';
+  readonly process: number;
+  readonly from: readonly Crash[];
+  readonly steps: () => readonly BodyStep[];
+}
+
+/**
+ * Interprets a lemma's body for concrete processes, recording its links and lemma uses. `expand.ts`
+ * builds a chain from these steps. The proof must have been accepted, because nothing is checked
+ * here. `kernel/proof/proof.ts` defines the statements. Statements refer to processes and numbers
+ * by their indices in `#names` and `#numbers`. Wherever `isUndo` is set, they run in reverse order
+ * and with the opposite effect.
+ */
+export class Body {
+  /** The process that each name in scope is bound to. */
+  readonly #names: number[] = [];
+  readonly #numbers: readonly number[];
+  /** The current failures. Each change replaces the array. */
+  #failing: readonly Crash[] = [];
+  /** Caches the live processes for each set of dead ones. */
+  readonly #alive = new Map<string, readonly number[]>();
+  #steps: BodyStep[] = [];
+
+  constructor(
+    readonly proof: Proof<number>,
+    readonly model: Model,
+    readonly applied: AppliedLemma,
+    readonly lengthOf: (applied: AppliedLemma) => bigint,
+  ) {
+    this.#numbers = numbersOf(applied, model);
+  }
+
+  /** The steps from the start of the lemma to its end. */
+  steps(): readonly BodyStep[] {
+    const { lemma, processes } = this.applied;
+    const failing = crashesOf(lemma?.from ?? [], this.applied, this.model);
+    return this.#stepsFrom(processes, failing, lemma?.body ?? this.proof.theorem, false);
+  }
+
+  /** The steps of these statements, given the named processes and the initial failures. */
+  #stepsFrom(
+    names: readonly number[],
+    failing: readonly Crash[],
+    statements: readonly Statement<number>[],
+    isUndo: boolean,
+  ): readonly BodyStep[] {
+    this.#names.splice(0, this.#names.length, ...names);
+    this.#failing = failing;
+    this.#steps = [];
+    this.#run(statements, isUndo);
+    return this.#steps;
+  }
+
+  #crashOf(process: number): Crash | undefined {
+    return this.#failing.find((crash) => crash.process === process);
+  }
+
+  #run(statements: readonly Statement<number>[], isUndo: boolean): void {
+    for (const statement of isUndo ? statements.toReversed() : statements)
+      this.#runStatement(statement, isUndo);
+  }
+
+  #runStatement(statement: Statement<number>, isUndo: boolean): void {
+    if (statement.kind === 'use') this.#use(statement, isUndo);
+    else if (statement.kind === 'propose') this.#propose(statement, isUndo);
+    else if (statement.kind === 'undo') this.#run(statement.body, !isUndo);
+    else if (statement.kind === 'if') this.#run(this.#branch(statement), isUndo);
+    else if (statement.kind === 'let')
+      this.#runWithName(
+        this.#others().at(statement.end === 'lowest' ? 0 : -1)!,
+        statement.body,
+        isUndo,
+      );
+    else if (statement.kind === 'for') this.#loop(statement, isUndo);
+    else this.#changeMessages(statement, (statement.kind === 'restore') === isUndo);
+  }
+
+  #branch(condition: Condition<number>): readonly Statement<number>[] {
+    const { left, relation, right, then, otherwise } = condition;
+    return holds(this.#number(left), relation, this.#number(right)) ? then : otherwise;
+  }
+
+  #propose(link: Proposal<number>, isUndo: boolean): void {
+    const process = this.#names[link.process]!;
+    // Undoing "p proposes v" sets the input to 1−v.
+    const to = isUndo === (link.value === 1) ? 0 : 1;
+    const change: Change = { kind: 'input', process, from: 1 - to, to };
+    this.#link(change, this.#witness(link.witness, 0, [process], process), [change]);
+  }
+
+  #loop({ of, first, body }: Loop<number>, isUndo: boolean): void {
+    const range = this.#selection(of);
+    const outer = [...this.#names];
+    const outerSteps = this.#steps;
+    for (const process of (first === 'lowest') === isUndo ? range.toReversed() : range) {
+      const from = this.#failing;
+      // An iteration's steps are recomputed on demand, since keeping them would take gigabytes.
+      const steps = () => this.#stepsFrom([...outer, process], from, body, isUndo);
+      const inside = steps();
+      this.#steps = outerSteps;
+      this.#record({ kind: 'turn', process, from, steps }, linksOf(inside), proposalsIn(inside));
+    }
+    this.#names.splice(0, this.#names.length, ...outer);
+  }
+
+  #runWithName(p: number, body: readonly Statement<number>[], isUndo: boolean): void {
+    this.#names.push(p);
+    this.#run(body, isUndo);
+    this.#names.pop();
+  }
+
+  /**
+   * Records a lemma use without running its body. Processes that are already silent in its round,
+   * other than its arguments, are dead to the lemma and keep their crashes. All other failures are
+   * replaced by those that the lemma ends with.
+   */
+  #use(use: LemmaUse<number>, isUndo: boolean): void {
+    const lemma = this.proof.lemmas[use.lemma]!;
+    const processes = use.processes.map((name) => this.#names[name]!);
+    const round = this.#number(use.round);
+    const isSilent = (crash: Crash): boolean =>
+      crash.round < round || (crash.round === round && crash.reaches.length === 0);
+    const crashed = this.#failing.filter(
+      (crash) => isSilent(crash) && !processes.includes(crash.process),
+    );
+    const alive = this.#aliveWithout(crashed);
+    const numbers = use.numbers.map((it) => this.#number(it));
+    const applied = { lemma, processes, round, numbers, alive };
+    this.#failing = [...crashed, ...crashesOf(isUndo ? lemma.from : lemma.to, applied, this.model)];
+    this.#record({ kind: 'use', applied, back: isUndo }, this.lengthOf(applied));
+  }
+
+  #link(change: Change, witness: number, proposals: readonly Change[] = []): void {
+    this.#record(
+      { kind: 'link', link: { kind: 'link', changes: [change], witness } },
+      1n,
+      proposals,
+    );
+  }
+
+  #record(action: BodyAction, links: bigint, proposals: readonly Change[] = []): void {
+    if (links > 0n) this.#steps.push({ action, links, failing: this.#failing, proposals });
+  }
+
+  /** Records a link that removes or restores one sender's messages in one round. */
+  #changeMessages(link: Messages<number>, isRemoval: boolean): void {
+    const process = this.#names[link.sender]!;
+    const round = this.#number(link.round);
+    const receivers = this.#selection(link.receivers);
+    const from = this.#crashOf(process);
+    const alive = this.#othersIn(round, process);
+    const reached = from?.round === round ? from.reaches : alive;
+    const reaches = isRemoval
+      ? reached.filter((q) => !receivers.includes(q))
+      : this.#aliveAmong(new Set([...reached, ...receivers]));
+    const reachesAll = !isRemoval && alive.every((q) => reaches.includes(q));
+    // A sender that reaches everyone again crashes in the next round instead, if there is one.
+    const to = reachesAll ? this.#silentFrom(process, round + 1) : { process, round, reaches };
+    const others = this.#failing.filter((crash) => crash !== from);
+    this.#failing = to === undefined ? others : [...others, to];
+    const receiver = receivers.length === 1 ? receivers[0] : undefined;
+    this.#link(
+      crashChange(process, from, to, receiver),
+      this.#witness(link.witness, round, receivers, process),
+    );
+  }
+
+  #aliveAmong(processes: ReadonlySet<number>): readonly number[] {
+    return this.applied.alive.filter((p) => processes.has(p));
+  }
+
+  /** Cached, because most lemma uses in a body have the same dead processes. */
+  #aliveWithout(crashed: readonly Crash[]): readonly number[] {
+    const key = crashed.map(({ process }) => process).join();
+    const alive = this.#alive.get(key) ?? without(this.applied.alive, crashed);
+    this.#alive.set(key, alive);
+    return alive;
+  }
+
+  #silentFrom(process: number, round: number): Crash | undefined {
+    return round > this.model.rounds ? undefined : { process, round, reaches: [] };
+  }
+
+  /**
+   * The named witness, or else the lowest correct process that never learns of the change. The
+   * processes in `firstAware` notice it in `round`, and their later messages spread the news.
+   * `changed` is the process whose input or messages change, and is used only as a last resort.
+   */
+  #witness(
+    name: number | undefined,
+    round: number,
+    firstAware: readonly number[],
+    changed: number,
+  ): number {
+    if (name !== undefined) return this.#names[name]!;
+    const aware = new Set(firstAware);
+    for (let k = round + 1; k <= this.#lastRoundOf(aware); k++)
+      for (const p of [...aware]) for (const q of this.#sendsTo(p, k)) aware.add(q);
+    return (
+      this.applied.alive.find(
+        (p) => p !== changed && this.#crashOf(p) === undefined && !aware.has(p),
+      ) ?? changed
+    );
+  }
+
+  /** The last round in which any of these processes sends. */
+  #lastRoundOf(processes: ReadonlySet<number>): number {
+    const rounds = [...processes].map((p) => this.#crashOf(p)?.round ?? this.model.rounds);
+    return Math.max(...rounds);
+  }
+
+  #sendsTo(p: number, round: number): readonly number[] {
+    const crash = this.#crashOf(p);
+    if (crash === undefined || round < crash.round) return this.applied.alive;
+    return round === crash.round ? crash.reaches : [];
+  }
+
+  #number(sum: Sum<number>): number {
+    return evaluate(sum, this.#numbers);
+  }
+
+  /** The processes that have no name in this scope. */
+  #others(): readonly number[] {
+    return this.applied.alive.filter((p) => !this.#names.includes(p));
+  }
+
+  /** The processes other than `process` that are alive at the start of `round`. */
+  #othersIn(round: number, process: number): readonly number[] {
+    const crashed = this.#failing.filter((crash) => crash.round < round);
+    return without(this.applied.alive, [{ process }, ...crashed]);
+  }
+
+  #selection(selection: ProcessSelection<number>): readonly number[] {
+    if (selection.kind === 'named') return selection.processes.map((name) => this.#names[name]!);
+    const others = this.#others();
+    if (selection.kind === 'others') return others;
+    // `end` selects the lowest or highest `count` of the others, and `but` selects the rest.
+    const count = this.#number(selection.count);
+    const isChosen = (i: number): boolean =>
+      selection.end === 'lowest' ? i < count : i >= others.length - count;
+    return others.filter((_, i) => isChosen(i) === (selection.kind === 'end'));
+  }
+}
+
+export function linksOf(steps: readonly BodyStep[]): bigint {
+  return steps.reduce((sum, { links }) => sum + links, 0n);
+}
+
+/** The inputs that the steps change. */
+export function proposalsIn(steps: readonly BodyStep[]): readonly Change[] {
+  const changed = new Map<number, Change>();
+  // There are only two values, so a second change of an input undoes the first.
+  for (const { proposals } of steps)
+    for (const change of proposals)
+      if (change.kind === 'input' && !changed.delete(change.process))
+        changed.set(change.process, change);
+  return [...changed.values()];
+}
+
+function without(
+  processes: readonly number[],
+  crashed: readonly { readonly process: number }[],
+): readonly number[] {
+  return crashed.length === 0
+    ? processes
+    : processes.filter((p) => !crashed.some(({ process }) => process === p));
+}
+
+/** The values of the numbers in scope, in the order in which `resolve.ts` indexes them. */
+function numbersOf(
+  { round, numbers, alive }: AppliedLemma,
+  { n, f, rounds }: Model,
+): readonly number[] {
+  return [n, f, rounds, alive.length, round, ...numbers];
+}
+
+/**
+ * The crashes that a lemma's clauses describe. This must match `ProofChecker` exactly, because the
+ * chain continues from here: a receiver named in a clause counts as reached even if it has already
+ * crashed, whereas "all but" excludes crashed processes.
+ */
+export function crashesOf(
+  clauses: readonly Clause<number>[],
+  applied: AppliedLemma,
+  model: Model,
+): readonly Crash[] {
+  const values = numbersOf(applied, model);
+  const ends = clauses.map((clause) => ({
+    clause,
+    process: applied.processes[clause.process]!,
+    round: evaluate(clause.round, values),
+  }));
+  const failing = ends.filter(({ round }) => round <= model.rounds);
+  return failing.map(({ clause, process, round }) => ({
+    process,
+    round,
+    reaches: reachedBy(clause, process, round),
+  }));
+
+  function reachedBy(
+    { but, reaches }: Clause<number>,
+    process: number,
+    round: number,
+  ): readonly number[] {
+    if (!but && reaches.length === 0) return [];
+    const named = reaches.map((name) => applied.processes[name]!);
+    const crashed = but ? ends.filter((end) => end.round < round) : [];
+    return without(applied.alive, [{ process }, ...crashed]).filter(
+      (q) => named.includes(q) !== but,
+    );
+  }
+}

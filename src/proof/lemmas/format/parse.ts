@@ -1,0 +1,410 @@
+import type {
+  Clause,
+  Condition,
+  End,
+  LemmaUse,
+  Let,
+  Loop,
+  Messages,
+  ProcessSelection,
+  Proof,
+  ProofLemma,
+  Proposal,
+  Relation,
+  Statement,
+  Sum,
+} from '../../../kernel/proof/proof.js';
+import { diagnosticOf, type Invalid, type Position } from '../../../support/input/diagnostic.js';
+import { SourcePositions } from './source-positions.js';
+import { attempt, Cursor, type Line, ParseError, tokenize } from './tokens.js';
+
+/** Maximum nesting depth of blocks. */
+const MAX_NESTING = 20;
+
+const RELATIONS: readonly Relation[] = ['=', '≠', '<', '≤', '>', '≥'];
+
+/** A proof with its names as written, and the source position of each part. */
+export interface Parsed {
+  readonly proof: Proof<string>;
+  readonly places: SourcePositions;
+}
+
+/** Parses the lemmas and the theorem. `end` is the position of the end of the file. */
+export function parse(lines: readonly Line[], end: Position): Parsed | Invalid {
+  const parser = new Parser(dedent(lines), end);
+  return attempt(() => ({ proof: parser.proof(), places: parser.places }));
+}
+
+/** Removes indentation that all lines share, as in a pasted quotation. */
+function dedent(lines: readonly Line[]): readonly Line[] {
+  const margin = lines.reduce((least, { indent }) => Math.min(least, indent), Infinity);
+  return margin === 0 ? lines : lines.map((line) => ({ ...line, indent: line.indent - margin }));
+}
+
+/** Parses a standalone sum, as used in JSON. */
+export function parseSum(text: string): Sum<string> {
+  const line = tokenize({ text: text.trimEnd(), indent: 0, number: 1 });
+  if ('kind' in line) throw new ParseError(line.diagnostic);
+  return new Parser([], START).sum(new Cursor(line));
+}
+
+const START: Position = { line: 1, column: 1 };
+
+/**
+ * A recursive-descent parser for lemmas like this one, followed by a `theorem:` block:
+ *
+ *     lemma quiet(p) from round k:
+ *       from: nobody fails
+ *       to: p is silent from round k
+ *       for each other q, lowest first:
+ *         remove p→q in round k
+ *
+ * A `Cursor` reads one line, and only `#endLine` moves on to the next. `cursor.skip` consumes an
+ * optional token, and `cursor.word` a required one. `places.mark` records the source position of a
+ * node, or of one of its fields, and returns the node.
+ */
+class Parser {
+  readonly places = new SourcePositions();
+  #lineIndex = 0;
+  #depth = 0;
+
+  constructor(
+    readonly lines: readonly Line[],
+    readonly end: Position,
+  ) {}
+
+  proof(): Proof<string> {
+    const lemmas: ProofLemma<string>[] = [];
+    this.#closeBlock(0);
+    while (this.#startsWith('lemma')) lemmas.push(this.#lemma());
+    const cursor = this.#beginLine(0, '"lemma" or "theorem:"');
+    cursor.word('theorem', '"lemma" or "theorem:"');
+    const theorem = this.places.mark(this.#block(cursor, 0), cursor.start);
+    if (this.#line)
+      throw new Cursor(this.#line).unexpected('the end of the file after the theorem');
+    return this.places.mark({ lemmas, theorem }, START);
+  }
+
+  /** Parses a sum, such as `k+1`, that fills the rest of the line. */
+  sum(cursor: Cursor): Sum<string> {
+    return this.#ended(cursor, this.#sum(cursor));
+  }
+
+  #lemma(): ProofLemma<string> {
+    const cursor = new Cursor(this.#line!);
+    cursor.word('lemma');
+    const [nameAt, name] = [cursor.here, cursor.name('a lemma name')];
+    cursor.word('(');
+    const processes = cursor.is(')') || cursor.is(';') ? [] : this.#names(cursor);
+    const numbers = cursor.skip(';') ? this.#names(cursor) : [];
+    cursor.word(')');
+    cursor.words('from round');
+    const [roundAt, round] = [cursor.here, cursor.name('a name for the round')];
+    const indent = this.#openBlock(cursor, 0);
+    const [from, to] = [this.#failures('from', indent), this.#failures('to', indent)];
+    const body = this.#statements(indent);
+    this.#closeBlock(0);
+    const lemma = { name, processes, round, numbers, from, to, body };
+    this.places.mark(lemma, nameAt, 'name');
+    this.places.mark(lemma, roundAt, 'round');
+    return this.places.mark(lemma, cursor.start);
+  }
+
+  /** Parses `from:` or `to:` and the failures that follow. */
+  #failures(word: 'from' | 'to', indent: number): readonly Clause<string>[] {
+    const expected = `"${word}:" and a list of failures`;
+    const cursor = this.#beginLine(indent, expected);
+    cursor.word(word, expected);
+    cursor.word(':');
+    const clauses: Clause<string>[] = [];
+    if (cursor.skip('nobody')) cursor.word('fails');
+    else {
+      do clauses.push(this.#clause(cursor));
+      while (cursor.skip('and'));
+    }
+    this.#endLine(cursor);
+    return clauses;
+  }
+
+  /** Parses `p is silent from round k`, or `p reaches [all but] q, r in round k`. */
+  #clause(cursor: Cursor): Clause<string> {
+    const at = cursor.here;
+    const process = cursor.name('"nobody fails" or a process');
+    if (cursor.skip('is')) {
+      cursor.words('silent from round');
+      return this.places.mark({ process, round: this.#sum(cursor), but: false, reaches: [] }, at);
+    }
+    cursor.word('reaches', '"is silent from round" or "reaches"');
+    const but = cursor.skip('all');
+    if (but) cursor.word('but');
+    const reaches = this.#names(cursor);
+    cursor.words('in round');
+    return this.places.mark({ process, round: this.#sum(cursor), but, reaches }, at);
+  }
+
+  #names(cursor: Cursor): readonly string[] {
+    const names: string[] = [];
+    do {
+      this.places.mark(names, cursor.here, names.length);
+      names.push(cursor.name('a name'));
+    } while (cursor.skip(','));
+    return names;
+  }
+
+  /** Parses the colon at the end of the line. Returns the indentation of the block below it. */
+  #openBlock(cursor: Cursor, outerIndent: number): number {
+    cursor.word(':');
+    this.#endLine(cursor);
+    const line = this.#line;
+    if (line && line.indent > outerIndent) return line.indent;
+    throw this.#unexpected('a block', 'indent the body by two spaces');
+  }
+
+  /** Checks that the line after a block returns to an enclosing indentation level. */
+  #closeBlock(outerIndent: number): void {
+    if (this.#line && this.#line.indent > outerIndent)
+      throw this.#unexpected('indentation that matches an enclosing block');
+  }
+
+  #block(cursor: Cursor, outerIndent: number): readonly Statement<string>[] {
+    const statements = this.#nested(this.#openBlock(cursor, outerIndent));
+    this.#closeBlock(outerIndent);
+    return statements;
+  }
+
+  /** Parses the body of the previous statement: a block, or the statements after `let`. */
+  #nested(indent: number): readonly Statement<string>[] {
+    if (++this.#depth > MAX_NESTING) {
+      const message = `blocks are nested more than ${MAX_NESTING} deep`;
+      const at = this.#line ? new Cursor(this.#line).here : this.end;
+      throw new ParseError({ code: 'format.too-deep', at, message });
+    }
+    const statements = this.#statements(indent);
+    this.#depth--;
+    return statements;
+  }
+
+  #statements(indent: number): readonly Statement<string>[] {
+    const statements: Statement<string>[] = [];
+    while (this.#line?.indent === indent)
+      if (!this.#skipDoNothing()) statements.push(this.#statement(indent));
+    return statements;
+  }
+
+  /** Skips `do nothing`, which fills an empty block. */
+  #skipDoNothing(): boolean {
+    const cursor = new Cursor(this.#line!);
+    if (!cursor.skip('do')) return false;
+    cursor.word('nothing');
+    this.#endLine(cursor);
+    return true;
+  }
+
+  #statement(indent: number): Statement<string> {
+    const cursor = new Cursor(this.#line!);
+    return this.places.mark(this.#statementAt(cursor, indent), cursor.start);
+  }
+
+  #statementAt(cursor: Cursor, indent: number): Statement<string> {
+    if (cursor.skip('remove')) return this.#messages('remove', cursor);
+    if (cursor.skip('restore')) return this.#messages('restore', cursor);
+    if (cursor.skip('undo'))
+      return {
+        kind: 'undo',
+        body: cursor.is(':') ? this.#block(cursor, indent) : [this.#use(cursor)],
+      };
+    if (cursor.skip('for')) return this.#loop(cursor, indent);
+    if (cursor.skip('let')) return this.#let(cursor, indent);
+    if (cursor.skip('if')) return this.#condition(cursor, indent);
+    return cursor.isCall ? this.#use(cursor) : this.#proposal(cursor);
+  }
+
+  #use(cursor: Cursor): LemmaUse<string> {
+    const at = cursor.here;
+    const lemma = cursor.name('a lemma');
+    cursor.word('(');
+    const processes = cursor.is(')') || cursor.is(';') ? [] : this.#names(cursor);
+    const numbers: Sum<string>[] = [];
+    if (cursor.skip(';')) {
+      do numbers.push(this.#sum(cursor));
+      while (cursor.skip(','));
+    }
+    cursor.word(')', '"," and a process, ";" and a number, or ")"');
+    cursor.words('from round');
+    const round = this.#sum(cursor);
+    this.#endLine(cursor);
+    return this.places.mark({ kind: 'use', lemma, processes, round, numbers }, at);
+  }
+
+  #messages(kind: 'remove' | 'restore', cursor: Cursor): Messages<string> {
+    const [at, sender] = [cursor.here, cursor.name('the sender')];
+    cursor.word('→');
+    const receivers = this.#selection(cursor, 'the receivers');
+    cursor.words('in round');
+    const round = this.#sum(cursor);
+    return this.places.mark(
+      this.#witnessed(cursor, { kind, sender, receivers, round, witness: undefined }),
+      at,
+      'sender',
+    );
+  }
+
+  /** Parses an optional `, witness s` and the end of the line. */
+  #witnessed<Link extends { readonly witness: string | undefined }>(
+    cursor: Cursor,
+    link: Link,
+  ): Link {
+    if (!cursor.skip(',')) return this.#ended(cursor, link);
+    cursor.word('witness');
+    const at = cursor.here;
+    return this.#ended(
+      cursor,
+      this.places.mark({ ...link, witness: cursor.name('the witness') }, at, 'witness'),
+    );
+  }
+
+  #ended<T>(cursor: Cursor, value: T): T {
+    this.#endLine(cursor);
+    return value;
+  }
+
+  #proposal(cursor: Cursor): Statement<string> {
+    const process = cursor.name('a statement');
+    cursor.word('proposes');
+    const value = cursor.skip('1') ? 1 : 0;
+    if (value === 0) cursor.word('0', '0 or 1');
+    const proposal = { kind: 'propose', process, value, witness: undefined } as const;
+    return this.#witnessed<Proposal<string>>(cursor, proposal);
+  }
+
+  #loop(cursor: Cursor, indent: number): Loop<string> {
+    cursor.word('each');
+    const isEachOther = cursor.skip('other');
+    const [at, name] = [cursor.here, cursor.name('a name for the process')];
+    if (!isEachOther) cursor.word('of', '"of" and a set of processes');
+    const of: ProcessSelection<string> = isEachOther
+      ? { kind: 'others' }
+      : this.#selection(cursor, 'a set of processes');
+    cursor.word(',', '", lowest first" or ", highest first"');
+    const first = this.#lowestOrHighest(cursor);
+    cursor.word('first');
+    return this.places.mark(
+      { kind: 'for', name, of, first, body: this.#block(cursor, indent) },
+      at,
+      'name',
+    );
+  }
+
+  #let(cursor: Cursor, indent: number): Let<string> {
+    const [at, name] = [cursor.here, cursor.name('a name for the process')];
+    cursor.words('be the');
+    const end = this.#lowestOrHighest(cursor);
+    cursor.word('other');
+    this.#endLine(cursor);
+    return this.places.mark({ kind: 'let', name, end, body: this.#nested(indent) }, at, 'name');
+  }
+
+  #condition(cursor: Cursor, indent: number): Condition<string> {
+    const left = this.#sum(cursor);
+    const relation = RELATIONS.find((it) => cursor.skip(it));
+    if (relation === undefined) throw cursor.unexpected('"=", "<", "≤" or another relation');
+    const right = this.#sum(cursor);
+    const then = this.#block(cursor, indent);
+    const isElse = this.#line?.indent === indent && this.#startsWith('else');
+    const otherwise = isElse ? this.#otherwise(indent) : [];
+    return { kind: 'if', left, relation, right, then, otherwise };
+  }
+
+  #otherwise(indent: number): readonly Statement<string>[] {
+    const cursor = new Cursor(this.#line!);
+    cursor.word('else');
+    return this.#block(cursor, indent);
+  }
+
+  #lowestOrHighest(cursor: Cursor): End {
+    if (cursor.skip('lowest')) return 'lowest';
+    cursor.word('highest', '"lowest" or "highest"');
+    return 'highest';
+  }
+
+  /**
+   * Parses a set of processes: `p` or `{p, q}` (kind `named`), `others`, `the lowest 2 others`
+   * (kind `end`), or `others but the lowest 2` (kind `but`).
+   */
+  #selection(cursor: Cursor, expected: string): ProcessSelection<string> {
+    if (cursor.skip('{')) {
+      const processes = this.#names(cursor);
+      cursor.word('}');
+      return { kind: 'named', processes };
+    }
+    if (cursor.skip('others')) {
+      if (!cursor.skip('but')) return { kind: 'others' };
+      cursor.word('the');
+      return { kind: 'but', end: this.#lowestOrHighest(cursor), count: this.#count(cursor) };
+    }
+    if (cursor.skip('the')) {
+      const selection: ProcessSelection<string> = {
+        kind: 'end',
+        end: this.#lowestOrHighest(cursor),
+        count: this.#count(cursor),
+      };
+      if (!cursor.skip('other')) cursor.word('others', '"other" or "others"');
+      return selection;
+    }
+    const at = cursor.here;
+    return { kind: 'named', processes: this.places.mark([cursor.name(expected)], at, 0) };
+  }
+
+  /** Parses a process count, which defaults to one. */
+  #count(cursor: Cursor): Sum<string> {
+    return cursor.isSum ? this.#sum(cursor) : { constant: 1, plus: [], minus: [] };
+  }
+
+  #sum(cursor: Cursor): Sum<string> {
+    const at = cursor.here;
+    let constant = 0;
+    const [plus, minus]: [string[], string[]] = [[], []];
+    let isMinus = cursor.skip('-');
+    for (;;) {
+      const digits = cursor.digits();
+      if (digits === undefined)
+        (isMinus ? minus : plus).push(cursor.name('a number such as "k+1"'));
+      else constant += isMinus ? -digits : digits;
+      if (cursor.skip('+')) isMinus = false;
+      else if (cursor.skip('-')) isMinus = true;
+      else return this.places.mark({ constant, plus, minus }, at);
+    }
+  }
+
+  get #line(): Line | undefined {
+    return this.lines[this.#lineIndex];
+  }
+
+  /** Whether the next line begins with this word. */
+  #startsWith(word: string): boolean {
+    return this.#line !== undefined && new Cursor(this.#line).is(word);
+  }
+
+  /** A cursor on the next line, which must exist and have this indentation. */
+  #beginLine(indent: number, expected: string): Cursor {
+    if (this.#line?.indent !== indent) throw this.#unexpected(expected);
+    return new Cursor(this.#line);
+  }
+
+  #endLine(cursor: Cursor): void {
+    cursor.expectEnd();
+    this.#lineIndex++;
+  }
+
+  #unexpected(expected: string, hint?: string): ParseError {
+    if (this.#line) return new Cursor(this.#line).unexpected(expected, hint);
+    return new ParseError(
+      diagnosticOf(
+        'format.syntax',
+        this.end,
+        `expected ${expected}, found the end of the file`,
+        hint,
+      ),
+    );
+  }
+}

@@ -1,0 +1,31 @@
+import type { Model, Path } from '../../../kernel/model/model.js';
+import type { Proof } from '../../../kernel/proof/proof.js';
+import { type Invalid, invalid, type Position } from '../../../support/input/diagnostic.js';
+import { resolve } from '../resolve.js';
+
+/** A parsed proof. */
+export interface ReadProof {
+  readonly kind: 'proof';
+  /** The proof with its names as written. */
+  readonly written: Proof<string>;
+  /** The proof with names resolved to the indices that the checker uses. */
+  readonly proof: Proof<number>;
+  /** The model that the file declares, if any. */
+  readonly model: Model | undefined;
+  /** The source position of a part. */
+  readonly at: (path: Path) => Position;
+}
+
+export type ProofResult = ReadProof | Invalid;
+
+/** Resolves the names of a proof. */
+export function resolved(
+  written: Proof<string>,
+  model: Model | undefined,
+  at: (path: Path) => Position,
+): ProofResult {
+  const result = resolve(written);
+  if (result.kind === 'resolved') return { kind: 'proof', written, proof: result.proof, model, at };
+  const { code, path, message } = result.fault;
+  return invalid(code, at(path), message);
+}

@@ -1,0 +1,188 @@
+import {
+  type Diagnostic,
+  diagnosticOf,
+  type Invalid,
+  invalid,
+  type Position,
+  toInvalid,
+} from '../../../support/input/diagnostic.js';
+import type { TextLine } from '../../../support/input/lines.js';
+import { quote } from '../../../support/text/json.js';
+
+/** A tokenised line of a proof. */
+export interface Line {
+  readonly number: number;
+  /** The number of leading spaces. */
+  readonly indent: number;
+  readonly tokens: readonly Token[];
+  /** The column after the last token. */
+  readonly end: number;
+}
+
+export interface Token {
+  readonly kind: 'word' | 'number' | 'sign';
+  /** The normalised spelling, using →, ≤, ≥, ≠ and an ASCII minus. */
+  readonly text: string;
+  readonly column: number;
+}
+
+const WORD = /(?<word>[\p{L}_][\p{L}\p{N}_]*)/u;
+const SYMBOL = /(?<sign>->|→|<=|>=|!=|[≤≥≠<>=(){},;:+−-])/u;
+const TOKEN = new RegExp(`\\s*(?:${WORD.source}|(?<number>\\d+)|${SYMBOL.source})`, 'uy');
+
+const SPELLINGS: ReadonlyMap<string, string> = new Map([
+  ['->', '→'],
+  ['<=', '≤'],
+  ['>=', '≥'],
+  ['!=', '≠'],
+  ['−', '-'],
+]);
+
+/** Splits a line into tokens. */
+export function tokenize({ text, indent, number }: TextLine): Line | Invalid {
+  const tab = text.slice(0, indent).search(/[^ ]/);
+  if (tab >= 0)
+    return invalid(
+      'format.syntax',
+      { line: number, column: tab + 1 },
+      'tabs are not allowed in indentation',
+      'indent with spaces',
+    );
+  const tokens: Token[] = [];
+  TOKEN.lastIndex = 0;
+  while (TOKEN.lastIndex < text.length) {
+    const from = TOKEN.lastIndex;
+    const match = TOKEN.exec(text);
+    if (match === null) return unexpectedCharacter(text, from, number);
+    const { word, number: digits, sign } = match.groups!;
+    const found = word ?? digits ?? sign!;
+    const column = TOKEN.lastIndex - found.length + 1;
+    tokens.push({
+      kind: word ? 'word' : digits ? 'number' : 'sign',
+      text: SPELLINGS.get(found) ?? found,
+      column,
+    });
+  }
+  return { number, indent, tokens, end: text.length + 1 };
+}
+
+function unexpectedCharacter(text: string, from: number, line: number): Invalid {
+  const start = from + text.slice(from).search(/\S/);
+  const character = [...text.slice(start)][0]!;
+  return invalid(
+    'format.syntax',
+    { line, column: start + 1 },
+    `unexpected character ${quote(character)}`,
+  );
+}
+
+/** The keywords, which cannot be used as names. */
+export const KEYWORDS = new Set(
+  (
+    'all and be but do each else fails first for from highest if in is lemma let lowest nobody ' +
+    'nothing of other others proposes reaches remove restore round silent the theorem to undo ' +
+    'witness'
+  ).split(' '),
+);
+
+/** Maximum number of digits in a number. */
+const MAX_DIGITS = 9;
+
+/** Unwinds the parser on a syntax error. `attempt` always catches it. */
+export class ParseError extends Error {
+  constructor(readonly diagnostic: Diagnostic) {
+    super(diagnostic.message);
+  }
+}
+
+/** Runs a parser, and returns its result or its diagnostic. */
+export function attempt<T>(parse: () => T): T | Invalid {
+  try {
+    return parse();
+  } catch (error) {
+    if (error instanceof ParseError) return toInvalid(error.diagnostic);
+    throw error;
+  }
+}
+
+/** Reads one line token by token. */
+export class Cursor {
+  #next = 0;
+
+  constructor(readonly line: Line) {}
+
+  /** The position of the start of the line. */
+  get start(): Position {
+    return { line: this.line.number, column: this.line.indent + 1 };
+  }
+
+  /** The position of the next token, or of the end of the line. */
+  get here(): Position {
+    return { line: this.line.number, column: this.#token?.column ?? this.line.end };
+  }
+
+  is(text: string): boolean {
+    return this.#token?.text === text;
+  }
+
+  /** Whether a name and an opening parenthesis come next. */
+  get isCall(): boolean {
+    return this.#token?.kind === 'word' && this.line.tokens[this.#next + 1]?.text === '(';
+  }
+
+  /** Whether a sum may begin here. */
+  get isSum(): boolean {
+    return (
+      this.#token?.kind === 'number' ||
+      this.is('-') ||
+      (this.#token?.kind === 'word' && !KEYWORDS.has(this.#token.text))
+    );
+  }
+
+  skip(text: string): boolean {
+    const found = this.is(text);
+    if (found) this.#next++;
+    return found;
+  }
+
+  word(text: string, expected = `"${text}"`): void {
+    if (!this.skip(text)) throw this.unexpected(expected);
+  }
+
+  words(text: string): void {
+    for (const word of text.split(' ')) this.word(word, `"${text}"`);
+  }
+
+  name(expected: string): string {
+    const token = this.#token;
+    if (token?.kind !== 'word') throw this.unexpected(expected);
+    if (KEYWORDS.has(token.text))
+      throw this.unexpected(expected, `"${token.text}" is a keyword and cannot be used as a name`);
+    this.#next++;
+    return token.text;
+  }
+
+  /** A number, if one comes next. */
+  digits(): number | undefined {
+    const token = this.#token;
+    if (token?.kind !== 'number') return undefined;
+    if (token.text.length > MAX_DIGITS) throw this.unexpected('a smaller number');
+    this.#next++;
+    return Number(token.text);
+  }
+
+  expectEnd(): void {
+    if (this.#token) throw this.unexpected('the end of the line');
+  }
+
+  unexpected(expected: string, hint?: string): ParseError {
+    const found = this.#token === undefined ? 'the end of the line' : quote(this.#token.text);
+    return new ParseError(
+      diagnosticOf('format.syntax', this.here, `expected ${expected}, found ${found}`, hint),
+    );
+  }
+
+  get #token(): Token | undefined {
+    return this.line.tokens[this.#next];
+  }
+}

@@ -1,0 +1,96 @@
+import { FAILURE_SIGN } from '../../model/failures/omissions.js';
+import { NAME_LETTER, withPlainScripts } from '../../model/notation/letters.js';
+import { SCRIPT_LETTERS } from '../../model/notation/math-alphabets.js';
+import { EditedText } from '../../support/input/edited-text.js';
+import { type TextLine, textLine, typedPosition, typedSpan } from '../../support/input/lines.js';
+import type { Reading } from '../../support/input/reading.js';
+import { normalizeLine } from '../../support/text/lookalike.js';
+import { MARKUP, PROCESS, SIMILAR, TITLE_NOTE } from './markup-rules.js';
+
+/** Reports that text at an offset in the line was reinterpreted. */
+type Note = (offset: number, message: string, found?: string) => void;
+
+/**
+ * Turns a chain line that is written in LaTeX or Typst, as a list item or as a table row into plain
+ * notation. A line that holds only markup, such as a table rule, becomes blank.
+ *
+ * No rule drops a witness, an input or a failure: unknown markup stays and is a syntax error.
+ */
+export function plainNotation(text: string): string {
+  return withoutMarkup(text, () => undefined).text;
+}
+
+/** Like `plainNotation`, but keeps the positions. Returns undefined if only markup is there. */
+export function plainLine(line: TextLine, reading: Reading): TextLine | undefined {
+  const note: Note = (offset, message) => reading.note(typedPosition(line, offset), message);
+  const { text, spanOf } = withoutMarkup(line.text, note);
+  const plain = textLine(text, line.number);
+  const typedAt: TextLine['typedAt'] = (offset) => {
+    const { from, to } = spanOf(offset);
+    return { ...typedSpan(line, from), to: typedSpan(line, to - 1).to };
+  };
+  return plain && { ...plain, comment: line.comment, wraps: line.wraps, typedAt };
+}
+
+/** The title that was removed from a line, such as `Lemma 1` for `\textbf{Lemma 1:}`. */
+export function titleOf(line: TextLine): string | undefined {
+  if (line.typedAt === undefined) return undefined;
+  let title: string | undefined;
+  withoutMarkup(line.typedAt(line.indent).typed, (_, message, found) => {
+    if (message === TITLE_NOTE) title = found?.trim().slice(0, -1);
+  });
+  return title;
+}
+
+function withoutMarkup(text: string, note: Note): EditedText {
+  let plain = withPlainScripts(new EditedText(text)).replace(
+    NAME_OR_OTHER,
+    ([found, name], offset) =>
+      name ?? normalizeLine(found, (at, message) => note(offset + at, message)),
+  );
+  if (text.length > MAX_MARKUP_LENGTH || UNMARKED.test(plain.text)) return plain;
+  for (const { message, rules } of MARKUP)
+    for (const [pattern, write] of rules)
+      plain = plain.replace(pattern, ([found, group = ''], offset) => {
+        note(offset, message, found);
+        return write(group, found);
+      });
+  return plain;
+}
+
+/**
+ * Returns the separator that joins two lines of plain notation if `next` continues a wrapped
+ * `line`. One of the two is never valid on its own, so joining cannot change a valid chain.
+ */
+export function wrapSeparator(line: string, next: string): string | undefined {
+  const [end, start] = [line.trim(), next.trim()];
+  if (FAILURE.test(start)) return ' ';
+  if (TRAILING_SIGN.test(end)) return EXECUTION.test(start) ? ' ' : undefined;
+  const isInList = /\d[,:-]$/.test(end) ? /^p\d/ : /^[,:-]p\d+(?:$|,|\s+p)/;
+  return isInList.test(start) ? '' : undefined;
+}
+
+const FAILURE = new RegExp(String.raw`^(?:${PROCESS})${FAILURE_SIGN}[\da-z{]`);
+const TRAILING_SIGN = new RegExp(`(?:[~≈](?:${PROCESS})?|=)$`);
+const EXECUTION = new RegExp(String.raw`^(?:[\d…]|${NAME_LETTER})`, 'u');
+
+/** A ρ only looks like a p if it fails, follows a failure, or is the witness of a sign. */
+const RHO_INDEX = String.raw`_?(?:\{[^\{\}]*\}|[\w₀-₉]+)`;
+const RHO_AS_NAME =
+  `(?<!${FAILURE_SIGN}(?:(?!${SIMILAR})[^=∼]){0,99})ρ(?!${RHO_INDEX}${FAILURE_SIGN})` +
+  String.raw`(?!(?<=(?:^|\s)[~≈∼]ρ)\d+\s*$)` +
+  String.raw`(?!(?<=[~≈∼_\{\|]\s?ρ)${RHO_INDEX}[\s\|\}$]+` +
+  String.raw`(?:\x60|\\(?:text|math)[a-z]*\{)?(?:\d|${NAME_LETTER}))`;
+
+/** The first group is part of a name. A prime is no quotation mark, unless it closes one. */
+const NAME_OR_OTHER = new RegExp(
+  String.raw`((?<!(?:^|[\s~≈=])['‘][^'‘’]{0,99})${NAME_LETTER}['′’]+|(?=ρ)${RHO_AS_NAME}|` +
+    String.raw`[${SCRIPT_LETTERS.join('')}])|P[\d₀-₉]|[^\w ]`,
+  'gu',
+);
+
+/** The usual lines of a chain, which no rule would change. */
+const UNMARKED = /^ *(?:~[\dp @:,!?/-]*\d)?$/;
+
+/** Some patterns take quadratic time, so longer lines keep their markup. */
+const MAX_MARKUP_LENGTH = 2000;

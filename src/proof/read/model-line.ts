@@ -1,0 +1,93 @@
+import {
+  type AgreementProblem,
+  type Failures,
+  type Model,
+  modelFault,
+} from '../../kernel/model/model.js';
+import { chainProblem, type Validity } from '../../model/problem/problem.js';
+import { questionOf, statedProblem } from '../../model/problem/question.js';
+import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
+import type { ModelGrammar, ModelLine } from '../../support/input/header.js';
+
+/* The model line of a chain, such as `n=3 f=1 rounds=1`. */
+
+/** What the caller knows about a chain's model. It supplies whatever the text lacks. */
+export interface SuppliedModel extends Partial<Model> {
+  /** Whether `n` replaces the one in the text. */
+  readonly overridesN?: boolean | undefined;
+  /** The problem of a chain whose model states none. */
+  readonly defaultProblem?: AgreementProblem | undefined;
+}
+
+export function withDefaultProblem(stated: Model, { defaultProblem }: SuppliedModel): Model {
+  const { problem: own, ...model } = stated;
+  const problem = chainProblem(own ?? defaultProblem);
+  return { ...model, ...(problem && { problem }) };
+}
+
+const SIZE_KEYS = ['n', 'f'] as const;
+const PROBLEM_KEYS = ['validity', 'uniform', 'deadline'];
+
+/** The keys that versions 1 and 2 do not have. */
+const LATER_KEYS = [['failures', 'values', ...PROBLEM_KEYS], PROBLEM_KEYS];
+
+export function modelGrammar(version: number, supplied: SuppliedModel): ModelGrammar {
+  return {
+    needed: SIZE_KEYS.filter((key) => supplied[key] === undefined),
+    optional: [...SIZE_KEYS, 'rounds', 'failures', 'values', 'first', ...PROBLEM_KEYS],
+    later: LATER_KEYS[version - 1] ?? [],
+    aliases: { t: 'f', r: 'rounds' },
+    words: ['failures', 'validity', 'uniform'],
+    lists: ['deadline'],
+    example: 'n=3 f=1 rounds=1',
+    mayBeMissing: completeModel(supplied) !== undefined,
+  };
+}
+
+/** The supplied model, if it is valid and can replace the whole model line. */
+export function completeModel(supplied: SuppliedModel): Model | undefined {
+  const { overridesN: _, defaultProblem: __, ...model } = supplied;
+  const isComplete = [model.n, model.f, model.rounds].every((it) => it !== undefined);
+  return isComplete && !modelFault(model as Model) ? (model as Model) : undefined;
+}
+
+/** Whether the text numbers its processes from p0 or from p1. */
+export function firstOfLine(line: ModelLine, usual: number): number | Diagnostic {
+  const first = line.number('first') ?? usual;
+  return first > 1
+    ? diagnosticOf('format.schema', line.at('first'), 'first must be 0 or 1')
+    : first;
+}
+
+export function isPartial(line: ModelLine): boolean {
+  return SIZE_KEYS.some((key) => line.word(key) === undefined);
+}
+
+/** A line that has n and f is a whole model, so its other fields then get their own defaults. */
+export function chainModel(line: ModelLine, supplied: SuppliedModel): Model {
+  const model = modelOfLine(line, isPartial(line) ? supplied : {});
+  return { ...model, ...(supplied.overridesN && { n: supplied.n! }), ...problemOfLine(line) };
+}
+
+export function modelOfLine(line: ModelLine, defaults: Partial<Model> = {}): Model {
+  const f = line.number('f') ?? defaults.f!;
+  const failures = (line.word('failures') as Failures | undefined) ?? defaults.failures;
+  const values = line.number('values') ?? defaults.values;
+  return {
+    n: line.number('n') ?? defaults.n!,
+    f,
+    rounds: line.number('rounds') ?? defaults.rounds ?? f,
+    ...(failures === undefined ? {} : { failures }),
+    ...(values === undefined ? {} : { values }),
+  };
+}
+
+function problemOfLine(line: ModelLine): Pick<Model, 'problem'> {
+  if (PROBLEM_KEYS.every((key) => line.word(key) === undefined)) return {};
+  const question = questionOf({
+    validity: line.word('validity') as Validity | undefined,
+    uniform: /1|true/i.test(line.word('uniform') ?? ''),
+    deadline: line.numbers('deadline'),
+  });
+  return { problem: statedProblem(question) ?? { validity: 'weak' } };
+}

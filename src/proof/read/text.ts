@@ -1,0 +1,168 @@
+import type { Model } from '../../kernel/model/model.js';
+import { Definitions } from '../../model/notation/definitions.js';
+import { modelDiagnostic } from '../../model/notation/explain-execution.js';
+import {
+  type Diagnostic,
+  diagnosticOf,
+  type Invalid,
+  invalid,
+  type Position,
+} from '../../support/input/diagnostic.js';
+import type { ModelGrammar, ModelLine } from '../../support/input/header.js';
+import { type TextLine, typedPosition, typedSpan } from '../../support/input/lines.js';
+import type { Reading } from '../../support/input/reading.js';
+import type { FastPath, TextGrammar } from '../../support/input/text-reader.js';
+import { plainLine, plainNotation, wrapSeparator } from './markup.js';
+import {
+  chainModel,
+  completeModel,
+  firstOfLine,
+  isPartial,
+  modelGrammar,
+  type SuppliedModel,
+  withDefaultProblem,
+} from './model-line.js';
+import { parseLine } from './parse-line.js';
+import type { ChainHeader, Unreadable } from './step.js';
+import type { ParsedTerm } from './terms.js';
+
+export const NO_MODEL = 'the chain has no model';
+
+const FORMULA_END = /^\s*(?:\$\$?|\\\]|\\end\{[^{}]*\})\s*$/;
+
+/** Makes something of the lines below the model: the steps of a plain chain, or statements. */
+export interface ChainBody<Result> {
+  readonly definitions: Definitions;
+  /** The number of executions so far. */
+  readonly count: number;
+  /** Whether the next line may be a single execution without a sign. */
+  readonly mayStandAlone: boolean;
+  readonly fastPath?: FastPath<Result>;
+  /** Takes the terms of a line, or the reason why it has none. A result stops the reading. */
+  add(line: Iterable<ParsedTerm> | Unreadable): Result | Invalid | undefined;
+  comment?(text: string): void;
+  /** Takes the number of a line that only closes a displayed formula, as `\]` does. */
+  closeFormula?(line: number): void;
+  end(end: Position): Result | Invalid;
+}
+
+/**
+ * The text format of chains (docs/reference/notation.md). It parses the model line, and then splits
+ * each line into terms for the body that `start` returns.
+ */
+export class ChainGrammar<Result, Body extends ChainBody<Result>> implements TextGrammar<Result> {
+  readonly format = 'chain';
+  readonly hasPercentComments = true;
+  /** Both are set once the model is known. */
+  body: Body | undefined;
+  fastPath: FastPath<Result> | undefined;
+  #hasT = false;
+
+  constructor(
+    readonly supplied: SuppliedModel,
+    readonly reading: Reading,
+    readonly start: (header: ChainHeader) => Body,
+  ) {}
+
+  get isModelKnown(): boolean {
+    return completeModel(this.supplied) !== undefined;
+  }
+
+  modelLine(version: number): ModelGrammar {
+    return modelGrammar(version, this.supplied);
+  }
+
+  missingModel(lines: readonly TextLine[]): Invalid | undefined {
+    if (!lines.some(({ text }) => /[~≈]/.test(plainNotation(text)))) return undefined;
+    const [line] = lines as [TextLine];
+    const hint = 'add a line such as "n=4 f=1" above the chain';
+    return invalid('format.syntax', typedPosition(line, line.indent), NO_MODEL, hint);
+  }
+
+  model(line: ModelLine): Diagnostic | undefined {
+    if (!/^(0*[01]|true|false)$/i.test(line.word('uniform') ?? '0'))
+      return diagnosticOf('format.schema', line.at('uniform'), 'uniform must be 0 or 1');
+    const model = withDefaultProblem(chainModel(line, this.supplied), this.supplied);
+    const fault = modelDiagnostic(model, line.at);
+    if (fault) return fault;
+    const first = firstOfLine(line, this.reading.first);
+    if (typeof first !== 'number') return first;
+    this.reading.first = first;
+    this.#hasT = line.keyOf('f') === 't';
+    this.#start(model, (key) => line.at(key), isPartial(line));
+    return undefined;
+  }
+
+  #start(model: Model, at: (key: string) => Position, isPartialLine: boolean): Body {
+    const definitions = new Definitions(model, this.reading.first);
+    const header = { model, definitions, isPartial: isPartialLine };
+    this.body = this.start({ ...header, at: (path) => at(String(path[0])) });
+    this.fastPath = this.body.fastPath;
+    return this.body;
+  }
+
+  /** Without a model line, the body starts at its first line. */
+  #bodyAt(line: number): Body {
+    return (
+      this.body ?? this.#start(completeModel(this.supplied)!, () => ({ line, column: 1 }), false)
+    );
+  }
+
+  line(line: TextLine): Result | Invalid | undefined {
+    const body = this.#bodyAt(line.number);
+    if (FORMULA_END.test(line.text)) body.closeFormula?.(line.number);
+    return body.add(this.#parseLeniently(line, body));
+  }
+
+  /** Joins a wrapped line with `next`. Returns undefined if `next` does not continue it. */
+  join(line: TextLine, next: TextLine): TextLine | undefined {
+    if (next.text[next.indent] === '~') return undefined;
+    const [head, tail] = [plainNotation(line.text), plainNotation(next.text)];
+    const separator = wrapSeparator(head, tail);
+    if (separator === undefined || head.trim() === '') return undefined;
+    const [first, second] = [plainLine(line, this.reading)!, plainLine(next, this.reading)!];
+    const { indent } = second;
+    this.reading.note(typedPosition(second, indent), 'a wrapped line was joined');
+    const start = first.text.length + separator.length;
+    return {
+      ...first,
+      text: first.text + separator + second.text.slice(indent),
+      comment: next.comment,
+      wraps: (line.wraps ?? 0) + 1,
+      typedAt: (offset) =>
+        offset < start ? typedSpan(first, offset) : typedSpan(second, offset - start + indent),
+    };
+  }
+
+  comment(text: string): void {
+    this.body?.comment?.(text);
+  }
+
+  /** Parses a line as it is, or else without its markup. */
+  #parseLeniently(line: TextLine, body: Body): Iterable<ParsedTerm> | Unreadable {
+    const { count, mayStandAlone, definitions } = body;
+    const context = { model: definitions.model, first: definitions.first, count, mayStandAlone };
+    const result = parseLine(this.#withF(line), context);
+    const isSyntaxError = 'kind' in result && result.diagnostic.code === 'format.syntax';
+    if (!isSyntaxError || this.reading.isStrict) return result;
+    const plain = plainLine(line, this.reading);
+    if (plain) return parseLine(this.#withF(plain), { ...context, isPlain: true });
+    // After the first execution, a table row of words is not a header and may represent a link.
+    return count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : [];
+  }
+
+  /** If the model line calls the number of failures t, then so does the text. */
+  #withF(line: TextLine): TextLine {
+    if (!this.#hasT) return line;
+    const plain =
+      line.text.includes('ₜ') && !this.reading.isStrict ? plainLine(line, this.reading)! : line;
+    const text = plain.text
+      .replace(/(?<![a-zA-Z\\.])t(?![a-oq-zA-Z])|(?<=\.\.)t\b/g, 'f')
+      .replaceAll('ᵗ', 'ᶠ');
+    return { ...plain, text, typedAt: (offset) => typedSpan(plain, offset) };
+  }
+
+  end(end: Position): Result | Invalid {
+    return this.#bodyAt(end.line).end(end);
+  }
+}

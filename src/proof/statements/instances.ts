@@ -1,0 +1,179 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type {
+  Assignments,
+  CappedVariable,
+  Constraints,
+  VariableAssignment,
+} from '../../model/notation/assignments.js';
+import type { ClauseCondition } from '../../model/notation/clause.js';
+import { conditionOn } from '../../model/notation/clause.js';
+import type { Definitions } from '../../model/notation/definitions.js';
+import { processRegion } from '../../model/notation/existence.js';
+import {
+  type IndexSum,
+  type IndexValues,
+  modelValues,
+} from '../../model/notation/index-expression.js';
+import { executionOf, instantiate } from '../../model/notation/instantiate.js';
+import { type Invalid, invalid } from '../../support/input/diagnostic.js';
+import { grouped } from '../../support/text/count.js';
+import { LimitReached, type Work } from '../../support/work.js';
+import type { ReadStep, Unreadable } from '../read/step.js';
+import type { StepBuilder } from '../read/step-builder.js';
+import { noInstance } from './no-instance.js';
+import { placeOf, tooManyAssignments } from './read-statements.js';
+import type { ChainStatement } from './statement.js';
+
+/** The maximum number of executions in all instances. They take about half a gigabyte. */
+export const MAX_EXECUTIONS = 1_000_000;
+
+/** An execution with more inputs and receivers than this counts as several. */
+export const USUAL_SIZE = 40;
+
+/** The number of instances between two pauses. */
+export const PAUSE_INTERVAL = 64;
+
+/** A statement with values for its variables. */
+export interface StatementInstance {
+  readonly statement: ChainStatement;
+  /** Undefined if the statement has no variables. */
+  readonly variables: IndexValues | undefined;
+  /** The execution of each term that has one, unless there was no room for them. */
+  readonly executions: readonly (Execution | undefined)[];
+}
+
+/** A statement and its instances, of which there is at least one. */
+export interface InstanceList {
+  readonly statement: ChainStatement;
+  readonly instances: readonly StatementInstance[];
+  /** The variables that could take infinitely many values, and have been stopped. */
+  readonly capped: readonly CappedVariable[];
+}
+
+/** What is left of the limits on a file. */
+export interface InstanceRoom {
+  readonly assignments: Assignments;
+  instances: number;
+  executions: number;
+}
+
+export function wholeRoom(assignments: Assignments): InstanceRoom {
+  return { assignments, instances: MAX_EXECUTIONS / 2, executions: MAX_EXECUTIONS };
+}
+
+/** Finds the instances of a statement, and builds their executions. */
+export function* instancesWithin(
+  room: InstanceRoom,
+  statement: ChainStatement,
+  definitions: Definitions,
+): Work<InstanceList | Invalid> {
+  const { assignments } = room;
+  const instances: StatementInstance[] = [];
+  try {
+    for (const found of assignments.of(constraintsOf(statement, definitions))) {
+      if (found === undefined || room.instances % PAUSE_INTERVAL === 0) yield 0;
+      if (found === undefined) continue;
+      if (--room.instances < 0) return tooManyExecutions(statement);
+      const executions = room.executions < 0 ? [] : build(statement, found, definitions, room);
+      instances.push({ statement, variables: variablesIn(statement, found), executions });
+    }
+  } catch (error) {
+    if (error instanceof LimitReached) return tooManyAssignments(placeOf(statement.terms[0]!));
+    throw error;
+  }
+  const { capped } = assignments;
+  return instances.length > 0
+    ? { statement, instances, capped }
+    : noInstance(statement, definitions, assignments);
+}
+
+export function variablesIn(
+  { variables }: ChainStatement,
+  found: VariableAssignment,
+): IndexValues | undefined {
+  return variables.length > 0 ? found.values : undefined;
+}
+
+/**
+ * An assignment is skipped if one of its executions or witnesses does not exist. But if the clause
+ * bounds every variable, the author has asked for each assignment, and reading it reports the
+ * error.
+ */
+export function constraintsOf(statement: ChainStatement, definitions: Definitions): Constraints {
+  const { terms, patterns, variables, conditions, inherited } = statement;
+  if (variables.every((it) => isBounded(it, conditions)))
+    return { variables, conditions, patterns: [] };
+  const witnesses = terms.flatMap(({ witness }) =>
+    witness?.variables.length ? witnessExists(witness, definitions) : [],
+  );
+  return {
+    variables,
+    conditions: [...conditions, ...inherited, ...witnesses],
+    patterns: patterns.filter((it) => it !== undefined),
+  };
+}
+
+/** Whether conditions bound a variable on both sides. */
+export function isBounded(variable: string, conditions: readonly ClauseCondition[]): boolean {
+  const sides = ['lower', 'upper'] as const;
+  return sides.every((side) => conditions.some((it) => it[side].includes(variable)));
+}
+
+function witnessExists(witness: IndexSum, { model, first }: Definitions): ClauseCondition {
+  const isProcess = (values: IndexValues): boolean =>
+    witness.valueIn(values) >= first && witness.valueIn(values) < first + model.n;
+  return {
+    ...conditionOn(witness.variables, isProcess),
+    whyNot: (values) => `there is no witness p${witness.valueIn(values)}`,
+    region: processRegion(witness, first),
+  };
+}
+
+/** Builds the executions of an instance for as long as there is room for them. */
+function build(
+  { patterns }: ChainStatement,
+  { values, instanceOf }: VariableAssignment,
+  definitions: Definitions,
+  room: InstanceRoom,
+): StatementInstance['executions'] {
+  return patterns.map((pattern) => {
+    const instance =
+      pattern &&
+      (instanceOf(pattern) ??
+        instantiate(pattern, { ...modelValues(definitions.model), ...values }, definitions));
+    if (instance?.kind !== 'existing') return undefined;
+    room.executions -= Math.max(1, instance.size / USUAL_SIZE);
+    const built = room.executions < 0 ? undefined : instance.build();
+    return built && 'inputs' in built ? built : undefined;
+  });
+}
+
+/** The steps of an instance. The builder explains why a term has no execution. */
+export function* stepsOf(
+  { statement, variables, executions }: StatementInstance,
+  builder: StepBuilder,
+): Generator<ReadStep | Unreadable> {
+  const { terms } = statement;
+  for (let i = 0; i < terms.length; i++)
+    for (const step of builder.build(terms[i]!, variables, executions[i])) yield step;
+}
+
+/** The execution of an instance's term, if it has one. A negative index counts from the end. */
+export function executionAt(
+  { statement, variables, executions }: StatementInstance,
+  index: number,
+  definitions: Definitions,
+): Execution | undefined {
+  const pattern = statement.patterns.at(index);
+  return executions.at(index) ?? (pattern && executionOf(pattern, variables, definitions));
+}
+
+export function tooManyExecutions({ terms }: ChainStatement): Invalid {
+  return invalid(
+    'chain.too-large',
+    placeOf(terms[0]!),
+    `the instances up to here have more than ${grouped(MAX_EXECUTIONS)} executions, counting ` +
+      'large ones as several',
+    'use fewer processes or rounds, or write a proof with lemmas, which has no such limit',
+  );
+}

@@ -1,0 +1,209 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { faultyIn } from '../../model/failures/omissions.js';
+import { type Definitions, indicesOf, isTextbookName } from '../../model/notation/definitions.js';
+import {
+  IndexSum,
+  type IndexValues,
+  modelValues,
+  variablesOf,
+} from '../../model/notation/index-expression.js';
+import { executionOf } from '../../model/notation/instantiate.js';
+import { briefExecution, formatExecution } from '../../model/notation/notation.js';
+import {
+  type ExecutionPattern,
+  formatName,
+  formatPattern,
+  type NamePattern,
+} from '../../model/notation/pattern.js';
+import { canonical, isSame } from '../../model/notation/same-execution.js';
+import { LinkTest } from '../../similarity/link/link-test.js';
+import { variablesText } from '../../support/input/diagnostic.js';
+import { LimitReached } from '../../support/work.js';
+import type { FileInstances } from './file-instances.js';
+import type { InstanceList } from './instances.js';
+import { NeighbourIndex } from './neighbours.js';
+import { placeOf } from './read-statements.js';
+import type { StatedGraph } from './stated-graph.js';
+import { whySkipped } from './values.js';
+
+/*
+ * Says where a file's links break off. The missing link starts at the farthest execution that they
+ * reach, and leads by one change to another execution that the file names. A path with the fewest
+ * unstated links would be of no use, because it takes shortcuts that the author never meant.
+ */
+
+interface NamedExecution {
+  readonly execution: Execution;
+  /** Its shortest names. A range that skips a process gives two members the same execution. */
+  readonly names: string[];
+}
+
+const MAX_NAMES = 8;
+
+type LinkEnds = readonly [Execution, Execution];
+
+/** The maximum number of inputs and receivers in the members of families that are considered. */
+const MAX_MEMBER_SIZE = 5_000_000;
+
+/** A sentence without its full stop, or undefined if the links lead from one end to the other. */
+export function breakOffText(
+  file: FileInstances,
+  graph: StatedGraph,
+  [start, end]: readonly [Execution, Execution],
+  model: Model,
+): string | undefined {
+  const { definitions } = file.text;
+  const startNode = graph.find(start, model.rounds);
+  const nodes = startNode === undefined ? [] : graph.reachedFrom(startNode);
+  const isReached = new Set<number | undefined>(nodes);
+  if (isReached.has(graph.find(end, model.rounds))) return undefined;
+  const named = namedExecutions(file, graph, [start, end]);
+  const reached = [start, ...nodes.slice(1).map((it) => graph.nodes[it]!.execution)];
+  const others = [...named.values()]
+    .map((it) => it.execution)
+    .filter(
+      (it) => !isReached.has(graph.find(it, model.rounds)) && !isSame(it, start, model.rounds),
+    );
+  const index = new NeighbourIndex(model, others);
+  const [from, to] = missingLink(reached, index) ?? [reached.at(-1)!];
+  const [here, there] = similarNames(
+    named.get(formatExecution(from))!,
+    named.get(formatExecution(to ?? index.closestTo(from) ?? end))!,
+  );
+  const lead =
+    reached.length > 1 ? `the links lead as far as ${here}` : `no stated link leaves ${here}`;
+  if (to === undefined) return `${lead}, and no statements give ${here} ≈ ${there}`;
+  const link = `${here} ~ ${there}`;
+  const skipped = file.lists.map((it) => skippedInstance(it, from, to, definitions)).find(Boolean);
+  return skipped ? `${lead}; ${link} ${skipped}` : `${lead}, and no statement gives ${link}`;
+}
+
+/** The names whose indices are closest, and then smallest, as in the lemma that would link them. */
+function similarNames(one: NamedExecution, other: NamedExecution): readonly [string, string] {
+  const indices = (name: string): readonly number[] => name.match(/\d+/g)?.map(Number) ?? [];
+  const distance = (a: string, b: string): number =>
+    indices(a).reduce((sum, index, i) => sum + Math.abs(index - (indices(b)[i] ?? index)), 0);
+  const pairs = one.names.toSorted().flatMap((a) => other.names.map((b) => [a, b] as const));
+  return pairs.sort((p, q) => distance(...p) - distance(...q))[0]!;
+}
+
+/** The farthest one. If that changes an input, one with fewer failures is likelier to be meant. */
+function missingLink(reached: readonly Execution[], index: NeighbourIndex): LinkEnds | undefined {
+  const farthest = firstLink(reached.toReversed(), index, () => true);
+  const changesInput = ([from, to]: LinkEnds): boolean => from.inputs.join() !== to.inputs.join();
+  if (farthest === undefined || !changesInput(farthest)) return farthest;
+  const simplest = reached.toReversed().sort((a, b) => faultyIn(a).size - faultyIn(b).size);
+  return firstLink(simplest, index, changesInput) ?? farthest;
+}
+
+function firstLink(
+  starts: readonly Execution[],
+  index: NeighbourIndex,
+  isWanted: (link: LinkEnds) => boolean,
+): LinkEnds | undefined {
+  const test = new LinkTest(index.model);
+  for (const from of starts) {
+    if (index.isExhausted) break;
+    const isLink = (to: Execution): boolean =>
+      isWanted([from, to]) && test.isLink(from, to, undefined) === true;
+    const to = index.neighboursOf(from).find(isLink);
+    if (to) return [from, to];
+  }
+  return undefined;
+}
+
+/** The executions that a file mentions or defines, by their notation, each with its best names. */
+function namedExecutions(
+  { text: { definitions }, lists }: FileInstances,
+  graph: StatedGraph,
+  ends: readonly Execution[],
+): ReadonlyMap<string, NamedExecution> {
+  const { model, first } = definitions;
+  const named = new Map<string, NamedExecution>();
+  const add = (execution: Execution, name: string | undefined): void => {
+    const key = formatExecution(execution);
+    const names = named.get(key)?.names;
+    if (name === undefined || names?.includes(name)) return;
+    if (!names || name.length < names[0]!.length) named.set(key, { execution, names: [name] });
+    else if (name.length === names[0]!.length && names.length < MAX_NAMES) names.push(name);
+  };
+  for (const text of graph.nodes) add(text.execution, text.name);
+  const used = lists.flatMap((it) => it.statement.patterns.flatMap((own) => own?.start ?? []));
+  const textbook = used.flatMap((it) =>
+    it.kind === 'name' && isTextbookName(it) && !definitions.isOwn(it) ? textbookFamily(it) : [],
+  );
+  const families = [...definitions.all.map((it) => it.name), ...textbook];
+  const packed = new PackedExecution(model);
+  let room = MAX_MEMBER_SIZE;
+  for (const start of new Map(families.map((it) => [formatName(it), it])).values()) {
+    const pattern = { start, failures: [], variables: variablesOf(indicesOf(start)), at: 0 };
+    for (const { values, executions } of membersOf([pattern], definitions)) {
+      room -=
+        model.n * (1 + executions[0]!.crashes.length + (executions[0]!.omissions?.length ?? 0));
+      if (room < 0) break;
+      // A family that no statement uses may have members outside the model.
+      if (packed.load(executions[0]!)) continue;
+      add(executions[0]!, formatPattern(pattern, { ...modelValues(model), ...values }));
+    }
+  }
+  for (const execution of [...ends, ...graph.nodes.map((it) => it.execution)])
+    if (!named.has(formatExecution(execution))) add(execution, briefExecution(execution, first));
+  return named;
+}
+
+/** `α_j^i` for any member of that family. */
+function textbookFamily(name: NamePattern): NamePattern {
+  const lower = name.lower.map(() => new IndexSum('j'));
+  return { ...name, lower, upper: [new IndexSum('i')] };
+}
+
+/** The values for which some patterns all exist, up to the limit on a file's assignments. */
+function* membersOf(
+  patterns: readonly ExecutionPattern[],
+  definitions: Definitions,
+): Generator<{ readonly values: IndexValues; readonly executions: readonly Execution[] }> {
+  const constraints = { variables: variablesOf(patterns), conditions: [], patterns };
+  try {
+    for (const found of definitions.assignments.of(constraints)) {
+      const executions = found
+        ? patterns.map((it) => executionOf(it, found.values, definitions))
+        : [];
+      if (found && executions.every((it) => it !== undefined))
+        yield { values: found.values, executions };
+    }
+  } catch (error) {
+    if (!(error instanceof LimitReached)) throw error;
+  }
+}
+
+/** Says so if a statement has this link for values that it skips. */
+function skippedInstance(
+  { statement, instances }: InstanceList,
+  from: Execution,
+  to: Execution,
+  definitions: Definitions,
+): string | undefined {
+  const { terms, patterns } = statement;
+  const { rounds } = definitions.model;
+  const hasInputs = (it: Execution): boolean =>
+    [from, to].some(({ inputs }) => inputs.every((input, p) => input === it.inputs[p]));
+  const keyOf = (pair: readonly Execution[]): string =>
+    pair
+      .map((it) => formatExecution(canonical(it, rounds)))
+      .sort()
+      .join('\n');
+  const wanted = keyOf([from, to]);
+  for (const [i, term] of terms.entries()) {
+    const pair = [patterns[i - 1], patterns[i]];
+    if (term.sign !== '~' || !pair.every((it) => it !== undefined)) continue;
+    for (const { values, executions } of membersOf(pair, definitions)) {
+      if (!executions.every(hasInputs) || keyOf(executions) !== wanted) continue;
+      const why = whySkipped(statement, { ...instances[0]!.variables, ...values }, definitions);
+      const line = `line ${placeOf(term).line}`;
+      return `would be ${line} for ${variablesText(values)}, but that is skipped because ${why}`;
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,97 @@
+import type { Value } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { deadlineText, namesFor, problemName, whyForced } from '../../model/problem/describe.js';
+import type { Excerpt } from '../../similarity/chain/excerpt.js';
+import { DecisionTracker, type ForcedDecision } from '../../similarity/chain/forced-decision.js';
+import { count } from '../../support/text/count.js';
+import { type Names, valueName } from '../../support/text/names.js';
+import { impossibility } from '../chain/conclusion.js';
+
+/*
+ * The decisions that any correct algorithm would have to make along a chain: validity fixes one,
+ * and each valid link carries it to the next execution. In a contradiction, validity requires
+ * another value (`required`) than the one that was carried. An excerpt is a sequence of consecutive
+ * executions of a chain.
+ */
+
+export interface DecisionOptions {
+  /** Whether to show the forced decisions (default true). They also need the inputs to be shown. */
+  readonly decisions?: boolean | undefined;
+  readonly values?: boolean | undefined;
+  readonly blank?: boolean | undefined;
+  readonly names?: Names | undefined;
+}
+
+/** What a figure says about the decisions along an excerpt. */
+export interface ChainDecisions {
+  readonly decisions: readonly (ForcedDecision<string> | undefined)[];
+  /** The positions of the first contradiction (second) and of the execution it is derived from. */
+  readonly contradiction: readonly [from: number, to: number] | undefined;
+  /** Explains the decisions, if there are any. */
+  readonly caption: string | undefined;
+}
+
+export function chainDecisions(
+  { model, steps, forced, isSketch, isList }: Excerpt,
+  { decisions: isWanted = true, values = true, blank, names }: DecisionOptions,
+): ChainDecisions {
+  const tracker = isWanted && values && !blank ? new DecisionTracker(model) : undefined;
+  const named = (value: Value) => valueName(namesFor(model, names ?? {}), value);
+  const decisions = steps.map((step, i): ForcedDecision<string> | undefined => {
+    const found = tracker?.next(step, i === 0 ? forced : undefined);
+    if (found === undefined) return undefined;
+    const { value, reason, required } = found;
+    return {
+      value: named(value),
+      reason,
+      required: required === undefined ? undefined : named(required),
+      ...(model.problem && { because: whyForced(model, step.execution, names ?? {}) }),
+    };
+  });
+  const to = decisions.findIndex((it) => it?.required !== undefined);
+  const from = decisions.findLastIndex((it, i) => i === 0 || (i < to && it?.reason === 'validity'));
+  const isBroken = decisions.some((it, i) => decisions[i - 1] && it?.reason !== 'link');
+  const sentences = [
+    supposition(model),
+    ...(decisions[0]?.reason === 'link'
+      ? [`Validity and the links before this excerpt force the decision ${decisions[0].value}.`]
+      : []),
+    ...(isList && !decisions.some((it) => it?.reason === 'link') ? [] : linkRule(model)),
+    ...(isBroken && !isList
+      ? ['The decision is not carried across ≁, which is an invalid link.']
+      : []),
+    ...(to < 0 ? [] : [contradictionText(model, isSketch)]),
+  ];
+  return {
+    decisions,
+    contradiction: to < 0 ? undefined : [from, to],
+    caption: decisions.some(Boolean) ? sentences.join(' ') : undefined,
+  };
+}
+
+function contradictionText(model: Model, isSketch = false): string {
+  return isSketch
+    ? 'With every link written out, the result would contradict validity.'
+    : `The result contradicts validity, so ${impossibility(model)}`;
+}
+
+/** The opening sentence of the proof by contradiction. */
+export function supposition(model: Model): string {
+  const { problem, rounds } = model;
+  const name = problem ? problemName(model) : 'consensus';
+  const deadline = problem?.deadline ? `, and decides ${deadlineText(problem.deadline)}` : '';
+  return `Suppose that an algorithm solves ${name} in ${count(rounds, 'round')}${deadline}.`;
+}
+
+function linkRule({ problem }: Model): readonly string[] {
+  const until = problem?.deadline ? ' until it decides' : '';
+  const sentences = [
+    'Each ∼ preserves the decision, because the process next to it has the same view on both ' +
+      `sides${until}, and the others must agree with it.`,
+    problem?.deadline &&
+      'A process decides at its mark, because it has the same view as in an execution whose ' +
+        'deadline has come.',
+    problem?.uniform && 'Agreement is uniform, so the others must follow it even if it fails.',
+  ];
+  return sentences.flatMap((sentence) => sentence || []);
+}

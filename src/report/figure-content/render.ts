@@ -1,0 +1,224 @@
+import { captioned, captionedSlides } from '../../draw/layout/caption.js';
+import type { Figure } from '../../draw/layout/figure.js';
+import type { Room } from '../../draw/layout/geometry.js';
+import type { SheetOptions } from '../../draw/layout/lay-out-picture.js';
+import { pagesOf, unbrokenParts } from '../../draw/layout/pages.js';
+import { titled } from '../../draw/layout/title.js';
+import { codePoint } from '../../draw/model/label.js';
+import { beamer } from '../../draw/render/beamer.js';
+import { flowchartCaption, mermaidTitle } from '../../draw/render/mermaid.js';
+import { svg } from '../../draw/render/svg.js';
+import type { PictureTheme } from '../../draw/render/svg-style.js';
+import { missingCharacters } from '../../draw/render/tex.js';
+import { type TextOptions, textTitle } from '../../draw/render/text.js';
+import { tikz, tikzColumn, tikzPages, UNIT } from '../../draw/render/tikz.js';
+import { plural } from '../../support/text/count.js';
+import { list } from '../../support/text/list.js';
+import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
+import {
+  type FigureRoom,
+  type FittedFigure,
+  fitFigure,
+  fitted,
+  isAtLeast,
+  LEGIBLE_TEXT,
+} from './fit.js';
+import { type PictureWidth, pixels, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
+
+/** The formats of every command that draws. */
+export const FIGURE_FORMATS = ['svg', 'tikz', 'beamer', 'png', 'pdf'] as const;
+
+export const PICTURE_FORMATS = ['text', 'ascii', ...FIGURE_FORMATS, 'mermaid'] as const;
+export type PictureFormat = (typeof PICTURE_FORMATS)[number];
+
+/**
+ * Rendering options. PNG and PDF are rendered as SVG here and converted later. `width` is the
+ * maximum width after scaling; by default TikZ fits a text column.
+ */
+export interface Rendering {
+  readonly format: PictureFormat;
+  /**
+   * A `plain` number of text columns or pixels, a `length` in points, or a `tex` expression such as
+   * `0.8\textwidth`, which only TeX can evaluate.
+   */
+  readonly width?: PictureWidth | undefined;
+  readonly scale?: number | undefined;
+  readonly standalone?: boolean | undefined;
+  /** Defaults to light. In TeX, `auto` also means light. */
+  readonly theme?: PictureTheme | undefined;
+  readonly legend?: SheetOptions['legend'];
+  /** Replaces the title, and shows it above the figure. An empty title shows none. */
+  readonly title?: string | undefined;
+  /** Replaces the caption. `false` omits the caption and the notes. */
+  readonly caption?: string | false | undefined;
+  /** The height of a page in points, for TikZ. Defaults to that of LaTeX's `article`. */
+  readonly height?: number | undefined;
+  /** Is told if the figure is hard to read, takes more than a page, or lacks a character. */
+  readonly note?: ((message: string) => void) | undefined;
+}
+
+export type { Drawable };
+
+/** Renders a figure in any format for which its kind has a renderer (see `drawable.ts`). */
+export function render(drawn: Drawable, rendering: Rendering): string {
+  const output = renderWithWords(drawn, rendering);
+  const isTex = rendering.format === 'tikz' || rendering.format === 'beamer';
+  const missing = isTex ? missingCharacters(output) : [];
+  if (missing.length > 0) rendering.note?.(missingCharactersNote(missing));
+  return output;
+}
+
+/** A note lists at most this many characters. */
+const MAX_LISTED = 5;
+
+function missingCharactersNote(missing: readonly string[]): string {
+  const listed = missing.slice(0, MAX_LISTED).map((it) => `${it} (${codePoint(it)})`);
+  const more = missing.length > MAX_LISTED ? [`${missing.length - MAX_LISTED} more`] : [];
+  return (
+    `cannot typeset ${list([...listed, ...more])} in LaTeX, so the figure shows ` +
+    `${plural(missing.length, 'its code point', 'their code points')}; ` +
+    'use other characters, or --format pdf'
+  );
+}
+
+/** Decides whether the title and the caption are the figure's own, or the user's. */
+function renderWithWords(original: Drawable, given: Rendering): string {
+  const kind = kindOf(original);
+  const { caption } = given;
+  const drawn = given.title === undefined ? original : (kind.withoutTitle?.(original) ?? original);
+  const title = given.title ?? (kind.showsTitle?.(drawn) ? drawn.title : undefined);
+  if (caption && kind.withCaption)
+    return renderFramed(kind.withCaption(drawn, caption), { ...given, title, caption: undefined });
+  const bare = caption === undefined ? drawn : (kind.withoutCaption?.(drawn) ?? drawn);
+  return renderFramed(bare, { ...given, title });
+}
+
+/** Renders a figure between the title and the caption of `rendering`. */
+function renderFramed(drawn: Drawable, rendering: Rendering): string {
+  const kind = kindOf(drawn);
+  const { format, title, caption, legend } = rendering;
+  const style: RenderStyle = {
+    ascii: format === 'ascii',
+    legend: legend !== false,
+    legendWords: legend,
+  };
+  switch (format) {
+    case 'text':
+    case 'ascii': {
+      const options = { ...style, width: charactersOf(rendering) };
+      return framedText(kind.text!(drawn, options), rendering, options);
+    }
+    case 'mermaid': {
+      const below = caption ? flowchartCaption(caption) : '';
+      return (title ? mermaidTitle(title) : '') + kind.mermaid!(drawn) + below;
+    }
+    case 'beamer': {
+      const layOut = (room: Room) => kind.slides(drawn, room, style);
+      return slides(
+        drawn.title,
+        caption ? (room) => captionedSlides(layOut, caption, room) : layOut,
+        rendering,
+      );
+    }
+    default:
+      return renderFigure((width) => {
+        const bare = kind.figure(drawn, { ...style, width });
+        const figure = caption ? captioned(bare, caption, width) : bare;
+        return title ? titled(figure, title, width) : figure;
+      }, rendering);
+  }
+}
+
+/** The height of the text on an A4 page with margins of 2 cm, relative to its width. */
+const PAGE_RATIO = 25.7 / 17;
+
+/** The height in points of a page whose text has the requested width. */
+function pageHeight({ width }: Rendering): number {
+  return Math.max(TEXT_HEIGHT, width?.kind === 'length' ? PAGE_RATIO * width.points : 0);
+}
+
+/** A figure in text, between the user's title and caption. */
+export function framedText(
+  body: string,
+  { title, caption }: Pick<Rendering, 'title' | 'caption'>,
+  options: TextOptions,
+): string {
+  const below = caption ? `\n${textTitle(caption, options).trimEnd()}\n` : '';
+  return (title ? textTitle(title, options) : '') + body + below;
+}
+
+function charactersOf({ width }: Rendering): number | undefined {
+  return width?.kind === 'plain' ? width.value : undefined;
+}
+
+type LayOut = (width?: number) => Figure;
+
+/** A width in pixels is for a screen, on which a figure is never enlarged or cut into pages. */
+function renderFigure(layOut: LayOut, rendering: Rendering): string {
+  const { width, format, scale = 1, theme, note } = rendering;
+  if (format !== 'tikz' && (width === undefined || width.kind === 'tex'))
+    return svg(layOut(), { scale, theme });
+  const height = format === 'tikz' ? (rendering.height ?? pageHeight(rendering)) / UNIT : undefined;
+  const room = { width: maxWidthOf(rendering), height, scale };
+  const isForScreen = format !== 'tikz' && width?.kind === 'plain';
+  const found = isForScreen
+    ? fitted(layOut(room.width / scale), scale, room)
+    : fitFigure(layOut, room);
+  if (!isAtLeast(found.textSize, LEGIBLE_TEXT) && (!isForScreen || found.scale < scale))
+    note?.(smallTextNote(found, room));
+  return height === undefined
+    ? svg(found.figure, { scale: found.scale, theme })
+    : pagedTikz(found, height / found.scale, rendering);
+}
+
+/** In a document, LaTeX chooses between which rows of a tall figure its pages end. */
+function pagedTikz(
+  { figure, rows, scale, textSize }: FittedFigure,
+  height: number,
+  { width, standalone, theme, note }: Rendering,
+): string {
+  const within = width?.kind === 'tex' ? width.length : undefined;
+  const options = { scale, standalone, within, theme };
+  const parts = unbrokenParts(rows, height);
+  const pages = pagesOf(parts, height);
+  // A small figure leaves no large gap on a page, and a narrow one may be next to another.
+  const isLarge = figure.height > height / 3 && figure.width * scale * UNIT > TEXT_COLUMN / 2;
+  if (pages.length === 1)
+    return isLarge && !standalone ? tikzColumn(parts, options) : tikz(figure, options);
+  const shrink = isAtLeast(textSize, LEGIBLE_TEXT)
+    ? '; a lower --scale gives smaller text instead'
+    : '';
+  const advice = standalone ? '' : `, so put it outside a figure environment${shrink}`;
+  note?.(`this figure continues over ${pages.length} pages${advice}`);
+  return standalone ? tikzPages(pages, options) : tikzColumn(parts, options);
+}
+
+function smallTextNote({ figure, scale, textSize }: FittedFigure, room: FigureRoom): string {
+  const size = `the smallest text in this figure has ${Math.floor(10 * textSize) / 10} pt`;
+  if (room.scale < 1) return `${size}, because of --scale ${room.scale}`;
+  if (!isAtLeast(figure.width * scale, room.width))
+    return `${size}, because it is too tall for a page; use fewer processes, or --format svg`;
+  const needed = Math.ceil((room.width * UNIT * LEGIBLE_TEXT) / textSize);
+  return `${size}; it needs --width ${needed}pt for ${LEGIBLE_TEXT} pt, or a smaller model`;
+}
+
+function slides(
+  title: string,
+  layOut: (room: Room) => readonly Figure[],
+  rendering: Rendering,
+): string {
+  const { width } = rendering;
+  const points = width?.kind === 'length' ? width.points : undefined;
+  const within = width?.kind === 'tex' ? width.length : points;
+  return beamer(rendering.title ?? title, layOut, { ...rendering, width: within });
+}
+
+/** The maximum width in figure units. A unit is a pixel in SVG, and `UNIT` points in TikZ. */
+function maxWidthOf({ width, format }: Rendering): number {
+  if (width?.kind === 'plain') return width.value;
+  if (width?.kind === 'length')
+    return format === 'tikz' ? width.points / UNIT : pixels(width.points);
+  // Only TeX knows `0.8\textwidth`, but it is probably that share of the usual column.
+  const share = Number.parseFloat(width?.length ?? '') || 1;
+  return (share * TEXT_COLUMN) / UNIT;
+}

@@ -1,0 +1,158 @@
+import type { Model } from '../../kernel/model/model.js';
+import { FAILURE_SIGN } from '../../model/failures/omissions.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { textbookNameIn } from '../../model/notation/parse.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
+import type { KeptStep } from '../../proof/check/kept-steps.js';
+import type { Excerpt, NumberedStep } from '../../similarity/chain/excerpt.js';
+import { compare } from '../../similarity/link/comparison.js';
+import { type LinkChange, type LinkReason, linkReason } from '../../similarity/link/link-reason.js';
+import { type Names, processName, valueName } from '../../support/text/names.js';
+
+/** A longer name, such as a path through the lemmas, is not used as a title. */
+export const MAX_NAME_LENGTH = 20;
+
+/** An author's label may be longer, and is wrapped. */
+export const MAX_LABEL_LENGTH = 60;
+
+/** A title describes a change only if that takes a few lines, and is quick to compute. */
+const [MAX_CHANGE_LENGTH, MAX_DESCRIBED_PROCESSES] = [50, 10];
+
+/** The execution's own name, if it fits above a diagram. */
+export function ownName({ name, index, isLabel }: NumberedStep): string | undefined {
+  const limit = isLabel ? MAX_LABEL_LENGTH : MAX_NAME_LENGTH;
+  return name !== undefined && name.length <= limit && name !== String(index) ? name : undefined;
+}
+
+/** Marks the names in an excerpt as the author's own. */
+export function withLabels(excerpt: Excerpt): Excerpt {
+  return { ...excerpt, steps: excerpt.steps.map((step) => ({ ...step, isLabel: true })) };
+}
+
+/** The executions whose author gave them a label that is too long for a title. */
+export function omittedLabels({ steps }: Excerpt): readonly bigint[] {
+  return steps
+    .filter(({ name = '' }) => name.length > MAX_LABEL_LENGTH && !isGeneratedComment(name))
+    .map(({ index }) => index);
+}
+
+export function shortName(step: NumberedStep): string | undefined {
+  return ownName(step) ?? textbookNameOf(step.execution);
+}
+
+/** The names in a row. Textbook names are added only if that leaves no execution unnamed. */
+export function rowNames({ steps }: Excerpt): readonly (string | undefined)[] {
+  const all = steps.map(shortName);
+  return all.includes(undefined) ? steps.map(ownName) : all;
+}
+
+/**
+ * The title of an unnamed execution in a row: its number, and what has changed since `before`.
+ * Without `before`, or if much has changed, it is only the number.
+ */
+export function numberedTitle(
+  model: Model,
+  before: NumberedStep | undefined,
+  step: NumberedStep,
+  names: Names,
+): string {
+  if (step.index === 0n) return '0: start';
+  const change = before && changeText(model, before, step, names);
+  return change === undefined ? String(step.index) : `${step.index}: ${change}`;
+}
+
+/** The labels that an author gave and that fit above a diagram, by their executions' notation. */
+export function ownNamesOf(steps: readonly KeptStep[]): Readonly<Record<string, string>> {
+  const names: Record<string, string> = {};
+  for (const { execution, label } of steps) {
+    const name = label?.trim() ?? '';
+    if (
+      name !== '' &&
+      name.length <= MAX_NAME_LENGTH &&
+      !isGeneratedComment(name) &&
+      !textbookNameIn(name)
+    )
+      names[formatExecution(execution)] ??= name;
+  }
+  return names;
+}
+
+/** The endings of the comments in which `generate` says what a link changes. */
+const GENERATED_COMMENT = / (?:proposes \S+|is correct|in round \d+)$/;
+
+/** A file does not record who wrote a comment, so generated ones are recognised by their words. */
+export function isGeneratedComment(name = ''): boolean {
+  return GENERATED_COMMENT.test(name);
+}
+
+const FAILURE = new RegExp(`p\\d+${FAILURE_SIGN}\\d`);
+
+/** Whether a name spells out a part of its execution, as `A_1 p3@2` does. */
+export function hasFailure(name: string): boolean {
+  return FAILURE.test(name);
+}
+
+/**
+ * Whether a file's label uses names that the figure has replaced.
+ * @param first the number of the first process in the file
+ */
+export function isStaleLabel(label: string | undefined, names: Names, first = 0): boolean {
+  if (label === undefined || !/\bp\d/.test(label)) return false;
+  if ((names.first ?? 0) !== first || names.processes)
+    return isGeneratedComment(label) || hasFailure(label);
+  return names.values !== undefined && isGeneratedComment(label);
+}
+
+export function withoutStaleLabels(excerpt: Excerpt, names: Names, first = 0): Excerpt {
+  if (!excerpt.hasLabels) return excerpt;
+  const steps = excerpt.steps.map((it) =>
+    isStaleLabel(it.name, names, first) ? { ...it, name: undefined } : it,
+  );
+  return { ...excerpt, steps };
+}
+
+function changeText(
+  model: Model,
+  before: NumberedStep,
+  step: NumberedStep,
+  names: Names,
+): string | undefined {
+  if (model.n > MAX_DESCRIBED_PROCESSES) return undefined;
+  return briefChanges(linkReason(compare(model, before.execution, step.execution)), model, names);
+}
+
+/** What a link changes, if a few words can say that. */
+export function briefChanges(reason: LinkReason, model: Model, names: Names): string | undefined {
+  if (reason.isSame) return 'the same messages arrive';
+  const unseen = reason.unseen.map(({ from, to, isLost }) => {
+    const [sender, receiver] = [from, to].map((it) => processName(names, it));
+    return `${sender}→${receiver} ${isLost ? 'lost' : 'restored'}, but ${receiver} has crashed`;
+  });
+  const text = [...reason.changes.map((it) => briefChange(it, model, names)), ...unseen].join('; ');
+  return text !== '' && text.length <= MAX_CHANGE_LENGTH ? text : undefined;
+}
+
+/** A title is only as wide as a small diagram, so it has no room for a caption's sentences. */
+function briefChange(change: LinkChange, model: Model, names: Names): string {
+  const { rounds, failures = 'crash' } = model;
+  const name = processName(names, change.process);
+  switch (change.kind) {
+    case 'input':
+      return `${name} has input ${valueName(names, change.after)}`;
+    case 'fault':
+      if (!change.isFaulty) return `${name} is correct`;
+      return failures === 'crash' ? `${name} crashes after sending` : `${name} is faulty`;
+    case 'crash':
+      return change.after
+        ? `${name} crashes in round ${change.after.round}`
+        : `${name} does not crash`;
+    case 'messages': {
+      const { messages, isLost } = change;
+      const arrows = messages.map(
+        ({ from, to }) => `${processName(names, from)}→${processName(names, to)}`,
+      );
+      const when = rounds > 1 ? ` in round ${messages[0]!.round}` : '';
+      return `${arrows.join(', ')} ${isLost ? 'lost' : 'restored'}${when}`;
+    }
+  }
+}

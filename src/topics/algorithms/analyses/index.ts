@@ -1,0 +1,134 @@
+/*
+ * Tests consensus algorithms. This module knows nothing about files, threads or OS processes:
+ * `isolation` loads and supervises the user's code.
+ *
+ * `refute.ts` looks for a counterexample or a proof, `replay.ts` runs one execution, and
+ * `failure-after.ts` continues one. To see how `refute` works, read three files in `plan/`:
+ *
+ *   follow-plan.ts  the loop: run the next stage until there is none, and then give the verdict
+ *   policy.ts       the order in which things are tried, with every restart and fallback
+ *   verdict.ts      what "proven" needs, and when a proof is conditional
+ *
+ * Each folder imports only from those below it:
+ *
+ *   solve/           finds a chain or an algorithm for a problem, and has it checked
+ *   valence/         which values can still be decided from each configuration
+ *   plan/            the loop, the policy and the verdict
+ *   stages/          one file per method: the chain, the merged search, one execution at a time
+ *   counterexample/  shrinks a failing execution and finds its cause
+ *   plain-runs/      compares a search's results with real processes that share nothing
+ *   search/          the model checker, and the tables in which it stores the algorithm's steps
+ *   adversary/       what may fail in each failure model, with forgeries in `byzantine/`
+ *   runtime/         the interface of a language, the simulator, and the watch on module state
+ *   bundled/         the algorithms that ship with sameview
+ *   messages/        takes messages apart: their forms, mixtures, damage and signatures
+ *   algorithm/       the interface that users implement, its properties, and its faults
+ */
+
+export type {
+  Adversary,
+  AlgorithmFailures,
+  AlgorithmModel,
+  Forge,
+  Forgery,
+} from '../../../model/failures/adversary.js';
+export type { MessageSlot, SentMessage } from '../../../model/failures/delivery.js';
+export type {
+  AlgorithmExecutionFault,
+  UncleanCrash,
+} from '../../../model/failures/failure-kind.js';
+export { CODES, type Code } from '../../../support/input/codes.js';
+export type {
+  Algorithm,
+  AnyAlgorithm,
+  ForProblem,
+  Predicate,
+  ProblemParameters,
+  Received,
+  Summary,
+} from '../algorithm/algorithm.js';
+export {
+  type AlgorithmCheck,
+  always,
+  type Reachability,
+  type RoundSnapshot,
+  sometimes,
+} from '../algorithm/algorithm.js';
+export type { Assumption } from '../algorithm/assumption.js';
+export { bundled } from '../algorithm/bundled/bundled.js';
+export type { SourcePlace } from '../algorithm/describe.js';
+export { diagnose } from '../algorithm/diagnose.js';
+export type {
+  AlgorithmFault,
+  Call,
+  ImpossibleForgeryFault,
+  MisbehaviourFault,
+  NotComparableFault,
+  NotDeterministicFault,
+  PlainDifference,
+  ProgramFault,
+  ShapeFault,
+  StoppedFault,
+  ThrownFault,
+  Unjudged,
+  UnloadableFault,
+  UnreadableMessageFault,
+} from '../algorithm/fault.js';
+export type { Limits } from '../algorithm/limits.js';
+export type { Decision, Outcome } from '../algorithm/outcome.js';
+export type {
+  Counterexample,
+  Demand,
+  Demands,
+  OwnProperty,
+  Problem,
+  RoundInvariant,
+  Validity,
+  Violation,
+} from '../algorithm/property.js';
+export type { NoModel, Setting } from '../algorithm/setting-model.js';
+export type { HexagonRun, HexagonWindow } from '../engine/adversary/byzantine/hexagon.js';
+export type { IllFormedMessage } from '../engine/adversary/byzantine/ill-formed.js';
+export { canonicalExecutions, countCanonical } from '../engine/adversary/executions/canonical.js';
+export type { Shrunk } from '../engine/counterexample/shrink.js';
+export type { OptionSuggestion } from '../engine/counterexample/suggestions.js';
+export type { UncountedAnswer } from '../engine/counterexample/uncounted-answer.js';
+export type { PlainRuns } from '../engine/plain-runs/cross-check.js';
+export type { CheckedSteps } from '../engine/plain-runs/local-steps.js';
+export type { Recorder } from '../engine/runtime/recorder.js';
+export type { SideEffects } from '../engine/runtime/side-effects.js';
+export type {
+  TracedMessage,
+  TracedRound,
+  TracedStep,
+  TraceMarks,
+} from '../engine/runtime/simulator/trace.js';
+export type { TestedCode } from '../engine/runtime/tested-code.js';
+export type { SearchExtent, SearchStop } from '../engine/search/extent.js';
+export type { EditCoverage, ForgedRound, ForgeryScope } from '../engine/search/forgeries/scope.js';
+export { explainRefutation, explainUncounted, explainViolation } from './explanation.js';
+export type { AttemptRecord } from './plan/attempt-record.js';
+export type {
+  Judgement,
+  NotFound,
+  Proven,
+  Refutation,
+  Refuted,
+  SystemSize,
+  TooSlow,
+} from './plan/refutation.js';
+export type { Method, Request } from './plan/request.js';
+export { refute } from './refute.js';
+export { type Replay, type Replayed, type ReplaySetting, replay } from './replay.js';
+export type { ChainTrials, MalformedAttack, Trials } from './stages/follow-up-results.js';
+export type { DecisionRounds, ProvenOverview } from './stages/overview.js';
+export type { Tipping } from './stages/tipping.js';
+export type { RoundConfiguration } from './valence/graph.js';
+export type { BivalenceProof } from './valence/proof.js';
+export type { ValenceLevel } from './valence/tree.js';
+export {
+  type ValenceRequest,
+  type ValenceResult,
+  type Valences,
+  valence,
+} from './valence/valence.js';

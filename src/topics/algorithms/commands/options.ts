@@ -1,0 +1,257 @@
+import { type Command, InvalidArgumentError, type OptionValues } from '@commander-js/extra-typings';
+import { usageError } from '../../../commands/framework/command-error.js';
+import { option, pathArgument } from '../../../commands/framework/declare/option.js';
+import { withCompletions } from '../../../commands/options/completions.js';
+import {
+  type AlgorithmModelOptions,
+  agreementOption,
+  valuesOption,
+} from '../../../commands/options/model.js';
+import { numberBetween, parseWholeNumber } from '../../../commands/options/number.js';
+import { type QuestionOptions, withQuestion } from '../../../commands/options/problem.js';
+import { FORGES, type Forge, isByzantine } from '../../../model/failures/adversary.js';
+import { bundled } from '../algorithm/bundled/bundled.js';
+import {
+  CONSENSUS,
+  INTEGRITY,
+  nameOfProperty,
+  STANDARD_PROPERTIES,
+} from '../algorithm/property.js';
+import type { FullSetting } from '../algorithm/setting.js';
+import { isExternal, programReference } from '../isolation/load/modules.js';
+
+export function algorithmArgument() {
+  return withCompletions(
+    pathArgument(
+      '[algorithm]',
+      'a file such as mine.py or mine.ts, a package, or a bundled algorithm such as floodset ' +
+        '(see "sameview refute --list")',
+      'code',
+    ),
+    ALGORITHMS,
+  );
+}
+
+/** Options for algorithms in other languages. */
+export function withLanguages<A extends unknown[], O extends OptionValues, G extends OptionValues>(
+  command: Command<A, O, G>,
+) {
+  return command
+    .addOption(
+      option('--exec <command>', 'test a program in any language that speaks the line protocol', {
+        group: 'algorithm',
+        path: 'code',
+      }),
+    )
+    .addOption(
+      option(
+        '--python <path>',
+        'interpreter for a .py file (default: the active virtual environment, ' +
+          'python3, python or py)',
+        { group: 'algorithm', path: 'code', notFor: ['proofPage'] },
+      ),
+    )
+    .addOption(
+      option(
+        '--assume-stateless',
+        "assume that variables outside a process's state, such as a cache, never affect a result",
+        { group: 'algorithm', notFor: ['proofPage'] },
+      ),
+    );
+}
+
+/**
+ * The reference to the algorithm that the argument or `--exec` names.
+ * @throws CommandError unless exactly one of them is given
+ */
+export function referenceOf(
+  argument: string | undefined,
+  { exec, python }: { readonly exec?: string | undefined; readonly python?: string | undefined },
+): string {
+  if (argument !== undefined && exec !== undefined)
+    throw usageError(
+      'give either an algorithm or --exec, not both',
+      'put the whole command in quotes: --exec "java FloodSet.java"',
+    );
+  const reference = exec?.trim() ? programReference(exec) : argument;
+  if (reference === undefined)
+    throw usageError(
+      "missing required argument 'algorithm'",
+      'give a file such as mine.py, a bundled algorithm such as floodset, or --exec "COMMAND"',
+    );
+  if (python !== undefined && (exec !== undefined || !isExternal(reference)))
+    throw usageError('--python requires a .py file');
+  return reference;
+}
+
+/** The names of the bundled algorithms. */
+export const ALGORITHMS: readonly string[] = [...bundled.keys()];
+
+/** Limits on user code: seconds per execution, and MiB. */
+export interface LimitOptions {
+  readonly timeout: number;
+  readonly memory: number;
+  readonly python?: string | undefined;
+  readonly rules?: string | undefined;
+}
+
+export function rulesOption() {
+  return option(
+    '--rules <file>',
+    "JavaScript module whose properties and byzantineMessages replace the algorithm's own",
+    { group: 'problem', path: 'code' },
+  );
+}
+
+export function withLimits<A extends unknown[], O extends OptionValues, G extends OptionValues>(
+  command: Command<A, O, G>,
+) {
+  return command
+    .addOption(
+      option('--timeout <seconds>', 'time limit per execution', { group: 'algorithm' })
+        .argParser(parseWholeNumber)
+        .default(10),
+    )
+    .addOption(
+      option('--memory <MiB>', 'memory limit for the algorithm', { group: 'algorithm' })
+        .argParser(parseWholeNumber)
+        .default(1024),
+    );
+}
+
+/** The problem that the algorithm must solve. */
+export interface ProblemOptions extends QuestionOptions {
+  readonly property?: readonly string[] | undefined;
+  readonly agreement?: number | undefined;
+  readonly values?: number | undefined;
+  readonly forge?: Forge | undefined;
+  readonly signatures?: true | undefined;
+}
+
+export function withProblem<A extends unknown[], O extends OptionValues, G extends OptionValues>(
+  command: Command<A, O, G>,
+  aboutDefault = 'The default is proposed; with Byzantine failures it is unanimous, and only ' +
+    'correct inputs count',
+) {
+  const problemCommand = command
+    .addOption(
+      option(
+        '--forge <messages>',
+        'what a Byzantine process may send: well-formed (the messages of any correct process in ' +
+          'that round, with edits and mixtures; default), own (what it would send if it were ' +
+          'correct), or malformed (also damaged messages)',
+        { group: 'byzantine' },
+      ).choices(FORGES),
+    )
+    .addOption(
+      option(
+        '--signatures',
+        'with Byzantine failures, treat a record with a field "signer" as an unforgeable signature',
+        {
+          group: 'byzantine',
+          whyIgnored: ({ command, options }) =>
+            command === 'explore' && !(options['algorithm'] ?? options['exec'])
+              ? 'without --algorithm'
+              : undefined,
+        },
+      ),
+    )
+    .addOption(
+      withCompletions(
+        option(
+          '--property <property>',
+          'property to check (repeatable): agreement, validity, termination, uniform (agreement ' +
+            'including faulty processes), a custom property, or all of these (default: ' +
+            'agreement, validity and termination)',
+          { group: 'problem', notFor: ['proofPage'] },
+        ).argParser((name, names: readonly string[] | undefined) => [...(names ?? []), name]),
+        [...STANDARD_PROPERTIES, 'all'],
+      ),
+    )
+    .addOption(agreementOption())
+    .addOption(valuesOption());
+  return withQuestion(problemCommand, aboutDefault);
+}
+
+/** The options of a command that runs an algorithm, other than the number of processes. */
+export interface SettingOptions
+  extends Partial<ProblemOptions>,
+    Omit<AlgorithmModelOptions, 'processes'> {
+  readonly coin?: number | undefined;
+  readonly assumeStateless?: true | undefined;
+  readonly valueNames?: readonly string[] | undefined;
+}
+
+/**
+ * Converts the options to the library's form.
+ * @throws CommandError for an option that the failure model does not have
+ */
+export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
+  const {
+    faulty: f,
+    rounds,
+    failures,
+    agreement,
+    question,
+    property,
+    values,
+    valueNames,
+    coin,
+    assumeStateless,
+    forge,
+    signatures,
+  } = options;
+  if ((forge ?? signatures) !== undefined && !isByzantine(options))
+    throw usageError(
+      `${forge === undefined ? '--signatures' : '--forge'} requires --failures byzantine`,
+      'add that option, because only Byzantine processes forge messages',
+    );
+  const { validity, uniform, deadline } = question?.stated ?? {};
+  const properties =
+    question?.name === 'trb'
+      ? [...(property ?? CONSENSUS.properties.map(nameOfProperty)), INTEGRITY]
+      : property;
+  return {
+    f,
+    rounds,
+    failures,
+    values,
+    valueNames,
+    agreement,
+    validity,
+    uniform,
+    deadline,
+    properties,
+    coin,
+    assumeStateless,
+    forge,
+    signatures,
+  };
+}
+
+export function coinOption(otherwise: string) {
+  return option(
+    '--coin <number>',
+    `common coin for a randomised algorithm, in [0, 1) (default: ${otherwise})`,
+    { group: 'algorithm', notFor: ['proofPage'] },
+  ).argParser((text) => {
+    if (/^\d*\.?\d+(e-\d+)?$/.test(text) && Number(text) < 1) return Number(text);
+    throw new InvalidArgumentError('It must be at least 0 and less than 1, such as 0.25.');
+  });
+}
+
+export function trialsOption(where: string) {
+  return option('--trials <count>', `count violations ${where} over this many random coins`, {
+    group: 'simulation',
+  })
+    .argParser(numberBetween(1, 100_000_000))
+    .conflicts('coin');
+}
+
+export const COIN_HINT =
+  'add a fifth parameter named coin to init (Python: __init__); --exec has no coin';
+
+/** The note for `--coin` or `--trials` with an algorithm that ignores the coin. */
+export const UNUSED_COIN_NOTE =
+  'The algorithm does not take a coin, so every coin gives the same result. ' +
+  `To use the coin, ${COIN_HINT}.\n`;

@@ -1,0 +1,276 @@
+import { usageError } from '../../../commands/framework/command-error.js';
+import type { Declare, Reply } from '../../../commands/framework/declare/declaration.js';
+import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
+import { option, withTraits } from '../../../commands/framework/declare/option.js';
+import {
+  DIAGNOSTICS,
+  type ResultOf,
+  reportOf,
+  selected,
+} from '../../../commands/framework/declare/result.js';
+import type { Context } from '../../../commands/framework/host/context.js';
+import { needsShell } from '../../../commands/framework/host/host.js';
+import { readAsOneLine, STDIN } from '../../../commands/framework/input/input.js';
+import { parseArguments } from '../../../commands/options/execution.js';
+import {
+  type AlgorithmModelOptions,
+  algorithmFailuresOption,
+  faultyOption,
+  processesOption,
+  roundsOption,
+} from '../../../commands/options/model.js';
+import { decisionNamesOption, firstOption } from '../../../commands/options/naming.js';
+import { numberBetween } from '../../../commands/options/number.js';
+import { withOptionalPicture } from '../../../commands/options/picture.js';
+import { randomSeed, seedOption } from '../../../commands/options/random.js';
+import { reporterOption } from '../../../commands/reporters/report.js';
+import type { Execution } from '../../../kernel/model/execution.js';
+import { PICTURE_FORMATS } from '../../../report/figure-content/render.js';
+import { diagnose } from '../algorithm/diagnose.js';
+import type { Replayed, ReplaySetting } from '../analyses/replay.js';
+import { replayIsolated } from '../isolation/isolate.js';
+import { isExternal } from '../isolation/load/modules.js';
+import { sourceOf } from '../isolation/load/reference.js';
+import { replayAnswer } from '../report/refute/answer.js';
+import {
+  type FigureOptions,
+  figureReply,
+  isDrawn,
+  MAX_TRACED_PROCESSES,
+  reportForm,
+} from './figure.js';
+import { warnOfNameClash } from './name-clash.js';
+import { nonUniformWarnings } from './option-warnings.js';
+import {
+  algorithmArgument,
+  coinOption,
+  type LimitOptions,
+  type ProblemOptions,
+  referenceOf,
+  rulesOption,
+  settingFrom,
+  trialsOption,
+  UNUSED_COIN_NOTE,
+  withLanguages,
+  withLimits,
+  withProblem,
+} from './options.js';
+import { algorithmError, performIsolated, settingError } from './run-search.js';
+
+const HELP = `
+The algorithm is not sandboxed: it runs with your permissions.
+
+Exit code: 0 if all properties hold, 1 if any is violated.
+`;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Run FloodSet with two crashes', "run floodset '0111 p0@1:p1 p1@2:p2' -f 2 -r 2"],
+  ['Show every message and state', "run floodset '0111 p0@1:p1' -f 1 --trace"],
+  [
+    'Let a Byzantine p0 send 0 to p1 and 1 to p2',
+    "run floodmin '111 p0*2:p1=0,p2=1' -f 1 --failures byzantine",
+  ],
+  ['Number the processes from p1', "run floodset '011 p1@1:p2' -f 1 --first 1"],
+  [
+    'Count how often a randomised algorithm fails',
+    'run random-threshold 01 -f 1 --trials 1000 --seed 1',
+  ],
+];
+
+/** With --trials, the decisions are those for one of the random coins. */
+const RESULT: ResultOf = (answer) => {
+  const report = reportOf(answer)!;
+  const outcome = report['trials'] ? [] : ['decisions', 'violations.property'];
+  return selected(report, ['verdict', 'model', 'problem', 'execution', ...outcome, ...DIAGNOSTICS]);
+};
+
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
+    .description(
+      'Runs an algorithm in one execution, and shows what each process decides and which ' +
+        'properties are violated.',
+    )
+    .usage('[options] (<algorithm> | --exec <command>) <execution>')
+    .addArgument(algorithmArgument())
+    .argument(
+      '[execution]',
+      'the execution, such as "0000 p0@1-p3" or alpha_1^0 (- for standard input)',
+    )
+    .addOption(processesOption("number of processes (default: the execution's)"))
+    .addOption(faultyOption().makeOptionMandatory())
+    .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
+    .addOption(algorithmFailuresOption())
+    .addOption(firstOption());
+  const problemCommand = withLimits(withProblem(withLanguages(baseCommand)))
+    .addOption(rulesOption().conflicts(['inspect', 'inspectPort']))
+    .addOption(
+      option('--trace', 'show every message and state, round by round', {
+        group: 'debugging',
+        common: true,
+      }),
+    )
+    .addOption(
+      option('--why', 'explain the cause of a violation (runs extra executions)', {
+        group: 'output',
+      }),
+    )
+    .addOption(
+      option('--inspect', 'wait for a debugger, and stop at the first call of init', {
+        group: 'debugging',
+      }).conflicts('trials'),
+    )
+    .addOption(
+      option(
+        '--inspect-port <port>',
+        'debugger port on 127.0.0.1, or 0 for any free port (default: 9229)',
+        { group: 'debugging' },
+      )
+        .argParser(numberBetween(0, 65_535))
+        .conflicts('trials')
+        .implies({ inspect: true }),
+    )
+    .addOption(coinOption('0.5'))
+    .addOption(trialsOption('in this execution'))
+    .addOption(withTraits(seedOption(), { requires: ['--trials'] }))
+    .addOption(reporterOption());
+  withOptionalPicture(
+    problemCommand,
+    PICTURE_FORMATS,
+    'write a diagram to this file (- for standard output)',
+    decisionNamesOption(),
+  )
+    .addHelpText('after', HELP)
+    .action(
+      toAction(RESULT, (one, two, options) =>
+        run(context, ...argumentsOf(one, two, options), options),
+      ),
+    );
+};
+
+async function run(
+  context: Context,
+  reference: string,
+  text: string,
+  options: RunOptions,
+): Promise<Reply> {
+  const { reporter, first } = options;
+  const hasFigure = isDrawn(options);
+  const replayed = await replay(context, reference, text, options);
+  await warnOfNameClash(context, reference);
+  const source = sourceOf(reference, context.files.directory);
+  const warnings = replayed.violations[0] ? [] : nonUniformWarnings(context, replayed.model);
+  const answer = replayAnswer(withoutFigureDetails(replayed, options), source, first, warnings);
+  if (!hasFigure) return { ...answer, form: reportForm(options) };
+  const drawn = { ...replayed, violation: replayed.violations[0] };
+  const figure = await figureReply(answer.outcome, drawn, options);
+  return reporter === 'human'
+    ? { ...figure, data: answer.data! }
+    : { ...answer, form: { reporter }, attachment: figure };
+}
+
+/** Removes what was computed for the figure alone. */
+function withoutFigureDetails(replayed: Replayed, { trace, why }: RunOptions): Replayed {
+  const { causes, causePhrases, ...rest } = replayed;
+  return {
+    ...rest,
+    ...(why && causes && causePhrases && { causes, causePhrases }),
+    trace: trace && replayed.trace,
+  };
+}
+
+interface RunOptions
+  extends Omit<AlgorithmModelOptions, 'processes' | 'values'>,
+    LimitOptions,
+    ProblemOptions,
+    FigureOptions {
+  readonly processes?: number | undefined;
+  readonly exec?: string | undefined;
+  readonly assumeStateless?: true | undefined;
+  readonly why?: true | undefined;
+  readonly inspect?: true | undefined;
+  readonly inspectPort?: number | undefined;
+  readonly coin?: number | undefined;
+  readonly trials?: number | undefined;
+  readonly seed?: number | undefined;
+}
+
+/** The algorithm's reference and the execution. With `--exec`, the execution comes first. */
+function argumentsOf(
+  one: string | undefined,
+  two: string | undefined,
+  options: RunOptions,
+): readonly [string, string] {
+  const isShifted = options.exec !== undefined && two === undefined;
+  const [reference, text] = [
+    referenceOf(isShifted ? undefined : one, options),
+    isShifted ? one : two,
+  ];
+  if (text !== undefined) return [reference, text];
+  throw usageError(
+    "missing required argument 'execution'",
+    'give an execution such as "0111 p0@1:p1"',
+  );
+}
+
+async function replay(
+  context: Context,
+  reference: string,
+  text: string,
+  options: RunOptions,
+): Promise<Replayed> {
+  const { coin, trials, inspectPort = 9229 } = options;
+  const coins = { trials, seed: options.seed ?? randomSeed() };
+  const { execution, errorAt, locate } = await executionArgument(context, text, options);
+  const setting = {
+    execution,
+    ...settingFrom(options),
+    ...detailsOf(options, execution),
+    ...coins,
+  };
+  if (options.inspect) {
+    if (isExternal(reference))
+      throw usageError('--inspect only works for JavaScript and TypeScript', 'use --trace instead');
+    if (!context.developerTools) throw needsShell('--inspect');
+    await context.developerTools.inspect(reference, execution, setting, inspectPort);
+  }
+  const result = await performIsolated(context, reference, options, (limits) =>
+    replayIsolated(reference, context.files.directory, setting, limits),
+  );
+  // `no-model`: n, f or the number of rounds is out of range. `no-execution`: the model does not
+  // allow this execution. `faulty`: the algorithm could not be run.
+  switch (result.kind) {
+    case 'no-model':
+      throw settingError(result, { ...setting, n: execution.inputs.length });
+    case 'no-execution':
+      throw errorAt(result.fault, result.model);
+    case 'faulty':
+      // A path points to the part of the typed execution that caused the fault.
+      if ('path' in result.fault) throw locate(diagnose(result.fault), result.fault.path);
+      throw algorithmError(context, reference, result, options);
+    default:
+      if ((coin ?? trials) !== undefined && result.coin === undefined)
+        await context.note(UNUSED_COIN_NOTE);
+      return result;
+  }
+}
+
+/** What the report or figure adds to the outcome. */
+function detailsOf(
+  options: RunOptions,
+  { inputs }: Execution,
+): Pick<ReplaySetting, 'isTraced' | 'explain'> {
+  const { trace, why } = options;
+  const figureShowsCause = isDrawn(options) && inputs.length <= MAX_TRACED_PROCESSES;
+  return {
+    isTraced: trace ?? figureShowsCause,
+    explain: why ?? figureShowsCause,
+  };
+}
+
+async function executionArgument(context: Context, argument: string, options: RunOptions) {
+  const [text, source] =
+    argument === '-'
+      ? [await readAsOneLine(context, argument), STDIN]
+      : [argument, 'the execution'];
+  return parseArguments([text], [source], options)[0]!;
+}

@@ -1,0 +1,74 @@
+import {
+  type Board,
+  earlyDecisionRound,
+  type Handle,
+  handleName,
+} from '../../../draw/board/board.js';
+import { EARLY_DECISION_SIZE } from '../../../draw/board/board-labels.js';
+import type { BoardLayout } from '../../../draw/board/board-layout.js';
+import { minimumSize } from '../../../draw/board/board-size.js';
+import { h, set } from '../../../explorer/browser/dom.js';
+import { BoardView } from '../../../explorer/browser/widgets/board-view.js';
+import { pinnedColumn } from './pinned-column.js';
+
+/** The width of the pinned decisions with their margin, in the board's units. */
+const DECISIONS_WIDTH = 76;
+
+/**
+ * A board (the interactive diagram of an execution) in a frame that scrolls sideways. The inputs
+ * and the decisions are pinned to the frame's edges, and the current round stays in view.
+ */
+export class BoardFrame {
+  readonly element: HTMLElement;
+  readonly legend: HTMLElement;
+  readonly #view: BoardView;
+  #board: Board | undefined;
+  /** The round and the widths for which the frame was last scrolled. */
+  #scrolledFor = '';
+
+  constructor(onTouch: (handle: Handle) => void) {
+    const touch = (name: string | undefined): void => {
+      const handle = this.#board?.handles?.find((it) => handleName(it) === name);
+      if (handle) onTouch(handle);
+    };
+    this.#view = new BoardView(touch, (layout) => this.#scroll(layout));
+    const { element, legend } = this.#view;
+    this.legend = legend;
+    // The copy of the inputs would hide their handles, so it only appears after scrolling.
+    const onscroll = () => set(this.element, 'data-scrolled', this.element.scrollLeft > 0);
+    this.element = h(
+      'section',
+      { 'aria-label': 'The execution', tabindex: 0, onscroll },
+      pinnedColumn(element, 'names'),
+      element,
+      pinnedColumn(element, 'decisions'),
+    );
+  }
+
+  show(board: Board): void {
+    const { width, height } = minimumSize(board);
+    this.#board = board;
+    Object.assign(this.#view.element.style, {
+      minWidth: `${width}em`,
+      height: `${height}em`,
+    });
+    this.#view.show(board);
+  }
+
+  /** Scrolls no further than is needed to show the current round, or its end and decisions. */
+  #scroll({ geometry }: BoardLayout): void {
+    const { element } = this;
+    const board = this.#board!;
+    const { round = 0 } = board;
+    const state = `${round} ${element.clientWidth} ${element.scrollWidth}`;
+    if (state === this.#scrolledFor) return;
+    this.#scrolledFor = state;
+    const { edges, width } = geometry;
+    const scale = this.#view.element.clientWidth / width;
+    const max = scale * (edges[Math.max(0, round - 1)]! - edges[0]!);
+    const decides = board.comparison.processes.some((p) => earlyDecisionRound(board, p) === round);
+    const end = edges[round]! + (decides ? EARLY_DECISION_SIZE : 0);
+    const min = scale * (end + DECISIONS_WIDTH) - element.clientWidth;
+    element.scrollLeft = Math.max(min, Math.min(max, element.scrollLeft));
+  }
+}

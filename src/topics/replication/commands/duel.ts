@@ -1,0 +1,84 @@
+import { usageError } from '../../../commands/framework/command-error.js';
+import type { Declare } from '../../../commands/framework/declare/declaration.js';
+import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
+import { option } from '../../../commands/framework/declare/option.js';
+import { NO_RESULT } from '../../../commands/framework/declare/result.js';
+import { perform } from '../../../commands/framework/host/perform.js';
+import { type NamingOptions, namingOf } from '../../../commands/options/naming.js';
+import { numberBetween } from '../../../commands/options/number.js';
+import { withPicture } from '../../../commands/options/picture.js';
+import type { Answer } from '../../../report/answer.js';
+import { type Drawable, FIGURE_FORMATS } from '../../../report/figure-content/render.js';
+import type { Names } from '../../../support/text/names.js';
+import { duelRun, duelText } from '../report/duel.js';
+import type { MessagesChoice } from '../report/picture.js';
+import { duel, type Lasso, MAX_ACTIONS } from '../search/duel.js';
+import { assertLeaders, fillOption, leadersOption, serversOption } from './cluster-options.js';
+import { messageFigure, messagesOption } from './figure.js';
+
+const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
+
+/** With more leaders, the search for a loop takes too long. */
+const MAX_LEADERS = 6;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Show a livelock between two leaders', 'replicate duel'],
+  ['Draw it as a diagram', 'replicate duel -o duel.svg'],
+];
+
+const HELP = `
+Exit codes: 0 schedule found, 2 usage error, 3 no schedule found within --limit.`;
+
+export const declareDuel: Declare = (replicate, context, toAction) => {
+  const baseCommand = replicate
+    .command('duel')
+    .summary('show a livelock in which leaders pre-empt each other forever')
+    .description(
+      'Shows an infinite schedule in which leaders pre-empt each other: every message arrives, ' +
+        'no server crashes, and nothing is ever chosen. Paxos is safe, but not always live.',
+    )
+    .addOption(serversOption(3, 20).default(3))
+    .addOption(leadersOption(2, MAX_LEADERS).default(2))
+    .addOption(fillOption().default('no-op' as const))
+    .addOption(
+      option('--limit <actions>', 'give up after this many actions', { group: 'search' })
+        .argParser(numberBetween(1, MAX_ACTIONS))
+        .default(MAX_ACTIONS),
+    )
+    .addOption(messagesOption());
+  withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
+    .addHelpText('after', HELP)
+    .action(
+      toAction(NO_RESULT, async (options) => {
+        const { servers, leaders, fill, limit } = options;
+        assertLeaders(leaders, servers);
+        const cluster = { servers, leaders, slots: undefined, fill, broken: undefined };
+        const task = { doing: 'tried', unit: 'actions' };
+        const lasso = await perform(context, task, duel(cluster, limit));
+        return lasso === undefined ? noLoopAnswer(limit) : duelAnswer(lasso, options);
+      }),
+    );
+};
+
+function duelAnswer(lasso: Lasso, options: MessagesChoice & NamingOptions): Answer {
+  const picture = (names?: Names): Drawable =>
+    messageFigure(duelRun(lasso), { title: 'Leaders that pre-empt each other', names }, options);
+  return {
+    outcome: 'holds',
+    text: () => duelText(lasso, picture()),
+    data: lasso,
+    picture: () => picture(namingOf(options)),
+  };
+}
+
+/** The answer if the search gives up. An infinite schedule may still exist. */
+function noLoopAnswer(actions: number): Answer {
+  return {
+    outcome: 'incomplete',
+    text: () => `incomplete: no loop was found in ${actions} actions.\n`,
+    data: { outcome: { kind: 'limit' }, actions },
+    picture: () => {
+      throw usageError(`no loop was found in ${actions} actions, so there is nothing to draw`);
+    },
+  };
+}

@@ -1,0 +1,56 @@
+import type { Declare } from '../../../commands/framework/declare/declaration.js';
+import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
+import { reportFields } from '../../../commands/framework/declare/result.js';
+import { perform } from '../../../commands/framework/host/perform.js';
+import { formatOption, outputOption } from '../../../commands/options/output.js';
+import { reporterOption } from '../../../commands/reporters/report.js';
+import { livenessText } from '../report/exploration.js';
+import { livenessFinding } from '../report/findings.js';
+import { stableLeader } from '../search/stable-leader.js';
+import { instanceCommand, instanceOf } from './cluster-options.js';
+
+const FORMATS = ['text', 'json'] as const;
+
+const OUTCOMES = {
+  decides: 'holds',
+  stuck: 'fails',
+  cycle: 'fails',
+  violated: 'fails',
+  limit: 'incomplete',
+} as const;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Check liveness with one slot', 'replicate live --slots 1'],
+  [
+    'Check it without crashes, and print JSON',
+    'replicate live --slots 1 --crashes 0 --format json',
+  ],
+];
+
+const HELP = `
+Exit codes: 0 live, 1 not live, 2 usage error, 3 --limit reached.`;
+
+export const declareLive: Declare = (replicate, context, toAction) => {
+  withExamples(instanceCommand(replicate, 'live'), EXAMPLES)
+    .summary('check that a stable leader decides under every fair schedule')
+    .description(
+      'Checks that a stable leader decides under every fair schedule of a small Multi-Paxos ' +
+        'instance. A leader is stable once it holds the last ballot and no more servers crash.',
+    )
+    .addOption(formatOption(FORMATS))
+    .addOption(reporterOption().conflicts('format'))
+    .addOption(outputOption())
+    .addHelpText('after', HELP)
+    .action(
+      toAction(reportFields('outcome.kind'), async (options) => {
+        const task = { doing: 'visited', unit: 'states' };
+        const liveness = await perform(context, task, stableLeader(instanceOf(options), options));
+        return {
+          outcome: OUTCOMES[liveness.outcome.kind],
+          text: ({ style }) => livenessText(liveness, style),
+          data: liveness,
+          findings: [livenessFinding(liveness)],
+        };
+      }),
+    );
+};

@@ -1,0 +1,64 @@
+import { CommandError, usageError } from '../../../commands/framework/command-error.js';
+import type { OutputForm } from '../../../commands/framework/declare/declaration.js';
+import { option } from '../../../commands/framework/declare/option.js';
+import { parseWholeNumber } from '../../../commands/options/number.js';
+import type { SlotHistory } from '../../../draw/slots/slot-history.js';
+import { slotText } from '../../../draw/slots/slot-text.js';
+import type { Answer } from '../../../report/answer.js';
+import { framedText } from '../../../report/figure-content/render.js';
+import { groupedCount, plural } from '../../../support/text/count.js';
+import { MAX_TABLES, slotTables } from '../report/slot-grid.js';
+import { slotColours } from '../report/story.js';
+
+/*
+ * `--slots` and `--table`. A slot table shows what each server knows about each slot of the
+ * replicated log at one moment.
+ */
+
+export function tableOption() {
+  return option('--table <number>', 'draw only this slot table (numbered from 1)', {
+    group: 'diagram',
+    whyIgnored: () => undefined,
+  })
+    .argParser(parseWholeNumber)
+    .implies({ slots: true });
+}
+
+/**
+ * Renders the slot tables after these steps, or only the one selected with --table, as text and as
+ * a figure.
+ * @throws CommandError
+ */
+export function slotsAnswer(
+  history: SlotHistory,
+  steps: readonly number[],
+  options: OutputForm & { readonly table?: number | undefined },
+): Pick<Answer, 'text' | 'textHasPicture' | 'picture'> {
+  const tables = slotTables(history, chosenTables(steps, options.table));
+  return {
+    picture: () => tables,
+    textHasPicture: true,
+    text: (screen) => {
+      const width = options.width ?? screen.width;
+      const paint = slotColours(screen.style);
+      const style = { paint, width: width?.kind === 'plain' ? width.value : undefined };
+      return framedText(slotText(tables, style), options, style);
+    },
+  };
+}
+
+function chosenTables(all: readonly number[], table: number | undefined): readonly number[] {
+  const has = `there ${plural(all.length, 'is', 'are')} ${groupedCount(all.length, 'table')}`;
+  if (table !== undefined) {
+    if (all[table - 1] === undefined)
+      throw usageError(`there is no table ${table}: ${has}, numbered from 1`);
+    return [all[table - 1]!];
+  }
+  if (all.length <= MAX_TABLES) return all;
+  throw new CommandError({
+    code: 'picture.too-large',
+    at: undefined,
+    message: `${has}, but a figure can hold at most ${MAX_TABLES}`,
+    hint: 'select one with --table',
+  });
+}

@@ -1,0 +1,27 @@
+import { CommandError } from '../../../commands/framework/command-error.js';
+import { option } from '../../../commands/framework/declare/option.js';
+import { ONLY_FOR_FILES } from '../../../commands/framework/declare/subjects.js';
+import type { Context } from '../../../commands/framework/host/context.js';
+import { openFile } from '../../../commands/framework/input/input.js';
+import { readTraceHeader } from '../trace/check.js';
+import type { TraceHeader } from '../trace/event.js';
+
+export function headerOption() {
+  return option(
+    '--header <file>',
+    'header file for a Raft log or Paxos trace; can map your own field names',
+    { group: 'log', common: true, path: 'input', ...ONLY_FOR_FILES },
+  );
+}
+
+/** The header that `--header` names. Throws CommandError. */
+export async function headerIn(
+  context: Context,
+  path: string | undefined,
+): Promise<TraceHeader | undefined> {
+  if (path === undefined) return undefined;
+  const { name, input } = await openFile(context, path);
+  const result = await readTraceHeader(input);
+  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, name);
+  return result.header;
+}

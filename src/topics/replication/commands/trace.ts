@@ -1,0 +1,189 @@
+import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { CommandError } from '../../../commands/framework/command-error.js';
+import type { Declare, OutputForm } from '../../../commands/framework/declare/declaration.js';
+import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
+import { option, pathArgument } from '../../../commands/framework/declare/option.js';
+import {
+  DIAGNOSTICS,
+  type ResultOf,
+  reportOf,
+  selected,
+} from '../../../commands/framework/declare/result.js';
+import type { Context } from '../../../commands/framework/host/context.js';
+import { type InputFile, openFile } from '../../../commands/framework/input/input.js';
+import { assertNoOutputAmong, JoinedLogs } from '../../../commands/framework/input/joined-input.js';
+import { otherCommand } from '../../../commands/framework/input/other-command.js';
+import { namingOf } from '../../../commands/options/naming.js';
+import { withPicture } from '../../../commands/options/picture.js';
+import { reporterOption } from '../../../commands/reporters/report.js';
+import type { Answer } from '../../../report/answer.js';
+import { FIGURE_FORMATS } from '../../../report/figure-content/render.js';
+import { toInvalid } from '../../../support/input/diagnostic.js';
+import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import type { MessagesChoice } from '../report/picture.js';
+import { changingSteps } from '../report/slot-grid.js';
+import { loggedName, traceEventText } from '../report/text.js';
+import { traceAnswer } from '../report/trace-answer.js';
+import { traceSlots } from '../report/trace-slots.js';
+import { type TraceVerdict, verifyTrace } from '../trace/check.js';
+import { type RecordedTrace, recordTrace } from '../trace/recorded-trace.js';
+import { messageFigure, messagesOption } from './figure.js';
+import { slotsAnswer } from './slots.js';
+import { headerIn, headerOption } from './trace-options.js';
+
+const EXAMPLES: readonly HelpExample[] = [
+  [
+    'Check a generated Paxos trace',
+    'replicate schedules --count 1 --format trace | sameview replicate trace -',
+  ],
+  [
+    'Find the bug in a faulty trace',
+    'replicate explore --break own-value --format trace | sameview replicate trace -',
+  ],
+];
+
+const HELP = `
+"sameview schema replication-trace" prints the log format.
+--format and --output draw the events up to the first violation.
+An etcd-io/raft trace (build tag with_tla) needs no header.
+
+Exit codes: 0 accepted, 1 rule violated, 2 invalid input or usage, 3 no events.`;
+
+const MISSING_HEADER_ADVICE = 'use --header if it is in another file, and --parser for text logs';
+
+/** The figure formats. Report formats are selected with --reporter. */
+const FORMATS = ['text', ...FIGURE_FORMATS] as const;
+
+const RESULT: ResultOf = (answer) => {
+  const report = reportOf(answer)!;
+  const facts = selected(report, ['verdict', 'servers', 'chosen', 'executed', ...DIAGNOSTICS]);
+  return { ...facts, excerpt: 'undecided' in report };
+};
+
+export const declareTrace: Declare = (replicate, context, toAction) => {
+  const baseCommand = replicate
+    .command('trace')
+    .summary('check a log from your own Raft or Multi-Paxos implementation')
+    .description(
+      'Checks a log from your own Raft or Multi-Paxos implementation against the protocol rules, ' +
+        'and reports the first event that violates one.',
+    )
+    .addArgument(pathArgument('<files...>', 'a log, or one for each server; - for standard input'))
+    .addOption(headerOption())
+    .addOption(
+      option(
+        '--excerpt',
+        'the Raft log starts in mid-run, so check only what its own lines decide',
+        { group: 'log', common: true },
+      ),
+    )
+    .addOption(
+      option(
+        '--parser <regex>',
+        'regular expression for text logs, with a named group per field (repeatable)',
+        { group: 'log' },
+      ).argParser(collectParser),
+    )
+    .addOption(
+      option('--slots', 'draw the slot table (the default figure for Raft)', {
+        group: 'cluster',
+        common: true,
+      }).conflicts('reporter'),
+    )
+    .addOption(messagesOption().conflicts('slots'))
+    .addOption(reporterOption());
+  withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
+    .addHelpText('after', HELP)
+    .action(toAction(RESULT, (paths, options) => checkTraceFiles(context, paths, options)));
+};
+
+interface TraceOptions extends OutputForm, MessagesChoice {
+  readonly header?: string | undefined;
+  readonly parser?: readonly string[] | undefined;
+  readonly excerpt?: true | undefined;
+  readonly slots?: boolean | undefined;
+}
+
+async function checkTraceFiles(
+  context: Context,
+  paths: readonly string[],
+  { reporter, header, parser, excerpt, ...picture }: TraceOptions,
+) {
+  await assertNoOutputAmong(paths, context);
+  const files: InputFile[] = [];
+  for (const path of paths) files.push(await openFile(context, path));
+  const logs = new JoinedLogs(files);
+  const file = await logs.open(context);
+  const { path } = file;
+  const settings = {
+    header: await headerIn(context, header),
+    parser,
+    excerpt,
+    fileStarts: logs.fileStarts,
+    excerptAdvice: 'add --excerpt',
+    missingHeaderAdvice: MISSING_HEADER_ADVICE,
+    mayReadAhead: path !== '-' && (await context.files.status(path)).kind === 'file',
+  };
+  // With a header or parser, the log may be in any format.
+  const isOwn = (header ?? parser) !== undefined && !file.input.format?.isDeclared;
+  const other = isOwn ? undefined : otherCommand(file, 'replicate trace');
+  if (!other && (picture.slots || picture.format !== undefined || picture.output !== '-')) {
+    const trace = await recordTrace(file.input, settings);
+    if (trace.kind === 'invalid')
+      throw new CommandError(...logs.located(trace.diagnostic, file.name));
+    const data = answerFor(trace.verdict, logs, file.name).data!;
+    if (logs.isSeveral) await context.note(`${SEVERAL_LOGS}\n`);
+    return { ...drawTrace(trace, logs, picture), data, form: picture };
+  }
+  const verdict = other ? toInvalid(other) : await verifyTrace(file.input, settings);
+  return { ...answerFor(verdict, logs, file.name), form: { reporter } };
+}
+
+/** The answer, in which each line of several logs is named by its own file. */
+function answerFor(given: TraceVerdict, logs: JoinedLogs, name: string): Answer {
+  if (!logs.isSeveral) return traceAnswer(name, given);
+  const own = 'remarks' in given ? given.remarks : [];
+  const verdict = { ...given, remarks: [SEVERAL_LOGS, ...own.map((it) => logs.withFiles(it))] };
+  if (verdict.kind === 'accepted') return traceAnswer(name, verdict);
+  const [diagnostic, source] = logs.located(verdict.diagnostic, name);
+  return traceAnswer(source, { ...verdict, diagnostic });
+}
+
+const SEVERAL_LOGS =
+  'The logs were checked with "order":"servers", so only the order within each server counts.';
+
+function collectParser(source: string, before: readonly string[] = []): readonly string[] {
+  try {
+    new RegExp(source);
+  } catch (error) {
+    throw new InvalidArgumentError(`${(error as SyntaxError).message}.`);
+  }
+  if (/\(\?<[^=!]/.test(source)) return [...before, source];
+  throw new InvalidArgumentError('Use named groups, such as (?<server>…) and (?<event>…).');
+}
+
+/** Maximum number of slides. Only the most recent changes are shown. */
+const MAX_SLIDES = 30;
+
+/** Draws the events up to the first violation. Throws CommandError. */
+function drawTrace(trace: RecordedTrace, logs: JoinedLogs, options: TraceOptions): Answer {
+  const outcome = trace.verdict.kind === 'accepted' ? 'holds' : 'fails';
+  const names = namingOf(options) ?? DEFAULT_NAMES;
+  if (options.slots || trace.raft) {
+    const history = traceSlots(trace, names);
+    const shown =
+      options.format === 'beamer'
+        ? changingSteps(history).slice(-MAX_SLIDES)
+        : [history.steps.length - 1];
+    const steps = history.steps.map((it) => ({ ...it, words: logs.withFiles(it.words) }));
+    return { outcome, ...slotsAnswer({ ...history, steps }, shown, options) };
+  }
+  const hint = 'draw only the first lines of the log, or use --slots';
+  const caption =
+    trace.wrong &&
+    `The diagram ends before this invalid event: ${traceEventText(trace.wrong, names)}.`;
+  const processes = trace.run.names.map((it) => loggedName(it, names));
+  const account = { title: logs.name, caption, names: { ...names, processes } };
+  const figure = messageFigure(trace.recording, account, options, hint);
+  return { outcome, picture: () => figure };
+}

@@ -1,0 +1,56 @@
+import type { Figure } from '../../../draw/layout/figure.js';
+import { slotFigure } from '../../../draw/slots/slot-figure.js';
+import { cellText, type SlotTables } from '../../../draw/slots/slot-tables.js';
+import { each, fill, h, headerRow } from '../../../explorer/browser/dom.js';
+import { downloadMenu } from '../../../explorer/browser/widgets/download.js';
+import { blockElement } from '../../../explorer/browser/widgets/drawing.js';
+import type { AnnotatedRun } from '../../../explorer/subject/subject.js';
+import { PAXOS_WORDS, slotTables } from '../report/slot-grid.js';
+import { logPart } from './log-part.js';
+
+/** Figures are laid out for print, so they are enlarged by this factor on wide screens. */
+const ZOOM = 1.25;
+
+/** Shows slots by server, as a downloadable figure and as a table for screen readers. */
+export class SlotView {
+  readonly element = h('figure', { class: 'slot-table' });
+  readonly #menu = downloadMenu(
+    () => ({ name: `slots-${this.#step}`, figure: this.figure() }),
+    'Save the table',
+  );
+  #step = 0;
+  #width: number | undefined;
+
+  constructor(readonly subject: AnnotatedRun) {}
+
+  show(step: number, room: number): void {
+    const zoom = room < 600 ? 1 : ZOOM;
+    [this.#step, this.#width] = [step, room / zoom];
+    const tables = this.#tables();
+    // Omit the caption, because the page already uses it as its heading.
+    const bare = { ...tables, tables: [{ ...tables.tables[0]!, caption: '' }] };
+    const figure = slotFigure(bare, this.#width);
+    const scale = Math.min(zoom, room / figure.width);
+    const table = h('div', { class: 'hidden' }, h('table', { class: 'slots' }, rowsOf(tables)));
+    fill(this.element, blockElement(figure, scale, { 'aria-hidden': 'true' }), table, this.#menu);
+  }
+
+  figure(): Figure {
+    return slotFigure(this.#tables(), this.#width);
+  }
+
+  #tables(): SlotTables {
+    const { title, run, steps, slotWords: words = PAXOS_WORDS } = this.subject;
+    const { names = run.events.map((_, p) => `p${p}`) } = this.subject;
+    const part = steps.slice(0, logPart(steps, this.#step).last + 1);
+    return slotTables({ title, names, words, steps: part }, [this.#step]);
+  }
+}
+
+function rowsOf({ words, servers, columns, tables }: SlotTables): readonly HTMLElement[] {
+  const rows = tables[0]!.rows.map(({ standing, cells }, server) => [
+    h('th', { scope: 'row' }, `${servers[server]} ${standing}`),
+    ...cells.map((it) => h('td', { class: `${it.kind} ${it.mark ?? ''}` }, cellText(it, words))),
+  ]);
+  return [headerRow([words.slot, ...columns]), ...each('tr', rows)];
+}

@@ -1,0 +1,149 @@
+import { addToGroup } from '../../../support/collections/groups.js';
+import { plural } from '../../../support/text/count.js';
+import { list } from '../../../support/text/list.js';
+import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import { shortValue } from '../protocol/command.js';
+import type { MessageOf, PaxosMessage, Vote } from '../protocol/message.js';
+import type { PaxosEvent } from '../protocol/reaction.js';
+import type { Server } from '../protocol/server.js';
+import type { Transition } from '../protocol/step.js';
+import type { Story, StoryEvent, StoryOutcome } from '../story/story.js';
+import { describeSlots, ranges, reasonText, storyEventText, votesText } from './text.js';
+
+/**
+ * Narrates a story, which is a scripted Multi-Paxos scenario: each campaign (a server starts phase
+ * 1), the promises, the proposals with their reasons, and the values that are chosen.
+ */
+export function narrative(story: Story, { events }: StoryOutcome): string {
+  return new Narrator(story).narrate(events);
+}
+
+type ActionEvent = Extract<StoryEvent, { readonly kind: 'action' }>;
+type Proposing = Extract<PaxosEvent, { readonly kind: 'propose' }>;
+
+interface ReportedVote extends Vote {
+  readonly server: number;
+}
+
+class Narrator {
+  #servers: readonly Server[];
+  /** The promises that each leader has received: their senders and the votes they reported. */
+  readonly #reports = new Map<number, { readonly by: number[]; readonly votes: ReportedVote[] }>();
+  readonly #lines: string[] = [];
+  /** Slots that a server has executed since the last line. */
+  readonly #executed = new Map<number, number[]>();
+
+  constructor(story: Story) {
+    this.#servers = story.start;
+  }
+
+  narrate(events: readonly StoryEvent[]): string {
+    for (const event of events) {
+      const lines =
+        event.kind === 'loss' ? [`${storyEventText(event, DEFAULT_NAMES)}.`] : this.#linesOf(event);
+      if (lines.length > 0) this.#flushExecuted();
+      this.#lines.push(...lines);
+      if (event.kind === 'action') this.#advance(event);
+    }
+    this.#flushExecuted();
+    return this.#lines.map((line) => `${line}\n`).join('');
+  }
+
+  #advance({ transition: after }: ActionEvent): void {
+    for (const it of after.events)
+      if (it.kind === 'execute') addToGroup(this.#executed, it.server, it.slot);
+    this.#servers = after.servers;
+  }
+
+  #flushExecuted(): void {
+    for (const [server, slots] of this.#executed)
+      this.#lines.push(`p${server} executes ${plural(slots.length, 'slot')} ${ranges(slots)}.`);
+    this.#executed.clear();
+  }
+
+  #linesOf(event: ActionEvent): readonly string[] {
+    const { action, transition } = event;
+    const { events } = transition;
+    const news =
+      action.kind === 'deliver'
+        ? this.#narrateDelivery(action.message, transition)
+        : this.#narrateAction(event);
+    const proposals = this.#proposed(events.filter((it) => it.kind === 'propose'));
+    return [...news, ...proposals, ...events.flatMap(choiceWords)];
+  }
+
+  /** Narrates an action other than a delivery, such as a campaign, crash, recovery or request. */
+  #narrateAction(event: ActionEvent): readonly string[] {
+    const campaign = event.transition.events.find((it) => it.kind === 'campaign');
+    if (campaign === undefined) return [`${storyEventText(event, DEFAULT_NAMES)}.`];
+    const server = this.#servers[campaign.server]!;
+    const { id, chosen, machine } = server;
+    const own = server.votes.filter(({ slot }) => !chosen.some((it) => it.slot === slot));
+    this.#reports.set(id, { by: [id], votes: own.map((vote) => ({ ...vote, server: id })) });
+    const known =
+      chosen.length === 0
+        ? 'It knows no chosen values'
+        : `It knows the chosen ${plural(chosen.length, 'value for slot', 'values for slots')} ` +
+          ranges(chosen.map(({ slot }) => slot));
+    const done =
+      machine.executed === 0
+        ? 'has executed nothing'
+        : `has executed ${machine.executed === 1 ? 'slot 1' : `slots 1–${machine.executed}`}`;
+    return [
+      `p${id} campaigns. ${known} and ${done}.`,
+      `Phase 1 with ballot ${campaign.ballot}: one message ` +
+        `covers ${describeSlots(campaign.slots)}.`,
+      `  p${id} itself ${votesText(own)}.`,
+    ];
+  }
+
+  #narrateDelivery(message: PaxosMessage, { events, sent }: Transition): readonly string[] {
+    const { to, from } = message;
+    const promise = sent.find((it) => it.kind === 'promise');
+    if (promise) return [`  p${to} promises, reporting that it ${votesText(promise.votes)}.`];
+    if (message.kind === 'prepare' || (message.kind === 'accept' && events.length === 0))
+      return [
+        `  p${to} ignores p${from} because it has promised ballot ${this.#servers[to]?.promised}.`,
+      ];
+    if (message.kind === 'promise') this.#recordPromise(message);
+    return [];
+  }
+
+  #recordPromise({ to, from, votes }: MessageOf<'promise'>): void {
+    const reports = this.#reports.get(to);
+    if (reports === undefined || this.#servers[to]?.leading?.phase !== 1) return;
+    reports.by.push(from);
+    reports.votes.push(...votes.map((vote) => ({ ...vote, server: from })));
+  }
+
+  #proposed(proposals: readonly Proposing[]): readonly string[] {
+    const [first] = proposals;
+    if (first === undefined) return [];
+    const by = this.#reports.get(first.server)?.by ?? [];
+    const isNew = this.#servers[first.server]?.leading?.phase !== 2;
+    const promisers = list(by.map((p) => `p${p}`));
+    const heading = `Phase 2: p${first.server} has promises from ${promisers}, and proposes:`;
+    return [
+      ...(isNew ? [heading] : []),
+      ...proposals.map(
+        (it) => `  slot ${it.slot}: ${shortValue(it.value)}, ${this.#proposalReason(it)}`,
+      ),
+    ];
+  }
+
+  /** The highest-ballot report wins. Any other reported values are listed too. */
+  #proposalReason({ server, slot, why }: Proposing): string {
+    if (why.kind !== 'reported') return reasonText(why);
+    const reported = (this.#reports.get(server)?.votes ?? []).filter((vote) => vote.slot === slot);
+    const others = reported.filter((vote) => vote.ballot !== why.ballot);
+    if (others.length === 0) return reasonText(why);
+    const less = list(others.map((vote) => `${shortValue(vote.value)} with ballot ${vote.ballot}`));
+    return `${reasonText(why)}; also reported: ${less}`;
+  }
+}
+
+function choiceWords(it: PaxosEvent): readonly string[] {
+  if (it.kind !== 'chosen' || it.ballot === undefined) return [];
+  const accepted = `Slot ${it.slot}: a quorum has accepted ${shortValue(it.value)}`;
+  return [`${accepted}, so it is chosen. p${it.server} tells the others.`];
+}

@@ -1,0 +1,95 @@
+import { type Picture, single } from '../../../draw/model/picture.js';
+import type { PhaseDiagram } from '../../../draw/phases/phase-diagram.js';
+import { fates } from '../../../model/events/fates.js';
+import type { Event, Run } from '../../../model/events/run.js';
+import { render } from '../../../report/figure-content/render.js';
+import { DEFAULT_NAMES, type Names } from '../../../support/text/names.js';
+import type { Cluster } from '../protocol/cluster.js';
+import { type Recording, recordActions } from '../protocol/run-recorder.js';
+import type { Server } from '../protocol/server.js';
+import type { Action } from '../protocol/step.js';
+import { type Account, phasePicture } from './phases/phase-picture.js';
+import { transitionText } from './text.js';
+
+/** Whether a diagram has one arrow per phase and receiver (the default), or every message. */
+export interface MessagesChoice {
+  readonly messages?: 'phases' | 'all' | undefined;
+}
+
+/** The diagram of a Multi-Paxos run. */
+export function messagePicture(
+  recording: Recording,
+  account: Account,
+  { messages }: MessagesChoice,
+): PhaseDiagram | Picture {
+  if (messages !== 'all') return phasePicture(recording, account);
+  return runPicture(recording.run, account.title, account.caption, account.names);
+}
+
+/** Maximum number of arrows in a text diagram that accompanies a report. */
+const MAX_IN_TEXT = 24;
+
+/** A text diagram to print below a report, or nothing if it is too large. */
+export function smallPicture(
+  recording: Recording,
+  account: Account,
+  choice: MessagesChoice,
+): string {
+  const { messages } = choice.messages === 'all' ? recording.run : phasePicture(recording, account);
+  if (messages.length === 0 || messages.length > MAX_IN_TEXT) return '';
+  const picture = messagePicture(recording, account, choice);
+  return `\n${render(picture, { format: 'text', title: '', caption: false })}`;
+}
+
+/**
+ * A diagram of the servers' messages, in the order in which they are sent, received and lost. A
+ * decision is drawn where a server learns a chosen value.
+ */
+export function runPicture(run: Run, name: string, caption?: string, names?: Names): Picture {
+  const picture = single({ run, name }, { remarks: [GLOSSARY], names });
+  const cells = picture.cells.map((cell) => ({
+    ...cell,
+    diagram: { ...cell.diagram, marksContinuation: true },
+  }));
+  return { ...picture, cells, caption };
+}
+
+const GLOSSARY =
+  'A leader sends prepare, and then accept once a quorum has promised. ' +
+  'A server decides when it learns that a quorum has accepted a value.';
+
+/** Replays actions. Returns their recording, and one text line per action. */
+export function replayToRun(
+  cluster: Cluster,
+  start: readonly Server[],
+  actions: readonly Action[],
+) {
+  const { steps, ...recording } = recordActions(cluster, start, actions);
+  return {
+    recording,
+    lines: (width: number) =>
+      steps.map(
+        (it, i) =>
+          `${`${i + 1}`.padStart(width)}  ${transitionText(actions[i]!, it, DEFAULT_NAMES)}\n`,
+      ),
+  };
+}
+
+/**
+ * Leaves out the messages that are not delivered. With `keepSteps`, a labelled message stays if
+ * none of its copies is delivered, because it shows what its sender has proposed or accepted.
+ */
+export function deliveredOnly(recording: Recording, { keepSteps = false } = {}): Recording {
+  const { run } = recording;
+  const outcomes = fates(run);
+  const sends = run.events.flat().filter((event) => event.kind === 'send');
+  const isReceived = ({ message }: Send): boolean => outcomes[message] === 'received';
+  const stepOf = ({ time, message }: Send): string => `${time} ${run.messages[message]!.label}`;
+  const visible = new Set(sends.filter(isReceived).map(stepOf));
+  const isOnlyTrace = (send: Send): boolean =>
+    keepSteps && run.messages[send.message]!.label !== undefined && !visible.has(stepOf(send));
+  const isShown = (it: Event): boolean => it.kind !== 'send' || isReceived(it) || isOnlyTrace(it);
+  return { ...recording, run: { ...run, events: run.events.map((log) => log.filter(isShown)) } };
+}
+
+type Send = Extract<Event, { readonly kind: 'send' }>;

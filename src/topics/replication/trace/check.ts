@@ -1,0 +1,77 @@
+import type { Diagnostic } from '../../../support/input/diagnostic.js';
+import type { TextSource } from '../../../support/input/input.js';
+import { MAX_LINE_BYTES } from '../../../support/input/lines.js';
+import { read, WholeReader } from '../../../support/input/reader.js';
+import type { TraceHeader } from './event.js';
+import type { HeaderResult, ReadTrace, TraceReader, TraceSettings } from './reader.js';
+import type { TraceSummary } from './verifier.js';
+
+/** The result of checking a trace. `summary` covers the events before any violation. */
+export type TraceVerdict =
+  | {
+      readonly kind: 'accepted';
+      readonly summary: TraceSummary;
+      /** The number of lines skipped because the mapping does not list their event names. */
+      readonly passedOver: number;
+      /** A sample of those names. */
+      readonly passedNames: readonly string[];
+      /** Sentences that describe skipped lines and what could not be checked. */
+      readonly remarks?: readonly string[];
+    }
+  /** The log has no event that could be checked. */
+  | { readonly kind: 'incomplete'; readonly diagnostic: Diagnostic; readonly summary: TraceSummary }
+  | {
+      readonly kind: 'rejected';
+      readonly diagnostic: Diagnostic;
+      readonly summary: TraceSummary | undefined;
+      readonly remarks?: readonly string[];
+    }
+  | { readonly kind: 'invalid'; readonly diagnostic: Diagnostic };
+
+/**
+ * Checks a Raft log or Paxos trace as it streams in, and stops at the first violation. Memory grows
+ * with slots and ballots rather than events, unless lines must be reordered. Without `header`, the
+ * log must start with its own header or be an etcd trace.
+ */
+export function checkTrace(chunks: TextSource, header?: TraceHeader): Promise<TraceVerdict> {
+  return verifyTrace(chunks, { header });
+}
+
+export async function verifyTrace(
+  chunks: TextSource,
+  settings: TraceSettings,
+): Promise<TraceVerdict> {
+  return verdictOf(chunks, await newReader(settings));
+}
+
+export async function newReader(settings: TraceSettings, isRecording = false) {
+  // The schema validator is slow to load, so it is imported on demand.
+  const { TraceReader } = await import('./reader.js');
+  return new TraceReader(settings, isRecording);
+}
+
+export async function verdictOf(chunks: TextSource, reader: TraceReader): Promise<TraceVerdict> {
+  const result = await read<ReadTrace>(chunks, () => reader);
+  if (result.kind === 'invalid') return result;
+  const { verifier: judge, skipped: passedOver, header } = reader;
+  const withRemarks = (unchecked: readonly string[]) => {
+    const remarks = [...reader.remarks, ...unchecked];
+    return remarks.length > 0 && { remarks };
+  };
+  if (result.kind === 'broken')
+    return { ...result, kind: 'rejected', summary: judge?.checker.summary, ...withRemarks([]) };
+  if (judge === undefined) throw new Error('a trace was read that has no header');
+  const { summary } = judge.checker;
+  if (summary.events === 0)
+    return { kind: 'incomplete', diagnostic: passedOver.whyUnchecked(header?.mapping), summary };
+  const passed = { passedOver: passedOver.count, passedNames: [...passedOver.names] };
+  return { kind: 'accepted', summary, ...passed, ...withRemarks(judge.unchecked) };
+}
+
+/** Reads a trace header from a separate file. */
+export function readTraceHeader(chunks: TextSource): Promise<HeaderResult> {
+  return read<HeaderResult>(chunks, async () => {
+    const { parseHeader } = await import('./reader.js');
+    return new WholeReader(MAX_LINE_BYTES, parseHeader);
+  });
+}

@@ -1,0 +1,201 @@
+import { usageError } from '../../../commands/framework/command-error.js';
+import type { Declare, OutputForm } from '../../../commands/framework/declare/declaration.js';
+import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
+import { option, pathArgument } from '../../../commands/framework/declare/option.js';
+import { reportFields } from '../../../commands/framework/declare/result.js';
+import { assertDrawable } from '../../../commands/framework/output/drawable.js';
+import { namingOf } from '../../../commands/options/naming.js';
+import { formatOf } from '../../../commands/options/output.js';
+import { withPicture } from '../../../commands/options/picture.js';
+import { reporterOption } from '../../../commands/reporters/report.js';
+import type { Picture } from '../../../draw/model/picture.js';
+import { namedCell } from '../../../draw/model/picture.js';
+import type { NamedRun } from '../../../model/events/named-run.js';
+import type { Answer, Screen } from '../../../report/answer.js';
+import { FIGURE_FORMATS, PICTURE_FORMATS, render } from '../../../report/figure-content/render.js';
+import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import { formatRun } from '../format/write.js';
+import { garbage, uselessCheckpoints } from '../garbage.js';
+import { patternOf } from '../pattern.js';
+import { recover } from '../recovery.js';
+import { recoveryDot } from '../report/dot.js';
+import { type Findings, recoveryData, recoveryFinding, recoveryText } from '../report/findings.js';
+import {
+  fitsText,
+  MAX_NAME_LENGTH,
+  nameRemarks,
+  questionFigure,
+  recoveryFigure,
+  recoveryPicture,
+  recoverySlides,
+} from '../report/picture.js';
+import { shownNames } from '../report/row-names.js';
+import { withLogOptions } from './log-options.js';
+import { loggedMessages } from './logged-messages.js';
+import { crashedRun } from './names.js';
+import { RUN_FILE, readRunFiles } from './run-file.js';
+import { withOrder } from './send-order.js';
+
+const FORMATS = ['text', ...FIGURE_FORMATS, 'json', 'dot', 'run'] as const;
+
+const HELP = `
+Exit codes: 0 if there is no domino effect, 1 if there is one, 2 for invalid input or usage.
+Writing a diagram, a graph or a run exits with 0 either way.`;
+
+const EXAMPLES: readonly HelpExample[] = [
+  [
+    'Create a sample run',
+    'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
+  ],
+  ['Find the recovery line if p0 crashes', 'recover line demo.run --crash p0'],
+  ['Treat two messages as logged', 'recover line demo.run --crash p0 --logged m3,m5'],
+];
+
+const RESULT = reportFields(
+  'verdict',
+  'crashed',
+  'line.process',
+  'line.state',
+  'line.checkpoint',
+  'line.eventsKept',
+  'inTransit',
+  'useless',
+);
+
+export const declareLine: Declare = (recoverCommand, context, toAction) => {
+  const line = recoverCommand
+    .command('line', { isDefault: true })
+    .addArgument(pathArgument('<files...>', RUN_FILE));
+  const baseCommand = withExamples(withLogOptions(line), EXAMPLES)
+    .summary('find the recovery line after a crash')
+    .description(
+      'Finds the recovery line: which processes must roll back after a crash, how far, and why.',
+    )
+    .addOption(
+      option('--crash <processes>', 'crash exactly these processes at the end, such as p1,p2', {
+        group: 'recovery',
+        common: true,
+      }),
+    )
+    .addOption(
+      option(
+        '--logged <messages>',
+        "messages logged by their receivers, such as m3,m5 (for a log: the receipts' lines)",
+        {
+          group: 'recovery',
+          common: true,
+        },
+      ),
+    )
+    .addOption(
+      option('--steps', 'draw one diagram per rollback step', { group: 'output', common: true }),
+    )
+    .addOption(
+      option('--question', 'draw the run and its crashes, without the recovery line', {
+        group: 'output',
+      }).conflicts(['steps', 'reporter', 'json']),
+    );
+  withPicture(baseCommand, FORMATS)
+    .addOption(reporterOption().conflicts('format'))
+    .addHelpText('after', HELP)
+    .action(
+      toAction(RESULT, async (paths, options) => {
+        const read = await readRunFiles(context, paths, options);
+        const { crash } = options;
+        const logged =
+          options.logged === undefined ? undefined : loggedMessages(read, options.logged);
+        for (const note of logged?.notes ?? []) await context.note(`note: ${note}\n`);
+        const findingsIn = (named: NamedRun): Findings =>
+          findingsOf(
+            crash === undefined ? named : crashedRun(named, crash, namingOf(options)?.processes),
+            logged?.messages ?? new Set(),
+          );
+        const findings = findingsIn(read);
+        if (options.question) return questionAnswer(findings, options);
+        const run = read.otherOrder?.();
+        const other = run && findingsIn({ ...read, run }).recovery;
+        const { line, extent } = findings.recovery;
+        const differs = other && (other.extent !== extent || String(other.line) !== String(line));
+        const answer = lineAnswer(findings, read.source, options);
+        const isFigure = !['text', 'json'].includes(formatOf(FORMATS, options));
+        const otherwise = differs && 'the recovery line is different';
+        return withOrder(answer, { ...options, isFigure }, otherwise);
+      }),
+    );
+};
+
+interface LineOptions extends OutputForm {
+  readonly format?: (typeof FORMATS)[number];
+  readonly output: string;
+  readonly steps?: boolean | undefined;
+}
+
+function lineAnswer(findings: Findings, source: string, options: LineOptions): Answer {
+  const { subject, recovery } = findings;
+  const isDomino = recovery.extent === 'domino';
+  const draw = formatOf(FORMATS, options) === 'beamer' ? recoverySlides : recoveryFigure;
+  return {
+    outcome: isDomino && exitsWithVerdict(options) ? 'fails' : 'holds',
+    text: (screen) => textWithPicture(findings, options, screen),
+    textHasPicture: options.steps === true || fitsText(subject.run),
+    // Computed lazily, because the data is larger than the run.
+    get data() {
+      return recoveryData(findings);
+    },
+    findings: [recoveryFinding(source, subject, recovery)],
+    picture: () => pictureOf(findings, options, draw),
+    documents: {
+      dot: () => recoveryDot(findings),
+      run: () => formatRun(subject.run, subject.names),
+    },
+  };
+}
+
+function questionAnswer(findings: Findings, options: LineOptions): Answer {
+  const format = formatOf(FORMATS, options);
+  if (!PICTURE_FORMATS.some((it) => it === format))
+    throw usageError(`--question draws a diagram, so it cannot be used with the format ${format}`);
+  return { outcome: 'holds', picture: () => pictureOf(findings, options, questionFigure) };
+}
+
+/**
+ * Whether the exit code is the verdict. Diagrams, graphs and runs are files that `make` builds, and
+ * the build must continue once they are written.
+ */
+function exitsWithVerdict(options: LineOptions): boolean {
+  const format = formatOf(FORMATS, options);
+  return options.reporter !== 'human' || format === 'text' || format === 'json';
+}
+
+function findingsOf(subject: NamedRun, logged: ReadonlySet<number>): Findings {
+  const recovery = recover(subject.run, logged);
+  // Whether a checkpoint is useless depends only on the checkpoints, not on message logging.
+  const useless = uselessCheckpoints(logged.size === 0 ? recovery.pattern : patternOf(subject.run));
+  return { subject, recovery, useless, garbage: garbage(recovery.pattern, logged) };
+}
+
+/** The report, followed by a diagram if the run is small or `--steps` is set. */
+function textWithPicture(findings: Findings, options: LineOptions, screen: Screen): string {
+  const { subject } = findings;
+  if (!options.steps && !fitsText(subject.run)) return recoveryText(findings, screen.style);
+  const names = shownNames(subject, namingOf(options) ?? DEFAULT_NAMES);
+  const words = recoveryText({ ...findings, subject: { ...subject, names } }, screen.style);
+  const width = options.width ?? screen.width;
+  const how = { ...options, format: 'text', width } as const;
+  return `${words}\n${render(pictureOf(findings, options, recoveryPicture), how)}`;
+}
+
+function pictureOf(
+  { subject, recovery }: Findings,
+  options: LineOptions,
+  draw: typeof recoveryPicture,
+): Picture {
+  const { steps = false } = options;
+  assertDrawable(subject.run, steps ? recovery.steps.length : 1);
+  const names = shownNames(subject, namingOf(options) ?? DEFAULT_NAMES, MAX_NAME_LENGTH);
+  const picture = draw({ ...subject, names }, recovery, steps);
+  const cells = picture.cells.map((it) =>
+    namedCell(it, { ...namingOf(options), processes: names }),
+  );
+  return { ...picture, cells, notes: [...nameRemarks(subject, names), ...picture.notes] };
+}

@@ -1,0 +1,92 @@
+import { addToGroup } from '../../../../support/collections/groups.js';
+import { cleanLine } from '../../../../support/input/clean-line.js';
+import type { Position } from '../../../../support/input/diagnostic.js';
+import { positionOf } from '../../../../support/input/encoding.js';
+import { timed } from '../../../../support/input/time-limit.js';
+
+/** A range of text from `start` (inclusive) to `end` (exclusive). */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+  /** Its parts, if it covers several files. */
+  readonly files?: readonly Span[];
+}
+
+/** An unparsed log event: its span, its raw parts, and the position of its clock. */
+export interface RawEvent extends Span {
+  readonly host: string;
+  readonly clock: string;
+  readonly text: string;
+  readonly clockStart: number;
+}
+
+/** How the events of a log are written. */
+export interface Layout {
+  /** For example, "host, clock and text on one line". */
+  readonly title: string;
+  /** Any assumption that was made in choosing this layout. */
+  readonly warning?: string;
+  /** The events in a range of text, in order. */
+  readonly events: (logText: string, span: Span) => Iterable<RawEvent>;
+}
+
+/**
+ * Builds a layout from a regular expression with the ShiViz groups `host`, `clock` and `event`
+ * (Beschastnikh et al., CACM 2016). Only expressions that are known to take linear time run without
+ * a time limit.
+ */
+export function layoutOf(parser: RegExp, title: string, isLinear = false): Layout {
+  const events: Layout['events'] = (logText, span) => {
+    const matches = matchesIn(parser, logText, span);
+    return eventsOf(isLinear ? matches : timed(matches, span));
+  };
+  return { title, events };
+}
+
+function* eventsOf(matches: Iterable<RegExpExecArray>): Generator<RawEvent> {
+  for (const match of matches) {
+    const { host = '', clock = '', event = '' } = match.groups ?? {};
+    const [{ length }, { index }] = [match[0], match];
+    const clockStart = index + Math.max(0, match[0].lastIndexOf(clock));
+    yield { host, clock, text: event, start: index, end: index + length, clockStart };
+  }
+}
+
+/** All matches in a range of multiline text. */
+export function matchesIn({ source, flags }: RegExp, logText: string, { start, end }: Span) {
+  const pattern = new RegExp(source, [...new Set(`${flags}gm`)].join(''));
+  pattern.lastIndex = start;
+  return logText.slice(0, end).matchAll(pattern);
+}
+
+/** A log's text, and a mapping from its positions to those in the file. */
+export interface LogText {
+  readonly text: string;
+  readonly inFile: (at: Position) => Position;
+}
+
+/**
+ * Strips container prefixes from a log. An event's lines may be interleaved with another
+ * container's output, so `isSorted` groups the lines by container.
+ */
+export function withoutPrefixes(logText: string, isSorted: boolean): LogText {
+  const sources = new Map<string | undefined, { text: string; line: number; offset: number }[]>();
+  for (const [i, written] of logText.split('\n').entries()) {
+    const { text, source, offset } = cleanLine(written);
+    addToGroup(sources, isSorted ? source : undefined, { text, line: i + 1, offset });
+  }
+  // An empty line stops an event from extending into the next container's output.
+  const lines = [...sources.values()].flatMap((own) => [...own, { ...own.at(-1)!, text: '' }]);
+  return {
+    text: lines.map(({ text }) => text).join('\n'),
+    inFile: ({ line, column }) => {
+      const found = lines[line - 1]!;
+      return { line: found.line, column: column + found.offset };
+    },
+  };
+}
+
+/** Converts an offset in a log to a line and column. */
+export function positionIn(logText: string, offset: number): Position {
+  return positionOf(logText, offset, { line: 1, column: 1 });
+}

@@ -1,0 +1,279 @@
+import type { EventPosition, Run } from '../../../../model/events/run.js';
+import { bisect } from '../../../../support/collections/bisect.js';
+import { once } from '../../../../support/collections/lazy.js';
+import {
+  type Invalid,
+  invalid,
+  type Position,
+  toInvalid,
+} from '../../../../support/input/diagnostic.js';
+import type { Reading } from '../../../../support/input/reading.js';
+import { catchTimeout, searchEach, timed } from '../../../../support/input/time-limit.js';
+import { visible } from '../../../../support/text/escape.js';
+import { CHECKPOINT } from '../notes.js';
+import { blamedEvent, type RunResult, rejectRun } from '../result.js';
+import { hasPrefixes, uploadHeader } from './choose-layout.js';
+import { chooseReading } from './choose-reading.js';
+import {
+  clockGap,
+  type Entries,
+  type Entry,
+  entriesOf,
+  eventNumberOf,
+  withRepeatedClocks,
+} from './entries.js';
+import {
+  type Layout,
+  type LogText,
+  layoutOf,
+  matchesIn,
+  positionIn,
+  type Span,
+  withoutPrefixes,
+} from './layout.js';
+import {
+  type DraftedEvent,
+  type EventKinds,
+  type EventOptions,
+  eventsOfRun,
+  type LogMessages,
+  messagesOf,
+  withMissingEvents,
+} from './messages.js';
+import {
+  checkpointNotes,
+  ignoredNotes,
+  interruptedCheckpointNotes,
+  layoutNotes,
+  missingNotes,
+  recoveryNotes,
+  unidentifiedNotes,
+  withIgnoredEvent,
+} from './notes.js';
+import { hasUnidentifiedMessages } from './unidentified.js';
+
+/** Options for reading a log. Omitted options are detected from the log. */
+export interface LogOptions extends EventOptions {
+  /**
+   * Matches an event, with the groups `host`, `clock` and `event` as in ShiViz (Beschastnikh et
+   * al., CACM 2016). Defaults to the pattern on the log's first line, or else to the layout under
+   * which the clocks form a run.
+   */
+  readonly parser?: RegExp | undefined;
+  /** Matches the separator between two executions. Its group `trace` names the second one. */
+  readonly separator?: RegExp | undefined;
+  /** The name of the execution to read, or its number from 1. */
+  readonly execution?: string | undefined;
+  /**
+   * Whether to allow missing events. Messages sent by a missing event are kept, and a message is
+   * external if its sender has no events at all. By default such a log is rejected.
+   */
+  readonly isIncomplete?: boolean | undefined;
+  /**
+   * If the text is several files in a row: the number of lines before each. No event then spans two
+   * files, and hosts become processes in the order of their names.
+   */
+  readonly fileStarts?: readonly number[] | undefined;
+}
+
+/**
+ * Reads a vector-clock log. A message is inferred wherever a clock gains an event of another host
+ * that no other event accounts for. Hosts become processes in order of first appearance.
+ */
+export function readLog(logText: string, options: LogOptions, reading?: Reading): RunResult {
+  const isPrefixed =
+    !reading?.isStrict && catchTimeout(positionsIn(''), () => hasPrefixes(logText, options.parser));
+  // Anything but a boolean is the error for a timeout.
+  if (typeof isPrefixed !== 'boolean') return isPrefixed;
+  if (isPrefixed)
+    reading?.note({ line: 1, column: 1 }, 'container prefixes and terminal codes were ignored');
+  const log: LogText = isPrefixed
+    ? withoutPrefixes(logText, options.separator === undefined)
+    : { text: logText, inFile: (at) => at };
+  const result = catchTimeout(positionsIn(log.text), () => readText(log, options));
+  if (result.kind === 'run') return result;
+  const { diagnostic } = result;
+  const at = diagnostic.at && log.inFile(diagnostic.at);
+  return { ...result, ...toInvalid({ ...diagnostic, at }) };
+}
+
+/** Converts offsets to positions. A figure needs two for each message, so the lines are indexed. */
+function positionsIn(logText: string): (offset: number) => Position {
+  const lineStarts = once(() => [0, ...Array.from(logText.matchAll(/\n/g), (it) => it.index + 1)]);
+  return (offset) => {
+    const starts = lineStarts();
+    const at = Math.min(offset, logText.length);
+    const line = bisect(0, starts.length, (i) => starts[i]! > at);
+    return { line, column: at - starts[line - 1]! + 1 };
+  };
+}
+
+/**
+ * Selects the execution and the layout (the event format), then parses the events. A header or
+ * span that has a `kind` is an error. Positions refer to `log.text`, not to the file.
+ */
+function readText(log: LogText, options: LogOptions): RunResult {
+  const logText = log.text;
+  const header = uploadHeader(logText);
+  if (header && 'kind' in header) return header;
+  const separator = options.separator ?? header?.separator;
+  const chosen = chooseExecution(logText, header?.start ?? 0, separator, options.execution);
+  if ('kind' in chosen) return chosen;
+  const { fileStarts } = options;
+  const span = { ...chosen, ...(fileStarts && { files: filesIn(log, chosen, fileStarts) }) };
+  const layout = options.parser ? layoutOf(options.parser, 'the given expression') : header?.layout;
+  if (layout === undefined)
+    return chooseReading(logText, span, (entries, tried) => runOf(entries, log, tried, options));
+  const entries = entriesOf(logText, span, layout);
+  return entries.kind === 'entries' ? runOf(entries, log, layout, options) : entries;
+}
+
+/** Splits a span wherever a line comes from another file than the line before it. */
+function filesIn(log: LogText, { start, end }: Span, fileStarts: readonly number[]): Span[] {
+  const starts: number[] = [];
+  let previous: number | undefined;
+  let { line } = positionIn(log.text, start);
+  for (let at = start; at < end; at = log.text.indexOf('\n', at) + 1 || end) {
+    const place = log.inFile({ line: line++, column: 1 });
+    const file = fileStarts.findLastIndex((before) => before < place.line);
+    if (file !== previous) starts.push(at);
+    previous = file;
+  }
+  return starts.map((at, i) => ({ start: at, end: starts[i + 1] ?? end }));
+}
+
+/** Checks the clocks, infers the messages and builds the run, with notes on how it was read. */
+function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOptions): RunResult {
+  const logText = text.text;
+  const { isIncomplete = false } = options;
+  const gap = clockGap(entries.hosts, logText, isIncomplete);
+  if (gap) return withIgnoredEvent(gap, entries.ignored, text);
+  const logged = options.fileStarts ? byName(entries.hosts) : entries.hosts;
+  const hosts = isIncomplete ? withMissingEvents(logged) : logged;
+  const found = messagesOf(hosts, logText, isIncomplete);
+  if (found.kind === 'invalid') return withIgnoredEvent(found, entries.ignored, text);
+  const logs = [...hosts.values()].map(withRepeatedClocks);
+  const { checkpoint, crash, isSendFirst = false } = options;
+  const kinds: EventKinds = {
+    isCheckpoint: checkpoint ? matching(checkpoint, logs, logText) : (it) => CHECKPOINT.test(it),
+    isCrash: crash && matching(crash, logs, logText),
+    isSendFirst,
+  };
+  const drafts = logs.map((log) => eventsOfRun(log, found, kinds));
+  const run = assembleRun(drafts, found);
+  const outside = run.events.length > hosts.size ? [externalName(hosts)] : [];
+  const names = [...hosts.keys(), ...outside];
+  const positionAt = positionsIn(logText);
+  const error = rejectRun(
+    run,
+    (it) => positionAt(blamedEvent(it, drafts)?.entry.start ?? 0),
+    names.map(visible),
+    'this message',
+  );
+  if (error) return error;
+  const checkpoints = drafts.flatMap((log) =>
+    log.flatMap(({ event, entry }) => (event.kind === 'checkpoint' ? [entry] : [])),
+  );
+  const notes = [
+    ...layoutNotes(entries.hosts, layout),
+    ...checkpointNotes(checkpoints, found, options),
+    ...interruptedCheckpointNotes(hosts, kinds),
+    ...recoveryNotes(hosts, kinds),
+    ...missingNotes(entries.hosts, found),
+    ...unidentifiedNotes(hosts, found, text),
+    ...ignoredNotes(entries.ignored, text),
+  ];
+  const entryAt = ({ process, index }: EventPosition) => drafts[process]?.[index]?.entry;
+  const swapped = { ...kinds, isSendFirst: !isSendFirst };
+  const otherOrder = (): Run =>
+    assembleRun(
+      logs.map((log) => eventsOfRun(log, found, swapped)),
+      found,
+    );
+  return {
+    kind: 'run',
+    run,
+    names,
+    notes,
+    otherOrder: checkpoints.some((it) => found.sent.has(it)) ? otherOrder : undefined,
+    placeOf: (event) => text.inFile(positionAt(entryAt(event)?.start ?? 0)),
+    loggedAs: (event) => (entryAt(event)?.isMissing ? undefined : entryAt(event)),
+    timeOf: (event) => eventNumberOf(entryAt(event)!),
+    hasUnknownMessages: isIncomplete || hasUnidentifiedMessages(hosts, found),
+  };
+}
+
+/** Sorts node2 before node10. */
+function byName(hosts: Entries['hosts']): Entries['hosts'] {
+  const key = (name: string): string =>
+    `${name.replace(/\d+/g, (it) => it.padStart(20, '0'))} ${name}`;
+  return new Map([...hosts].sort(([a], [b]) => (key(a) < key(b) ? -1 : 1)));
+}
+
+/** Tries a user's expression on all events at once, within the time limit. */
+function matching(expression: RegExp, logs: readonly (readonly Entry[])[], logText: string) {
+  const texts = new Set<string>();
+  const search = ({ text }: Entry) => text.search(expression) >= 0 && texts.add(text);
+  searchEach(logs.flat(), logText.length, search, ({ start }) => start);
+  return (text: string) => texts.has(text);
+}
+
+/** External messages are sent by an extra process that does nothing else. */
+function assembleRun(
+  drafts: readonly (readonly DraftedEvent[])[],
+  { messages, fromOutside }: LogMessages,
+): Run {
+  const events = drafts.map((log) => log.map(({ event }) => event));
+  const sends = fromOutside.map((message) => ({ kind: 'send', message }) as const);
+  return { events: sends.length === 0 ? events : [...events, sends], messages };
+}
+
+function externalName(hosts: Entries['hosts']): string {
+  return hosts.has('outside') ? 'outside the log' : 'outside';
+}
+
+interface Part extends Span {
+  readonly name: string | undefined;
+}
+
+/** Finds the part of a log that holds the chosen execution, given by name or number (from 1). */
+function chooseExecution(
+  logText: string,
+  start: number,
+  separator: RegExp | undefined,
+  execution: string | undefined,
+): Span | Invalid {
+  const all: readonly Part[] =
+    separator === undefined
+      ? [{ start, end: logText.length, name: undefined }]
+      : parts(logText, start, separator);
+  const listed = all.map((part, i) => part.name ?? String(i + 1)).join(', ');
+  const at = { line: 1, column: 1 };
+  if (execution === undefined && all.length > 1)
+    return invalid(
+      'log.execution',
+      at,
+      `the log has ${all.length} executions: ${listed}`,
+      'choose one by its name or number',
+    );
+  if (all.length === 0) return invalid('log.execution', at, 'the log has no execution');
+  const found = all.find((part) => part.name === execution) ?? all[Number(execution ?? 1) - 1];
+  const message = `the log has no execution ${execution}; available executions: ${listed}`;
+  return found ?? invalid('log.execution', at, message);
+}
+
+/** Splits a log into its non-blank executions, each named by the separator above it. */
+function parts(logText: string, from: number, separator: RegExp): readonly Part[] {
+  const found: Part[] = [];
+  let [start, name]: [number, string | undefined] = [from, undefined];
+  const close = (end: number): void => {
+    if (logText.slice(start, end).trim() !== '') found.push({ start, end, name });
+  };
+  const span = { start: from, end: logText.length };
+  for (const match of timed(matchesIn(separator, logText, span), span)) {
+    close(match.index);
+    [start, name] = [match.index + match[0].length, match.groups?.['trace']];
+  }
+  close(logText.length);
+  return found;
+}

@@ -1,0 +1,22 @@
+import { count } from '../../../support/text/count.js';
+import { quote } from '../../../support/text/json.js';
+
+/** The word "checkpoint" or "checkpointed", but not "checkpointer" or "checkpoint-interval". */
+export const CHECKPOINT = /(?<![\w-])checkpoint(?:ed)?(?!\w|-[a-z])/i;
+
+/** A note with the number of checkpoint events and their distinct texts. */
+export function checkpointNote(texts: readonly string[]): string {
+  if (texts.length === 0) return 'no checkpoint events found';
+  const different = new Set(texts.map((text) => quote(text.trim())));
+  return `found ${count(texts.length, 'checkpoint event')}: ${listFirst([...different])}`;
+}
+
+/** Maximum number of lines or texts shown in a note; the rest are only counted. */
+export const MAX_SHOWN = 3;
+
+/** Lists the first few texts, and how many more there are. */
+export function listFirst(texts: readonly string[], more = 0): string {
+  const rest = Math.max(0, texts.length - MAX_SHOWN) + more;
+  const first = texts.slice(0, MAX_SHOWN).join(', ');
+  return rest === 0 ? first : `${first} and ${rest} more`;
+}

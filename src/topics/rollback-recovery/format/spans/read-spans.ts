@@ -1,0 +1,249 @@
+import { bytesOf, GrowingBuffer, readableText } from '../../../../support/input/bytes.js';
+import {
+  type Invalid,
+  invalid,
+  type Position,
+  toInvalid,
+} from '../../../../support/input/diagnostic.js';
+import { LINE_FEED, MAX_LINE_BYTES } from '../../../../support/input/lines.js';
+import { type Located, locateJson, pointerOf } from '../../../../support/input/located.js';
+import { parseQuickly } from '../../../../support/input/quick-json.js';
+import type { Reader } from '../../../../support/input/reader.js';
+import { catchTimeout } from '../../../../support/input/time-limit.js';
+import { count, groupedCount, plural } from '../../../../support/text/count.js';
+import { quote } from '../../../../support/text/json.js';
+import { CHECKPOINT, checkpointNote, listFirst, MAX_SHOWN } from '../notes.js';
+import { blamedEvent, type RunResult, rejectRun } from '../result.js';
+import { printedAsJson } from './console.js';
+import { ESCAPE, type ExportPart, ExportSplitter } from './documents.js';
+import { exportsIn, SUPPORTED, textExport, unknownExport } from './exporters.js';
+import { type RunOfSpans, runOfSpans, type StoredSpan, StoredSpans } from './run-of-spans.js';
+import type { PlaceInList, TracedSpan } from './traced-span.js';
+
+/** Larger exports would exceed Node's default memory limit. */
+const [MAX_SPANS, MAX_MEGABYTES] = [2_000_000, 128];
+
+/**
+ * Reads a run from exported spans in one or more documents, which may be mixed with other program
+ * output. Only unfinished documents are kept in memory.
+ *
+ * Call `write` for each chunk, and then `end`. The input must end with a line feed.
+ */
+export class SpansReader implements Reader<RunResult> {
+  readonly limit = Number.POSITIVE_INFINITY;
+  readonly #spans: StoredSpans;
+  /** The part of the current line that has arrived so far. */
+  readonly #partialLine = new GrowingBuffer();
+  readonly #splitter = new ExportSplitter();
+  /** The first skipped parts, and their total number. */
+  readonly #skipped = { first: [] as string[], count: 0 };
+  /** Why the first document was skipped. Reported if no other document has a span. */
+  #firstError: Invalid | undefined;
+  /** Set if the text comes from an exporter whose format is not supported. */
+  #unsupported: Invalid | undefined;
+  #untimedSpans = 0;
+  /** The first document, kept for locating errors. */
+  #firstDocument: { readonly text: Uint8Array | undefined; readonly line: number } | undefined;
+
+  constructor(
+    checkpoint = CHECKPOINT,
+    readonly maxSpans = MAX_SPANS,
+  ) {
+    this.#spans = new StoredSpans(checkpoint);
+  }
+
+  write(chunk: Uint8Array): Invalid | undefined {
+    const hasNoColourCodes = !chunk.includes(ESCAPE);
+    for (let start = 0; start < chunk.length; ) {
+      if (hasNoColourCodes && this.#partialLine.length === 0)
+        start += this.#splitter.takeIndented(chunk, start);
+      // This is 0 if the line continues in the next chunk.
+      const end = chunk.indexOf(LINE_FEED, start) + 1;
+      const piece = chunk.subarray(start, end || chunk.length);
+      if (this.#splitter.size + this.#partialLine.length + piece.length > MAX_MEGABYTES * 1e6)
+        return this.#tooLong();
+      start += piece.length;
+      if (end === 0) this.#partialLine.add(piece);
+      const fault =
+        end === 0 ? undefined : this.#read(this.#splitter.take(this.#partialLine.take(piece)));
+      if (fault) return fault;
+    }
+    return undefined;
+  }
+
+  end(): RunResult {
+    const fault = this.#read(this.#splitter.end());
+    if (fault) return fault;
+    if (this.#spans.all.length === 0) {
+      const message = `the export has no spans${this.#untimedSpans > 0 ? ' with timestamps' : ''}`;
+      return (
+        this.#unsupported ??
+        this.#firstError ??
+        invalid('spans.empty', startOf(1), message, SUPPORTED)
+      );
+    }
+    return catchTimeout(startOf, () => {
+      this.#spans.close();
+      return this.#resultOf(runOfSpans(this.#spans));
+    });
+  }
+
+  #read(parts: Iterable<ExportPart>): Invalid | undefined {
+    for (const part of parts) {
+      if (part.kind === 'text' && this.#spans.all.length === 0)
+        this.#unsupported ??= textExport(readableText(part.text), startOf(part.line));
+      const fault = part.kind === 'text' ? this.#skip(part) : this.#readDocument(part);
+      if (fault) return fault;
+      if (this.#spans.all.length > this.maxSpans) return this.#tooManySpans(part.line);
+    }
+    return undefined;
+  }
+
+  /** Programs also print unrelated text in braces, so only malformed spans are rejected. */
+  #readDocument(part: ExportPart): Invalid | undefined {
+    const text = asJson(part.text);
+    const value = parseQuickly(text, text.length, text === part.text ? part.colons : undefined);
+    if (value !== undefined)
+      return catchTimeout(startOf, () => this.#readSpans(value, { ...part, text }));
+    if (part.kind === 'document' && SPAN_ID.test(readableText(text)))
+      return invalidJson(text, part);
+    this.#firstError ??= invalidJson(text, part);
+    return this.#skip(part);
+  }
+
+  /** Stores a document's spans. Skips values in an unknown format, and rejects malformed ones. */
+  #readSpans(document: unknown, part: ExportPart): Invalid | undefined {
+    const { text, line, column, source } = part;
+    for (const { value, path, exporter } of exportsIn(document)) {
+      const at: Located['at'] = (inner) => positionIn(text, { line, column }, [...path, ...inner]);
+      if (exporter === undefined) {
+        this.#firstError ??= unknownExport(readableText(text.subarray(0, 1 << 16)), at([]));
+        this.#skip(part, pointerOf(path));
+        continue;
+      }
+      const fault = exporter.validate({ kind: 'value', value, at });
+      if (fault) return toInvalid(fault);
+      for (const span of exporter.spans(value as never, source))
+        if (span) this.#spans.add(span, placeBelow(path, span), line);
+        else this.#untimedSpans++;
+      // A line number no longer identifies the first document if another starts on that line.
+      if (column > 1 && (this.#firstDocument?.line ?? line) === line)
+        this.#firstDocument = { text: undefined, line };
+      this.#firstDocument ??= { text: text.slice(0, MAX_LINE_BYTES), line };
+    }
+    return undefined;
+  }
+
+  #skip({ kind, line, text }: ExportPart, pointer = ''): undefined {
+    if (this.#skipped.count++ >= MAX_SHOWN) return;
+    const what = pointer || quote(readableText(text.subarray(0, 200)).trim().replace(/\s+/g, ' '));
+    this.#skipped.first.push(`line ${line} ${kind === 'cut-off' ? '(cut off)' : what}`);
+  }
+
+  #skippedNotes(): readonly string[] {
+    const { first, count: all } = this.#skipped;
+    return [
+      ...(all === 0 ? [] : [`skipped: ${listFirst(first, all - first.length)}`]),
+      ...(this.#untimedSpans === 0
+        ? []
+        : [`skipped: ${count(this.#untimedSpans, 'span')} without timestamps`]),
+    ];
+  }
+
+  #tooLong(): Invalid {
+    return invalid(
+      'spans.too-large',
+      { line: this.#splitter.line, column: 1 },
+      `this document or line is larger than ${MAX_MEGABYTES} MB`,
+      'write one document per trace, each on its own line',
+    );
+  }
+
+  #tooManySpans(line: number): Invalid {
+    return invalid(
+      'spans.too-large',
+      { line, column: 1 },
+      `the export has more than ${groupedCount(this.maxSpans, 'span')}`,
+      'export a shorter time range',
+    );
+  }
+
+  #resultOf(found: RunOfSpans): RunResult {
+    const { run, names, events } = found;
+    const notes = [...notesOn(found), ...this.#skippedNotes()];
+    const error = rejectRun(run, (fault) => this.#positionOf(blamedEvent(fault, events)!.span));
+    return error ?? { kind: 'run', run, names, notes };
+  }
+
+  /** A span's position. For most documents, only the line number is still known. */
+  #positionOf({ line, list, index }: StoredSpan): Position {
+    const path = [...list.split('/').slice(1), ...(index < 0 ? [] : [index])];
+    return positionIn(
+      this.#firstDocument?.line === line ? this.#firstDocument.text : undefined,
+      startOf(line),
+      path,
+    );
+  }
+}
+
+const startOf = (line: number): Position => ({ line, column: 1 });
+
+const SPAN_ID = /"(?:span_?id|traceId|resourceSpans)"/i;
+
+/**
+ * Converts a span that Node printed to JSON. Its keys are unquoted, so no quote (0x22) follows the
+ * first brace (0x7b). Any other text is returned as it is.
+ */
+function asJson(text: Uint8Array): Uint8Array {
+  const start = text.indexOf(0x7b);
+  const first = text.find((byte, i) => i > start && byte > 0x20);
+  const isPrintedByNode = first !== 0x22 && /\straceId: '/.test(readableText(text));
+  return isPrintedByNode ? bytesOf(printedAsJson(readableText(text))) : text;
+}
+
+type Path = readonly (string | number)[];
+
+/** If the text is unavailable or too large, a value is located only by its JSON pointer. */
+function positionIn(text: Uint8Array | undefined, start: Position, path: Path): Position {
+  const json = text && locateJson(text, start);
+  return json?.kind === 'value' ? json.at(path) : { ...start, pointer: pointerOf(path) };
+}
+
+/**
+ * Where a span is in its document, given the `path` of the value that it was read from. `list` is a
+ * JSON pointer. If the span is in no list, it points to the span itself, and `index` is −1.
+ */
+function placeBelow(path: Path, { place }: TracedSpan): PlaceInList {
+  if (place) return { list: pointerOf(path) + place.list, index: place.index };
+  const index = path.at(-1);
+  return typeof index === 'number'
+    ? { list: pointerOf(path.slice(0, -1)), index }
+    : { list: pointerOf(path), index: -1 };
+}
+
+function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[] {
+  const checkpoints = events.flatMap((log) =>
+    log.flatMap(({ text }) => (text === undefined ? [] : [text])),
+  );
+  return [
+    `read spans from ${count(names.length, 'process')}, with ` +
+      `${count(run.messages.length, 'message')}`,
+    checkpointNote(checkpoints),
+    ...(missing === 0
+      ? []
+      : [
+          `${count(missing, 'parent or linked span')} ${plural(missing, 'is', 'are')} not in ` +
+            `the export`,
+        ]),
+  ];
+}
+
+/** Locates a JSON error, unless the document has too many values for that. */
+function invalidJson(text: Uint8Array, { line, column }: ExportPart): Invalid {
+  const start: Position = { line, column };
+  const json = locateJson(text, start);
+  if (json.kind === 'value') throw new Error('the fast parser rejected valid JSON');
+  if (json.diagnostic.code !== 'format.too-long') return json;
+  const hint = 'split the document to get an exact location';
+  return invalid('format.syntax', start, 'invalid JSON or a duplicate key', hint);
+}

@@ -1,0 +1,69 @@
+import { type SparseRows, sparseRows } from '../../support/collections/sparse-rows.js';
+
+/** A directed graph on nodes 0 … nodes − 1: the row of a node lists its successors. */
+export interface Graph extends SparseRows {
+  readonly nodes: number;
+}
+
+/** Builds a graph from the edges that `emit` lists. `emit` is called twice, first to count them. */
+export function buildGraph(
+  nodes: number,
+  emit: (edge: (from: number, to: number) => void) => void,
+): Graph {
+  return { nodes, ...sparseRows(nodes, emit) };
+}
+
+/** Marks the `sources` and all nodes that can be reached from them. */
+export function markReachable(
+  { starts, items }: Graph,
+  sources: Iterable<number>,
+  marked: Uint8Array,
+): void {
+  const todo: number[] = [];
+  const visit = (node: number): void => {
+    if (marked[node]) return;
+    marked[node] = 1;
+    todo.push(node);
+  };
+  for (const source of sources) visit(source);
+  for (let node = todo.pop(); node !== undefined; node = todo.pop())
+    for (let i = starts[node]!; i < starts[node + 1]!; i++) visit(items[i]!);
+}
+
+/**
+ * The strongly connected component of each node (iterative Tarjan 1972). Components are numbered
+ * from 0 in reverse topological order, so an edge between two of them leads to the smaller number.
+ */
+export function components({ nodes, starts, items }: Graph): Int32Array {
+  const component = new Int32Array(nodes).fill(-1);
+  const order = new Int32Array(nodes).fill(-1);
+  const low = new Int32Array(nodes);
+  const nextEdge = starts.slice();
+  const open: number[] = [];
+  const path: number[] = [];
+  let [visited, closed] = [0, 0];
+  const enter = (node: number): void => {
+    order[node] = visited;
+    low[node] = visited++;
+    open.push(node);
+    path.push(node);
+  };
+  const follow = (node: number, target: number): void => {
+    if (order[target] === -1) enter(target);
+    else if (component[target] === -1) low[node] = Math.min(low[node]!, order[target]!);
+  };
+  const leave = (node: number): void => {
+    const parent = path.at(-1);
+    if (parent !== undefined) low[parent] = Math.min(low[parent]!, low[node]!);
+    if (low[node] !== order[node]) return;
+    while (component[node] === -1) component[open.pop()!] = closed;
+    closed++;
+  };
+  for (let root = 0; root < nodes; root++) {
+    if (order[root] === -1) enter(root);
+    for (let node = path.at(-1); node !== undefined; node = path.at(-1))
+      if (nextEdge[node] === starts[node + 1]) leave(path.pop()!);
+      else follow(node, items[nextEdge[node]!++]!);
+  }
+  return component;
+}

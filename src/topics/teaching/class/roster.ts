@@ -1,0 +1,223 @@
+import type { Invalid } from '../../../support/input/diagnostic.js';
+import { visible } from '../../../support/text/escape.js';
+import { quote } from '../../../support/text/json.js';
+import type { SheetTexts } from '../texts/en.js';
+import { LANGUAGES } from '../texts/languages.js';
+import { finderOf } from './matching.js';
+import { moodleWorksheet } from './moodle-worksheet.js';
+import {
+  type LearningPlatform,
+  PLATFORMS,
+  type RosterField,
+  type RosterLayout,
+} from './platforms.js';
+import type { Student } from './student.js';
+import {
+  cellOf,
+  MAX_STUDENTS,
+  rowFault,
+  type SavedRow,
+  type SavedTable,
+  spreadsheet,
+} from './table.js';
+
+/** The students in a class, and the worksheet variant that each one has. */
+export interface Roster {
+  readonly kind: 'roster';
+  readonly students: readonly EnrolledStudent[];
+  /** The highest variant number. */
+  readonly variants: number;
+  /** True if the file names the variant of every student, so that its order does not matter. */
+  readonly isSettled: boolean;
+}
+
+interface EnrolledStudent extends Student {
+  /** Counts from 1. */
+  readonly variant: number;
+}
+
+/**
+ * Reads a roster from a table. Students without a variant keep the one that they have in `earlier`.
+ * The rest are assigned one of `variants` round-robin, or a new variant each if `variants` is
+ * undefined.
+ */
+export function rosterOf(
+  table: SavedTable,
+  variants: number | undefined,
+  earlier?: Roster,
+): Roster | Invalid {
+  const moodle = moodleWorksheet(table);
+  const moodleStudents = moodle.kind === 'worksheet' ? moodle.students : undefined;
+  const start = moodleStudents ? 0 : table.rows.findIndex(isHeader);
+  const headerRow = table.rows[start];
+  if (headerRow === undefined)
+    return rowFault(
+      table.rows[0],
+      'the roster has no "name" column',
+      'add a header row, such as "name,number"',
+    );
+  const layout = layoutOf(table.rows.slice(start));
+  const rows = table.rows.slice(start + 1).filter((it) => isStudent(it, headerRow));
+  // Moodle's first column is called "ID", but does not hold a student number.
+  const fields = headerRow.cells.map((it, i) =>
+    moodleStudents && i === 0 ? undefined : fieldOf(it, layout),
+  );
+  const all = rows.map((row, i) => ({
+    ...entryOf(withoutPrefixes(row, layout), fields, table.separator),
+    ...moodleStudents?.[i],
+  }));
+  const isEnrolled = (it: Student): boolean =>
+    it.number !== undefined || !layout?.otherRows?.test(it.name);
+  const entries = all.filter(isEnrolled);
+  if (entries.length === 0) return rowFault(headerRow, 'there are no students below this header');
+  const fault = firstFault(entries, fields.length);
+  if (fault) return fault;
+  const findEarlier = finderOf(earlier?.students ?? []);
+  let highest = Math.max(earlier?.variants ?? 0, ...entries.map((it) => Number(it.variant ?? 0)));
+  // A row such as Canvas's "Points Possible" also uses up a variant. Worksheets that were handed
+  // out with earlier releases depend on this.
+  const students = (earlier ? entries : all)
+    .map(({ row: _, variant, ...student }, i) => ({
+      ...student,
+      variant: Number(
+        variant ?? findEarlier(student)?.variant ?? (variants ? 1 + (i % variants) : ++highest),
+      ),
+    }))
+    .filter(isEnrolled);
+  const isSettled = entries.every((it) => it.variant !== undefined);
+  return {
+    kind: 'roster',
+    students,
+    variants: Math.max(...students.map((it) => it.variant)),
+    isSettled,
+  };
+}
+
+/** Formats the roster with each student's variant, so that it can be read back later. */
+export function rosterFile({ students }: Roster, { decimalSign }: SheetTexts): string {
+  const hasAccounts = students.some((it) => it.account);
+  const header = ['name', 'variant', 'number', 'participant', 'login'];
+  const rows = students.map((it) => [
+    it.name,
+    it.variant,
+    it.number ?? '',
+    it.participant ?? '',
+    it.logins?.join(' ') ?? '',
+    ...(hasAccounts ? [it.account ?? ''] : []),
+  ]);
+  return spreadsheet([hasAccounts ? [...header, 'canvas id'] : header, ...rows], decimalSign);
+}
+
+/** What each column header means, in any language. Keys are normalised by `keyOf`. */
+const FIELDS = new Map<string, RosterField>([
+  ['canvasid', 'account'],
+  ['participant', 'participant'],
+  ...Object.values(LANGUAGES)
+    .flatMap((it) => Object.entries(it.columns))
+    .flatMap(([field, headers]) => headers.map((it) => [it, field as RosterField] as const)),
+]);
+
+function fieldOf(header: string, layout?: RosterLayout): RosterField | undefined {
+  const key = keyOf(header);
+  return layout && Object.hasOwn(layout.columns, key) ? layout.columns[key] : FIELDS.get(key);
+}
+
+function keyOf(header: string): string {
+  return header.normalize('NFKC').toLowerCase().replace(/\P{L}/gu, '');
+}
+
+/** The layout of the platform that exported these rows, if any. The header comes first. */
+export function layoutOf([header, ...rows]: readonly SavedRow[]): RosterLayout | undefined {
+  // A platform is recognised by its column headers, and by row headers such as "Points Possible".
+  const keys = [...(header?.cells ?? []), ...rows.slice(0, 2).map((it) => cellOf(it, 0))].map(
+    keyOf,
+  );
+  return Object.values<LearningPlatform>(PLATFORMS)
+    .map((it) => it.roster)
+    .find((it) => it?.signatures.some((all) => all.every((key) => keys.includes(key))));
+}
+
+function isHeader({ cells }: SavedRow): boolean {
+  return cells.map((it) => fieldOf(it)).some((it) => it === 'name' || it === 'last');
+}
+
+/** False for a repeated header, and for a spreadsheet's total row. */
+function isStudent(row: SavedRow, headerRow: SavedRow): boolean {
+  return (
+    row.cells.join() !== headerRow.cells.join() &&
+    !/^(?:total|summe|gesamt):?$/i.test(cellOf(row, 0))
+  );
+}
+
+/** Undoes a spreadsheet's formatting of a student number, such as `100,001` or `100001.0`. */
+function plainNumber(cell: string): string {
+  const text = cell.normalize('NFKC').replace(/^(\d+)[.,]00?$/, '$1');
+  return /^\d{1,3}(?:[ .,]\d{3})+$/.test(text) ? text.replace(/\D/g, '') : text;
+}
+
+function withoutPrefixes(row: SavedRow, layout: RosterLayout | undefined): SavedRow {
+  const prefix = layout?.idPrefix;
+  return prefix ? { ...row, cells: row.cells.map((cell) => cell.replace(prefix, '')) } : row;
+}
+
+/** Reads one student's row. `fields` says what each column holds. */
+function entryOf(saved: SavedRow, fields: readonly (RosterField | undefined)[], separator: string) {
+  // A single-column table has no separator, so the comma is part of a name: "Lovelace, Ada".
+  const row = fields.length === 1 ? { ...saved, cells: [saved.cells.join(separator)] } : saved;
+  const valuesOf = (field: RosterField) =>
+    fields.flatMap((it, i) => (it === field && visible(cellOf(row, i)).replace(/\s+/g, ' ')) || []);
+  // GitHub Classroom's identifier is an ID if it has a digit or an @, and otherwise a name.
+  const [identifier] = valuesOf('identifier');
+  const ids = identifier && /[\d@]/.test(identifier) ? [identifier] : [];
+  const fullName =
+    ids.length > 0 ? (valuesOf('name')[0] ?? identifier) : (identifier ?? valuesOf('name')[0]);
+  const [[first], [last]] = [valuesOf('first'), valuesOf('last')];
+  const names = first && last ? [first, last] : [first, fullName, last];
+  const logins = valuesOf('login').flatMap((it) => it.split(' '));
+  const [number, ...otherNumbers] = [...ids, ...valuesOf('number')].map(plainNumber);
+  return {
+    row,
+    name: names.filter(Boolean).join(' ') || (logins[0] ?? ''),
+    number,
+    participant: valuesOf('participant').find((it) => /^\d{1,15}$/.test(it)),
+    account: valuesOf('account').map(plainNumber)[0],
+    logins: [...logins, ...otherNumbers] as readonly string[] | undefined,
+    // Variant A is 1, B is 2, and so on.
+    variant: valuesOf('variant')[0]?.replace(/^[A-Z]$/i, (it) => `${Number.parseInt(it, 36) - 9}`),
+  };
+}
+
+function firstFault(
+  entries: readonly (Student & { readonly row: SavedRow; readonly variant: string | undefined })[],
+  width: number,
+): Invalid | undefined {
+  const lines = new Map<string, number>();
+  for (const { row, name, number, participant, account, logins, variant = '1' } of entries) {
+    if (row.cells.slice(width).some((it) => it.trim() !== ''))
+      return rowFault(
+        row,
+        'this row has more cells than the header',
+        'quote names that contain a comma',
+      );
+    if (name === '' || name.length > 200)
+      return rowFault(row, 'expected a name of 1 to 200 characters');
+    if (!/^[1-9]\d*$/.test(variant) || Number(variant) > MAX_STUDENTS)
+      return rowFault(
+        row,
+        `${quote(variant)} is not a variant`,
+        `write a letter, or 1 to ${MAX_STUDENTS}`,
+      );
+    // Spreadsheets round long numbers, as in 1.23E+11.
+    if (/^\d[.,]\d+E\+\d+$/i.test(number ?? ''))
+      return rowFault(row, `${quote(number)} may have lost digits`, 'format the column as text');
+    const key = JSON.stringify([name, participant ?? account ?? number ?? logins?.[0]]);
+    if (lines.has(key))
+      return rowFault(
+        row,
+        `${quote(name)} also appears on line ${lines.get(key)}`,
+        'add a "number" column to distinguish students with the same name',
+      );
+    lines.set(key, row.line);
+  }
+  return undefined;
+}

@@ -1,0 +1,132 @@
+import { groupBy } from '../../../support/collections/groups.js';
+import type { Submission } from '../submissions/submission.js';
+import type { AuthorOverrides } from './authors-file.js';
+import type { Clue } from './label-match.js';
+import { isRuledOut, matcherOf, type RosterMatch } from './matching.js';
+import type { Roster } from './roster.js';
+import type { Student } from './student.js';
+
+/** A student on the roster with their files, or a submission that was credited to no one. */
+export interface Seat extends Submission {
+  readonly variant?: number;
+  readonly isUnlisted?: boolean;
+  /** The students to whom an unlisted submission may belong. */
+  readonly candidates?: readonly Student[];
+  /** True if an unlisted submission may be this student's. */
+  readonly mayHaveMore?: boolean;
+  /** The submissions that were credited to this student. */
+  readonly matches?: readonly SeatMatch[];
+}
+
+/** A submission's name, and why it was credited to a student. */
+export interface SeatMatch {
+  readonly submission: string;
+  readonly by: Clue;
+}
+
+/** A submission, with the students on the roster that its name and identifiers point to. */
+interface MatchedSubmission extends RosterMatch<Student> {
+  readonly submission: Submission;
+}
+
+/**
+ * Every student on the roster, with or without files, and then the unmatched submissions. `settled`
+ * holds the authors that the instructor has named, which override the matching.
+ */
+export function assignSubmissions(
+  submissions: readonly Submission[],
+  roster: Roster,
+  { settled = new Map(), title }: { settled?: AuthorOverrides | undefined; title: string },
+): readonly Seat[] {
+  const { students } = roster;
+  const claims = claimsOf(submissions, roster, title).map((claim): MatchedSubmission => {
+    if (!settled.has(claim.submission)) return claim;
+    const student = settled.get(claim.submission);
+    return {
+      submission: claim.submission,
+      student,
+      candidates: [],
+      similar: [],
+      clue: 'authors file',
+    };
+  });
+  const claimed = groupBy(claims, (it) => it.student);
+  const credited = students.map((it) => undisputed(claimed.get(it) ?? []));
+  const matched = new Set(credited.flat());
+  const unmatched = claims.filter((it) => !matched.has(it));
+  const suspected = new Set(unmatched.flatMap(candidatesOf));
+  // Unless it is a tie between known students, a submission could be from anyone who seems absent.
+  const anonymous = unmatched.filter((it) => it.candidates.length < 2 && !isFromAuthorsFile(it));
+  // A team's folder does not name the members who uploaded nothing.
+  const hasTeams = submissions.some(({ files }) => files.some(({ origin }) => origin?.isShared));
+  const listed = students.map((student, i) => {
+    const own = credited[i]!.map((it) => it.submission);
+    const idOf = (key: 'participant' | 'account') =>
+      student[key] ?? own.find((it) => it.student[key])?.student[key];
+    const mayBeAnonymous =
+      own.length === 0 &&
+      (hasTeams || anonymous.some((it) => !isRuledOut(student, it.submission.student)));
+    return {
+      student: { ...student, participant: idOf('participant'), account: idOf('account') },
+      variant: student.variant,
+      files: own.flatMap((it) => it.files),
+      matches: credited[i]!.map(({ submission, clue = 'name' }) => ({
+        submission: submission.student.name,
+        by: clue,
+      })),
+      mayHaveMore: suspected.has(student) || mayBeAnonymous,
+    };
+  });
+  const unlisted = unmatched.map((it) => ({
+    ...it.submission,
+    isUnlisted: true,
+    candidates: candidatesOf(it),
+  }));
+  return [...listed, ...unlisted];
+}
+
+/**
+ * How many students the submissions can be traced to. A tie between students counts if a platform
+ * named the author, since that confirms the platform's layout.
+ */
+export function countRecognised(submissions: readonly Submission[], roster: Roster): number {
+  const students = claimsOf(submissions, roster).flatMap(({ student, candidates, submission }) =>
+    student ? [student] : submission.files[0]?.origin ? candidates : [],
+  );
+  return new Set(students).size;
+}
+
+function claimsOf(
+  submissions: readonly Submission[],
+  { students }: Roster,
+  title = '',
+): readonly MatchedSubmission[] {
+  const match = matcherOf(
+    students,
+    submissions.map((it) => it.student),
+    title,
+  );
+  return submissions.map((submission) => ({ submission, ...match(submission.student) }));
+}
+
+function isFromAuthorsFile({ clue }: MatchedSubmission): boolean {
+  return clue === 'authors file';
+}
+
+function candidatesOf({ candidates, similar }: MatchedSubmission): readonly Student[] {
+  return [...new Set([...candidates, ...similar])];
+}
+
+/**
+ * Filters the submissions that were matched to one student. Two users of a platform are two people
+ * even if they share a name, so in that case only matches by ID or by the authors file are kept.
+ */
+function undisputed(claims: readonly MatchedSubmission[]): readonly MatchedSubmission[] {
+  const users = claims.flatMap(
+    ({ submission: { student: it } }) =>
+      it.participant ?? it.account ?? it.user ?? it.logins?.[0] ?? it.number ?? [],
+  );
+  return new Set(users).size > 1
+    ? claims.filter((it) => it.isById || isFromAuthorsFile(it))
+    : claims;
+}

@@ -1,0 +1,75 @@
+import { dirname, join } from 'node:path';
+import { usageError } from '../../../../commands/framework/command-error.js';
+import type { Context } from '../../../../commands/framework/host/context.js';
+import { needsShell } from '../../../../commands/framework/host/host.js';
+import { perform } from '../../../../commands/framework/host/perform.js';
+import type { Names } from '../../../../support/text/names.js';
+import { type Assignment, isAlgorithmTask } from '../../grading/assignment.js';
+import type { Gradebook } from '../../grading/grade.js';
+import { type ClassSubmissions, gradeClass } from '../../grading/grade-class.js';
+
+interface RunOptions {
+  /** The path of the assignment file. */
+  readonly sheet: string;
+  /** The names in counterexamples. */
+  readonly names: Names;
+  readonly trust?: true | undefined;
+  readonly python?: string | undefined;
+}
+
+/**
+ * Grades a class and shows the progress. Algorithms are tested on all cores.
+ * @throws CommandError if there are algorithms that may not be run
+ */
+export async function gradeAll(
+  context: Context,
+  assignment: Assignment,
+  submissions: ClassSubmissions,
+  { sheet, trust, python, names }: RunOptions,
+): Promise<Gradebook> {
+  const task: { doing: string; unit: string; total?: number } = {
+    doing: 'graded',
+    unit: 'students',
+  };
+  const onSeated = (students: number): void => {
+    task.total = students;
+  };
+  const grade = (more?: Partial<ClassSubmissions>): Promise<Gradebook> =>
+    perform(context, task, gradeClass(assignment, { ...submissions, onSeated, ...more }));
+  const algorithms = assignment.parts.filter(isAlgorithmTask);
+  if (algorithms.length === 0) return grade();
+  if (!trust)
+    throw usageError(
+      "grading an algorithm runs the students' code with your permissions, and it is not sandboxed",
+      'add --trust, preferably in a disposable container without network access or credentials',
+    );
+  await context.files.assertRunnable('the submissions', sheet);
+  const scratch = await context.scratch?.();
+  if (scratch === undefined) throw needsShell('grading algorithms');
+  const { Tester } = await import('./algorithm-tester.js');
+  const tester = new Tester(context, scratch, sheet, python, names);
+  const running = new Set<Promise<unknown>>();
+  // After Ctrl-C, the programs must be stopped and their copies deleted.
+  const release = context.holdInterrupts();
+  try {
+    for (const part of algorithms) await tester.checkRules(part);
+    return await grade({
+      jobs: scratch.cores,
+      runTests: (...given) => {
+        const results = tester.run(...given);
+        running.add(results);
+        return results.finally(() => running.delete(results));
+      },
+    });
+  } finally {
+    await Promise.allSettled(running);
+    await release();
+  }
+}
+
+/** The instructor's modules, which are not submissions even if they are in the same folder. */
+export function rulesFiles({ parts }: Assignment, sheet: string): readonly string[] {
+  return parts
+    .filter(isAlgorithmTask)
+    .flatMap(({ rules }) => (rules ? join(dirname(sheet), rules) : []));
+}

@@ -1,0 +1,146 @@
+import { join } from 'node:path';
+import { CommandError } from '../../../../commands/framework/command-error.js';
+import {
+  type Files,
+  type FolderEntry,
+  reasonOf,
+  unreadable,
+} from '../../../../commands/framework/host/files.js';
+import { GrowingBuffer } from '../../../../support/input/bytes.js';
+import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
+import { grouped } from '../../../../support/text/count.js';
+import type { SubmittedBytes, SubmittedFile } from '../../submissions/submission.js';
+import { type ZipEntry, zipEntries } from './zip.js';
+
+/** The files in a folder or an archive. Throws CommandError if it is neither. */
+export async function listSubmittedFiles(
+  files: Files,
+  path: string,
+): Promise<readonly SubmittedFile[]> {
+  try {
+    const { kind } = await files.status(path);
+    return withoutVirtualEnvs(await (kind === 'folder' ? filesIn : filesInArchive)(files, path));
+  } catch (error) {
+    throw error instanceof CommandError ? error : unreadable(path, reasonOf(error));
+  }
+}
+
+/** Drops what `python -m venv` has created. A student's own files may be in the same folder. */
+function withoutVirtualEnvs(all: readonly SubmittedFile[]): readonly SubmittedFile[] {
+  const roots = new Set(all.flatMap(({ path }) => /^(.*\/|)pyvenv\.cfg$/s.exec(path)?.[1] ?? []));
+  const isGenerated = (path: string): boolean =>
+    [...path.matchAll(VENV_PATH)].some(({ index }) => roots.has(path.slice(0, index)));
+  return all.filter(({ path }) => !isGenerated(path));
+}
+
+const VENV_PATH = /(?<=^|\/)(?:bin|Scripts|[Ii]nclude|share|etc|lib64|pyvenv\.cfg)(?=\/|$)/g;
+
+/** Lists a folder recursively. Anything but a regular file is listed but never read. */
+async function filesIn(
+  files: Files,
+  folder: string,
+  relativePath = '',
+): Promise<readonly SubmittedFile[]> {
+  const entries = await files.list(join(folder, relativePath));
+  const found = entries
+    .filter((it) => !isJunkFile(it.name))
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .map((entry) => entryIn(files, folder, relativePath, entry));
+  return (await Promise.all(found)).flat();
+}
+
+async function entryIn(
+  files: Files,
+  folder: string,
+  relativePath: string,
+  entry: FolderEntry,
+): Promise<readonly SubmittedFile[]> {
+  const path = relativePath === '' ? entry.name : `${relativePath}/${entry.name}`;
+  if (entry.kind === 'file') return [{ path, read: () => bytesOf(files, join(folder, path)) }];
+  if (entry.kind !== 'folder') return [{ path, read: async () => notAFile(entry) }];
+  try {
+    return await filesIn(files, folder, path);
+  } catch (error) {
+    return [{ path: `${path}/`, read: async () => readFailure(error) }];
+  }
+}
+
+async function bytesOf(files: Files, path: string): Promise<SubmittedBytes> {
+  try {
+    const { size } = await files.status(path);
+    return tooLarge(size) ?? { kind: 'bytes', bytes: await files.readWhole(path) };
+  } catch (error) {
+    return readFailure(error);
+  }
+}
+
+function notAFile(entry: FolderEntry): Invalid {
+  const what = entry.kind === 'link' ? 'a symbolic link, which is not followed' : 'not a file';
+  return invalid('submission.not-a-file', undefined, `this is ${what}`);
+}
+
+function readFailure(error: unknown): Invalid {
+  return invalid('file.unreadable', undefined, `cannot read the file: ${reasonOf(error)}`);
+}
+
+/** Larger archives may not fit in memory. */
+const MAX_ARCHIVE_SIZE = 1 << 30;
+
+/**
+ * Lists a zip archive. Nothing is written to disk, so entry names are harmless. Each entry is
+ * extracted on demand, using no more memory than its declared size.
+ */
+async function filesInArchive(files: Files, path: string): Promise<readonly SubmittedFile[]> {
+  assertFits(path, (await files.status(path)).size);
+  // Reading the archive as an input prevents a feedback archive from overwriting it.
+  const archive = new GrowingBuffer();
+  for await (const chunk of files.read(path)) {
+    archive.add(chunk);
+    assertFits(path, archive.length);
+  }
+  return entriesIn(path, archive.bytes).flatMap((entry) => {
+    const folders = entry.name.split(/[/\\]/).filter((it) => !/^\.{0,2}$/.test(it));
+    return /[/\\]$/.test(entry.name) || folders.some(isJunkFile)
+      ? []
+      : [{ path: folders.join('/'), time: entry.time, read: async () => extractEntry(entry) }];
+  });
+}
+
+function assertFits(path: string, size: number): void {
+  if (size > MAX_ARCHIVE_SIZE) throw unreadable(path, 'the archive is larger than 1 GiB');
+}
+
+function entriesIn(path: string, { buffer, byteOffset, length }: Uint8Array): readonly ZipEntry[] {
+  try {
+    return zipEntries(Buffer.from(buffer, byteOffset, length));
+  } catch {
+    throw unreadable(path, 'it is not a valid zip archive');
+  }
+}
+
+function extractEntry({ size, unpack }: ZipEntry): SubmittedBytes {
+  try {
+    return tooLarge(size) ?? { kind: 'bytes', bytes: unpack() };
+  } catch {
+    const message =
+      'cannot extract the file because it is damaged, encrypted or in an unsupported format';
+    return invalid('file.unreadable', undefined, message);
+  }
+}
+
+/** Maximum size of a submitted file. */
+const MAX_BYTES = 4 * 1024 * 1024;
+
+function tooLarge(size: number): Invalid | undefined {
+  if (size <= MAX_BYTES) return undefined;
+  const limit = `the limit is ${grouped(MAX_BYTES)}`;
+  return invalid('format.too-long', undefined, `the file has ${grouped(size)} bytes, but ${limit}`);
+}
+
+/** True for hidden, temporary and backup files that operating systems and editors create. */
+function isJunkFile(name: string): boolean {
+  return /^\.|^~\$|~$|\.bak$/i.test(name) || GENERATED.test(name);
+}
+
+const GENERATED =
+  /^(?:__MACOSX|__pycache__|node_modules|venv|site-packages|Thumbs\.db|desktop\.ini|Icon\r)$/i;

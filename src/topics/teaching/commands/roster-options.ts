@@ -1,0 +1,51 @@
+import { CommandError } from '../../../commands/framework/command-error.js';
+import { type Files, reasonOf, unreadable } from '../../../commands/framework/host/files.js';
+import { GrowingBuffer } from '../../../support/input/bytes.js';
+import type { Invalid } from '../../../support/input/diagnostic.js';
+import { tooLong } from '../../../support/input/lines.js';
+import { type Roster, rosterOf } from '../class/roster.js';
+import { readTable, type SavedTable } from '../class/table.js';
+import type { SheetChoice } from './sheet-options.js';
+
+/** Maximum table size in bytes. Moodle's grading worksheet includes online text submissions. */
+const MAX_TABLE_BYTES = 1 << 24;
+
+/** The class listed in the `--roster` file. @throws CommandError */
+export async function rosterFor(
+  files: Files,
+  { roster, variants }: SheetChoice,
+): Promise<Roster | undefined> {
+  if (roster === undefined) return undefined;
+  return throwIfInvalid(rosterOf(await readTableFile(files, roster), variants), roster);
+}
+
+/**
+ * Reads a CSV file. The command may overwrite it only if `mayBeReplaced` is set.
+ * @throws CommandError
+ */
+export async function readTableFile(
+  files: Files,
+  path: string,
+  mayBeReplaced = false,
+): Promise<SavedTable> {
+  const buffer = new GrowingBuffer();
+  try {
+    const { kind, size } = await files.status(path);
+    const isWhole = mayBeReplaced && kind === 'file' && size <= MAX_TABLE_BYTES;
+    for await (const chunk of isWhole ? [await files.readWhole(path)] : files.read(path)) {
+      buffer.add(chunk);
+      if (buffer.length > MAX_TABLE_BYTES) break;
+    }
+  } catch (error) {
+    throw unreadable(path, reasonOf(error));
+  }
+  if (buffer.length > MAX_TABLE_BYTES)
+    throw new CommandError(tooLong({ line: 1, column: 1 }, MAX_TABLE_BYTES), path);
+  return throwIfInvalid(await readTable(buffer.bytes), path);
+}
+
+/** @throws CommandError if the result is a diagnostic for the file `source` */
+export function throwIfInvalid<T extends object>(result: T | Invalid, source: string): T {
+  if ('diagnostic' in result) throw new CommandError(result.diagnostic, source);
+  return result;
+}

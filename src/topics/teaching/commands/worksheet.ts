@@ -1,0 +1,209 @@
+import type { Option } from '@commander-js/extra-typings';
+import { usageError } from '../../../commands/framework/command-error.js';
+import type { Declare, Reply } from '../../../commands/framework/declare/declaration.js';
+import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
+import { option, withTraits } from '../../../commands/framework/declare/option.js';
+import { OWN_FACTS } from '../../../commands/framework/declare/result.js';
+import type { Context } from '../../../commands/framework/host/context.js';
+import {
+  faultyOption,
+  modelOf,
+  processesOption,
+  roundsOption,
+} from '../../../commands/options/model.js';
+import {
+  firstOption,
+  firstProcessOption,
+  type NamingOptions,
+  namingOf,
+  processNamesOption,
+  valueNamesOption,
+} from '../../../commands/options/naming.js';
+import { formatOf, formatOption, outputOption } from '../../../commands/options/output.js';
+import { randomSeed, seedOption } from '../../../commands/options/random.js';
+import { strategyOption } from '../../../commands/options/strategy.js';
+import type { Facts } from '../../../report/answer.js';
+import { groupBy } from '../../../support/collections/groups.js';
+import { list } from '../../../support/text/list.js';
+import { fileNames } from '../class/student.js';
+import type { SheetStyle } from '../print/sheet-text.js';
+import {
+  coversSubject,
+  EXERCISE_NAMES,
+  EXERCISES,
+  type ExerciseName,
+  FIRST_EDITION,
+  type Worksheet,
+} from '../worksheet.js';
+import { pathsIn } from './grade/student-files.js';
+import { type SheetChoice, sheetOptions, sheetsFor } from './sheet-options.js';
+import { documentOf, EXTENSIONS, FORMATS, type SheetFormat } from './worksheet/document.js';
+import { giveawayNote } from './worksheet/giveaway-note.js';
+import { recordedRoster, recordOf } from './worksheet/record.js';
+
+const HELP = `
+Exercise types by subject:${[...groupBy(EXERCISE_NAMES, (it) => EXERCISES[it].subject)]
+  .map(([subject, names]) => `\n  ${subject.padEnd(9)} ${names.join(', ')}`)
+  .join('')}
+
+With Markdown, diagrams are saved as SVG files next to the output file. PDF requires Chromium.
+The "form" format is a single text file in which students fill in all their answers.
+`;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Create a printable worksheet', 'worksheet --edition 3 --seed 7 -o sheet.html'],
+  ['Write its solution as LaTeX', 'worksheet --edition 3 --seed 7 --solution -o solution.tex'],
+  ['Choose other subjects', 'worksheet --edition 3 --exercises recovery,paxos --difficulty hard'],
+];
+
+export const declare: Declare = (command, context, toAction) => {
+  withExamples(command, EXAMPLES).description(
+    'Creates a worksheet or its solution, with exercises on chains, views, valence, ' +
+      'rollback-recovery and Multi-Paxos. Use "sameview grade" to grade the answers.',
+  );
+  for (const it of OPTIONS()) command.addOption(it);
+  command
+    .addHelpText('after', HELP)
+    .action(toAction(OWN_FACTS, (given) => writeWorksheets(context, given as WorksheetOptions)));
+};
+
+/**
+ * Produces one document with all worksheets, a file for each of them with --split, and with
+ * --roster a record of which student has which variant.
+ */
+async function writeWorksheets(context: Context, options: WorksheetOptions): Promise<Reply> {
+  const { files } = context;
+  const { output, split, seed = randomSeed() } = options;
+  const [format, style] = [formatOf(FORMATS, options), styleOf(options)];
+  assertFitsPaper(options);
+  if (output !== '-') await files.assertWritable(output);
+  const recorded = await recordedRoster(files, options);
+  const roster = recorded?.roster;
+  const { sheets: variants, shared } = await sheetsFor(context, seed, options, roster);
+  const sheets =
+    roster?.students.map((student) => ({ ...variants[student.variant - 1]!, student })) ?? variants;
+  const replies = [await documentOf(files, sheets, style, { format, output })];
+  if (split !== undefined) {
+    const students =
+      roster?.students ??
+      sheets.map((_, i) => ({ name: `variant-${i + 1}`, participant: undefined }));
+    const names = fileNames(students, options.solution ? 'solution' : 'sheet', EXTENSIONS[format]);
+    const paths = await pathsIn(files, split, names);
+    // With --split, the combined document is written only if -o names a file for it.
+    if (output === '-') replies.pop();
+    for (const [i, path] of paths.entries())
+      replies.push(await documentOf(files, [sheets[i]!], style, { format, output: path }));
+  }
+  const record = recorded && (await recordOf(files, recorded, variants[0]!.texts, options));
+  for (const note of notesOn(variants, shared, options)) await context.note(`${note}\n`);
+  // A command returns one reply, so each output becomes the attachment of the next.
+  const reply = [...replies, ...(record ? [record] : [])].reduce((attachment, it) => ({
+    ...it,
+    attachment,
+  }));
+  const facts = (): Facts => ({
+    exercises: variants.map(({ exercises }) => exercises.map((it) => it.given)),
+    students: roster?.students.map(({ name, variant }) => ({ name, variant })),
+  });
+  // Without a seed, every run gives other exercises.
+  return options.seed === undefined ? reply : { ...reply, facts };
+}
+
+/** Warnings for the instructor. `shared` lists the exercises that some variants have in common. */
+function notesOn(
+  variants: readonly Worksheet[],
+  shared: readonly ExerciseName[],
+  options: WorksheetOptions,
+): readonly string[] {
+  const { names, seed, variant } = variants[0]!;
+  const revised = [...new Set(names.filter((it) => it in FIRST_EDITION))];
+  const mayBeFirstEdition =
+    options.solution && options.seed !== undefined && !options.edition && !variant;
+  const printsSeed = !options.hideSeed && !['form', 'moodle'].includes(formatOf(FORMATS, options));
+  return [
+    printsSeed &&
+      !options.solution &&
+      options.salt === undefined &&
+      'The worksheet shows its seed, with which students can print the solution. For graded ' +
+        'work, add --salt or --hide-seed.',
+    options.firstProcess === 1 &&
+      options.first === undefined &&
+      coversSubject(names, 'chain') &&
+      'Chain files still count from p0. Use --first 1 to count from p1 everywhere.',
+    shared.length > 0 &&
+      `Some worksheets share an exercise because there are too few distinct ones for ` +
+        `${list(shared)}. Increase -n or --difficulty to get more.`,
+    giveawayNote(variants),
+    mayBeFirstEdition &&
+      revised.length > 0 &&
+      `If the worksheet you handed out does not name an edition at its end, add --edition 1. ` +
+        `That edition has different exercises for ${list(revised)}.`,
+    options.seed === undefined && (options.hideSeed || variant) && `The seed is ${seed}.`,
+  ].filter((it) => typeof it === 'string');
+}
+
+/** A list, because inferring the type of this many chained options takes the compiler minutes. */
+const OPTIONS = (): readonly Option[] =>
+  [
+    processesOption().default(4),
+    faultyOption().default(1),
+    roundsOption(),
+    strategyOption(),
+    ...sheetOptions(),
+    withTraits(
+      seedOption('random seed, printed on the worksheet; the same seed gives the same exercises'),
+      { group: 'exercise', common: true },
+    ),
+    option('--course <text>', 'course name for the worksheet header', { group: 'page' }),
+    option('--date <text>', 'date for the worksheet header', { group: 'page' }),
+    option('--split <folder>', 'write one file per student or variant to this folder', {
+      group: 'class',
+      path: 'output',
+    }),
+    option('--hide-seed', 'do not print the seed', { group: 'page' }),
+    option('--solution', 'include the answers', { group: 'exercise', common: true }),
+    option('--paper <size>', 'paper size', {
+      group: 'page',
+      whyIgnored: ({ form: { format = '' } }) =>
+        ['html', 'pdf', 'latex'].includes(format) ? undefined : `on the format ${format}`,
+    })
+      .choices(['a4', 'letter'])
+      .default('a4'),
+    ...[firstOption(), firstProcessOption(), processNamesOption(), valueNamesOption()].map((it) =>
+      withTraits(it as Option, { group: 'page' }),
+    ),
+    formatOption(FORMATS),
+    outputOption(),
+  ] as readonly Option[];
+
+interface WorksheetOptions extends NamingOptions, SheetChoice {
+  readonly processes: number;
+  readonly faulty: number;
+  readonly course?: string | undefined;
+  readonly date?: string | undefined;
+  readonly split?: string | undefined;
+  readonly seed?: number | undefined;
+  readonly hideSeed?: true | undefined;
+  readonly solution?: true | undefined;
+  readonly paper: 'a4' | 'letter';
+  readonly format?: SheetFormat | undefined;
+  readonly output: string;
+}
+
+function styleOf(options: WorksheetOptions): SheetStyle {
+  const { solution: isSolved = false, paper, hideSeed: hidesSeed, course, date } = options;
+  const naming = namingOf({ ...options, firstProcess: options.firstProcess ?? options.first });
+  return { isSolved, paper, hidesSeed, course, date, naming };
+}
+
+/** Larger executions are illegible on paper. */
+const [MAX_PROCESSES, MAX_ROUNDS] = [8, 6];
+
+function assertFitsPaper(options: WorksheetOptions): void {
+  const model = modelOf(options);
+  if (model.n > MAX_PROCESSES || model.rounds > MAX_ROUNDS)
+    throw usageError(
+      'these executions are too large to print',
+      `use at most -n ${MAX_PROCESSES} and -r ${MAX_ROUNDS}`,
+    );
+}

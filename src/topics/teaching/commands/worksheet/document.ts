@@ -1,0 +1,67 @@
+import { basename, dirname, extname, join } from 'node:path';
+import type { Reply } from '../../../../commands/framework/declare/declaration.js';
+import type { Files } from '../../../../commands/framework/host/files.js';
+import { render } from '../../../../report/figure-content/render.js';
+import { html } from '../../print/html.js';
+import { latex } from '../../print/latex.js';
+import { fenced, markdown } from '../../print/markdown.js';
+import { moodle } from '../../print/moodle.js';
+import { unpagedSvg } from '../../print/sheet-figure.js';
+import { type SheetStyle, wholeForm } from '../../print/sheet-text.js';
+import type { Worksheet } from '../../worksheet.js';
+
+export const FORMATS = ['markdown', 'latex', 'html', 'pdf', 'moodle', 'form'] as const;
+export type SheetFormat = (typeof FORMATS)[number];
+
+export const EXTENSIONS = {
+  markdown: 'md',
+  latex: 'tex',
+  html: 'html',
+  pdf: 'pdf',
+  moodle: 'xml',
+  form: 'txt',
+};
+
+const WRITERS = {
+  latex,
+  html,
+  moodle,
+  form: (sheets: readonly Worksheet[], style: SheetStyle) =>
+    sheets.map((it) => wholeForm(it, style)).join('\n'),
+};
+
+/** Renders worksheets as one document. Markdown diagrams are written to disk immediately. */
+export async function documentOf(
+  files: Files,
+  sheets: readonly Worksheet[],
+  style: SheetStyle,
+  form: { readonly format: SheetFormat; readonly output: string },
+): Promise<Reply> {
+  const { format, output } = form;
+  if (format === 'pdf') return { outcome: 'holds', form, page: html(sheets, style) };
+  if (format !== 'markdown')
+    return { outcome: 'holds', form, document: WRITERS[format](sheets, style) };
+  const { text, pictures } = markdownFiles(sheets, style, output);
+  for (const [path, svg] of pictures) await files.write(path, (sink) => sink.write(svg));
+  return { outcome: 'holds', form, document: text };
+}
+
+/** Diagrams become SVG files next to the worksheet, or text on standard output. */
+function markdownFiles(
+  sheets: readonly Worksheet[],
+  style: SheetStyle,
+  output: string,
+): { readonly text: string; readonly pictures: ReadonlyMap<string, string> } {
+  const legend = sheets[0]!.texts.signs;
+  const pictures = new Map<string, string>();
+  const texts = sheets.map((sheet) =>
+    markdown(sheet, style, (picture, exercise) => {
+      if (output === '-') return fenced(render(picture, { format: 'text', legend }));
+      const number = sheet.variant ? `${sheet.variant}-${exercise}` : exercise;
+      const file = `${basename(output, extname(output))}-${number}.svg`;
+      pictures.set(join(dirname(output), file), unpagedSvg(picture, legend));
+      return `![exercise ${exercise}](${encodeURI(file)})`;
+    }),
+  );
+  return { text: texts.join('\n'), pictures };
+}

@@ -1,0 +1,84 @@
+import { type Chain, Walk } from '../../../similarity/chain/chain.js';
+import { length } from '../../../similarity/chain/derivation.js';
+import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
+import type { Random } from '../../../support/random.js';
+import { type Names, processName } from '../../../support/text/names.js';
+import { type ExerciseSteps, type MakeExercise, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
+import {
+  chainFile,
+  executionsOf,
+  formWithEnds,
+  questionSteps,
+  renameSteps,
+  sameEnds,
+  typedExecution,
+  witnesses,
+} from './chain-steps.js';
+
+/** Shows two executions that are not similar, and asks for one that is similar to both. */
+export const missingExecution: MakeExercise = (source) => {
+  const { chain, random, difficulty, texts, disguise } = source;
+  const { model } = chain;
+  const steps = renameSteps(disguise(findTriple(chain, random)));
+  const [first, middle, last] = steps;
+  const ends = [first!, last!];
+  const { title, task, help, answer } = texts.missing;
+  const more = (names: Names) =>
+    sizeFor(difficulty, [
+      [help(processName(names, middle!.witness!), processName(names, last!.witness!))],
+      [],
+      [texts.undrawn],
+    ]);
+  return {
+    given: executionsOf(ends),
+    exposure: exposureOf(model, {
+      shown: ends,
+      solution: steps,
+      isAnswer: (it) => ends.every((end) => witnesses(model, end.execution, it).length > 0),
+    }),
+    title,
+    task: (names) => [task, ...more(names)].join(' '),
+    picture: questionSteps(model, steps, sizeFor(difficulty, [[1], [1], [0, 1, 2]])),
+    questions: [],
+    chain: {
+      form: formWithEnds(source, steps, 1),
+      solution: chainFile(source, steps),
+      isDivisible: true,
+      requirements: { ...sameEnds(model, steps), mostLinks: 2 },
+    },
+    answer: answer(typedExecution(source, middle!.execution)),
+  };
+};
+
+/**
+ * Finds three executions where the middle one is similar to the other two, but those are not
+ * similar to each other.
+ */
+export function findTriple(chain: Chain, random: Random): ExerciseSteps {
+  const links = length(chain.derivation);
+  for (let from = random.belowBig(links); ; from = searchBackwards(from, links, random)) {
+    const found = findTripleFrom(chain, from);
+    if (found !== undefined) return found;
+  }
+}
+
+/** A chain may have no such executions near its end, so the search moves towards the start. */
+function searchBackwards(from: bigint, links: bigint, random: Random): bigint {
+  return from === 0n ? random.belowBig(links) : from / 2n;
+}
+
+function findTripleFrom(chain: Chain, from: bigint): ExerciseSteps | undefined {
+  const walk = new Walk(chain, from);
+  const first = { index: from, ...walk.current, name: undefined };
+  const witnessOf = (step: NumberedStep): number | undefined =>
+    witnesses(chain.model, first.execution, step.execution)[0];
+  let before: NumberedStep = first;
+  for (let step = walk.next(); step !== undefined; step = walk.next()) {
+    const here = { index: before.index + 1n, ...step, name: undefined };
+    if (witnessOf(here) === undefined)
+      return [first, { ...before, witness: witnessOf(before) }, here];
+    before = here;
+  }
+  return undefined;
+}

@@ -1,0 +1,87 @@
+import type { Execution } from '../../../kernel/model/execution.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { unfold } from '../../../model/events/unfold.js';
+import { hasSameMessages } from '../../../model/notation/same-execution.js';
+import { type Names, processName, valueName } from '../../../support/text/names.js';
+import { type MakeExercise, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
+import type { SheetTexts } from '../texts/en.js';
+import {
+  chainFile,
+  executionsOf,
+  questionSteps,
+  randomSegment,
+  renameSteps,
+  sameEnds,
+  typedExecution,
+  witnessQuestion,
+} from './chain-steps.js';
+
+/** Shows an execution and a list of changes, and asks students to draw the next execution. */
+export const nextExecution: MakeExercise = (source) => {
+  const { model, difficulty, texts } = source;
+  const steps = renameSteps(randomSegment(source, 1));
+  const [first, second] = [steps[0]!.execution, steps[1]!.execution];
+  const solution = chainFile(source, steps);
+  const words = texts.next;
+  const change = (names: Names) => words.change(changeWords(model, first, second, words, names));
+  const instruction = sizeFor(difficulty, [
+    words.write,
+    words.draw,
+    `${words.draw} ${texts.undrawn}`,
+  ]);
+  const questions = [witnessQuestion(words.question, model, first, second)];
+  return {
+    given: executionsOf(steps),
+    exposure: exposureOf(model, {
+      shown: steps,
+      isAnswer: (it) => hasSameMessages(it, second, model.rounds),
+    }),
+    title: words.title,
+    task: (names) => `${change(names)} ${instruction}`,
+    quizTask: (names) => `γ_1 = \`${typedExecution(source, first)}\`. ${change(names)}`,
+    picture: questionSteps(model, steps, sizeFor(difficulty, [[], [1], [0, 1]])),
+    questions,
+    chain: {
+      form: `${chainFile(source, steps.slice(0, 1))}~p? ?\n`,
+      solution,
+      // The last execution need not equal `second`, but must have the same inputs and messages.
+      requirements: {
+        ...sameEnds(model, steps),
+        to: undefined,
+        lastMessages: second,
+        mostLinks: 1,
+      },
+    },
+  };
+};
+
+/**
+ * Describes the changes that some process can observe, in inputs and in which messages are lost.
+ */
+function changeWords(
+  model: Model,
+  first: Execution,
+  second: Execution,
+  words: SheetTexts['next'],
+  names: Names,
+): readonly string[] {
+  const received = (execution: Execution) =>
+    unfold(execution, model.rounds).messages.filter((it) => !it.lost);
+  const onlyIn = (one: Execution, other: Execution) => {
+    const others = new Set(received(other).map(({ from, to, round }) => `${from} ${to} ${round}`));
+    return received(one)
+      .filter(({ from, to, round }) => !others.has(`${from} ${to} ${round}`))
+      .map((it) =>
+        words.message(processName(names, it.from), processName(names, it.to), it.round!),
+      );
+  };
+  const inputs = second.inputs.flatMap((input, p) =>
+    input === first.inputs[p]
+      ? []
+      : [words.proposes(processName(names, p), valueName(names, input))],
+  );
+  const lost = onlyIn(first, second).map(words.lost);
+  const regained = onlyIn(second, first).map(words.regained);
+  return [...inputs, ...lost, ...regained];
+}

@@ -1,0 +1,69 @@
+import { strip } from '../../../draw/model/picture.js';
+import type { ProcessComparison } from '../../../kernel/chain/process-comparison.js';
+import type { Run } from '../../../model/events/run.js';
+import { unfold } from '../../../model/events/unfold.js';
+import { type Names, processName } from '../../../support/text/names.js';
+import { type MakeExercise, processChoices, sizeFor } from '../exercise.js';
+import { exposureOf } from '../giveaways.js';
+import {
+  comparisons,
+  drawnSteps,
+  executionsOf,
+  renameSteps,
+  unmarkedSteps,
+} from './chain-steps.js';
+import { findTriple } from './missing-execution.js';
+import { sendersTo } from './view-exercise.js';
+
+/**
+ * Shows two executions that every correct process can distinguish, and asks why there is no
+ * witness.
+ */
+export const noWitnessExercise: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
+  const { model } = chain;
+  const [first, , last] = disguise(findTriple(chain, random));
+  const steps = renameSteps([first!, { ...last!, witness: undefined }]);
+  const all = comparisons(model, first!.execution, last!.execution);
+  const runs = steps.map((it) => unfold(it.execution, model.rounds));
+  const [correct, ...others] = all.filter((it) => !it.faulty);
+  const questions = [...(correct ? [correct] : []), ...all.filter((it) => it.faulty), ...others]
+    .slice(0, sizeFor(difficulty, [1, model.n - 1, model.n]))
+    .sort((a, b) => a.process - b.process)
+    .map(({ process }) => ({
+      text: (names: Names) => texts.tooBig.question(processName(names, process)),
+      choices: ['crash', 'input', ...processChoices(model.n).toSpliced(process, 1)],
+      answers: reasons(process, all, runs, model.rounds),
+    }));
+  return {
+    given: executionsOf(steps),
+    exposure: exposureOf(model, { shown: steps }),
+    title: texts.tooBig.title,
+    task: texts.tooBig.task,
+    picture: (isSolved, names) => {
+      const drawn = drawnSteps(model, steps);
+      const unlinked = drawn.map((step) => ({ ...step, relation: undefined }));
+      return isSolved ? strip(drawn, { names }) : unmarkedSteps(unlinked, names);
+    },
+    questions,
+    answer: (names) => all.map((it) => texts.noWitness(it.process, all, names)).join(' '),
+  };
+};
+
+/** Why a process is not a witness: its crash, its input, or the senders of messages that differ. */
+function reasons(
+  viewer: number,
+  all: readonly ProcessComparison[],
+  runs: readonly Run[],
+  rounds: number,
+): readonly string[] {
+  if (all[viewer]!.faulty) return ['crash'];
+  if (all[viewer]!.difference?.cause.kind === 'input') return ['input'];
+  const differsIn = (round: number, { process, difference }: ProcessComparison) => {
+    const [first, second] = runs.map((run) => sendersTo(run, viewer, round).includes(process));
+    return first !== second || (first && difference !== undefined && difference.round < round);
+  };
+  const numbers = Array.from({ length: rounds }, (_, i) => i + 1);
+  return all
+    .filter((sender) => numbers.some((round) => differsIn(round, sender)))
+    .map((it) => `p${it.process}`);
+}

@@ -1,0 +1,87 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { canonical } from '../../model/notation/same-execution.js';
+import { once } from '../../support/collections/lazy.js';
+import type { Exercise, ExerciseSteps, Exposure, MakeExercise } from './exercise.js';
+
+/*
+ * The exercises on a worksheet are cut from one chain, so they can overlap. One exercise gives away
+ * another's answer if it shows a link or an execution that the other asks about.
+ */
+
+/** Two exercises on one worksheet, numbered from 1. */
+export interface Giveaway {
+  readonly shownIn: number;
+  readonly askedIn: number;
+}
+
+/** Every pair of exercises in which one gives away at least part of the other's answer. */
+export function giveaways(exercises: readonly Exercise[]): readonly Giveaway[] {
+  return exercises.flatMap((showing, i) =>
+    exercises.flatMap((asking, j) =>
+      i !== j && givesAway(showing, asking) ? [{ shownIn: i + 1, askedIn: j + 1 }] : [],
+    ),
+  );
+}
+
+/** Whether an exercise gives away an answer to one of the others, or one of them to it. */
+export function overlaps(exercise: Exercise, others: readonly Exercise[]): boolean {
+  return others.some((other) => givesAway(exercise, other) || givesAway(other, exercise));
+}
+
+/** A small model may have no room for another exercise, so the search stops after this many. */
+const MAX_TRIES = 40;
+
+/** Repeats a generator until its exercise overlaps none of the others, or else returns the last. */
+export function avoiding(others: readonly Exercise[], make: MakeExercise): MakeExercise {
+  return (source) => {
+    for (let i = 1; i < MAX_TRIES; i++) {
+      const exercise = make(source);
+      if (exercise !== undefined && !overlaps(exercise, others)) return exercise;
+    }
+    return make(source);
+  };
+}
+
+/** The executions of an exercise, as its generator describes them. */
+interface ExposedSteps {
+  /** The executions that the task prints, draws or describes, in order. */
+  readonly shown: ExerciseSteps;
+  /** The chain in the solution, if it differs from `shown`. */
+  readonly solution?: ExerciseSteps;
+  /** For a task that asks for a single execution: whether this one would be accepted. */
+  readonly isAnswer?: (execution: Execution) => boolean;
+}
+
+/**
+ * An exercise asks about the links that it shows or that its solution has, in either direction, and
+ * for the executions that only its solution has. Two executions that are shown next to each other
+ * count as a link even if they are not similar, because that is the answer to `mistake`.
+ */
+export function exposureOf(model: Model, steps: ExposedSteps): () => Exposure {
+  const { shown, solution = [], isAnswer } = steps;
+  const keyOf = (execution: Execution) => formatExecution(canonical(execution, model.rounds));
+  return once(() => {
+    const shownKeys = shown.map((it) => keyOf(it.execution));
+    const solutionKeys = solution.map((it) => keyOf(it.execution));
+    const hiddenKeys = solutionKeys.filter((key) => !shownKeys.includes(key));
+    return {
+      shownExecutions: shown.map((it) => it.execution),
+      shownLinks: linkKeys(shownKeys),
+      askedLinks: new Set([...linkKeys(shownKeys), ...linkKeys(solutionKeys)]),
+      asksFor: isAnswer ?? ((it) => hiddenKeys.length > 0 && hiddenKeys.includes(keyOf(it))),
+    };
+  });
+}
+
+function givesAway(showing: Exercise, asking: Exercise): boolean {
+  if (showing.exposure === undefined || asking.exposure === undefined) return false;
+  const { shownLinks, shownExecutions } = showing.exposure();
+  const { askedLinks, asksFor } = asking.exposure();
+  return shownLinks.some((link) => askedLinks.has(link)) || shownExecutions.some(asksFor);
+}
+
+function linkKeys(executionKeys: readonly string[]): readonly string[] {
+  return executionKeys.slice(1).map((key, i) => [executionKeys[i]!, key].sort().join(' ~ '));
+}

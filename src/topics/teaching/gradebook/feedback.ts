@@ -1,0 +1,189 @@
+import type { Diagnostic } from '../../../support/input/diagnostic.js';
+import { escapeMarkdown, escapeXml, visible } from '../../../support/text/escape.js';
+import type { Assignment } from '../grading/assignment.js';
+import {
+  diagnosticsFor,
+  type Grade,
+  gradesToReview,
+  maxPoints,
+  pointsOf,
+  type StudentGrades,
+  totalOf,
+} from '../grading/grade.js';
+
+/*
+ * Feedback is built as a list of blocks, and then rendered as Markdown, HTML or plain text. A part
+ * is one exercise, and an override is the instructor's manual edit. `assignment.hints` says what
+ * students learn about a mistake: the reason (`all`), the location (`few`), or only the verdict
+ * (`none`).
+ */
+
+/** Maximum number of errors shown per answer; later ones are often consequences. */
+const MAX_SHOWN = 5;
+
+interface Block {
+  /** The text of a figure is its description. */
+  readonly kind: 'heading' | 'paragraph' | 'item' | 'code' | 'figure';
+  readonly text: string;
+  readonly hint?: string | undefined;
+  readonly svg?: string;
+}
+
+/**
+ * One student's feedback, as Markdown.
+ * @param save stores a figure, and returns its URL
+ */
+export function feedbackMarkdown(
+  assignment: Assignment,
+  grades: StudentGrades,
+  save: (svg: string) => string,
+): string {
+  const blocks = blocksOf(assignment, grades).map((block, i, all) => {
+    const gap = block.kind === 'item' && all[i - 1]?.kind === 'item' ? '' : '\n';
+    return `${gap}${markdownOf(block, save)}\n`;
+  });
+  return `# ${escapeMarkdown(`${assignment.title}: ${grades.student.name}`)}\n${blocks.join('')}`;
+}
+
+function markdownOf({ kind, text, hint, svg = '' }: Block, save: (svg: string) => string): string {
+  if (kind === 'figure') return `![${escapeMarkdown(text)}](${save(svg)})`;
+  // An indented block cannot be ended by its content, unlike a fenced one.
+  if (kind === 'code') return text.trimEnd().replace(/^(?=.)/gm, '    ');
+  const marks = { heading: '## ', paragraph: '', item: '- ' };
+  return `${marks[kind]}${escapeMarkdown(text)}${hint ? `\n  (${escapeMarkdown(hint)})` : ''}`;
+}
+
+/** The feedback as an HTML fragment, for a Moodle comment. It has no room for reports of tests. */
+export function feedbackHtml(assignment: Assignment, grades: StudentGrades): string {
+  return blocksOf({ ...assignment, isBrief: true }, grades)
+    .map(htmlOf)
+    .join('');
+}
+
+function htmlOf({ kind, text, hint, svg = '' }: Block): string {
+  if (kind === 'code') return `<pre>${escapeXml(text)}</pre>`;
+  if (kind === 'figure') {
+    const source = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+    return `<p><img alt="${escapeXml(text)}" src="${source}"></p>`;
+  }
+  const html = linesHtml(hint ? `${text}\n(${hint})` : text);
+  return `<p>${kind === 'heading' ? `<strong>${html}</strong>` : html}</p>`;
+}
+
+/** The feedback on one part as plain text, for an autograder that needs a score at once. */
+export function feedbackText(assignment: Assignment, grade: Grade): string {
+  const needsReview = pointsOf(grade) === undefined;
+  return [
+    ...paragraphs(needsReview && assignment.texts.feedback.provisional),
+    ...section(grade, assignment, false),
+  ]
+    .filter(({ kind }) => kind !== 'heading' && kind !== 'figure')
+    .map(({ text, hint }) => (hint ? `${text}\n(${hint})` : text.trimEnd()))
+    .join('\n\n');
+}
+
+/** The feedback as a complete HTML page. */
+export function feedbackPage(assignment: Assignment, grades: StudentGrades): string {
+  const title = escapeXml(`${assignment.title}: ${grades.student.name}`);
+  const head = `<html lang="${assignment.texts.language}"><meta charset="utf-8">`;
+  const body = `<h1>${title}</h1>${blocksOf(assignment, grades).map(htmlOf).join('')}`;
+  return `<!doctype html>\n${head}<title>${title}</title>\n${body}</html>\n`;
+}
+
+export function linesHtml(text: string): string {
+  return text.split('\n').map(escapeXml).join('<br>');
+}
+
+/** The first error in each answer, one per line. */
+export function firstErrors(assignment: Assignment, { grades }: StudentGrades): string {
+  const lines = grades.flatMap((it) => {
+    const [first] = diagnosticsFor(it, assignment.hints);
+    if (first === undefined) return [];
+    const place = first.at ? `, ${assignment.texts.feedback.line} ${first.at.line}` : '';
+    return [`${it.part?.name ?? it.file}${place}: ${messageOf(first, assignment)}`];
+  });
+  return lines.join('\n');
+}
+
+/** `isBrief` omits the reports and figures of algorithm tests. */
+type FeedbackSetting = Assignment & { readonly isBrief?: true };
+
+function blocksOf(assignment: FeedbackSetting, studentGrades: StudentGrades): readonly Block[] {
+  const { earned, changed } = assignment.texts.feedback;
+  const { total, comment = '' } = studentGrades.override ?? {};
+  const toReview = gradesToReview(studentGrades);
+  return [
+    ...paragraphs(
+      earned(totalOf(studentGrades), maxPoints(assignment)),
+      total !== undefined && changed,
+      ...comment.split('\n'),
+    ),
+    ...studentGrades.grades.flatMap((it) => section(it, assignment, toReview.includes(it))),
+  ];
+}
+
+function section(
+  grade: Grade,
+  assignment: FeedbackSetting,
+  needsReview: boolean,
+): readonly Block[] {
+  const { part, file = '', graded, status, tally, proven, notes = [], override } = grade;
+  const words = assignment.texts.feedback;
+  const heading = part
+    ? `${part.name}: ${words.earned(pointsOf(grade), part.points)}`
+    : file.split('/').at(-1)!;
+  return [
+    { kind: 'heading', text: heading },
+    ...paragraphs(graded !== undefined && words.graded(visible(graded))),
+    ...faults(grade, assignment),
+    ...paragraphs(
+      status === 'right' && words.right(proven?.[0]),
+      status === 'wrong' &&
+        tally &&
+        tally.right < tally.of &&
+        words[tally.unit](tally.right, tally.of),
+      needsReview && words.open,
+      override !== undefined && words.changed,
+      notes.length > 0 && `${words.note}: ${notes.join('; ')}`,
+    ),
+    ...(assignment.isBrief || assignment.hints === 'none' ? [] : testReports(grade, assignment)),
+  ];
+}
+
+/** The figure and the report of each test of an algorithm. */
+function testReports({ tests = [] }: Grade, { texts }: Assignment): readonly Block[] {
+  return tests.flatMap(({ title, status, figure, report }, i): readonly Block[] => [
+    ...paragraphs(texts.feedback.test(i + 1, title, status)),
+    ...(figure ? [{ kind: 'figure', text: figure.title, svg: figure.svg } as const] : []),
+    ...(report ? [{ kind: 'code', text: report } as const] : []),
+  ]);
+}
+
+/** Lists an answer's errors, without repeating a hint. */
+function faults(grade: Grade, assignment: Assignment): readonly Block[] {
+  const { place, more } = assignment.texts.feedback;
+  const all = diagnosticsFor(grade, assignment.hints);
+  const shown = all.slice(0, MAX_SHOWN).map(
+    (it, i): Block => ({
+      kind: 'item',
+      text: (it.at ? `${place(it.at.line, it.at.column)}: ` : '') + messageOf(it, assignment),
+      hint: it.hint === all[i - 1]?.hint ? undefined : it.hint,
+    }),
+  );
+  const left = all.length - shown.length;
+  return left > 0 ? [...shown, { kind: 'item', text: more(left) }] : shown;
+}
+
+/**
+ * Diagnostics are in English, so other languages prefix a summary. Without hints, an invalid link
+ * gets none, because it would give away the reason.
+ */
+function messageOf({ code, message }: Diagnostic, { texts, hints }: Assignment): string {
+  const translatedSummary =
+    hints === 'none' && code.startsWith('link.') ? undefined : texts.feedback.faults[code];
+  return translatedSummary ? `${translatedSummary} – ${message}` : message;
+}
+
+function paragraphs(...texts: readonly (string | false | undefined)[]): readonly Block[] {
+  return texts.flatMap((text) => (text ? [{ kind: 'paragraph', text }] : []));
+}

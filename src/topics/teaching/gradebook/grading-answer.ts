@@ -1,0 +1,230 @@
+import { join } from 'node:path/posix';
+import type { Answer, Finding } from '../../../report/answer.js';
+import type { Style } from '../../../report/style.js';
+import { type Cell, columns } from '../../../report/table.js';
+import { count } from '../../../support/text/count.js';
+import { visible } from '../../../support/text/escape.js';
+import { list } from '../../../support/text/list.js';
+import type { Student } from '../class/student.js';
+import { type FeedbackHints, isAlgorithmTask, type Part } from '../grading/assignment.js';
+import {
+  computedPoints,
+  diagnosticsFor,
+  type Grade,
+  type Gradebook,
+  gradesToReview,
+  maxPoints,
+  pointsOf,
+  type StudentGrades,
+} from '../grading/grade.js';
+import { sumOf } from '../points.js';
+import { feedbackText } from './feedback.js';
+import { gradebookData, reviewGroups, summaryOf } from './summary.js';
+
+type Rows = readonly (readonly Cell[])[];
+
+/** Maximum number of mistake types shown in the report. */
+const MAX_MISTAKES = 5;
+
+/** Maximum number of possible authors shown for an unmatched submission. */
+const MAX_CANDIDATES = 3;
+
+/**
+ * Reports a class's grades. `folder` contains the submissions, and `why` lists the matches.
+ *
+ * The result has the text report, its JSON data, and one finding per grade for CI reporters and
+ * autograders.
+ */
+export function gradingAnswer(book: Gradebook, folder: string, { why = false } = {}): Answer {
+  const { students, assignment } = book;
+  const isRight = (it: Grade) =>
+    it.override === undefined ? it.status === 'right' : it.override === it.part?.points;
+  return {
+    outcome: students.every((it) => it.grades.every(isRight)) ? 'holds' : 'fails',
+    text: ({ style }) => reportOf(book, style, why),
+    data: gradebookData(book),
+    findings: students.flatMap(({ student, grades }) =>
+      grades.map((grade) => {
+        const finding = findingOf(student, grade, folder, assignment.hints);
+        const names = [students.length > 1 && student.name, grade.part?.name ?? grade.file];
+        const score: Finding['score'] = () => ({
+          name: names.filter(Boolean).join(': '),
+          points: pointsOf(grade) ?? 0,
+          most: grade.part?.points ?? 0,
+          feedback: feedbackText(assignment, grade),
+        });
+        // `structuredClone` rejects a function, unless its property is not enumerable.
+        return Object.defineProperty(finding, 'score', { value: score });
+      }),
+    ),
+    ...(students.length > 1 && { total: totalAsOneStudent(book) }),
+  };
+}
+
+/**
+ * An autograder adds up all rows, but one student's files may have been taken for a class. So each
+ * part counts once: the answer at the top of the folder, or else the best one.
+ */
+function totalAsOneStudent({ assignment, students, folderName }: Gradebook): number {
+  const top = students.find(({ student }) => student.name === folderName);
+  const points = assignment.parts.map((_, i) => {
+    const topGrade = top?.grades[i];
+    const grades = topGrade?.file === undefined ? students.map((it) => it.grades[i]!) : [topGrade];
+    return Math.max(...grades.map((grade) => pointsOf(grade) ?? 0));
+  });
+  return Math.min(sumOf(points), maxPoints(assignment));
+}
+
+function reportOf(book: Gradebook, style: Style, why: boolean): string {
+  const { students, assignment, warnings } = book;
+  const present = students.filter((it) => !it.isAbsent);
+  const names = (all: readonly StudentGrades[]) => all.map((it) => [it.student.name]);
+  const sections: Readonly<Record<string, Rows>> = {
+    ...(present.length > 1 && summaryRows(book)),
+    'Manual overrides': students.flatMap((it) => overrideRows(it, maxPoints(assignment))),
+    'Matched submissions': why ? students.flatMap(matchRows) : [],
+    'No submission': names(students.filter((it) => it.isAbsent && gradesToReview(it).length === 0)),
+    'Not on the roster': students.filter((it) => it.isUnlisted).map(unlistedRow),
+    // A grade with a `review` cause is listed in the next sections instead.
+    'Needs review': students.flatMap((it) =>
+      gradesToReview(it).flatMap((grade) => (grade.review ? [] : [reviewRow(it.student, grade)])),
+    ),
+    'Chains that need review, by cause': causeRows(book, (part) => !isAlgorithmTask(part)),
+    'Algorithms that need review, by cause': causeRows(book, isAlgorithmTask),
+  };
+  return [
+    columns(
+      present.flatMap((it) => it.grades.map((grade) => row(it.student, grade))),
+      style,
+    ),
+    ...Object.entries(sections).flatMap(([title, rows]) =>
+      rows.length > 0 ? `${title}:\n${columns(rows)}` : [],
+    ),
+    [verdictOf(students), ...warnings.map(visible), ''].join('\n'),
+  ].join('\n');
+}
+
+function causeRows(book: Gradebook, isListed: (part: Part) => boolean): Rows {
+  const names = book.assignment.parts.filter(isListed).map((it) => it.name);
+  return reviewGroups(book)
+    .filter((it) => names.includes(it.part))
+    .flatMap((it) => [
+      [`${it.students.length}×`, it.part, it.title],
+      ['', '', list(it.students)],
+      ['', '', `To settle: ${it.action}.`],
+    ]);
+}
+
+function matchRows({ student, matches = [] }: StudentGrades): Rows {
+  return matches.map(({ submission, by }) => [student.name, submission, `by ${by}`]);
+}
+
+function unlistedRow({ student, candidates = [] }: StudentGrades): readonly Cell[] {
+  const names = candidates
+    .slice(0, MAX_CANDIDATES)
+    .map(({ name, number }) => (number ? `${name} (${number})` : name));
+  const others = candidates.length - names.length;
+  const all = list(others > 0 ? [...names, count(others, 'other')] : names, 'or');
+  return [student.name, all && `may belong to ${all}`];
+}
+
+function verdictOf(everyone: readonly StudentGrades[]): string {
+  const students = everyone.filter((it) => !it.isAbsent);
+  const grades = students.flatMap((it) => it.grades);
+  const right = grades.filter((it) => it.status === 'right').length;
+  const open = everyone.flatMap(gradesToReview).length;
+  const all = `${count(grades.length, 'submission')} from ${count(students.length, 'student')}`;
+  const left = open > 0 ? ` ${count(open, 'needs', 'need')} review.` : '';
+  return `Graded ${all}: ${right} correct.${left}`;
+}
+
+/**
+ * One line of the main table. The verdict is `right`, `wrong`, `partly` (wrong, with partial
+ * credit), `open` (needs review), or `set` (the instructor set the points).
+ */
+function row(student: Student, grade: Grade): readonly Cell[] {
+  const { part, file, status, graded, notes = [], isChosen, override } = grade;
+  const points = pointsOf(grade);
+  const verdict = override !== undefined ? 'set' : status === 'wrong' && points ? 'partly' : status;
+  return [
+    truncateName(student.name),
+    truncateName(part?.name ?? visible(file?.split('/').at(-1) ?? '?')),
+    verdict === 'right' || verdict === 'wrong'
+      ? { words: verdict, meaning: verdict === 'right' ? 'good' : 'bad' }
+      : verdict,
+    part === undefined ? '' : `${points ?? '?'}/${part.points}`,
+    [
+      [graded && visible(graded), reasonOf(grade)].filter(Boolean).join(': '),
+      // If there were several files, the first note says which one counts.
+      isChosen && visible(notes[0] ?? ''),
+    ]
+      .filter(Boolean)
+      .join('; '),
+  ];
+}
+
+function reviewRow(student: Student, grade: Grade): readonly Cell[] {
+  const file = grade.file?.split('/').at(-1) ?? '';
+  return [
+    truncateName(student.name),
+    grade.part?.name ?? '',
+    truncateName(visible(file)),
+    reasonOf(grade),
+  ];
+}
+
+/** The first error or, for an answer that needs review, the error that makes review necessary. */
+function reasonOf({ faults, status }: Grade): string {
+  const all = faults('few');
+  const unread = all.find(({ code }) => code.startsWith('format.') || code === 'answer.unclear');
+  const { at, message = '' } = (status === 'open' && unread) || (all[0] ?? {});
+  return visible(at ? `${at.line}:${at.column}: ${message}` : message);
+}
+
+function overrideRows({ student, grades, override }: StudentGrades, maxTotal: number): Rows {
+  const changes = [
+    ...grades
+      .filter((it) => it.override !== undefined)
+      .map((it) => `${it.part?.name} ${it.override} instead of ${computedPoints(it) ?? '?'}`),
+    ...(override?.total === undefined ? [] : [`total ${override.total} of ${maxTotal}`]),
+    ...(override?.comment === undefined ? [] : ['a comment']),
+  ];
+  return changes.length > 0 ? [[truncateName(student.name), changes.join(', ')]] : [];
+}
+
+function summaryRows(book: Gradebook): Readonly<Record<string, Rows>> {
+  const { parts, mistakes, equalFailures, equalWrongAnswers } = summaryOf(book);
+  return {
+    'Points per exercise': parts.map((it) => [
+      it.part,
+      `mean ${it.mean ?? '?'} of ${it.of}`,
+      `${it.right} of ${it.graded} correct`,
+      count(it.different, 'distinct answer'),
+    ]),
+    'Most frequent mistakes': mistakes
+      .filter(({ part }) => !equalFailures.some((it) => it.part === part))
+      .slice(0, MAX_MISTAKES)
+      .map((it) => [`${it.students}×`, it.part, it.mistake]),
+    'Algorithms that fail in the same way': equalFailures.flatMap((it) => [
+      [`${it.students.length}×`, it.part, visible(it.failure)],
+      ['', '', list(it.students)],
+    ]),
+    'Identical wrong answers': equalWrongAnswers.map((it) => [it.part, list(it.students)]),
+  };
+}
+
+/** Truncates a long name so that it does not push the other columns off the screen. */
+function truncateName(name: string): string {
+  const characters = [...name];
+  return characters.length > 32 ? `${characters.slice(0, 31).join('')}…` : name;
+}
+
+/** Students may see reporter output, so it reveals no more than their feedback does. */
+function findingOf(student: Student, grade: Grade, folder: string, hints: FeedbackHints): Finding {
+  const { part, file, proven = ['Every line is correct.'], override } = grade;
+  const source = join(folder, file ?? `${student.name}/${part?.name}`);
+  if (part && override === part.points)
+    return { source, verdict: 'set', conclusion: 'The instructor awarded full points.' };
+  const [diagnostic] = diagnosticsFor(grade, hints);
+  return diagnostic ? { source, diagnostic } : { source, conclusion: proven.join(' ') };
+}

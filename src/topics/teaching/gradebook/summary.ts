@@ -1,0 +1,141 @@
+import { addToGroup, groupBy } from '../../../support/collections/groups.js';
+import { CODES } from '../../../support/input/codes.js';
+import {
+  type Grade,
+  type Gradebook,
+  gradesToReview,
+  maxPoints,
+  pointsOf,
+  totalOf,
+} from '../grading/grade.js';
+import { sumOf } from '../points.js';
+
+/** The gradebook as machine-readable data. */
+export function gradebookData(book: Gradebook): object {
+  const { assignment, students, warnings } = book;
+  return {
+    assignment: assignment.title,
+    points: maxPoints(assignment),
+    students: students.map((it) => ({
+      name: it.student.name,
+      participant: it.student.participant,
+      number: it.student.number,
+      variant: it.variant,
+      isAbsent: it.isAbsent,
+      isUnlisted: it.isUnlisted,
+      candidates: it.candidates?.map(({ name, number }) => ({ name, number })),
+      matches: it.matches,
+      points: totalOf(it) ?? null,
+      submissions: it.grades.map(submissionData),
+    })),
+    summary: { ...summaryOf(book), openCauses: reviewGroups(book) },
+    warnings,
+  };
+}
+
+function submissionData(grade: Grade): object {
+  const { part, file, status, tally, notes = [], override } = grade;
+  return {
+    part: part?.name,
+    file,
+    isRight: status === 'right',
+    points: pointsOf(grade) ?? null,
+    of: part?.points,
+    override,
+    ...(tally && { [tally.unit]: tally.of, right: tally.right }),
+    tests: grade.tests?.map(({ title, status, weight, failure }) => ({
+      title,
+      status,
+      weight,
+      failure,
+    })),
+    diagnostics: grade.faults('all'),
+    notes,
+  };
+}
+
+interface Entry {
+  readonly student: string;
+  readonly grade: Grade;
+}
+
+/** Statistics for the students who submitted something. */
+export function summaryOf({ assignment, students }: Gradebook) {
+  const present = students.filter((it) => !it.isAbsent);
+  const parts = assignment.parts.map(({ name, points }, i) => ({
+    part: name,
+    of: points,
+    entries: present.map((it) => ({ student: it.student.name, grade: it.grades[i]! })),
+  }));
+  const wrong = parts.map(({ part, entries }) => ({
+    part,
+    entries: entries.filter((it) => it.grade.status === 'wrong'),
+  }));
+  return {
+    parts: parts.map(({ entries, ...part }) => ({ ...part, ...pointStatistics(entries) })),
+    mistakes: wrong
+      .flatMap(({ part, entries }) =>
+        groupStudents(entries, mistakesOf).map(([mistake, authors]) => ({
+          part,
+          mistake,
+          students: authors.length,
+        })),
+      )
+      .sort((a, b) => b.students - a.students),
+    /** The students whose algorithms fail a test in the same way. */
+    equalFailures: wrong
+      .flatMap(({ part, entries }) =>
+        groupStudents(entries, (it) => (it.tests ? mistakesOf(it) : [])).map(
+          ([failure, authors]) => ({
+            part,
+            failure,
+            students: authors,
+          }),
+        ),
+      )
+      .sort((a, b) => b.students.length - a.students.length),
+    /** Correct answers are often identical, so only identical wrong ones are of interest. */
+    equalWrongAnswers: wrong.flatMap(({ part, entries }) =>
+      groupStudents(entries, (it) => (it.content ? [it.content] : [])).flatMap(([, authors]) =>
+        authors.length > 1 ? [{ part, students: authors }] : [],
+      ),
+    ),
+  };
+}
+
+/** The students whose answers need review for the same reason, the largest group first. */
+export function reviewGroups({ students }: Gradebook) {
+  const open = students.flatMap((own) =>
+    gradesToReview(own).flatMap(({ part, review }) =>
+      review ? [{ part: part!.name, ...review, student: own.student.name }] : [],
+    ),
+  );
+  return [...groupBy(open, ({ part, title }) => `${part} ${title}`).values()]
+    .map((group) => {
+      const { part, title, action } = group[0]!;
+      return { part, title, action, students: group.map(({ student }) => student) };
+    })
+    .sort((a, b) => b.students.length - a.students.length);
+}
+
+function pointStatistics(entries: readonly Entry[]) {
+  const points = entries.flatMap((it) => pointsOf(it.grade) ?? []);
+  return {
+    mean: points.length === 0 ? null : Number((sumOf(points) / points.length).toFixed(2)),
+    right: entries.filter((it) => it.grade.status === 'right').length,
+    graded: points.length,
+    different: new Set(entries.flatMap((it) => it.grade.content ?? [])).size,
+  };
+}
+
+function mistakesOf({ mistakes, faults }: Grade): readonly string[] {
+  return mistakes ?? faults('few').map(({ code }) => CODES[code].split(':')[0]!);
+}
+
+/** The students for each key. */
+function groupStudents(entries: readonly Entry[], keysOf: (grade: Grade) => readonly string[]) {
+  const groups = new Map<string, string[]>();
+  for (const { student, grade } of entries)
+    for (const key of new Set(keysOf(grade))) addToGroup(groups, key, student);
+  return [...groups];
+}

@@ -1,0 +1,82 @@
+import { modelSchema } from '../../../proof/read/schema.js';
+import { algorithmSchema, questionProperties } from '../algorithms/test-schema.js';
+import { FEEDBACK_HINTS } from './assignment.js';
+
+const sizes = {
+  anyOf: [{ type: 'integer' }, { type: 'string' }],
+  description: 'The number of processes, or a range such as "3..8" to require a proof for each.',
+} as const;
+
+const part = {
+  type: 'object',
+  description: 'A chain or an algorithm to submit, and its requirements.',
+  properties: {
+    name: {
+      type: 'string',
+      pattern: '^[A-Za-z0-9][A-Za-z0-9_-]*$',
+      description: 'The file name: the part "answer1" is submitted as answer1.chain.',
+    },
+    points: {
+      type: 'number',
+      minimum: 0,
+      description: 'Points for a correct answer. The default is 1.',
+    },
+    partial: {
+      type: 'boolean',
+      description: 'Whether each correct link or passed test earns partial credit.',
+    },
+    algorithm: algorithmSchema,
+    model: { ...modelSchema, properties: { ...modelSchema.properties, n: sizes } },
+    ...questionProperties,
+    claim: {
+      enum: ['bound', 'similar'],
+      description: 'What the chain must prove (default: bound, unless there is from, to or links).',
+    },
+    from: {
+      type: 'string',
+      description:
+        'The first execution, as in "0000 p0@1-p3". Processes count from 0, unless the ' +
+        'assignment has "first".',
+    },
+    to: { type: 'string', description: 'The last execution, numbered like "from".' },
+    witnesses: { type: 'boolean', description: 'Whether every link must name its witness.' },
+    links: {
+      type: 'integer',
+      minimum: 0,
+      description: 'The minimum number of links, not counting links between equal executions.',
+    },
+  },
+  required: ['name'],
+  if: { properties: { algorithm: false } },
+  // biome-ignore lint/suspicious/noThenProperty: this is a keyword of JSON Schema
+  then: { properties: { model: true }, required: ['model'] },
+  additionalProperties: false,
+} as const;
+
+/** The JSON Schema for an instructor's assignment file. */
+export const assignmentSchema = {
+  $schema: 'https://json-schema.org/draft/2020-12/schema',
+  title: 'sameview/assignment 1',
+  description: 'What students must submit, and how it is graded.',
+  type: 'object',
+  properties: {
+    format: { const: 'sameview/assignment' },
+    version: { const: 1 },
+    title: { type: 'string', minLength: 1 },
+    first: {
+      enum: [0, 1],
+      description:
+        'The number of the first process in "from", "to", the feedback, and chains that state ' +
+        'no numbering. Without it, "from" and "to" count from 0, even with --first 1.',
+    },
+    hints: {
+      enum: FEEDBACK_HINTS,
+      description:
+        'Feedback on an invalid chain: the reason (all), only the false or missing link (few, ' +
+        'the default), or only the verdict (none).',
+    },
+    parts: { type: 'array', items: part, minItems: 1 },
+  },
+  required: ['format', 'version', 'title', 'parts'],
+  additionalProperties: false,
+} as const;

@@ -1,0 +1,99 @@
+import type { ProblemName } from '../../../model/problem/question.js';
+import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
+import type { Assumption } from '../../algorithms/algorithm/assumption.js';
+import type { RunSetting } from '../../algorithms/algorithm/setting.js';
+import type { Method } from '../../algorithms/analyses/plan/request.js';
+import type { Question } from '../exercise.js';
+import type { SheetTexts } from '../texts/en.js';
+
+/** What students must submit: one answer per part. */
+export interface Assignment {
+  readonly title: string;
+  readonly parts: readonly Part[];
+  readonly hints: FeedbackHints;
+  readonly texts: SheetTexts;
+  /** The number of the first process, if the assignment states it. */
+  readonly first?: number | undefined;
+  /** For a worksheet: the parts of each variant. They have the names and points of `parts`. */
+  readonly variants?: readonly (readonly Part[])[];
+  /** True if the worksheet may be from edition 1, which had no forms for short answers. */
+  readonly mayBeOnPaper?: boolean;
+  readonly warnings?: readonly string[];
+}
+
+/** One exercise of an assignment, with its own answer and points. */
+export type Part = TextPart | AlgorithmTask;
+
+/** A part whose answer is read rather than run. */
+export type TextPart = ChainTask | FormTask;
+
+interface AnyPart {
+  /** The file name without its extension, such as `answer1`. */
+  readonly name: string;
+  readonly points: number;
+  /** True if each correct link or line earns its share of the points. */
+  readonly isPartial?: boolean | undefined;
+}
+
+export interface ChainTask extends AnyPart {
+  /** What the chain must satisfy besides having valid links, such as its model and endpoints. */
+  readonly requirements: ChainRequirements;
+  /** Set if the assignment states no numbering, and its ends differ when counted from 1. */
+  readonly endsFromOne?: Pick<ChainRequirements, 'from' | 'to'> | undefined;
+  /** True if the worksheet may be from edition 1, which did not require `requirements.links`. */
+  readonly mayLackMinimum?: boolean;
+  /** For a range of n: this part for each size. The other fields are those of the smallest. */
+  readonly sizes?: readonly ChainTask[];
+}
+
+/** Short answers, one per line. */
+export interface FormTask extends AnyPart {
+  /** The exercise number, which starts each line. */
+  readonly number: number;
+  /** The code that identifies the form, if it numbers processes from 0 and from 1. */
+  readonly codes: readonly string[];
+  readonly questions: readonly Question[];
+  readonly texts: SheetTexts;
+}
+
+/** An algorithm to implement, in a file such as `king.py`. */
+export interface AlgorithmTask extends AnyPart {
+  readonly tests: readonly AlgorithmTest[];
+  /** The instructor's module with properties and forged messages, relative to the assignment. */
+  readonly rules?: string | undefined;
+  /** The oldest Python version that may run the submissions, such as "3.12". */
+  readonly python?: string | undefined;
+}
+
+/** One search, with the options of `refute`. */
+export interface AlgorithmTest {
+  readonly setting: RunSetting;
+  /** The name that the assignment gives the problem, if any. */
+  readonly problem?: ProblemName | undefined;
+  readonly method: Method | undefined;
+  readonly maxRounds: number | undefined;
+  /** The test's share of the part's points, relative to the other tests. */
+  readonly weight: number;
+  /** The kinds of incomplete results that count as correct. */
+  readonly accept: readonly Acceptable[];
+  /** Seconds for one execution and for the whole test, and MiB. */
+  readonly limits: Readonly<Record<'timeout' | 'totalTimeout' | 'memory', number>>;
+}
+
+/**
+ * What a test may accept instead of a full proof: a proof under some kind of assumption, or a
+ * search that found no counterexample (`unproven`).
+ */
+export type Acceptable = Assumption['kind'] | 'unproven';
+
+export function isAlgorithmTask(part: Part): part is AlgorithmTask {
+  return 'tests' in part;
+}
+
+/**
+ * How much students learn about an invalid chain: the reason, only the location, or only the
+ * verdict. Syntax errors are always explained.
+ */
+export type FeedbackHints = (typeof FEEDBACK_HINTS)[number];
+
+export const FEEDBACK_HINTS = ['all', 'few', 'none'] as const;

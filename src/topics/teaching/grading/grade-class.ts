@@ -1,0 +1,160 @@
+import { inParallel } from '../../../support/collections/parallel.js';
+import type { Reading } from '../../../support/input/reading.js';
+import { list } from '../../../support/text/list.js';
+import type { AsyncWork } from '../../../support/work.js';
+import type { AlgorithmTester } from '../algorithms/candidate.js';
+import { gradeAlgorithm } from '../algorithms/grade-algorithm.js';
+import type { Seat } from '../class/seating.js';
+import { type ClassFiles, seatsOf } from '../class/seats.js';
+import { PartNames } from '../submissions/sections.js';
+import { type NamedFile, SOURCE_FILE } from '../submissions/submission.js';
+import { type Assignment, isAlgorithmTask, type Part, type TextPart } from './assignment.js';
+import {
+  type Grade,
+  type Gradebook,
+  hasFault,
+  type StudentGrades,
+  simpleMarking,
+  startsElsewhere,
+} from './grade.js';
+import { gradeStudent } from './grade-student.js';
+import { onlyChains } from './sheet-assignment.js';
+
+/** A class's submissions. */
+export interface ClassSubmissions extends ClassFiles {
+  readonly reading: () => Reading;
+  /** The number of the first process, if the instructor has stated it. */
+  readonly statedFirst?: number | undefined;
+  /** Required if the assignment has an algorithm. */
+  readonly runTests?: AlgorithmTester | undefined;
+  /** How many students to grade at once. Default: 1. */
+  readonly jobs?: number | undefined;
+  /** Receives the number of students before the first one is graded. */
+  readonly onSeated?: (students: number) => void;
+}
+
+/**
+ * Grades every student, and yields the number graded so far. A bad file never stops the run. The
+ * files are first divided into seats: one per student, and one per submission that matches no one
+ * on the roster. A grade with the status `open` needs the instructor's review.
+ */
+export async function* gradeClass(
+  assignment: Assignment,
+  submissions: ClassSubmissions,
+): AsyncWork<Gradebook> {
+  const { parts, variants = [parts] } = assignment;
+  const names = new PartNames(parts.map((it) => it.name));
+  const students: StudentGrades[] = [];
+  const { seats, warnings } = await seatsOf(submissions, assignment.title, names);
+  const gradeSeat = async ({
+    files,
+    mayHaveMore = false,
+    ...seat
+  }: Seat): Promise<StudentGrades> => {
+    const sheet = variants.length === 1 ? parts : variants[(seat.variant ?? 0) - 1];
+    const grades = sheet
+      ? await gradeParts(files, sheet, names, submissions)
+      : parts.map(unknownSheet);
+    return {
+      ...seat,
+      grades: grades.map((it) => reviewIfUnmatched(it, mayHaveMore)),
+      isAbsent: files.length === 0,
+    };
+  };
+  submissions.onSeated?.(seats.length);
+  for (const graded of inParallel(seats, submissions.jobs ?? 1, gradeSeat))
+    yield students.push(await graded);
+  if (wasOnPaper(assignment, students))
+    return yield* gradeClass(onlyChains(assignment), submissions);
+  students.sort(
+    ({ student: a }, { student: b }) => Number(a.name > b.name) - Number(a.name < b.name),
+  );
+  const book = {
+    assignment,
+    students,
+    warnings: [...(assignment.warnings ?? []), ...warnings, ...students.flatMap(notesOf)],
+    folderName: submissions.name,
+  };
+  return assignment.variants ? reviewOtherSheets(book, variants.length > 1) : book;
+}
+
+/** What `refute` noted about a student's algorithms, once for each part that has a final grade. */
+function notesOf({ student, grades }: StudentGrades): string[] {
+  return grades.flatMap(({ part, status, tests = [] }) => {
+    const noted = status === 'open' ? undefined : tests.find((it) => it.note);
+    return noted ? [`${student.name}, ${part!.name} (${noted.title}): ${noted.note}`] : [];
+  });
+}
+
+/** Source files belong to the algorithms, and are not searched for the other answers. */
+async function gradeParts(
+  files: readonly NamedFile[],
+  parts: readonly Part[],
+  names: PartNames,
+  { reading, statedFirst, runTests }: ClassSubmissions,
+): Promise<readonly Grade[]> {
+  const written = parts.filter((part): part is TextPart => !isAlgorithmTask(part));
+  const texts =
+    written.length === parts.length ? files : files.filter(({ name }) => !SOURCE_FILE.test(name));
+  const task = { parts: written, names, reading, statedFirst };
+  const read = written.length > 0 ? [...(await gradeStudent(texts, task))] : [];
+  const grades: Grade[] = [];
+  for (const part of parts)
+    grades.push(
+      isAlgorithmTask(part) ? await gradeAlgorithm(files, part, names, runTests!) : read.shift()!,
+    );
+  return [...grades, ...read];
+}
+
+/** No answer loses points while a better one may be in a submission that was credited to no one. */
+function reviewIfUnmatched(grade: Grade, mayHaveMore: boolean): Grade {
+  const { part, status } = grade;
+  if (!mayHaveMore || status !== 'wrong' || part === undefined) return grade;
+  const what = hasFault(grade, 'submission.missing') ? part.name : `another answer to ${part.name}`;
+  // Students read this message, so it does not name the other submission.
+  const message = `${what} may be in a submission that was not matched to a student`;
+  return { part, file: grade.file, ...simpleMarking('open', 'submission.missing', message) };
+}
+
+function unknownSheet(part: Part): Grade {
+  const message = 'the roster does not say which variant this student received';
+  return { part, ...simpleMarking('open', 'submission.other-sheet', message) };
+}
+
+/** Edition 1 worksheets had no forms for short answers, and are still graded that way. */
+function wasOnPaper(
+  { parts, mayBeOnPaper }: Assignment,
+  students: readonly StudentGrades[],
+): boolean {
+  const hasForm = (it: Grade) => it.tally?.unit === 'lines';
+  const isMixed = parts.some((it) => 'requirements' in it) && parts.some((it) => 'questions' in it);
+  return mayBeOnPaper === true && isMixed && !students.some((it) => it.grades.some(hasForm));
+}
+
+/**
+ * Leaves answers to a different worksheet open if the mistake may be the instructor's: most of the
+ * class has them, or a student may have received the wrong variant.
+ */
+function reviewOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
+  const isForOtherSheet = (it: Grade) =>
+    startsElsewhere(it) || hasFault(it, 'submission.other-sheet');
+  const parts = book.assignment.parts.flatMap(({ name }, i) => {
+    const read = book.students.map((it) => it.grades[i]!).filter((it) => it.tally);
+    const others = read.filter(isForOtherSheet).length;
+    return others >= 2 && others > read.length / 2 ? [name] : [];
+  });
+  const openIfDoubtful = (it: Grade): Grade => {
+    const isDoubtful = parts.includes(it.part?.name ?? '') || (hasVariants && isForOtherSheet(it));
+    return isDoubtful && it.status === 'wrong' && it.file ? { ...it, status: 'open' } : it;
+  };
+  const warning =
+    `Most answers to ${list(parts)} are for a different worksheet, so the salt or the seed is ` +
+    `probably wrong. Use the same seed, --salt, -n, -f, --exercises, --difficulty, ` +
+    `--edition, --first, --first-process, --roster and --variants as for the worksheet.`;
+  const advice = hasVariants ? ' If everyone had the same worksheet, add --variants 1.' : '';
+  return {
+    ...book,
+    students: book.students.map((it) => ({ ...it, grades: it.grades.map(openIfDoubtful) })),
+    warnings: [...book.warnings, ...(parts.length > 0 ? [warning + advice] : [])],
+  };
+}

@@ -1,0 +1,184 @@
+import { mayLackLink } from '../../../proof/check/checked-chain.js';
+import type { Hints } from '../../../proof/faults/explain-fault.js';
+import type { Code } from '../../../support/input/codes.js';
+import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
+import type { SeatMatch } from '../class/seating.js';
+import type { Student } from '../class/student.js';
+import { shareOf, sumOf } from '../points.js';
+import type { Assignment, FeedbackHints, Part } from './assignment.js';
+
+/** The result of checking one answer. */
+export interface Marking {
+  /** `open` means that the answer needs manual review. */
+  readonly status: 'right' | 'wrong' | 'open';
+  /** Explains what is wrong, with as much detail as `hints` allows. */
+  readonly faults: (hints: Hints) => readonly Diagnostic[];
+  /** The types of mistakes, where the diagnostic codes are not specific enough. */
+  readonly mistakes?: readonly string[];
+  /** The number of correct links or lines. */
+  readonly tally?: {
+    readonly unit: 'links' | 'lines';
+    readonly right: number;
+    readonly of: number;
+  };
+  /** The partial credit for a wrong answer, from 0 to 1. */
+  readonly share?: number;
+  /** True if the chain is valid but lacks an endpoint, a link or a witness. */
+  readonly isIncomplete?: boolean;
+  /** True if the chain was read with the part's n instead of the one in its header. */
+  readonly isResized?: boolean;
+  /** True if an invalid proof runs from all inputs 1. Its faults then leave out its ends. */
+  readonly isBackwards?: boolean;
+  /** The conclusion of a valid chain, sentence by sentence. */
+  readonly proven?: readonly string[];
+  /** Identical for equivalent answers. Omitted if nothing was filled in. */
+  readonly content?: string | undefined;
+  /** For an algorithm: the result of each test. */
+  readonly tests?: readonly TestResult[];
+  /** For an open answer: what it has in common with others that can be settled together. */
+  readonly review?: ReviewCause | undefined;
+}
+
+/** Why answers need review, and what the instructor can do about it. */
+export interface ReviewCause {
+  readonly title: string;
+  readonly action: string;
+}
+
+/** The result of one test of an algorithm. */
+export interface TestResult extends Pick<Marking, 'status' | 'review'> {
+  readonly title: string;
+  readonly weight: number;
+  /** For the instructor: a decision that the test did not count. */
+  readonly note?: string;
+  /** Missing if the test passed. */
+  readonly diagnostic?: Diagnostic;
+  /** A few words that are equal for algorithms that fail in the same way. */
+  readonly failure?: string;
+  /** What `refute --trace` prints, or the details of an error. */
+  readonly report?: string;
+  readonly figure?: { readonly title: string; readonly svg: string } | undefined;
+}
+
+/** One student's result for one part, or for a file that matches no part. */
+export interface Grade extends Marking {
+  readonly part: Part | undefined;
+  /** The path of the file; undefined if there is none, or several. */
+  readonly file?: string | undefined;
+  /** For an algorithm: its path in the submission, and its name if the file has several. */
+  readonly graded?: string;
+  /** Notes on which file counts, and on any input that was reinterpreted. */
+  readonly notes?: readonly string[];
+  /** True if there were several files. The first note says which one counts. */
+  readonly isChosen?: boolean;
+  /** Manually set points. */
+  readonly override?: number | undefined;
+}
+
+/** A result with a single diagnostic that has no location. */
+export function simpleMarking(
+  status: Marking['status'],
+  code: Code,
+  message: string,
+  hint?: string,
+) {
+  return { status, faults: () => [diagnosticOf(code, undefined, message, hint)] };
+}
+
+/** The effective points, or undefined while the answer needs review. */
+export function pointsOf(grade: Grade): number | undefined {
+  return grade.override ?? computedPoints(grade);
+}
+
+/** The points without a manual override, or undefined if the answer needs review. */
+export function computedPoints({ part, status, share = 0 }: Grade): number | undefined {
+  if (part === undefined) return 0;
+  if (status === 'open') return undefined;
+  return shareOf(part.points, status === 'right' ? 1 : part.isPartial ? share : 0);
+}
+
+export function hasFault({ faults }: Marking, ...codes: readonly Code[]): boolean {
+  return faults('few').some((it) => codes.includes(it.code));
+}
+
+/** Whether a chain that is not right has another model or first execution than its part. */
+export function startsElsewhere(marking: Marking): boolean {
+  const { status, isResized, isBackwards } = marking;
+  if (status === 'right') return false;
+  return isResized || isBackwards || hasFault(marking, 'claim.start', 'claim.model');
+}
+
+/** What students read instead of these diagnostics if they get no hints. */
+const VERDICTS: Readonly<Partial<Record<Code, string>>> = {
+  'answer.wrong': 'at least one line is wrong',
+  'algorithm.refuted': 'the algorithm fails at least one test',
+};
+
+/**
+ * The diagnostics that a student may see. `all` explains each mistake, and `few` only locates it.
+ * `none` replaces the diagnostics that would help to solve the exercise with one bare verdict.
+ */
+export function diagnosticsFor({ faults }: Grade, hints: FeedbackHints): readonly Diagnostic[] {
+  const all = faults(hints === 'all' ? 'all' : 'few');
+  if (hints !== 'none') return all;
+  const isSecret = ({ code }: Diagnostic) => code.startsWith('link.') || code in VERDICTS;
+  const shown = all
+    .filter((it) => !isSecret(it))
+    .map((it) => (mayLackLink(it) ? diagnosticOf(it.code, it.at, it.message) : it));
+  const code = all.find(isSecret)?.code;
+  if (code === undefined) return shown;
+  const message = VERDICTS[code] ?? 'at least one link is invalid';
+  return [...shown, diagnosticOf(code, undefined, message)];
+}
+
+/** All grades of one assignment, by student. */
+export interface Gradebook {
+  readonly assignment: Assignment;
+  readonly students: readonly StudentGrades[];
+  /** Class-wide warnings for the instructor. */
+  readonly warnings: readonly string[];
+  /** The name under which answers at the top of the folder are credited. */
+  readonly folderName?: string;
+  /** Headers of the columns that the instructor added to the grade table. */
+  readonly ownColumns?: readonly string[];
+}
+
+export interface StudentGrades {
+  readonly student: Student;
+  /** One grade per part, in order, followed by those for files that match no part. */
+  readonly grades: readonly Grade[];
+  readonly variant?: number;
+  /** True if the student is on the roster but submitted no files. */
+  readonly isAbsent: boolean;
+  /** True if the student submitted files but is not on the roster. */
+  readonly isUnlisted?: boolean;
+  /** The students on the roster to whom an unlisted submission may belong. */
+  readonly candidates?: readonly Student[];
+  /** With a roster: the submissions that were credited to the student. */
+  readonly matches?: readonly SeatMatch[];
+  /** Manual edits from the grade table. */
+  readonly override?: {
+    readonly total: number | undefined;
+    readonly comment: string | undefined;
+    readonly cells: readonly string[];
+  };
+}
+
+/** The maximum points for an assignment. */
+export function maxPoints({ parts }: Assignment): number {
+  return sumOf(parts.map((it) => it.points));
+}
+
+/** A student's total, or undefined while any part needs review. */
+export function totalOf({ grades, override }: StudentGrades): number | undefined {
+  return override?.total ?? knownSum(grades.map(pointsOf));
+}
+
+export function knownSum(points: readonly (number | undefined)[]): number | undefined {
+  return points.every((it) => it !== undefined) ? sumOf(points) : undefined;
+}
+
+/** The answers that still need manual review. */
+export function gradesToReview({ grades, override }: StudentGrades): readonly Grade[] {
+  return override?.total === undefined ? grades.filter((it) => pointsOf(it) === undefined) : [];
+}

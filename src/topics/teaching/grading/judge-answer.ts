@@ -1,0 +1,89 @@
+import { checkChain } from '../../../proof/check/check-chain.js';
+import type { CheckedChain } from '../../../proof/check/checked-chain.js';
+import { type ChainRequirements, claimOf } from '../../../proof/requirements/requirements.js';
+import { needsStandardValidity } from '../../../report/chain/conclusion.js';
+import { openInput } from '../../../support/input/input.js';
+import type { Reading } from '../../../support/input/reading.js';
+
+interface JudgingOptions {
+  readonly reading: Reading;
+  readonly all: boolean;
+}
+
+/**
+ * `standard-validity` means that the part names no problem, and that the chain is right under only
+ * one reading of it.
+ */
+export type AnswerJudgement = JudgedAnswer | { readonly status: 'standard-validity' };
+
+/** Checks a student's chain under the part's problem. */
+export async function judgeAnswer(
+  bytes: Uint8Array,
+  requirements: ChainRequirements,
+  { reading, all }: JudgingOptions,
+): Promise<AnswerJudgement> {
+  const judged = await checkAnswer(bytes, reading, requirements, all);
+  if (judged.status !== 'rejected' || requirements.claim !== 'bound' || requirements.problem)
+    return judged;
+  const result = await checkAnswer(bytes, reading, { ...requirements, claim: 'similar' }, false);
+  return 'verdict' in result && needsStandardValidity(result.verdict)
+    ? { status: 'standard-validity' }
+    : judged;
+}
+
+/**
+ * Checks a chain as a proof of the bound from its last execution to its first, which is sound
+ * because similarity is symmetric. Returns undefined for a valid chain with other ends. The ends of
+ * a rejected chain are not checked.
+ */
+export async function judgeReversedAnswer(
+  bytes: Uint8Array,
+  requirements: ChainRequirements,
+  { reading, all }: JudgingOptions,
+): Promise<AnswerJudgement | undefined> {
+  const judged = await checkAnswer(bytes, reading, { ...requirements, claim: 'similar' }, all);
+  if (!('verdict' in judged)) return judged;
+  const { model, start, end } = judged.verdict;
+  if (claimOf(model, end, start) === 'bound') return judged;
+  return !requirements.problem &&
+    needsStandardValidity({ ...judged.verdict, start: end, end: start })
+    ? { status: 'standard-validity' }
+    : undefined;
+}
+
+/** Gaps are rejected, so an answer is never a sketch. */
+export type JudgedAnswer = Exclude<CheckedChain, { readonly status: 'sketch' }> & {
+  /** True if the chain was read with the required n instead of the one in its header. */
+  readonly isResized?: true;
+};
+
+/** The part chooses the problem and n, whichever ones the chain's header names. */
+async function checkAnswer(
+  bytes: Uint8Array,
+  reading: Reading,
+  requirements: ChainRequirements,
+  all: boolean,
+): Promise<JudgedAnswer> {
+  const options = { requirements, all, gaps: 'reject', problemFrom: 'requirements' } as const;
+  const check = async (processes?: number): Promise<JudgedAnswer> => {
+    const checked = await checkChain(await openInput([bytes], reading), { ...options, processes });
+    if (checked.status === 'sketch') throw new Error('a gap was not rejected');
+    return checked;
+  };
+  const n = requirements.model?.n;
+  const asWritten = await check();
+  if (n === undefined || asWritten.model?.n === n) return asWritten;
+  const resized = await check(n);
+  const isUnfit = resized.model?.n !== n || isWrittenOut(resized);
+  return isUnfit ? asWritten : { ...resized, isResized: true };
+}
+
+/** A chain that is written out for another n has executions that do not exist for this one. */
+function isWrittenOut(checked: JudgedAnswer): boolean {
+  if (checked.status !== 'rejected' || checked.statements) return false;
+  return checked.faulty.faults.some((it) =>
+    it.kind === 'rejected'
+      ? it.rejected.fault.code.startsWith('execution.')
+      : it.kind === 'unreadable',
+  );
+}

@@ -1,0 +1,113 @@
+import { Reading } from '../../../support/input/reading.js';
+import type { Attempt } from '../submissions/attempt.js';
+import type { ChainTask, FormTask, TextPart } from './assignment.js';
+import { type Conventions, markUnderConventions, type OtherConvention } from './convention.js';
+import { hasFault, type Marking } from './grade.js';
+import { markChain, markReversedChain } from './mark-chain.js';
+import { codeIn, markForm } from './mark-form.js';
+import { markEachSize } from './mark-sizes.js';
+
+/**
+ * Marks a written answer under every convention that it may follow.
+ * @param reading collects the notes on the text, and has the numbering that chains are read in
+ * @param statedFirst the number of the first process, if the instructor has stated it
+ */
+export function markAnswer(
+  attempt: Attempt,
+  part: TextPart,
+  reading: Reading,
+  statedFirst: number | undefined,
+): Promise<Marking> {
+  if ('questions' in part)
+    return markUnderConventions(formConventions(attempt, part, reading, statedFirst), part);
+  return markEachSize(part, (task) =>
+    markUnderConventions(chainConventions(attempt, task, reading, statedFirst), task),
+  );
+}
+
+function chainConventions(
+  attempt: Attempt,
+  part: ChainTask,
+  reading: Reading,
+  statedFirst: number | undefined,
+): Conventions {
+  const { isStrict, first } = reading;
+  const other = 1 - first;
+  const doubted = (task: ChainTask, from: number, doubt: string): OtherConvention => ({
+    mark: async () =>
+      from === first || mayCountFrom(from, attempt.text, isStrict)
+        ? markInEitherDirection(attempt, task, new Reading(isStrict, from))
+        : undefined,
+    doubt,
+  });
+  const isSettled = statedFirst === first;
+  const others = isSettled ? [] : [doubted(part, other, chainDoubt(other))];
+  if (first === 1 && part.endsFromOne) {
+    const task = { ...part, requirements: { ...part.requirements, ...part.endsFromOne } };
+    for (const from of isSettled ? [first] : [first, other])
+      others.push(doubted(task, from, ENDS_DOUBT));
+  }
+  return { mark: () => markInEitherDirection(attempt, part, reading), others };
+}
+
+function markInEitherDirection(
+  attempt: Attempt,
+  task: ChainTask,
+  reading: Reading,
+): Promise<Marking> {
+  // Unless the model has a problem, a chain that runs backwards is rejected for its start.
+  const allowsAnyStart = task.requirements.model?.problem !== undefined;
+  const backwards = async (forwards: Marking): Promise<Marking | undefined> =>
+    allowsAnyStart ||
+    forwards.status === 'open' ||
+    forwards.isBackwards ||
+    hasFault(forwards, 'claim.start')
+      ? markReversedChain(attempt, task, reading)
+      : undefined;
+  const mark = (): Promise<Marking> => markChain(attempt, task, reading);
+  return markUnderConventions({ mark, others: [{ mark: backwards }] }, task);
+}
+
+/**
+ * Saves a second check where it cannot do better: a written `first=` overrides every reading, and a
+ * link with p0 cannot be read from 1, which leaves the answer without points unless it is strict.
+ */
+function mayCountFrom(first: number, text: string, isStrict: boolean): boolean {
+  if (/^n=[^#%\n]*\bfirst=/m.test(text)) return false;
+  return first === 0 || isStrict || !/^~p0 +\d/m.test(text);
+}
+
+function chainDoubt(first: number): string {
+  const options = (it: number): string => `--first ${it} --first-process ${it}`;
+  return (
+    `the chain states no numbering, and does better if the processes start at p${first}; grade ` +
+    `with ${options(first)} if they do, or with ${options(1 - first)} if they do not`
+  );
+}
+
+const ENDS_DOUBT =
+  'the chain does better if "from" and "to" count from p1, but they count from p0; add ' +
+  '"first": 1 to the assignment, and write both in that numbering';
+
+/**
+ * Up to version 1.3, `--first 1` applied only to chains. So under that option a form may have
+ * either numbering, and one without a code is right if it is right when counted from 0.
+ */
+function formConventions(
+  { text }: Attempt,
+  part: FormTask,
+  reading: Reading,
+  statedFirst: number | undefined,
+): Conventions {
+  const markFrom = (first: number) => async () => markForm(text, { ...part, first }, reading);
+  if (statedFirst !== undefined) return { mark: markFrom(statedFirst), others: [] };
+  const code = codeIn(text, part, reading);
+  if (code !== undefined)
+    return { mark: markFrom(code === part.codes[0] ? 0 : reading.first), others: [] };
+  const fromOne = { mark: markFrom(1), doubt: FORM_DOUBT, isAsLikely: reading.first === 1 };
+  return { mark: markFrom(0), others: [fromOne] };
+}
+
+const FORM_DOUBT =
+  'the form has no code line, so its numbering is unknown; grade with --first-process 1 if the ' +
+  'worksheet starts at p1, or with --first-process 0 if it starts at p0';

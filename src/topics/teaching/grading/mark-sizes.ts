@@ -1,0 +1,48 @@
+import type { Diagnostic } from '../../../support/input/diagnostic.js';
+import type { ChainTask } from './assignment.js';
+import type { Marking } from './grade.js';
+
+/**
+ * Marks an answer for each size of its part. It is right if it is right for all of them, and
+ * otherwise has the marking for the smallest size that fails.
+ */
+export async function markEachSize(
+  part: ChainTask,
+  mark: (task: ChainTask) => Promise<Marking>,
+): Promise<Marking> {
+  const { sizes, isPartial } = part;
+  if (sizes === undefined) {
+    const marking = await mark(part);
+    return marking.isResized ? withSizeNamed(marking, part) : marking;
+  }
+  const range = `for each n from ${sizeOf(part)} to ${sizeOf(sizes.at(-1)!)}`;
+  let content: Marking['content'];
+  for (const task of sizes) {
+    const marking = await mark(task);
+    if (marking.status !== 'right') {
+      // The valid links for one size do not say how much of a general proof is right.
+      const status = isPartial ? 'open' : marking.status;
+      return { ...withSizeNamed(marking, task, range), status, isResized: false };
+    }
+    content = marking.content;
+  }
+  return { status: 'right', faults: () => [], proven: [`a valid chain ${range}.`], content };
+}
+
+/** Says for which n an error occurs, or why that n is required if the chain is for another. */
+export function namingSize(diagnostic: Diagnostic, n: number, range?: string): Diagnostic {
+  const { code, message } = diagnostic;
+  if (code !== 'claim.model') return { ...diagnostic, message: `n=${n}: ${message}` };
+  return range && message.includes(` n=${n} `)
+    ? { ...diagnostic, message: `${message}, because the proof must hold ${range}` }
+    : diagnostic;
+}
+
+function withSizeNamed(marking: Marking, task: ChainTask, range?: string): Marking {
+  const named = (it: Diagnostic): Diagnostic => namingSize(it, sizeOf(task), range);
+  return { ...marking, faults: (hints) => marking.faults(hints).map(named) };
+}
+
+function sizeOf({ requirements }: ChainTask): number {
+  return requirements.model!.n!;
+}

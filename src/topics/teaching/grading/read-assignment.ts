@@ -1,0 +1,232 @@
+import type { Claim } from '../../../kernel/chain/verdict.js';
+import type { Execution } from '../../../kernel/model/execution.js';
+import { type Model, modelFault, type Path } from '../../../kernel/model/model.js';
+import { PackedExecution } from '../../../kernel/model/packed-execution.js';
+import { allPropose } from '../../../model/failures/omissions.js';
+import {
+  explainExecutionFault,
+  explainModelFault,
+} from '../../../model/notation/explain-execution.js';
+import { chainProblem, type ProblemChoice } from '../../../model/problem/problem.js';
+import { type ProblemName, statedProblem } from '../../../model/problem/question.js';
+import { parseSizeRange, sizeRangeFault, sizesIn } from '../../../model/size-range.js';
+import { readExecution } from '../../../proof/read/execution.js';
+import { exampleFor } from '../../../proof/read/syntax-hint.js';
+import { type ChainRequirements, claimOf } from '../../../proof/requirements/requirements.js';
+import { notProvable } from '../../../similarity/generate/provable.js';
+import {
+  type Invalid,
+  invalid,
+  type Position,
+  toInvalid,
+} from '../../../support/input/diagnostic.js';
+import { documentReader } from '../../../support/input/document.js';
+import type { Chunks } from '../../../support/input/input.js';
+import { MAX_LINE_BYTES } from '../../../support/input/lines.js';
+import type { Located } from '../../../support/input/located.js';
+import { read, WholeReader } from '../../../support/input/reader.js';
+import { Reading } from '../../../support/input/reading.js';
+import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
+import { en } from '../texts/en.js';
+import type { Assignment, ChainTask, FeedbackHints, Part } from './assignment.js';
+import { assignmentSchema } from './assignment-schema.js';
+import { namingSize } from './mark-sizes.js';
+import { readQuestion } from './read-question.js';
+
+interface PartData extends ProblemChoice {
+  readonly name: string;
+  readonly points?: number;
+  readonly partial?: boolean;
+  readonly problem?: ProblemName;
+  readonly algorithm?: AlgorithmData;
+  /** Missing only for an algorithm. */
+  readonly model: Omit<Model, 'n'> & { readonly n: number | string };
+  readonly claim?: Claim;
+  readonly from?: string;
+  readonly to?: string;
+  readonly witnesses?: boolean;
+  readonly links?: number;
+}
+
+interface AssignmentData {
+  readonly title: string;
+  readonly first?: number;
+  readonly hints?: FeedbackHints;
+  readonly parts: readonly PartData[];
+}
+
+const readDocument = documentReader('assignment', assignmentSchema);
+
+/** Reads an instructor's assignment file. Rejects endpoints that no chain can have. */
+export function readAssignment(chunks: Chunks): Promise<Assignment | Invalid> {
+  return read<Assignment | Invalid>(chunks, () => new WholeReader(MAX_LINE_BYTES, parseAssignment));
+}
+
+function parseAssignment(bytes: Uint8Array): Assignment | Invalid {
+  const json = readDocument(bytes);
+  if (json.kind === 'invalid') return json;
+  const { title, first, hints = 'few', parts: data } = json.value as AssignmentData;
+  const parts: Part[] = [];
+  for (const [i, it] of data.entries()) {
+    const path = ['parts', i];
+    if (parts.some(({ name }) => name.toLowerCase() === it.name.toLowerCase()))
+      return invalid(
+        'format.duplicate-key',
+        json.at([...path, 'name']),
+        `two parts are named ${it.name}`,
+      );
+    const part = it.algorithm
+      ? algorithmPartOf(it, it.algorithm, json, path)
+      : partOf(it, first, json, path);
+    if ('kind' in part) return part;
+    parts.push(part);
+  }
+  return { title, first, hints, parts, texts: en };
+}
+
+const CHAIN_FIELDS = [
+  'model',
+  'problem',
+  'validity',
+  'uniform',
+  'deadline',
+  'claim',
+  'from',
+  'to',
+  'witnesses',
+  'links',
+];
+
+function algorithmPartOf(
+  data: PartData,
+  algorithm: AlgorithmData,
+  json: Located,
+  path: Path,
+): Part | Invalid {
+  const other = CHAIN_FIELDS.find((field) => field in data);
+  if (other !== undefined)
+    return invalid(
+      'format.schema',
+      json.at([...path, other]),
+      `"${other}" cannot be used with "algorithm"`,
+    );
+  const tests = testsOf(algorithm, json, [...path, 'algorithm']);
+  if ('kind' in tests) return tests;
+  const { name, points = 1, partial = algorithm.tests.some((test) => 'weight' in test) } = data;
+  const { rules, python } = algorithm;
+  return { name, points, isPartial: partial, tests, rules, python };
+}
+
+/** A part with a range of n must be a valid part for each size. */
+function partOf(
+  data: PartData,
+  first: number | undefined,
+  json: Located,
+  path: Path,
+): Part | Invalid {
+  const withSize = (n: number): ChainTask | Invalid =>
+    chainTaskOf({ ...data, model: { ...data.model, n } }, first, json, path);
+  if (typeof data.model.n === 'number') return withSize(data.model.n);
+  const at = json.at([...path, 'model', 'n']);
+  const range = parseSizeRange(data.model.n);
+  if (range === undefined)
+    return invalid('format.schema', at, '"n" must be a number, or a range such as "3..8"');
+  const fault = sizeRangeFault(range);
+  if (fault) return invalid('format.schema', at, fault);
+  const sizes: ChainTask[] = [];
+  for (const n of sizesIn(range)) {
+    const task = withSize(n);
+    if ('kind' in task) return toInvalid(namingSize(task.diagnostic, n));
+    const impossible = whyImpossible(task, { ...data.model, n });
+    if (impossible) return invalid('format.schema', at, impossible, 'narrow the range');
+    sizes.push(task);
+  }
+  return { ...sizes[0]!, ...(sizes.length > 1 && { sizes }) };
+}
+
+/** Why no answer can pass a part. Other problems may have a proof where consensus has none. */
+function whyImpossible({ requirements }: ChainTask, model: Model): string | undefined {
+  const { problem } = requirements.model ?? {};
+  const { validity, uniform, deadline } = problem ?? {};
+  if (validity === 'commit' || validity === 'sender' || uniform || deadline) return undefined;
+  const { claim, from, to } = requirements;
+  const unanimous = [0, 1].map((value) => allPropose(model.n, value));
+  const full = { ...model, ...(problem && { problem }) };
+  // A proof may run in either direction.
+  const isBound = (from ? [from] : unanimous).some((a) =>
+    (to ? [to] : unanimous).some((b) =>
+      [claimOf(full, a, b), claimOf(full, b, a)].includes('bound'),
+    ),
+  );
+  if (claim === 'bound' && !isBound)
+    return `n=${model.n}: a chain between "from" and "to" does not prove the bound`;
+  return isBound && (claim === 'bound' || (from && to)) ? notProvable(model)?.message : undefined;
+}
+
+function chainTaskOf(
+  data: PartData & { readonly model: Model },
+  first: number | undefined,
+  json: Located,
+  path: Path,
+): ChainTask | Invalid {
+  const { name, points = 1, witnesses, links } = data;
+  // Without any requirement, a single execution would be a valid chain.
+  const { claim = (data.from ?? data.to ?? links) === undefined ? 'bound' : undefined } = data;
+  const question = readQuestion({ ...data, values: data.model.values }, json, path);
+  if ('kind' in question) return question;
+  const problem = chainProblem(statedProblem(question));
+  const model = { ...data.model, ...(problem && { problem }) };
+  const fault = modelFault(model);
+  if (fault)
+    return toInvalid({
+      code: fault.code,
+      at: json.at([...path, ...(fault.path[0] === 'deadline' ? [] : ['model']), ...fault.path]),
+      ...explainModelFault(fault, model),
+    });
+  const ends = parseEnds(data, model, first ?? 0, json, path);
+  if ('kind' in ends) return ends;
+  const requirements = {
+    model,
+    problem: statedProblem(question),
+    claim,
+    ...ends,
+    witnesses,
+    links,
+  };
+  const part = { name, points, isPartial: data.partial, requirements };
+  if (first !== undefined) return part;
+  const endsFromOne = parseEnds(data, model, 1, json, path);
+  return 'kind' in endsFromOne || JSON.stringify(endsFromOne) === JSON.stringify(ends)
+    ? part
+    : { ...part, endsFromOne };
+}
+
+function parseEnds(
+  data: PartData,
+  model: Model,
+  first: number,
+  json: Located,
+  path: Path,
+): Pick<ChainRequirements, 'from' | 'to'> | Invalid {
+  const from = parseEndpoint(data.from, model, first, json.at([...path, 'from']));
+  if (from && 'kind' in from) return from;
+  const to = parseEndpoint(data.to, model, first, json.at([...path, 'to']));
+  return to && 'kind' in to ? to : { from, to };
+}
+
+function parseEndpoint(
+  text: string | undefined,
+  model: Model,
+  first: number,
+  at: Position,
+): Execution | Invalid | undefined {
+  if (text === undefined) return undefined;
+  const hint = `write it as in "${exampleFor(model, first).execution}" or "α^1"`;
+  const read = readExecution(text, { model, reading: new Reading(false, first), hint });
+  if (read.kind === 'invalid') return toInvalid({ ...read.diagnostic, at });
+  if (read.kind === 'no-execution') return invalid('format.syntax', at, read.message, read.hint);
+  const fault = new PackedExecution(model).load(read.execution);
+  return fault
+    ? toInvalid({ code: fault.code, at, ...explainExecutionFault(fault, model, first) })
+    : read.execution;
+}

@@ -1,0 +1,115 @@
+import { labelParts } from '../../../draw/model/label.js';
+import { svg } from '../../../draw/render/svg.js';
+import { escapeXml } from '../../../support/text/escape.js';
+import { formatProse, type Prose } from '../prose.js';
+import type { Worksheet } from '../worksheet.js';
+import { codeSize, type PrintedSection, pagesOf, RULED_LINE } from './pages.js';
+import { frameOf, type SheetPart, type SheetStyle } from './sheet-text.js';
+
+/** The print styles. `pages.ts` estimates the heights that they produce. */
+const STYLE = (paper: string) => `
+@page { size: ${paper}; margin: 16mm 18mm }
+:root { color-scheme: light }
+body { max-width: 174mm; margin: auto; color: #000; background: #fff }
+body { font: 14px/18px "Times New Roman", "Liberation Serif", serif }
+section { break-inside: avoid; padding-top: 14px }
+p { margin: 8px 0 0 }
+h1 { font-size: 17pt; line-height: 1.2; margin: 0 } h2 { font-size: 12.5pt; margin: 0 }
+svg { display: block; max-width: 100%; height: auto; margin: 8px auto 0 }
+table { border-collapse: collapse; margin: 8px auto 0 }
+th, td { border-bottom: 1px solid #999; padding: 3px 0.9em; text-align: left }
+code, pre { font-family: "Liberation Mono", Menlo, Consolas, monospace }
+code, pre { font-variant-ligatures: none }
+code { font-size: 0.9em; line-height: 1; white-space: pre }
+pre { margin: 8px 0 0; padding: 6px 8px; border: 1px solid #999; line-height: 16px }
+sub, sup { line-height: 0; font-size: 75% }
+.line { display: flex; align-items: end; gap: 0.6em; margin: 0; min-height: ${RULED_LINE}px }
+.line::after { content: ""; flex: 1; min-width: 4cm; border-bottom: 1px solid #999 }
+.row { display: flex; gap: 2em; justify-content: space-between; align-items: baseline }
+.row .line { flex: 1 }
+header { border-bottom: 1px solid #000; padding-bottom: 10px }
+article + article, .page + .page { break-before: page }
+footer { break-before: avoid; margin-top: 8px; font-style: italic }
+@media screen { body { margin: 2em auto } pre { overflow-x: auto } }
+`;
+
+/** Formats worksheets as one self-contained HTML document. Each worksheet starts a new page. */
+export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle): string {
+  const all = [sheets].flat();
+  const title = escapeXml(frameOf(all[0]!, style).title);
+  return [
+    '<!doctype html>',
+    `<html lang="${all[0]!.texts.language}"><head><meta charset="utf-8">`,
+    `<title>${title}</title><style>${STYLE(style.paper)}</style></head><body>`,
+    ...all.flatMap((sheet) => sheetLines(sheet, style)),
+    '</body></html>',
+    '',
+  ].join('\n');
+}
+
+function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
+  const { title, facts, fields, preface, foot } = frameOf(sheet, style);
+  const filled = fields.map(([name, value]) =>
+    value === undefined
+      ? `<p class="line">${name}:</p>`
+      : `<p>${name}: <b>${escapeXml(value)}</b></p>`,
+  );
+  return [
+    `<article><header><h1>${escapeXml(title)}</h1>`,
+    `<p>${escapeXml(facts)}</p>`,
+    `<div class="row">${filled.join('')}</div></header>`,
+    ...preface.map(paragraph),
+    ...pagesOf(sheet, style).map(
+      (page) => `<div class="page">${page.map(sectionText).join('\n')}</div>`,
+    ),
+    `<footer>${foot}</footer></article>`,
+  ];
+}
+
+/** Formats an exercise, or a piece of a long one. It ends with `room` blank lines to write on. */
+function sectionText(section: PrintedSection): string {
+  const { heading, margin, task, figure, table, lines, words, file, room } = section;
+  return [
+    `<section><div class="row"><h2>${label(heading)}</h2><p>${escapeXml(margin)}</p></div>`,
+    paragraph(task),
+    ...(figure ? [svg(figure.figure, { scale: figure.scale })] : []),
+    ...(table.length === 0 ? [] : [tableText(table)]),
+    ...lines.map((line) => `<p class="line"><span>${inline(line)}</span></p>`),
+    paragraph(words),
+    ...(file === undefined ? [] : [preformatted(file)]),
+    ...Array<string>(room).fill('<p class="line"></p>'),
+    '</section>',
+  ].join('\n');
+}
+
+export function paragraph(spans: Prose): string {
+  return spans.length === 0 ? '' : `<p>${inline(spans)}</p>`;
+}
+
+export function inline(spans: Prose): string {
+  return formatProse(spans, label, (code) => `<code>${escapeXml(code)}</code>`);
+}
+
+/** Formats text, rendering names such as α_1^0 and p2 with subscripts and superscripts. */
+function label(text: string): string {
+  return labelParts(text)
+    .map((part) => {
+      if (part.kind === 'plain') return escapeXml(part.text);
+      const below = part.below && `<sub>${escapeXml(part.below)}</sub>`;
+      const above = part.above && `<sup>${escapeXml(part.above)}</sup>`;
+      return `<i>${escapeXml(part.base)}</i>${below}${above}`;
+    })
+    .join('');
+}
+
+export function tableText([header = [], ...rows]: SheetPart['table']): string {
+  const row = (cells: readonly Prose[], tag: string) =>
+    `<tr>${cells.map((cell) => `<${tag}>${inline(cell)}</${tag}>`).join('')}</tr>`;
+  return `<table>${row(header, 'th')}${rows.map((cells) => row(cells, 'td')).join('')}</table>`;
+}
+
+/** Escapes line by line, because `escapeXml` would make line breaks visible. */
+export function preformatted(text: string): string {
+  const lines = text.trimEnd().split('\n').map(escapeXml);
+  return `<pre style="font-size: ${codeSize(text)}pt">${lines.join('\n')}</pre>`;
+}

@@ -1,0 +1,60 @@
+import type { Picture } from '../../../draw/model/picture.js';
+import { escapeMarkdown } from '../../../support/text/escape.js';
+import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import { escapeNames, formatProse, type Prose } from '../prose.js';
+import type { Worksheet } from '../worksheet.js';
+import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';
+
+const BLANK = '____________________';
+
+/** Formats a worksheet as Markdown. `show` embeds the diagram of an exercise (numbered from 1). */
+export function markdown(
+  sheet: Worksheet,
+  style: SheetStyle,
+  show: (picture: Picture, exercise: number) => string,
+): string {
+  const naming = escapeNames(style.naming ?? DEFAULT_NAMES, escapeMarkdown);
+  const parts = partsOf(sheet, style, naming).map((part, i) => partText(part, i + 1, show));
+  const { title, facts, fields, preface, foot } = frameOf(sheet, { ...style, naming });
+  const paragraphs = [
+    `# ${escapeMarkdown(title)}`,
+    escapeMarkdown(facts),
+    ...fields.map(([name, value]) => `${name}: ${value ? escapeMarkdown(value) : BLANK}`),
+    ...preface.map(inline),
+    ...parts,
+    ...(foot === '' ? [] : [`_${foot}_`]),
+  ];
+  return `${paragraphs.join('\n\n')}\n`;
+}
+
+/** Formats one exercise. It ends with `room` blank lines to write on. */
+function partText(
+  { heading, margin, task, picture, table, lines, words, file, room }: SheetPart,
+  number: number,
+  show: (picture: Picture, exercise: number) => string,
+): string {
+  return [
+    `## ${heading} (${escapeMarkdown(margin)})`,
+    inline(task),
+    ...(picture === undefined ? [] : [show(picture, number)]),
+    ...(table.length === 0 ? [] : [tableText(table)]),
+    ...lines.map((line) => `${inline(line)} ${BLANK}`),
+    ...(words.length === 0 ? [] : [inline(words)]),
+    ...(file === undefined ? [] : [fenced(file)]),
+    ...Array<string>(room).fill(BLANK),
+  ].join('\n\n');
+}
+
+function inline(spans: Prose): string {
+  return formatProse(spans, String, (code) => `\`${code}\``);
+}
+
+function tableText(table: SheetPart['table']): string {
+  const [header = [], ...rows] = table.map((cells) => cells.map(inline));
+  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+  return [line(header), line(header.map(() => '---')), ...rows.map(line)].join('\n');
+}
+
+export function fenced(content: string): string {
+  return `\`\`\`text\n${content.trimEnd()}\n\`\`\``;
+}

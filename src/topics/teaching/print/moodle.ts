@@ -1,0 +1,120 @@
+import { bytesOf } from '../../../support/input/bytes.js';
+import { escapeXml } from '../../../support/text/escape.js';
+import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import { choiceWord, chosenProcess, firstInAnswers, type Question } from '../exercise.js';
+import { prose, type Wording } from '../prose.js';
+import { checkDigits } from '../salted-seed.js';
+import type { Worksheet } from '../worksheet.js';
+import { inline, paragraph, preformatted, tableText } from './html.js';
+import { unpagedSvg } from './sheet-figure.js';
+import {
+  namesInDiagrams,
+  namesInFiles,
+  preface,
+  type SheetStyle,
+  sheetTitle,
+  solutionOf,
+  tableOf,
+} from './sheet-text.js';
+
+/**
+ * Worksheets as Moodle XML, for a question bank. Moodle grades questions with short answers; a
+ * chain is an essay. The variants of an exercise share a category, from which a quiz can draw one.
+ */
+export function moodle(sheets: Worksheet | readonly Worksheet[], style: SheetStyle): string {
+  const variants = [...new Map([sheets].flat().map((it) => [it.variant, it])).values()];
+  const first = variants[0]!;
+  const path = [style.course ?? 'sameview', sheetTitle(first)];
+  const questions = first.names.flatMap((name, i) => [
+    ...(variants.length > 1 ? [category([...path, `${i + 1}. ${name}`])] : []),
+    ...variants.map((sheet) => questionText(sheet, i, style)),
+  ]);
+  const xmlDeclaration = '<?xml version="1.0" encoding="UTF-8"?>';
+  return [xmlDeclaration, '<quiz>', category(path), ...questions, '</quiz>', ''].join('\n');
+}
+
+/** A slash in a name is doubled, and must not be adjacent to a separator slash. */
+function category(names: readonly string[]): string {
+  const path = names.map((it) =>
+    escapeXml(it.replaceAll('/', '//').replace(/^(?=\/)|(?<=\/)$/g, ' ')),
+  );
+  const text = `<text>$course$/${path.join('/')}</text>`;
+  return `<question type="category"><category>${text}</category></question>`;
+}
+
+function questionText(sheet: Worksheet, index: number, style: SheetStyle): string {
+  const exercise = sheet.exercises[index]!;
+  const { title, task, quizTask = task, table, questions, chain } = exercise;
+  const { naming = DEFAULT_NAMES } = style;
+  const asked = exercise.picture?.(false, namesInDiagrams(sheet, style));
+  const answer = solutionOf(exercise, sheet);
+  const named = (text: Wording) => prose(text, naming);
+  const essay = questions.length === 0 ? chain : undefined;
+  const id = checkDigits([sheet.variant, ...sheet.exercises.map((it) => it.given)].join(), 9);
+  const file = `exercise-${index + 1}-${id}.svg`;
+  const statement = [
+    ...[...preface(sheet, [sheet.names[index]!], style), named(quizTask)].map(paragraph),
+    ...(asked ? [`<p><img src="@@PLUGINFILE@@/${file}" alt="${escapeXml(title)}"></p>`] : []),
+    ...(table ? [tableText(tableOf(exercise))] : []),
+    ...(chain ? [paragraph(named((it) => namesInFiles(sheet, it).join(' ')))] : []),
+    ...(essay ? [preformatted(essay.form)] : []),
+  ];
+  const word = (choice: string) =>
+    chosenProcess(choice, naming) ??
+    choiceWord(choice, sheet.texts, firstInAnswers(naming, sheet.firstInChains));
+  const body = [
+    ...statement.filter(Boolean).map(escapeBraces),
+    ...questions.map(
+      (it) => `<div>${escapeBraces(inline(named(it.text)))} ${field(it, word)}</div>`,
+    ),
+  ];
+  const svg = asked && unpagedSvg(asked, sheet.texts.signs);
+  const picture = svg
+    ? `<file name="${file}" path="/" encoding="base64">${base64(svg)}</file>`
+    : '';
+  const solution = paragraph(named(answer)) + (essay ? preformatted(essay.solution) : '');
+  return [
+    `<question type="${essay ? 'essay' : 'cloze'}">`,
+    `<name><text>${escapeXml(`${index + 1}. ${title} (${id})`)}</text></name>`,
+    `<questiontext format="html">${cdata(body.join('\n'))}${picture}</questiontext>`,
+    `<generalfeedback format="html">${cdata(solution)}</generalfeedback>`,
+    ...(essay
+      ? [
+          `<defaultgrade>${sheet.points[index]}</defaultgrade>`,
+          '<responseformat>monospaced</responseformat>',
+          `<responsetemplate format="plain_text">${cdata(essay.form)}</responsetemplate>`,
+        ]
+      : []),
+    '</question>',
+  ].join('\n');
+}
+
+/** A menu or checkboxes, so that spelling and order cannot cost points. */
+function field({ choices, answers, needsAll }: Question, word: (choice: string) => string): string {
+  const options = choices.map((it) => (answers.includes(it) ? '=' : '') + option(word(it)));
+  return `{1:${needsAll ? 'MULTIRESPONSE_H' : 'MULTICHOICE'}:${options.join('~')}}`;
+}
+
+/**
+ * An option is HTML, in which Moodle supports only the escapes `\}` and `\#`. Other special
+ * characters become character references, such as `&#126;` for `~`. The `#` in a reference is
+ * escaped too, because Moodle would otherwise decode it on import and turn `<b>` into markup.
+ */
+function option(text: string): string {
+  return escapeXml(text)
+    .replace(/[~=%\\{]/g, (it) => `&#${it.charCodeAt(0)};`)
+    .replace(/[}#]/g, '\\$&');
+}
+
+/** A brace in a name must not begin a field. */
+function escapeBraces(html: string): string {
+  return html.replaceAll('{', '&#123;');
+}
+
+function cdata(text: string): string {
+  return `<text><![CDATA[${text.replaceAll(']]>', ']]]]><![CDATA[>')}]]></text>`;
+}
+
+function base64(text: string): string {
+  return btoa(Array.from(bytesOf(text), (byte) => String.fromCharCode(byte)).join(''));
+}

@@ -1,0 +1,366 @@
+import type { ProcessComparison } from '../../../kernel/chain/process-comparison.js';
+import { count, plural } from '../../../support/text/count.js';
+import { type Names, processName, valueName } from '../../../support/text/names.js';
+import type { SheetTexts } from './en.js';
+
+export const de: SheetTexts = {
+  language: 'de',
+  decimalSign: ',',
+  and: 'und',
+  or: 'oder',
+  points: (points) => count(points, 'Punkt', 'Punkte').replace('.', ','),
+  words: {
+    yes: ['ja', 'j'],
+    no: ['nein'],
+    none: ['keine', 'keiner', 'keinen', 'niemand', 'niemanden', 'nichts'],
+    nothing: ['nichts'],
+    'no-op': ['no-op'],
+    crash: ['Absturz', 'abgestürzt'],
+    input: ['Eingabe'],
+    '0-valent': ['0-valent', 'null', 'nullvalent'],
+    '1-valent': ['1-valent', 'eins', 'einsvalent'],
+    bivalent: ['bivalent', 'beide', 'beides'],
+  },
+  exercise: ['antwort', 'aufgabe', 'frage', 'lösung', 'loesung'],
+  columns: {
+    name: ['vollständigername'],
+    first: ['vorname'],
+    last: ['nachname', 'familienname'],
+    number: ['matrikelnummer', 'matrikelnr', 'matrnr', 'matrikel', 'idnummer', 'nummer'],
+    login: ['anmeldename', 'benutzername', 'ordner', 'emailadresse'],
+    variant: ['variante'],
+  },
+  subjects: {
+    chain: 'Ununterscheidbare Ausführungen',
+    views: 'Sichten',
+    recovery: 'Rollback-Recovery',
+    paxos: 'Multi-Paxos',
+    valence: 'Valenz',
+  },
+  head: {
+    title: 'Aufgaben',
+    solutions: (title) => `${title}: Lösungen`,
+    continued: (heading) => `${heading} (Fortsetzung)`,
+    name: 'Name',
+    number: 'Matrikelnummer',
+    sheet: (seed) => `Blatt ${seed}`,
+    variant: (variant) => `Variante ${variant}`,
+    edition: (edition) => `Ausgabe ${edition}.`,
+  },
+  preface: {
+    scope: (exercises) =>
+      `Dieser Absatz gilt nur für ${plural(exercises.length, 'Aufgabe', 'die Aufgaben')} ` +
+      `${exercises.join(', ')}.`,
+    model: ({ n, f, rounds }) =>
+      `Es gibt n=${n} Prozesse, von denen höchstens ${f === 1 ? 'einer' : f} ` +
+      `${plural(f, 'abstürzt', 'abstürzen')}, und ${count(rounds, 'Runde', 'Runden')}. In ` +
+      'einer Runde sendet jeder Prozess jedem anderen eine Nachricht. Stürzt ein Prozess in ' +
+      'einer Runde ab, so sendet er in ihr womöglich nur einen Teil seiner Nachrichten und ' +
+      'danach keine mehr.',
+    similar: (p) =>
+      `Zwei Ausführungen sind für ${p} ähnlich, α ~${p} β, wenn ${p} in beiden korrekt ist und ` +
+      'dasselbe sieht: Er hat dieselbe Eingabe, hört in jeder Runde dieselben Prozesse und ' +
+      `erfährt von ihnen dasselbe. Dann ist ${p} ein Zeuge dieses Schritts. Für die anderen ` +
+      'Prozesse gilt das entsprechend.',
+    notation: (n, [p, q, r], [a, b, c]) =>
+      `In einer Datei steht \`${'1'.padEnd(n, '0')} ${a}@1-${c}\` für die Ausführung mit diesen ` +
+      `Eingaben, in der ${p} in Runde 1 abstürzt und alle außer ${r} erreicht. Bei ` +
+      `\`${a}@1:${c}\` erreicht er nur ${r}, bei \`${a}@1\` niemanden. Beginnt eine Zeile mit ` +
+      `\`~${b}\`, so ist ${q} der Zeuge des Schritts von der vorigen Zeile zu dieser.`,
+    valence: (first, [zero, one]) =>
+      'Eine Anfangskonfiguration wird als Folge ihrer Eingaben geschrieben, beginnend mit der ' +
+      `von ${first}. Sie ist 0-valent, wenn die korrekten Prozesse von ihr aus in jeder ` +
+      `Ausführung ${zero} entscheiden, 1-valent, wenn sie immer ${one} entscheiden, und ` +
+      'bivalent, wenn beides möglich ist.',
+    digits: ([zero, one]) =>
+      `Eingaben werden als Ziffern geschrieben: \`0\` für ${zero} und \`1\` für ${one}.`,
+  },
+  round: 'Runde',
+  signs: {
+    input: 'Eingabe',
+    message: 'Nachricht',
+    control: 'Steuernachricht',
+    lost: 'verloren',
+    unseen: 'nicht empfangen',
+    crash: 'Absturz',
+    compute: 'lokaler Schritt',
+    sent: 'sendet',
+    checkpoint: 'Checkpoint',
+    decide: 'Entscheidung',
+    changed: 'anders',
+    unchanged: 'andere Nachricht',
+    cause: 'Ursache',
+    orphan: 'verwaiste Nachricht',
+    rollback: 'Rücksetzen, der Reihe nach',
+    seen: 'Sicht von',
+    outside: 'nicht gesehen',
+    kept: 'bleibt',
+    undone: 'zurückgenommen',
+    rolledBack: 'zurückgenommen',
+    cut: 'Schnitt',
+    same: 'sieht dasselbe',
+    notices: 'merkt es',
+  },
+  handIn: {
+    chain: (file) =>
+      `Kopieren Sie zur Abgabe diese Vorlage in eine Datei \`${file}\` und füllen Sie sie aus.`,
+    check: (file) =>
+      `So prüfen Sie die Schritte: \`sameview check --claim similar --hints few ${file}\``,
+    lines: (file) =>
+      `Kopieren Sie zur Abgabe diese Vorlage in eine Datei \`${file}\` und ersetzen Sie das ` +
+      '`?` nach jedem Doppelpunkt.',
+    names: (shown, typed) =>
+      `In der Datei steht ${shown.map((it, p) => `\`${typed[p]}\` für ${it}`).join(', ')}.`,
+    eachLink: 'Jeder richtige Schritt gibt Teilpunkte.',
+    eachLine: 'Jede richtige Zeile gibt Teilpunkte.',
+  },
+  example: 'Zum Beispiel diese Kette.',
+  undrawn: 'Was gegeben ist, steht nur in der Vorlage unten: Zeichnen Sie es zuerst.',
+  noWitness: (p, all, names) => `${processName(names, p)} ${reasonText(all[p]!, names)}.`,
+  witness: {
+    title: 'Wer merkt nichts?',
+    task:
+      'Zwei benachbarte Ausführungen sehen stets für einen Prozess gleich aus, der in beiden ' +
+      'korrekt ist. Nennen Sie für jeden Schritt einen solchen Prozess.',
+    link: (link) => `Schritt ${link}, von γ_${link} nach γ_${link + 1}:`,
+  },
+  missing: {
+    title: 'Was fehlt?',
+    task:
+      'Kein Prozess, der in der ersten und der letzten Ausführung korrekt ist, sieht in beiden ' +
+      'dasselbe. Finden Sie eine Ausführung dazwischen, die beiden ähnlich ist, und nennen Sie ' +
+      'die Zeugen.',
+    help: (first, second) =>
+      `Tipp: Versuchen Sie ${first} für den ersten Schritt und ${second} für den zweiten.`,
+    answer: (execution) => `Zum Beispiel \`${execution}\`.`,
+  },
+  mistake: {
+    title: 'Wo steckt der Fehler?',
+    task: (keepsLength) =>
+      'Ein Schritt ist falsch. Welcher, und woran merkt es sein Zeuge? Reparieren Sie dann die ' +
+      `Kette${keepsLength ? ', ohne sie zu kürzen' : ''}: Ihre Enden stimmen.`,
+    quizTask: 'Ein Schritt ist falsch. Welcher?',
+    question: 'Die Nummer des falschen Schritts, ab 1:',
+    answer: (link) => `Falsch ist Schritt ${link}, von γ_${link} nach γ_${link + 1}:`,
+  },
+  next: {
+    title: 'Wie geht es weiter?',
+    change: (changes) =>
+      `In der nächsten Ausführung der Kette ändert sich dies: ${changes.join('; ')}. Die ` +
+      'übrigen Eingaben bleiben gleich, und von den übrigen Nachrichten gehen dieselben ' +
+      'verloren wie zuvor.',
+    proposes: (process, input) => `${process} hat die Eingabe ${input}`,
+    message: (from, to, round) => `die Nachricht von ${from} an ${to} in Runde ${round}`,
+    lost: (message) => `${message} geht verloren`,
+    regained: (message) => `${message} geht nicht mehr verloren`,
+    write: 'Schreiben Sie die Ausführung auf und nennen Sie einen Zeugen.',
+    draw: 'Zeichnen Sie die Ausführung und nennen Sie einen Zeugen.',
+    question: 'Ein Prozess, der die beiden nicht unterscheiden kann:',
+  },
+  tooBig: {
+    title: 'Warum ist dieser Schritt zu groß?',
+    task:
+      'Diese beiden Ausführungen sind nicht ähnlich: Kein Prozess ist Zeuge. Geben Sie für ' +
+      'jeden Prozess unten den Grund an. Antworten Sie `Absturz`, wenn er in mindestens einer ' +
+      'der beiden abstürzt, sonst `Eingabe`, wenn sich seine eigene Eingabe unterscheidet. ' +
+      'Nennen Sie andernfalls einen Prozess, dessen Nachricht an ihn nur in einer der beiden ' +
+      'ankommt oder etwas anderes mitteilt.',
+    question: (process) => `Warum ist ${process} kein Zeuge?`,
+  },
+  continue: {
+    title: (end) => `Weiter bis ${end}`,
+    task: (end, links) =>
+      `Setzen Sie die Kette ${links ? `mit mindestens ${links} Schritten ` : ''}von γ_1 bis ` +
+      `${end} fort, wo niemand abstürzt. Finden Sie die Ausführungen dazwischen und nennen Sie ` +
+      'die Zeugen.',
+  },
+  shorter: {
+    title: 'Geht es kürzer?',
+    task: (links, max) =>
+      `Diese Kette hat ${links} Schritte. Finden Sie eine mit denselben Enden und höchstens ` +
+      `${count(max, 'Schritt', 'Schritten')}. Schreiben Sie sie mit einem Zeugen für jeden ` +
+      'Schritt auf.',
+  },
+  view: {
+    title: 'Wer sieht was?',
+    task:
+      'Die Sicht eines Prozesses besteht aus seiner Eingabe und dem, was er in jeder Runde von ' +
+      'den anderen hört. Welche seiner eigenen Nachrichten ankommen, sieht er nicht.',
+    question: (process, round) => `Wen hört ${process} in Runde ${round}?`,
+  },
+  orphans: {
+    title: 'Welche Nachrichten sind verwaist?',
+    task:
+      'Jeder Prozess geht auf seinen letzten Checkpoint zurück (gestrichelte Linie). Eine ' +
+      'Nachricht ist verwaist, wenn sie vor der Linie empfangen, aber erst danach gesendet ' +
+      'wird.',
+    question: 'Die verwaisten Nachrichten:',
+    key: 'Dicke Pfeile sind verwaiste Nachrichten.',
+  },
+  recovery: {
+    crash: (process) =>
+      `${process} stürzt am Ende ab und geht auf seinen letzten Checkpoint zurück. Kein ` +
+      'Prozess darf eine Nachricht empfangen haben, die nicht gesendet wurde; daher müssen ' +
+      'womöglich auch andere zurückgehen.',
+    restart:
+      'Bei welchem Checkpoint macht jeder Prozess schließlich weiter? Geben Sie die Nummer an ' +
+      '(`0` für den Anfangszustand, `-`, wenn der Prozess nicht zurückgeht).',
+    question: (process) => `${process} macht weiter bei:`,
+    step: (process, checkpoint, orphan) =>
+      `${process} geht wegen ${orphan ?? 'seines Absturzes'} auf Checkpoint ${checkpoint} zurück.`,
+  },
+  line: { title: 'Wo liegt die Recovery-Linie?', task: 'Zeichnen Sie die Recovery-Linie ein.' },
+  dominoes: {
+    title: 'Der Dominoeffekt',
+    task:
+      'Notieren Sie Stein für Stein, wer wegen welcher Nachricht auf welchen Checkpoint ' +
+      'zurückgeht.',
+  },
+  useless: {
+    title: 'Welche Checkpoints sind nutzlos?',
+    task: (checkpoint, process) =>
+      'Ein Checkpoint ist nutzlos, wenn er in keiner konsistenten Menge von Checkpoints liegt. ' +
+      'Eine solche Menge enthält von jedem Prozess einen Checkpoint, und keine Nachricht wird ' +
+      'vor ihr empfangen, aber erst nach ihr gesendet. Auch Anfangs- und Endzustand eines ' +
+      'Prozesses zählen als Checkpoints. ' +
+      `\`${checkpoint}\` ist der zweite Checkpoint von ${process}.`,
+    question: 'Die nutzlosen Checkpoints:',
+    key: 'Nutzlose Checkpoints sind mit * markiert.',
+  },
+  votes: { slot: 'Slot', vote: (value, ballot) => `\`${value}\`, Ballot ${ballot}` },
+  proposals: {
+    title: 'Was schlägt λ vor?',
+    task:
+      'λ ist neuer Leader von fünf Servern. Er hat die Zusagen zweier anderer, die mit seiner ' +
+      'eigenen ein Quorum bilden. Die Tabelle zeigt, welchen Wert jeder für einen Slot mit ' +
+      'welchem Ballot akzeptiert hat. Neue Anfragen von Clients gibt es nicht. Was schlägt λ ' +
+      'in jedem Slot vor: einen Wert, `no-op` für eine Lücke oder `nichts`?',
+    question: (slot) => `Slot ${slot}:`,
+  },
+  chosen: {
+    title: 'Kann dieser Wert gewählt sein?',
+    task:
+      'Es gibt fünf Server. Drei haben λ ein neues Ballot zugesagt und melden, was sie ' +
+      'akzeptiert haben; die beiden anderen schweigen. Kann der Wert schon gewählt worden ' +
+      'sein? Antworten Sie mit `ja` oder `nein`.',
+    question: (slot, value = 'irgendein Wert') => `Slot ${slot}, ${value}:`,
+    reason:
+      'Nur der Wert mit dem höchsten Ballot kann gewählt sein: Sein Leader hätte einen früher ' +
+      'gewählten Wert erneut vorgeschlagen. Drei Server müssen ihn akzeptiert haben, also ' +
+      'mindestens einer von denen, die geantwortet haben.',
+  },
+  rule: {
+    title: 'Welche Regel ist verletzt?',
+    task:
+      'In diesem Lauf von Multi-Paxos halten Server für einen Slot verschiedene Werte für ' +
+      'gewählt. Sie haben eine Regel verletzt. Welche?',
+    question: 'Der Buchstabe der verletzten Regel:',
+    head: 'was die Server tun',
+    legend:
+      'prepare, promise: Phase 1 und ihre Antwort; reports: meldet; accept, accepted: Phase 2 ' +
+      'und ihre Antwort; decides: Der Server weiß, dass der Wert gewählt ist',
+    mistakes: {
+      'own-value': 'ein Leader schlägt seinen eigenen Wert vor, egal was die Zusagen melden',
+      'lowest-ballot': 'ein Leader schlägt den Wert mit dem niedrigsten Ballot vor',
+      'skip-phase-1': 'ein neuer Leader schlägt sofort vor, ohne nach Gewähltem zu fragen',
+      'accept-any-ballot': 'ein Akzeptor vergleicht das Ballot nicht mit seiner Zusage',
+      'small-quorums': 'die Hälfte der Server, abgerundet, gilt als Quorum',
+      'unanswered-is-empty': 'ein Leader hält Slots für leer, bevor ein Quorum geantwortet hat',
+    },
+  },
+  bivalent: {
+    title: 'Welche Eingaben sind bivalent?',
+    task: (n, f, rule) =>
+      `Dieser Algorithmus läuft ${f + 1} Runden lang mit n=${n} Prozessen und höchstens ` +
+      `${count(f, 'Absturz', 'Abstürzen')}. In jeder Runde teilt jeder Prozess allen anderen ` +
+      'mit, welche Eingaben er kennt und von wem sie stammen. Ein abstürzender Prozess erreicht ' +
+      `womöglich nur einige. Nach der letzten Runde entscheidet sich jeder Prozess für ${rule}. ` +
+      'Sind die folgenden Anfangskonfigurationen jeweils `0-valent`, `1-valent` oder `bivalent`?',
+    rules: {
+      extreme: (value) => `die ${value ? 'größte' : 'kleinste'} Eingabe, die er kennt`,
+      majority: (value, _, names) =>
+        `die häufigste ihm bekannte Eingabe, bei Gleichstand für ${valueName(names, value)}`,
+      first: (_, order) => `die erste ihm bekannte Eingabe in der Reihenfolge ${order.join(', ')}`,
+      leader: (value, [leader]) =>
+        `die Eingabe von ${leader}, falls er sie kennt, und sonst für die ` +
+        `${value ? 'größte' : 'kleinste'} ihm bekannte Eingabe`,
+      chair: (_, order) =>
+        'die häufigste ihm bekannte Eingabe. Bei Gleichstand wählt er die erste ihm bekannte ' +
+        `Eingabe in der Reihenfolge ${order.join(', ')}`,
+      deputies: (value, [leader], names) =>
+        `die Eingabe von ${leader}, falls er sie kennt. Sonst wählt er die häufigste ihm ` +
+        `bekannte Eingabe, bei Gleichstand ${valueName(names, value)}`,
+    },
+    question: (inputs) => `Eingaben ${inputs}:`,
+    hint: (f) =>
+      `ändert sich die Entscheidung, wenn Abstürze bis zu ${count(f, 'Eingabe', 'Eingaben')} ` +
+      'verbergen?',
+    method: (f) =>
+      'In mindestens einer Runde stürzt niemand ab, also kennen am Ende alle korrekten Prozesse ' +
+      `dieselben Eingaben. Abstürze können bis zu ${count(f, 'Eingabe', 'Eingaben')} verbergen.`,
+    isBivalent: (inputs, [usual, other], silent) =>
+      `${inputs} ist bivalent: Ohne Absturz wird ${usual} entschieden, aber ${other}, wenn ` +
+      `${new Intl.ListFormat('de').format(silent)} vor dem ersten Senden ` +
+      `${plural(silent.length, 'abstürzt', 'abstürzen')}.`,
+    isUnivalent: (inputs, value, f) =>
+      `${inputs} ist ${value}-valent: Die Entscheidung bleibt gleich, auch wenn ` +
+      `${f > 1 ? `bis zu ${f} Eingaben fehlen` : 'eine Eingabe fehlt'}.`,
+  },
+  feedback: {
+    earned: (points, max) =>
+      `${points ?? '?'} von ${count(max, 'Punkt', 'Punkten')}`.replaceAll('.', ','),
+    right: () => 'Richtig.',
+    links: (right, all) => `Richtige Schritte: ${right} von ${all}.`,
+    lines: (right, all) => `Richtige Zeilen: ${right} von ${all}.`,
+    test: (number, title, status) =>
+      `Test ${number} (${title}): ` +
+      `${{ right: 'bestanden', wrong: 'nicht bestanden', open: 'offen' }[status]}.`,
+    line: 'Zeile',
+    place: (line, column) => `Zeile ${line}, Spalte ${column}`,
+    more: (more) => `… und ${more} weitere`,
+    note: 'Hinweis',
+    open: 'Das wird noch von Hand geprüft.',
+    provisional: 'Die Punktzahl ist vorläufig. Sie bleibt 0, bis die Antwort geprüft wurde.',
+    graded: (file) => `Bewertete Datei: ${file}`,
+    changed: 'Diese Punkte wurden von Hand vergeben.',
+    wrong: (label, written) => `${label}: ${written} ist falsch`,
+    blank: (label) => `${label} ist nicht beantwortet`,
+    elsewhere: (label) => `bei ${label} steht keine Antwort, aber es gibt weiteren Text`,
+    unclear: (label, written) => `${label}: ${written} wurde nicht verstanden`,
+    solution: (answer) => `richtig ist ${answer}`,
+    faults: {
+      'link.view-differs': 'Der Zeuge sieht einen Unterschied',
+      'link.witness-faulty': 'Der Zeuge stürzt ab',
+      'link.no-witness': 'Dieser Schritt hat keinen Zeugen',
+      'claim.model': 'Die Kette gehört zu einem anderen Modell',
+      'claim.start': 'Die Kette beginnt nicht wie verlangt',
+      'claim.end': 'Die Kette endet nicht wie verlangt',
+      'claim.execution': 'Das ist nicht die verlangte Ausführung',
+      'claim.witness': 'Der Zeuge ist nicht genannt',
+      'claim.links': 'Die Zahl der Schritte stimmt nicht',
+      'format.syntax': 'Das ist unvollständig oder nicht lesbar',
+      'format.encoding': 'Die Datei ist kein reiner Text',
+      'submission.missing': 'Keine Antwort gefunden',
+      'submission.twice': 'Mehrfach abgegeben',
+      'submission.part': 'Der Dateiname nennt keine Aufgabe',
+      'submission.other-part': 'Das ist die Antwort zu einer anderen Aufgabe',
+      'submission.other-sheet': 'Die Antwort lässt sich Ihrem Blatt nicht zuordnen',
+    },
+  },
+};
+
+const SIDES = {
+  first: 'in der ersten Ausführung',
+  second: 'in der zweiten Ausführung',
+  both: 'in beiden Ausführungen',
+};
+
+function reasonText({ faulty, difference }: ProcessComparison, names: Names): string {
+  if (faulty) return `stürzt ${SIDES[faulty]} ab`;
+  if (difference === undefined) return 'sieht in beiden dasselbe';
+  const { cause, round } = difference;
+  if (cause.kind === 'input') return 'hat verschiedene Eingaben';
+  return cause.kind === 'only'
+    ? `hört ${processName(names, cause.sender)} in Runde ${round} nur ${SIDES[cause.side]}`
+    : `erfährt in Runde ${round} von ${processName(names, cause.sender)} einen Unterschied`;
+}

@@ -1,0 +1,342 @@
+import type { LegendWords } from '../../../draw/layout/legend.js';
+import type { ProcessComparison } from '../../../kernel/chain/process-comparison.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { comparisonText, sideName } from '../../../similarity/link/explain-difference.js';
+import type { Code } from '../../../support/input/codes.js';
+import { count, plural } from '../../../support/text/count.js';
+import { list } from '../../../support/text/list.js';
+import { type Names, processName, valueName } from '../../../support/text/names.js';
+
+/**
+ * All student-facing text in one language. In tasks, tables and solutions, backticks enclose what
+ * students type or find in files (see `prose`).
+ */
+export type SheetTexts = typeof en;
+
+export const en = {
+  language: 'en',
+  /** With a decimal comma, spreadsheets expect semicolons between cells. */
+  decimalSign: '.',
+  and: 'and',
+  or: 'or',
+  points: (points: number) => count(points, 'point'),
+  /** Short-answer keywords. Worksheets print the first spelling, and `grade` accepts them all. */
+  words: {
+    yes: ['yes', 'y', 'true'],
+    no: ['no', 'n', 'false'],
+    none: ['none', 'nobody', 'nothing', '-'],
+    nothing: ['nothing', 'none', '-'],
+    'no-op': ['no-op', 'noop', 'nop'],
+    crash: ['crash', 'crashes', 'crashed', 'faulty'],
+    input: ['input'],
+    '0-valent': ['0-valent', '0', 'zero', 'zero-valent'],
+    '1-valent': ['1-valent', '1', 'one', 'one-valent'],
+    bivalent: ['bivalent', 'bi', 'b', 'both'],
+  },
+  /** Words that precede an exercise number in headings and file names. */
+  exercise: ['answer', 'exercise', 'task', 'question', 'solution'],
+  /** Roster column headers, in lower case and without spaces or punctuation. */
+  columns: {
+    name: ['name', 'fullname', 'student', 'studentname'],
+    first: ['firstname', 'givenname'],
+    last: ['lastname', 'surname', 'familyname'],
+    number: ['number', 'studentnumber', 'idnumber', 'studentid', 'id', 'identifier'],
+    login: ['login', 'username', 'githubusername', 'folder', 'email', 'emailaddress'],
+    variant: ['variant'],
+  },
+  subjects: {
+    chain: 'Indistinguishable executions',
+    views: 'Views',
+    recovery: 'Rollback-recovery',
+    paxos: 'Multi-Paxos',
+    valence: 'Valence',
+  },
+  head: {
+    title: 'Exercises',
+    solutions: (title: string) => `${title}: solutions`,
+    continued: (heading: string) => `${heading} (continued)`,
+    name: 'Name',
+    number: 'Student number',
+    // Also the default assignment title, which selects the column in a Canvas gradebook.
+    sheet: (seed: number) => `Sheet ${seed}`,
+    variant: (variant: number) => `Variant ${variant}`,
+    edition: (edition: number) => `Edition ${edition}.`,
+  },
+  preface: {
+    /** Precedes `model` if other exercises on the worksheet have their own. */
+    scope: (exercises: readonly string[]) =>
+      `This paragraph applies only to ${plural(exercises.length, 'exercise', 'exercises')} ` +
+      `${list(exercises)}.`,
+    model: ({ n, f, rounds }: Model) =>
+      `The system has n=${n} processes and runs for ${count(rounds, 'round')}, with up to ` +
+      `${count(f, 'crash', 'crashes')}. In each round, every process sends a message to every ` +
+      `other process. A process that crashes may send only some of its messages in that ` +
+      `round, and sends none afterwards.`,
+    similar: (p: string) =>
+      `Two executions are similar for ${p}, written α ~${p} β, if ${p} is correct in both and ` +
+      'has the same view in both: it has the same input and receives the same messages in every ' +
+      `round. We then call ${p} a witness of the link. The same applies to every other process.`,
+    /** Takes three processes as the text calls them, and as files do. */
+    notation: (n: number, [p, q, r]: readonly string[], [a, b, c]: readonly string[]) =>
+      `In files, \`${'1'.padEnd(n, '0')} ${a}@1-${c}\` denotes the execution with these inputs ` +
+      `in which ${p} crashes in round 1 and its message reaches everyone except ${r}. With ` +
+      `\`${a}@1:${c}\` the message reaches only ${r}, and with \`${a}@1\` it reaches no one. A ` +
+      `line that starts with \`~${b}\` is linked to the previous line, with ${q} as the witness.`,
+    valence: (first: string, [zero, one]: readonly string[]) =>
+      `An initial configuration is written as its inputs, starting with that of ${first}. It is ` +
+      `0-valent if the correct processes decide ${zero} in every execution that starts from it, ` +
+      `1-valent if they always decide ${one}, and bivalent if both decisions are possible.`,
+    digits: ([zero, one]: readonly string[]) =>
+      `Inputs are written as digits: \`0\` for ${zero} and \`1\` for ${one}.`,
+  },
+  round: 'round',
+  /** Overrides for diagram legends, which default to English. */
+  signs: { cut: 'cut' } as LegendWords,
+  handIn: {
+    chain: (file: string) =>
+      `To submit your answer, copy this form into \`${file}\` and fill it in.`,
+    check: (file: string) =>
+      `To check your links, run \`sameview check --claim similar --hints few ${file}\``,
+    lines: (file: string) =>
+      `To submit your answer, copy this form into \`${file}\` and replace the \`?\` after ` +
+      'each colon.',
+    names: (shown: readonly string[], typed: readonly string[]) =>
+      `In the file, ${shown.map((it, p) => `${it} is \`${typed[p]}\``).join(', ')}.`,
+    eachLink: 'Each correct link earns partial credit.',
+    eachLine: 'Each correct line earns partial credit.',
+  },
+  example: 'One possible answer:',
+  undrawn: 'No diagram is given, so start by drawing one from the form below.',
+  noWitness: (p: number, all: readonly ProcessComparison[], names: Names) =>
+    all[p]!.faulty
+      ? `${processName(names, p)} ${comparisonText(all[p]!)}.`
+      : `${differenceOf(p, all, names)}.`,
+  witness: {
+    title: 'Name the witnesses',
+    task:
+      'For each link, name a process that is correct in both executions and cannot ' +
+      'distinguish them.',
+    link: (link: number) => `Link ${link}, from γ_${link} to γ_${link + 1}:`,
+  },
+  missing: {
+    title: 'Find the missing execution',
+    task:
+      'No process is correct in both the first and the last execution and has the same ' +
+      'view in both. Find an execution that is similar to each of them, and name the witnesses.',
+    help: (first: string, second: string) =>
+      `Hint: try ${first} for the first link, and ${second} for the second.`,
+    answer: (execution: string) => `One possible answer is \`${execution}\`.`,
+  },
+  mistake: {
+    title: 'Find the mistake',
+    task: (keepsLength: boolean) =>
+      'One link is invalid. Which one, and how can its witness distinguish the two executions? ' +
+      `Then repair the chain${keepsLength ? ' without making it shorter' : ''}. Keep its ` +
+      `first and last executions.`,
+    quizTask: 'One link is invalid. Which one?',
+    question: 'Number of the invalid link (counting from 1):',
+    answer: (link: number) => `The mistake is link ${link}, from γ_${link} to γ_${link + 1}:`,
+  },
+  next: {
+    title: 'What comes next?',
+    change: (changes: readonly string[]) =>
+      `In the next execution of the chain, ${list(changes)}. All other inputs and message ` +
+      `deliveries stay the same.`,
+    proposes: (process: string, input: string) => `${process} has input ${input}`,
+    message: (from: string, to: string, round: number) =>
+      `${from}'s round-${round} message to ${to}`,
+    lost: (message: string) => `${message} is lost`,
+    regained: (message: string) => `${message} is no longer lost`,
+    write: 'Write down this execution and name a witness.',
+    draw: 'Draw this execution and name a witness.',
+    question: 'A process that cannot distinguish the two executions:',
+  },
+  tooBig: {
+    title: 'Why is there no witness?',
+    task:
+      'These two executions are not similar, because no process is a witness. Give the ' +
+      'reason for each process below. Answer `crash` if it crashes in either execution. ' +
+      'Otherwise, answer `input` if its own input differs. Otherwise, name a process whose ' +
+      'message to it arrives in only one execution or has different contents.',
+    question: (process: string) => `Why is ${process} not a witness?`,
+  },
+  continue: {
+    title: (end: string) => `Continue to ${end}`,
+    task: (end: string, links?: number) =>
+      `Continue the chain from γ_1 to ${end}, in which no process crashes` +
+      `${links ? `, using at least ${links} links` : ''}. ` +
+      'Find the executions in between, and name the witnesses.',
+  },
+  shorter: {
+    title: 'Find a shorter chain',
+    task: (links: number, max: number) =>
+      `This chain has ${links} links. Find one with the same endpoints and at most ` +
+      `${count(max, 'link')}. Write it down, with a witness for each link.`,
+  },
+  view: {
+    title: 'Determine the views',
+    task:
+      'The view of a process consists of its input and the messages it receives in each ' +
+      'round. A process does not know which of its own messages arrive.',
+    question: (process: string, round: number) =>
+      `Who does ${process} hear from in round ${round}?`,
+  },
+  orphans: {
+    title: 'Which messages are orphans?',
+    task:
+      'Every process rolls back to its last checkpoint, marked by the dashed line. An ' +
+      'orphan is a message that is received before the line but sent after it.',
+    question: 'The orphans:',
+    key: 'Thick arrows are orphans.',
+  },
+  recovery: {
+    crash: (process: string) =>
+      `${process} crashes at the end and rolls back to its last checkpoint. No process may ` +
+      `keep a message whose send has been undone, so other processes may have to roll back too.`,
+    restart:
+      'Which checkpoint does each process restart from? Give its number, `0` for the initial ' +
+      'state, or `-` if the process does not roll back.',
+    question: (process: string) => `${process} restarts from:`,
+    step: (process: string, checkpoint: number, orphan: string | undefined) =>
+      `${process} rolls back to checkpoint ${checkpoint} because of ${orphan ?? 'its crash'}.`,
+  },
+  line: { title: 'Find the recovery line', task: 'Draw the recovery line.' },
+  dominoes: {
+    title: 'Trace the domino effect',
+    task:
+      'List the rollbacks in order: which process rolls back, to which checkpoint, and ' +
+      'because of which message.',
+  },
+  useless: {
+    title: 'Which checkpoints are useless?',
+    task: (checkpoint: string, process: string) =>
+      'A checkpoint is useless if it belongs to no consistent set of checkpoints. A ' +
+      'consistent set has one checkpoint per process, and no message is received before the ' +
+      'set but sent after it. Initial and final states also count as checkpoints. ' +
+      `\`${checkpoint}\` denotes ${process}'s second checkpoint.`,
+    question: 'The useless checkpoints:',
+    key: 'Useless checkpoints are marked with *.',
+  },
+  votes: {
+    slot: 'slot',
+    vote: (value: string, ballot: number) => `\`${value}\`, ballot ${ballot}`,
+  },
+  proposals: {
+    title: 'What does λ propose?',
+    task:
+      'λ is the new leader in a cluster of five servers. It has promises from two other ' +
+      'servers, which form a quorum together with its own. The table shows the value and ' +
+      'ballot that each server has accepted for each slot. There are no new client requests. ' +
+      'What does λ propose in each slot: a value, `no-op` to fill a gap, or `nothing`?',
+    question: (slot: number) => `Slot ${slot}:`,
+  },
+  chosen: {
+    title: 'Could this value have been chosen?',
+    task:
+      'There are five servers. Three have promised λ a new ballot and reported what they ' +
+      'have accepted. The other two have not replied. Could the value already have been ' +
+      'chosen? Answer `yes` or `no`.',
+    question: (slot: number, value = 'any value') => `Slot ${slot}, ${value}:`,
+    reason:
+      'Only the value with the highest ballot can have been chosen, because its leader would ' +
+      'have re-proposed any value chosen earlier. A chosen value was accepted by three ' +
+      'servers, so at least one of the servers that replied must have accepted it.',
+  },
+  rule: {
+    title: 'Which rule is broken?',
+    task:
+      'In this Multi-Paxos execution, servers learn different values for the same slot ' +
+      'because they break one rule. Which one?',
+    question: 'The letter of the broken rule:',
+    head: 'what the servers do',
+    legend:
+      'prepare, promise: phase 1 request and reply; accept, accepted: phase 2 request and ' +
+      'reply; decides: the server learns that the value is chosen',
+    mistakes: {
+      'own-value': 'a leader proposes its own value in phase 2, whatever the promises report',
+      'lowest-ballot': 'a leader proposes the value with the lowest ballot, not the highest',
+      'skip-phase-1': 'a new leader proposes immediately, without asking what may have been chosen',
+      'accept-any-ballot': 'an acceptor accepts without comparing the ballot with its promise',
+      'small-quorums': 'half of the servers, rounded down, count as a quorum',
+      'unanswered-is-empty': 'a leader treats slots as empty before a quorum has replied',
+    },
+  },
+  bivalent: {
+    title: 'Which inputs are bivalent?',
+    task: (n: number, f: number, rule: string) =>
+      `This algorithm runs for ${f + 1} rounds with n=${n} processes and up to ` +
+      `${count(f, 'crash', 'crashes')}. In each round, every process tells all others every ` +
+      `input it knows, and whose input it is. A process that crashes may reach only some of ` +
+      `them. After the last round, each process decides ${rule}. Is each of these initial ` +
+      'configurations `0-valent`, `1-valent` or `bivalent`?',
+    /** `order` lists all processes, starting with the one that the rule favours. */
+    rules: {
+      extreme: (value, _) => `the ${value ? 'largest' : 'smallest'} input it knows`,
+      majority: (value, _, names) =>
+        `the majority of the inputs it knows, or ${valueName(names, value)} on a tie`,
+      first: (_, order) => `the first input it knows in the order ${order.join(', ')}`,
+      leader: (value, [leader]) =>
+        `${leader}'s input if it knows that input, and otherwise the ` +
+        `${value ? 'largest' : 'smallest'} input it knows`,
+      chair: (_, order) =>
+        `the majority of the inputs it knows. On a tie, it decides the first input it knows in ` +
+        `the order ${order.join(', ')}`,
+      deputies: (value, [leader], names) =>
+        `${leader}'s input if it knows that input. Otherwise it decides the majority of the ` +
+        `inputs it knows, or ${valueName(names, value)} on a tie`,
+    } satisfies Record<string, (value: number, order: readonly string[], names: Names) => string>,
+    question: (inputs: string) => `Inputs ${inputs}:`,
+    hint: (f: number) =>
+      `check whether the decision changes if crashes hide up to ${count(f, 'input')}`,
+    method: (f: number) =>
+      `At least one round has no crash, so all correct processes know the same inputs in the ` +
+      `end. Crashes can hide up to ${count(f, 'input')} from them.`,
+    isBivalent: (inputs: string, [usual, other]: readonly string[], silent: readonly string[]) =>
+      `${inputs} is bivalent: the decision is ${usual} without crashes, but ${other} if ` +
+      `${list(silent)} ${plural(silent.length, 'crashes', 'crash')} before sending anything.`,
+    isUnivalent: (inputs: string, value: number, f: number) =>
+      `${inputs} is ${value}-valent: hiding ${f > 1 ? 'up to ' : ''}${count(f, 'input')} never ` +
+      `changes the decision.`,
+  },
+  feedback: {
+    earned: (points: number | undefined, max: number) =>
+      `${points ?? '?'} of ${count(max, 'point')}`,
+    /** `proven` is what the checker concludes, in English. */
+    right: (proven: string | undefined): string => (proven ? `Correct: ${proven}` : 'Correct.'),
+    links: (right: number, all: number) =>
+      `${right} of ${count(all, 'link')} ${plural(right, 'is', 'are')} correct.`,
+    lines: (right: number, all: number) =>
+      `${right} of ${count(all, 'line')} ${plural(right, 'is', 'are')} correct.`,
+    test: (number: number, title: string, status: 'right' | 'wrong' | 'open') =>
+      `Test ${number} (${title}) ` +
+      `${{ right: 'passed', wrong: 'failed', open: 'is undecided' }[status]}.`,
+    line: 'line',
+    place: (line: number, column: number) => `Line ${line}, column ${column}`,
+    more: (more: number) => `… and ${more} more`,
+    note: 'Note',
+    open: 'Your instructor will review this answer.',
+    provisional: 'This score is not final. It is 0 until your instructor has reviewed the answer.',
+    graded: (file: string) => `Graded file: ${file}`,
+    changed: 'Your instructor set these points manually.',
+    wrong: (label: string, written: string) => `${label}: ${written} is wrong`,
+    blank: (label: string) => `${label} is not answered`,
+    elsewhere: (label: string) => `${label} is blank, but the answer may be elsewhere in the file`,
+    unclear: (label: string, written: string) => `${label}: ${written} could not be interpreted`,
+    solution: (answer: string) => `the answer is ${answer}`,
+    /** The checker explains in English, so other languages prefix a translated summary. */
+    faults: {} as Readonly<Partial<Record<Code, string>>>,
+  },
+};
+
+/** How a process's two views differ, traced back to the cause. */
+function differenceOf(p: number, all: readonly ProcessComparison[], names: Names): string {
+  const [name, { difference }] = [processName(names, p), all[p]!];
+  if (difference === undefined) return `${name} has the same view in both`;
+  const { cause, round } = difference;
+  if (cause.kind === 'input') return `${name} has a different input`;
+  const sender = processName(names, cause.sender);
+  return cause.kind === 'only'
+    ? `${name} receives ${sender}'s round-${round} message only in ${sideName(cause.side)}`
+    : `${name} receives a different round-${round} message from ${sender} because ` +
+        differenceOf(cause.sender, all, names);
+}

@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs';
+import { Readable } from 'node:stream';
+import { expect, test } from 'vitest';
+import { readRun, shortChain, stepAt, textbook } from '../../../src/index.js';
+import { ROOT } from '../../folder.js';
+import { moduleExports } from '../../module-exports.js';
+
+const root = moduleExports('src/index.ts');
+
+test('"sameview" exports at most 46 non-deprecated names, and each is used in an example', () => {
+  const page = readFileSync(`${ROOT}docs/reference/library.md`, 'utf8');
+  const examples = [...page.matchAll(/^```ts \S+\n([\s\S]*?)^```$/gm)].map(([, code]) => code);
+  const imported = new Set(
+    examples.flatMap((code = '') => {
+      const [, names = ''] = /import \{([^}]*)\} from 'sameview'/.exec(code) ?? [];
+      return names.split(',').map((name) => name.replace('type ', '').trim());
+    }),
+  );
+  const names = root.current;
+  expect(names.length).toBeGreaterThan(20);
+  expect(names.length).toBeLessThanOrEqual(46);
+  expect(names.filter((name) => !imported.has(name))).toEqual([]);
+});
+
+test('every export of the first release still exists, and only those can be deprecated', () => {
+  const firstRelease = moduleExports('test/compat/names.ts').current;
+  expect(root.deprecated).toEqual(firstRelease.filter((name) => !root.current.includes(name)));
+});
+
+test('the main and kernel entry points export the same Checker class', async () => {
+  const [main, kernel] = await Promise.all(
+    ['index', 'kernel/index'].map(
+      (entry) => import(new URL(`../../../dist/${entry}.js`, import.meta.url).href),
+    ),
+  );
+  expect(main.Checker).toBeTypeOf('function');
+  expect(main.Checker).toBe(kernel.Checker);
+});
+
+test('a chain can be iterated repeatedly and lazily', () => {
+  const chain = shortChain({ n: 3, f: 1, rounds: 1 });
+  const steps = Array.from({ length: 9 }, (_, i) => stepAt(chain, BigInt(i)));
+  expect([...chain, ...chain]).toEqual([...steps, ...steps]);
+  const [, second] = textbook({ n: 30, f: 28, rounds: 28 });
+  expect(second?.witness).toBe(1);
+});
+
+test('a reader accepts a string, bytes, or a stream with any chunk boundaries', async () => {
+  const text = 'p0: ä😀 x\n';
+  const bytes = new TextEncoder().encode(text);
+  const expected = await readRun([bytes]);
+  expect(JSON.stringify(expected)).toContain('ä😀');
+  for (const source of [text, bytes, Readable.from(text.split('')), new Blob([text]).stream()])
+    expect(await readRun(source)).toEqual(expected);
+});
+
+test('the package has every file that its README links to', () => {
+  const { files } = JSON.parse(readFileSync(`${ROOT}package.json`, 'utf8'));
+  const links = readFileSync(`${ROOT}README.md`, 'utf8').match(/(?<=\]\()[^)#:]+(?=[)#])/g)!;
+  const isPacked = (link: string) => files.some((it: string) => `${link}/`.startsWith(`${it}/`));
+  expect(links.filter((link) => !isPacked(link))).toEqual([]);
+});

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { textsOf } from '../../../../src/app/playground/source/opened-files.js';
+
+const opened = (bytes: Buffer) => textsOf([new File([new Uint8Array(bytes)], 'a.py')]);
+
+test.each([
+  ['UTF-8', Buffer.from('# é\nx = 1\n')],
+  ['UTF-8 with a byte order mark and CRLF', Buffer.from('\ufeff# é\r\nx = 1\r\n')],
+  ['UTF-16', Buffer.from('\ufeff# é\r\nx = 1\r\n', 'utf16le')],
+  ['Windows-1252', Buffer.from('# é\nx = 1\n', 'latin1')],
+])('opens a file that was saved as %s', async (_name, bytes) => {
+  expect(await opened(bytes)).toEqual({ 'a.py': '# é\nx = 1\n' });
+});
+
+test('says why a binary or large file cannot be opened', async () => {
+  expect(await opened(Buffer.from('PK\x03\x04\0\0'))).toContain('not a text file');
+  expect(await opened(Buffer.alloc(1_000_001, 'x'))).toContain('larger than 1 MB');
+});

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { CODES } from '../../../../src/support/input/codes.js';
+import { TRACE_RULES } from '../../../../src/topics/replication/trace/paxos/rules.js';
+import { RAFT_RULES } from '../../../../src/topics/replication/trace/raft/rules.js';
+import { sameview } from '../../cli/sameview.js';
+
+const explain = async (...words: string[]): Promise<string> =>
+  (await sameview(['explain', ...words])).stdout;
+
+test('shows the meaning, an example and the fix', async () => {
+  const text = await explain('link.view-differs');
+  expect(text.split('\n')[0]).toBe(`link.view-differs: ${CODES['link.view-differs']}`);
+  expect(text).toContain('    -~p2 000 p0@1-p2\n    +~p1 000 p0@1-p2\n');
+  expect(text).toContain('    $ sameview check a.chain\n');
+  expect(text).not.toMatch(/```|link\.no-witness/);
+});
+
+test.each('usage proof.end algorithm.shape run.cycle story.step merge.gap window.end'.split(' '))(
+  'explains how to fix the error code %s',
+  async (code) => {
+    expect(await explain(code)).toContain('\nFix: ');
+  },
+);
+
+test('an error code for a Raft or Paxos trace is explained with the protocol’s rule', async () => {
+  expect(await explain('trace.voted-twice')).toContain(`Raft: ${RAFT_RULES['trace.voted-twice']}`);
+  expect(await explain('trace.truncated')).toContain(`Paxos: ${TRACE_RULES['trace.truncated']}`);
+});
+
+test('accepts a code’s former name, unless a current code has that name', async () => {
+  expect(await explain('complex.even')).toMatch(/^simplices\.even: .*called complex\.even/s);
+  expect(await explain('model.failures')).toMatch(/^model\.failures: /);
+});
+
+test.each(['link.veiw-differs', 'view-differs'])('suggests the code meant by %s', async (typed) => {
+  expect(await sameview(['explain', typed])).toMatchObject({
+    exit: 2,
+    stderr: expect.stringContaining('did you mean link.view-differs?'),
+  });
+});
+
+test('lists all codes, or those of one group', async () => {
+  const listed = (text: string) => text.match(/(?<=^ {2})\S+/gm);
+  expect(listed(await explain())).toEqual(Object.keys(CODES));
+  expect(listed(await explain('file'))).toEqual(['file.unreadable', 'file.unwritable']);
+});

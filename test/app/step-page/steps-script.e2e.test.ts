@@ -1,0 +1,83 @@
+import { describe, expect, test } from 'vitest';
+import { sharedChromium } from '../../explorer/browser/chromium.js';
+
+const chromium = sharedChromium();
+
+describe('the page of a run', () => {
+  test('shows a domino effect one rollback at a time', async () => {
+    const visit = await chromium.explore('scenarios/recover-domino/domino.run');
+    expect(await visit.title()).toBe('What happened');
+    expect(await visit.count('.drawing .crash')).toBe(0);
+    await visit.press('End');
+    expect(await visit.title()).toMatch(/this is the recovery line$/);
+    expect(await visit.text('.board-legend')).toContain('recovery line');
+    await visit.press('ArrowLeft');
+    expect(await visit.title()).toMatch(/rolls back to its initial state/);
+    expect(await visit.text('.board-legend')).not.toContain('recovery line');
+    expect(await visit.count('.dominoes [data-fallen]')).toBe(10);
+    await visit.press('ArrowLeft');
+    expect(await visit.title()).toMatch(/^a is an orphan/);
+    expect(await visit.count('.dominoes [data-fallen]')).toBe(9);
+    await visit.press('?');
+    expect(await visit.text('dialog')).not.toContain('witness');
+    await visit.press('Escape');
+    expect(await visit.violations()).toEqual([]);
+    await visit.press('Home', 'ArrowRight');
+    expect(await visit.title()).toBe('p1 crashes');
+    expect(await visit.count('.drawing .crash')).toBeGreaterThan(0);
+    await visit.press('ArrowRight');
+    expect(await visit.title()).toMatch(/because it crashed$/);
+  });
+
+  test('animates the cut unless the reader prefers reduced motion', async () => {
+    const run = 'scenarios/recover-domino/domino.run';
+    const address = `${await chromium.write(['explore', run])}#link=5`;
+    const lines = async (reducedMotion: 'reduce' | 'no-preference'): Promise<readonly string[]> => {
+      const { page } = await chromium.open(address, { reducedMotion });
+      // Each place of the line is written down before the next one takes it.
+      const seen = await page.evaluate(async () => {
+        const found = new Set<string>();
+        const look = (): void => {
+          const paths = [...document.querySelectorAll('path.cut')];
+          found.add(paths.map((path) => path.getAttribute('d')).join());
+        };
+        look();
+        const observer = new MutationObserver(look);
+        observer.observe(document.querySelector('.drawing')!, { childList: true, subtree: true });
+        document.body.dispatchEvent(
+          new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }),
+        );
+        for (let frame = 0; frame < 30; frame++) await new Promise(requestAnimationFrame);
+        return [...found];
+      });
+      await page.close();
+      return seen;
+    };
+    expect((await lines('reduce')).length).toBe(2);
+    expect((await lines('no-preference')).length).toBeGreaterThan(2);
+  });
+
+  test('steps through a replication scenario and fills in the grid of log slots', async () => {
+    const visit = await chromium.explore('scenarios/replicate-slides/slides.json');
+    expect(await visit.title()).toBe('Before');
+    await visit.press('ArrowRight');
+    expect(await visit.title()).toMatch(/^p0 campaigns: begins ballot 4/);
+    await visit.press('End');
+    expect(await visit.count('.slots td.executed')).toBe(3 * 7);
+    expect(await visit.count('.slots td.new')).toBe(5);
+    expect(await visit.violations()).toEqual([]);
+  });
+});
+
+test('the reader can step through the Byzantine impossibility proof, even on a phone', async () => {
+  const address = await chromium.write('explore -n 3 -f 1 --failures lying');
+  const visit = await chromium.open(address, { viewport: { width: 360, height: 740 } });
+  const lit = async () => (await visit.page.locator('text.process.lit').allTextContents()).join();
+  for (const correct of ['', 'p1,p2', 'p2,p0', 'p0,p1']) {
+    await expect.poll(lit).toBe(correct);
+    await visit.press('ArrowRight');
+  }
+  expect(await visit.text('main')).toContain('But they all have input 1.');
+  expect(await visit.violations()).toEqual([]);
+  expect(await visit.overflow()).toBeLessThanOrEqual(0);
+});

@@ -1,0 +1,44 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { sameview } from '../../../app/cli/sameview.js';
+import { refuses } from '../../../commands/refuses.js';
+import { sharedFolder } from '../../../folder.js';
+
+const folder = sharedFolder();
+
+test('without --seed, the worksheet prints the random seed that reproduces it', async () => {
+  const { stdout } = await sameview('worksheet --exercises chosen');
+  const [, seed] = /_Sheet (\d+)\./.exec(stdout)!;
+  expect((await sameview(`worksheet --exercises chosen --seed ${seed}`)).stdout).toBe(stdout);
+});
+
+test('a Markdown worksheet’s figures are written as SVG files next to it', async () => {
+  const output = join(folder, 'my sheet.md');
+  await sameview(['worksheet', '-n', '3', '-f', '1', '--seed', '1', '-o', output]);
+  expect(readdirSync(folder).sort()).toEqual([
+    'my sheet-1.svg',
+    'my sheet-2.svg',
+    'my sheet-3.svg',
+    'my sheet-4.svg',
+    'my sheet.md',
+  ]);
+  expect(readFileSync(output, 'utf8')).toContain('![exercise 1](my%20sheet-1.svg)');
+});
+
+test.each([
+  ['tex', '\\documentclass[a4paper]{article}'],
+  ['html', '<!doctype html>'],
+  ['md', '# Indistinguishable executions'],
+  ['xml', '<?xml'],
+])('the extension .%s selects the worksheet format', async (ending, start) => {
+  const output = join(folder, `endings.${ending}`);
+  expect(await sameview(['worksheet', '--seed', '1', '-o', output])).toMatchObject({ exit: 0 });
+  expect(readFileSync(output, 'utf8').startsWith(start)).toBe(true);
+});
+
+refuses('worksheet', '', [
+  ['-n 9 -f 1', 'too large to print'],
+  ['--exercises homework', 'Unknown exercise homework'],
+  ['--process-names p,,q', 'It must be a list such as "λ,q,r"'],
+]);

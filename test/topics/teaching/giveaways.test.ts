@@ -1,0 +1,101 @@
+import { describe, expect, test } from 'vitest';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { runToEnd } from '../../../src/support/work.js';
+import { variantsOf } from '../../../src/topics/teaching/class/variants.js';
+import { DIFFICULTIES } from '../../../src/topics/teaching/exercise.js';
+import { giveaways } from '../../../src/topics/teaching/giveaways.js';
+import { checkDigits } from '../../../src/topics/teaching/salted-seed.js';
+import { SUBJECTS, type Worksheet, worksheet } from '../../../src/topics/teaching/worksheet.js';
+import { sampled, slowTest } from '../../law.js';
+import { printedGiveaways } from '../../oracle/printed-giveaways.js';
+import { graded } from './graded.js';
+
+const CHAIN = textbook({ n: 4, f: 1, rounds: 1 });
+const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);
+const ALL_KINDS = [...SUBJECTS['chain']!, ...SUBJECTS['views']!];
+
+function leakingSeeds(sheets: readonly Worksheet[]): readonly number[] {
+  return sheets.filter((it) => printedGiveaways(it).length > 0).map((it) => it.seed);
+}
+
+slowTest('no default worksheet of edition 3 gives an answer away, for 200 seeds', () => {
+  expect(leakingSeeds(SEEDS.map((seed) => worksheet(CHAIN, seed, { edition: 3 })))).toEqual([]);
+});
+
+slowTest.each(DIFFICULTIES)('no variant with %s exercises gives one away', (difficulty) => {
+  const options = { edition: 3, names: ALL_KINDS, difficulty };
+  const sheets = sampled(SEEDS).flatMap(
+    (seed) => runToEnd(variantsOf(CHAIN, worksheet(CHAIN, seed, options), 2, options)).sheets,
+  );
+  expect(leakingSeeds(sheets)).toEqual([]);
+});
+
+test.each(DIFFICULTIES)('the giveaways among %s exercises are those in print', (difficulty) => {
+  const sheets = sampled(SEEDS).map((it) => worksheet(CHAIN, it, { names: ALL_KINDS, difficulty }));
+  expect(leakingSeeds(sheets)).not.toEqual([]);
+  for (const sheet of sheets) expect(giveaways(sheet.exercises)).toEqual(printedGiveaways(sheet));
+});
+
+describe('the note on a worksheet that gives an answer away', () => {
+  const noteOf = async (options: string): Promise<string> => {
+    const { stderr } = await graded({}, `worksheet --seed 7 --format form ${options}`);
+    return stderr.replace(/\s+/g, ' ');
+  };
+
+  test.each(['--edition 1', '--edition 2', '--solution'])(
+    'names both exercises and recommends edition 3, with %s',
+    async (options) => {
+      expect(await noteOf(options)).toMatch(/Exercise 1 shows .* exercise 3 .* add --edition 3/);
+    },
+  );
+
+  test('covers every variant', async () => {
+    expect(await noteOf('--variants 40')).toMatch(/In variant 1, .* other variants? also/);
+  });
+
+  slowTest('recommends a larger model if edition 3 runs out of executions', async () => {
+    expect(await noteOf('--edition 3 -n 3 --count 30')).toContain('Try a larger -n');
+  });
+
+  test.each(['--edition 3', '--exercises mistake,recovery'])('is absent with %s', async (it) => {
+    expect(await noteOf(it)).toBe('');
+  });
+});
+
+describe('a worksheet of edition 3', () => {
+  const roster = { 'class.csv': 'name\nada\nbob\neve\n' };
+
+  test('does not change for a fixed seed', async () => {
+    const sheet = '--seed 7 --edition 3 --exercises chain,views,dominoes --variants 5';
+    const { stdout } = await graded({}, `worksheet ${sheet} --solution --format form`);
+    expect(checkDigits(stdout.replace(/#.*|\s/g, ''), 9)).toBe('334553865');
+  });
+
+  test('says so in its footer', async () => {
+    const { stdout } = await graded({}, 'worksheet --seed 7 --edition 3 --hide-seed');
+    expect(stdout).toContain('Edition 3.');
+  });
+
+  slowTest('earns full points for the solution of each recorded variant', async () => {
+    const sheet = '--edition 3 --exercises chain,views,line';
+    const create = `worksheet --seed 7 ${sheet} --format form`;
+    const { written: record } = await graded(roster, `${create} --roster class.csv -o s.txt`);
+    const { written } = await graded(
+      record,
+      `${create} --roster s-roster.csv --solution --split in`,
+    );
+    const line = `grade 7 in ${sheet} --roster s-roster.csv`;
+    expect((await graded({ ...record, ...written }, line)).totals).toEqual([9, 9, 9]);
+  });
+
+  test('is left for review if it is graded without --edition', async () => {
+    const { stdout: form } = await graded(
+      {},
+      'worksheet --seed 7 --edition 3 --solution --format form',
+    );
+    const files = { 'in/ada/answers.txt': form, 'in/bob/answers.txt': form };
+    const { stdout, totals } = await graded(files, 'grade 7 in');
+    expect(totals).toEqual([null, null]);
+    expect(stdout).toContain('--edition');
+  });
+});

@@ -1,0 +1,82 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Item } from '../../../src/draw/layout/figure.js';
+import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
+import type { Picture } from '../../../src/draw/model/picture.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { DIFFICULTIES } from '../../../src/topics/teaching/exercise.js';
+import { worded } from '../../../src/topics/teaching/prose.js';
+import { EXERCISE_NAMES, worksheet } from '../../../src/topics/teaching/worksheet.js';
+import { draws, law } from '../../law.js';
+
+/** Everything in a picture that draws the eye: emphasised items, bands, halos, = and ≠. */
+function highlights(picture: Picture): readonly Item[] {
+  const within = (item: Item): readonly Item[] => {
+    if (item.kind === 'group') return item.items.flatMap(within);
+    const isPlain = item.emphasis === 'plain' && !/^(witness|change|reason|sign)$/.test(item.role);
+    return isPlain ? [] : [item];
+  };
+  // A diagram that is cut into panels has faint letters at the cuts, which are not highlights.
+  return layOutPicture(picture, { width: 100_000 }).items.flatMap(within);
+}
+
+const MODELS = [
+  { n: 3, f: 1, rounds: 1 },
+  { n: 4, f: 2, rounds: 2 },
+];
+/** `rule` needs a search, so it is checked only once below. */
+const QUICK = EXERCISE_NAMES.filter((it) => it !== 'rule');
+
+function expectNoHints(picture: Picture, name: string): void {
+  expect(highlights(picture), name).toEqual([]);
+  expect(picture.caption, name).toBeUndefined();
+  expect([picture.title, picture.description, ...picture.notes].join(), name).not.toMatch(
+    /witness|view|distinguish|differ|orphan|useless|domino|recovery|highlight/i,
+  );
+  // `mistake` shows the claims of its chain, and the false one must look like the others.
+  const kinds = picture.cells.flatMap(({ relation }) => relation?.kind ?? []);
+  expect(kinds, name).not.toContain('different');
+  if (name !== 'mistake' && name !== 'shorter') expect(kinds, name).not.toContain('similar');
+}
+
+law(
+  [
+    fc.constantFrom(...QUICK),
+    fc.constantFrom(...MODELS),
+    fc.constantFrom(...DIFFICULTIES),
+    fc.nat(),
+  ],
+  { numRuns: draws(100) },
+)('no question highlights or describes its answer', (name, model, difficulty, seed) => {
+  const { exercises } = worksheet(textbook(model), seed, { names: [name], difficulty });
+  for (const { picture } of exercises) if (picture) expectNoHints(picture(false), name);
+});
+
+const SHEET = worksheet(textbook(MODELS[1]!), 7, { names: EXERCISE_NAMES });
+
+test('every exercise type highlights the answer in the solution, not in the question', () => {
+  expect(SHEET.names).toEqual(EXERCISE_NAMES);
+  for (const [i, { picture }] of SHEET.exercises.entries()) {
+    const name = SHEET.names[i]!;
+    if (picture === undefined) continue;
+    expectNoHints(picture(false), name);
+    // The answer to `rule` is a row of its table.
+    if (name !== 'rule') expect(highlights(picture(true)), name).not.toEqual([]);
+  }
+});
+
+test.each(['orphans', 'useless', 'view'] as const)(
+  'the solution of %s highlights exactly what was asked for',
+  (name) => {
+    const { picture, questions } = SHEET.exercises[SHEET.names.indexOf(name)]!;
+    const marked = picture!(true).cells.flatMap(({ diagram: { arrows, marks, rows } }) => [
+      ...arrows.filter((it) => it.emphasis === 'changed').map((it) => it.label),
+      ...marks
+        .filter((it) => it.emphasis === 'changed')
+        .map((it) => `p${it.at.row}.${it.text![0]}`),
+      ...rows.filter((it) => it.emphasis === 'lit').map((it) => `p${it.process}`),
+    ]);
+    const asked = questions.flatMap((it) => /p\d/.exec(worded(it.text, {}))?.[0] ?? it.answers);
+    expect(new Set(marked)).toEqual(new Set(asked));
+  },
+);

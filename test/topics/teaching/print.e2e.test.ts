@@ -1,0 +1,58 @@
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, type TestContext, test } from 'vitest';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { html } from '../../../src/topics/teaching/print/html.js';
+import { latex } from '../../../src/topics/teaching/print/latex.js';
+import { pagesOf } from '../../../src/topics/teaching/print/pages.js';
+import { de } from '../../../src/topics/teaching/texts/de.js';
+import { worksheet } from '../../../src/topics/teaching/worksheet.js';
+import { launchBrowser } from '../../browser.js';
+import { sharedFolder } from '../../folder.js';
+import { tool } from '../../tool.js';
+
+const folder = sharedFolder();
+const STYLE = { isSolved: false, paper: 'letter' } as const;
+
+/** The second worksheet has the longest lines of notation, and blank diagrams that print fast. */
+const SHEETS = [
+  worksheet(textbook({ n: 3, f: 1, rounds: 1 }), 7, {
+    names: ['witness', 'too-big', 'useless', 'proposals', 'bivalent'],
+    texts: de,
+  }),
+  worksheet(textbook({ n: 8, f: 6, rounds: 6 }), 7, { names: ['missing'], difficulty: 'hard' }),
+];
+
+const PRINTERS = {
+  async LaTeX(context: TestContext): Promise<void> {
+    writeFileSync(join(folder, 'a.tex'), latex(SHEETS, STYLE));
+    const options = ['-interaction=nonstopmode', '-halt-on-error', '-no-shell-escape', 'a.tex'];
+    const log = execFileSync(tool('LaTeX', context), options, { cwd: folder, encoding: 'utf8' });
+    expect(log).not.toContain('Overfull');
+  },
+  async HTML(context: TestContext): Promise<void> {
+    const browser = await launchBrowser(context);
+    context.onTestFinished(() => browser.close());
+    const page = await browser.newPage();
+    await page.setContent(html(SHEETS, STYLE));
+    await page.pdf({ path: join(folder, 'a.pdf'), preferCSSPageSize: true });
+  },
+};
+
+test.for(Object.entries(PRINTERS))(
+  'a PDF from %s has the expected page count, and its answer forms can be copied as text',
+  async ([, print], context) => {
+    const pdftotext = tool('pdftotext', context);
+    await print(context);
+    const text = execFileSync(pdftotext, ['-layout', 'a.pdf', '-'], { cwd: folder }).toString();
+    const pages = SHEETS.flatMap((it) => pagesOf(it, STYLE));
+    expect(text.match(/\f/g)).toHaveLength(pages.length);
+    const linesOf = (all: string) =>
+      all.split('\n').map((it) => it.normalize().trim().replace(/ +/g, ' '));
+    const forms = pages.flat().flatMap(({ file = '' }) => linesOf(file));
+    expect(forms.filter((it) => !linesOf(text).includes(it))).toEqual([]);
+    for (const code of ['100 p0@1-p2', '~p1', 'check --claim similar --hints few answer1.chain'])
+      expect(text).toContain(code);
+  },
+);

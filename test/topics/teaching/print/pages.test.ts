@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import type { Item } from '../../../../src/draw/layout/figure.js';
+import { textbook } from '../../../../src/similarity/generate/textbook.js';
+import { pagesOf, TEXT_HEIGHT } from '../../../../src/topics/teaching/print/pages.js';
+import {
+  type ScaledFigure,
+  TEXT_WIDTH,
+} from '../../../../src/topics/teaching/print/sheet-figure.js';
+import { EXERCISE_NAMES, worksheet } from '../../../../src/topics/teaching/worksheet.js';
+import { slowTest } from '../../../law.js';
+
+const ASKED = { isSolved: false, paper: 'letter' } as const;
+const CENTIMETRE = 96 / 2.54;
+
+function flat(items: readonly Item[]): readonly Item[] {
+  return items.flatMap((it) => (it.kind === 'group' ? flat(it.items) : [it]));
+}
+
+function textsIn({ figure }: ScaledFigure, role: string) {
+  return flat(figure.items).flatMap((it) => (it.kind === 'text' && it.role === role ? [it] : []));
+}
+
+slowTest.each([
+  [3, 1, 'easy'],
+  [4, 2, 'medium'],
+  [6, 3, 'hard'],
+] as const)('with n=%i and f=%i, %s figures are legible and fit the page', (n, f, difficulty) => {
+  const names = EXERCISE_NAMES.filter((it) => it !== 'rule');
+  const sheet = worksheet(textbook({ n, f, rounds: f }), 7, { names, difficulty });
+  for (const page of pagesOf(sheet, ASKED)) {
+    const figures = page.flatMap((it) => it.figure ?? []);
+    const height = figures.reduce((sum, it) => sum + it.figure.height * it.scale, 0);
+    expect(height).toBeLessThan((TEXT_HEIGHT.letter / 10) * CENTIMETRE);
+    for (const it of figures) {
+      expect(it.figure.width * it.scale).toBeLessThan(TEXT_WIDTH + 0.01);
+      const points = 0.75 * it.scale * textsIn(it, 'process')[0]!.size;
+      expect(points, page[0]!.heading).toBeGreaterThanOrEqual(7);
+    }
+  }
+});
+
+test('the default worksheet has figures of at least 10 by 5 cm, and room for answers', () => {
+  const sheet = worksheet(textbook({ n: 4, f: 1, rounds: 1 }), 7);
+  const sections = pagesOf(sheet, { ...ASKED, paper: 'a4' }).flat();
+  for (const { figure, scale } of sections.map((it) => it.figure!)) {
+    expect(figure.width * scale).toBeGreaterThan(10 * CENTIMETRE);
+    expect(figure.height * scale).toBeGreaterThan(5 * CENTIMETRE);
+  }
+  for (const { room } of sections.slice(1)) expect(room).toBeGreaterThan(1);
+});
+
+slowTest('a chain that needs several pages has both ends of each link on one page', () => {
+  const chain = textbook({ n: 8, f: 3, rounds: 3 });
+  const sheet = worksheet(chain, 7, { names: ['witness'], difficulty: 'hard' });
+  const sections = pagesOf(sheet, ASKED).flat();
+  expect(sections.at(-1)!.heading).toBe('1. Name the witnesses (continued)');
+  expect(sections.filter((it) => it.file)).toEqual([sections.at(-1)]);
+  const links = sections.flatMap(({ figure }) => {
+    const names = textsIn(figure!, 'name').map((it) => it.text);
+    return names.slice(1).map((name, i) => `${names[i]} ${name}`);
+  });
+  expect(links).toEqual([1, 2, 3, 4, 5].map((i) => `γ_${i} γ_${i + 1}`));
+});
+
+test('questions that would leave no room for their diagram move to the next page', () => {
+  const chain = textbook({ n: 8, f: 6, rounds: 6 });
+  const sheet = worksheet(chain, 7, { names: ['view'], difficulty: 'hard', edition: 1 });
+  const [first, second] = pagesOf(sheet, ASKED).flat();
+  expect(first!.figure!.figure.width * first!.figure!.scale).toBeGreaterThan(14 * CENTIMETRE);
+  expect(second!.lines).toHaveLength(18);
+});
