@@ -1,6 +1,6 @@
-import type { LogFileOptions } from '../options/log.js';
-import type { ModelOptions } from '../options/model.js';
-import type { AlgorithmPageOptions } from './algorithm-page-options.js';
+import type { ModelOptions } from '../../../../commands/options/model.js';
+import type { AlgorithmPageOptions } from '../../../../topics/algorithms/commands/explore/options.js';
+import type { LogFileOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
 
 /** What the page is about. */
 export interface SubjectOptions
