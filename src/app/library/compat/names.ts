@@ -178,7 +178,7 @@ export type {
   /** @deprecated Moved to sameview/refute. */ TooSlow,
   /** @deprecated Moved to sameview/refute. */ Unjudged,
   /** @deprecated Moved to sameview/refute. */ Violation,
-} from '../../../topics/algorithms/index.js';
+} from '../../../topics/algorithms/isolation/index.js';
 export {
   /** @deprecated Use BACK_OFFS from sameview/replication. */ BACK_OFFS as PATIENCE,
   /** @deprecated Use BackOff from sameview/replication. */ type BackOff as Patience,

@@ -4,7 +4,7 @@ import { readableText } from '../../../../support/input/bytes.js';
 import { knownStateless } from '../../algorithm/bundled/bundled.js';
 import { isTextbookSource } from '../../algorithm/bundled/textbook-source.js';
 import { sourceLines, sourcePlaces, ThrownByAlgorithm } from '../../algorithm/describe.js';
-import * as sameview from '../../index.js';
+import * as sameview from '../index.js';
 import { builtInModule, isBuiltIn } from '../load/built-in-modules.js';
 import { type ModuleFactory, runModules } from '../load/link.js';
 import { jsonModule, moduleGraph } from '../load/module-graph.js';

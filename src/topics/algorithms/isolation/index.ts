@@ -20,6 +20,6 @@
  * simply called.
  */
 
-export * from './analyses/index.js';
-export { refuteIsolated, replayIsolated, valenceIsolated } from './isolation/isolate.js';
-export { type Loaded, loadAlgorithm } from './isolation/load/load.js';
+export * from '../analyses/index.js';
+export { refuteIsolated, replayIsolated, valenceIsolated } from './isolate.js';
+export { type Loaded, loadAlgorithm } from './load/load.js';
