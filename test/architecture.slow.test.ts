@@ -1,10 +1,19 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
-import { type Import, imports, importsOf, LAYERS, moduleOf, parse, sources } from './layers.js';
+import {
+  entriesOf,
+  entryOf,
+  type Import,
+  imports,
+  importsOf,
+  LAYERS,
+  parse,
+  sources,
+} from './layers.js';
 
-/** Modules that use no package and nothing of Node. */
-const WITHOUT_PACKAGES: readonly string[] = ['kernel', 'collections', 'text', 'work'];
+/** The code that uses no package and nothing of Node. */
+const WITHOUT_PACKAGES = /^(kernel|support\/(collections|text|work))\b/;
 
 /** What the word "accepted" rests on: the most lines of code, types included. */
 const BUDGETS = [
@@ -14,59 +23,39 @@ const BUDGETS = [
   { what: 'Byzantine proofs', folders: ['kernel/byzantine/'], most: 120 },
 ];
 
-test('every module is in one layer', () => {
-  const modules = new Set([...sources.keys()].map(moduleOf));
-  expect([...modules].sort()).toEqual(LAYERS.flat().sort());
+test('every entry of an ordered folder is in one layer', () => {
+  for (const folder of Object.keys(LAYERS)) {
+    const entries = new Set([...sources.keys()].flatMap((file) => entryOf(folder, file) ?? []));
+    expect([...entries].sort()).toEqual(entriesOf(folder).toSorted());
+  }
 });
 
-test('a module imports only from lower layers', () => {
+test('each folder imports only from those above it in the tree', () => {
   const wrong = imports.filter((it) => !isAllowed(it));
   expect(imports.length).toBeGreaterThan(sources.size);
   expect(wrong.map(({ file, target }) => `${file} imports ${target}`)).toEqual([]);
 });
 
-test('inside lower-bound, every folder has a layer, and imports only from lower ones', () => {
-  const folders = (
-    'link chain read write requirements faults generate similarity-graph connect statements ' +
-    'check levels proof byzantine set-agreement index.ts'
-  ).split(' ');
-  const levelOf = (file: string) =>
-    folders.findLastIndex((it) => `${file}/`.startsWith(`lower-bound/${it}/`));
-  const own = imports.filter(({ file }) => moduleOf(file) === 'lower-bound');
-  expect(own.filter(({ file }) => levelOf(file) < 0)).toEqual([]);
-  expect(own.filter(({ file, target }) => levelOf(target) > levelOf(file))).toEqual([]);
+test('a topic’s logic imports no reports, pages or commands', () => {
+  const isOutput = (file: string) =>
+    /^(topics\/[^/]+\/)?(report|page|explorer|scenario|commands)\//.test(file);
+  const logic = imports.filter(({ file }) => /^topics\/(?!teaching)/.test(file) && !isOutput(file));
+  expect(logic.length).toBeGreaterThan(1000);
+  expect(logic.filter(({ target }) => isOutput(target))).toEqual([]);
 });
 
-describe('inside refute', () => {
-  /**
-   * Lowest first, as in `src/topics/algorithms/analyses/index.ts`. Its own files and `solve` are on
-   * top.
-   */
-  const FOLDERS = (
-    'algorithm messages bundled runtime adversary search plain-runs counterexample stages plan ' +
-    'valence'
-  ).split(' ');
-  const own = imports.filter(({ file }) => moduleOf(file) === 'refute');
-  const levelOf = (file: string): number => {
-    const [, folder, rest] = file.split('/');
-    if (folder === 'solve') return FOLDERS.length + 1;
-    return rest === undefined ? FOLDERS.length : FOLDERS.indexOf(folder!);
-  };
-
-  test('every folder has a layer, and imports only from lower ones', () => {
-    expect(own.filter(({ file }) => levelOf(file) < 0)).toEqual([]);
-    const inner = own.filter(({ target }) => moduleOf(target) === 'refute');
-    expect(inner.filter(({ file, target }) => levelOf(target) > levelOf(file))).toEqual([]);
-  });
-
+describe('in the code that tests algorithms', () => {
   const filesWith = (pattern: RegExp): readonly string[] =>
     [...sources].flatMap(([file, { text }]) =>
-      moduleOf(file) === 'refute' && pattern.test(text) ? file : [],
+      /^topics\/algorithms\/(algorithm|engine|analyses)\//.test(file) && pattern.test(text)
+        ? file
+        : [],
     );
 
-  test('no folder in a layer above adversary/ reads the Byzantine settings directly', () => {
+  test('nothing that builds on adversary/ reads the Byzantine settings directly', () => {
     const asking = filesWith(/\b(isByzantine|hasSignatures|forgeOf)\(/);
-    expect(asking.filter((file) => levelOf(file) > FOLDERS.indexOf('adversary'))).toEqual([]);
+    expect(asking.length).toBeGreaterThan(0);
+    expect(asking.filter((file) => !/\/(algorithm|runtime|adversary)\//.test(file))).toEqual([]);
   });
 
   test('only plan/verdict.ts creates a "proven" result', () => {
@@ -80,23 +69,6 @@ describe('inside refute', () => {
   });
 });
 
-test('the code for the proof imports nothing about algorithms, logs, recovery or exercises', () => {
-  const words =
-    'refute isolation algorithm valence replicat\\w+ recover\\w* log spans trace exercises';
-  const otherSubject = new RegExp(`\\b(${words.replaceAll(' ', '|')})[/.]`);
-  // `explore/choose-page.ts` chooses among the subjects, so the proof's page starts below it.
-  const commands = ['check', 'expand', 'generate', 'draw', 'explore/proof-page'];
-  const reached = new Set(commands.map((it) => `commands/${it}.ts`));
-  const crossing: Import[] = [];
-  for (const file of reached)
-    for (const it of imports.filter((one) => one.file === file && sources.has(one.target)))
-      if (otherSubject.test(it.target)) crossing.push(it);
-      else reached.add(it.target);
-  expect(crossing).toEqual([
-    { file: 'commands/chain/problem-chain.ts', target: 'similarity/problem-search/search.ts' },
-  ]);
-});
-
 test('whatever a person types goes to one parser of executions', () => {
   const calling = (name: string) =>
     [...sources].flatMap(([file, { text }]) => (text.includes(` ${name}(`) ? file : [])).sort();
@@ -105,12 +77,14 @@ test('whatever a person types goes to one parser of executions', () => {
   expect(calling('parseTextbookName')).toEqual(notation('parse-pattern', 'textbook-name'));
   // These read the plain notation that sameview writes itself.
   const own = ['explorer/embedded-chain.ts', 'proof/check/shard/read.ts'];
-  expect(calling('parseExecution')).toEqual([...own, ...notation('notation', 'parse')]);
+  expect(calling('parseExecution')).toEqual([...own, ...notation('notation', 'parse')].sort());
 });
 
-test('src/commands does not import Node’s file, stream or process modules', () => {
+test('no command imports Node’s file, stream or process modules', () => {
   const isOutside = /^node:(fs|child_process|tty|process|stream)/;
-  const own = imports.filter(({ file }) => moduleOf(file) === 'commands');
+  const own = imports.filter(({ file }) =>
+    /^(commands|topics\/[^/]+\/commands|app\/program)\//.test(file),
+  );
   expect(own.filter(({ target }) => isOutside.test(target))).toEqual([]);
 });
 
@@ -180,14 +154,17 @@ describe('the architecture checks detect', () => {
   });
 
   test.each([
-    ['lower-bound/a.ts', 'kernel/a.ts', true],
-    ['kernel/a.ts', 'lower-bound/a.ts', false],
+    ['proof/a.ts', 'kernel/a.ts', true],
+    ['similarity/a.ts', 'proof/a.ts', false],
     ['kernel/a.ts', 'kernel/b.ts', true],
-    ['kernel/a.ts', 'text/a.ts', false],
+    ['kernel/a.ts', 'support/text/a.ts', false],
     ['kernel/a.ts', 'node:fs', false],
-    ['input/a.ts', 'node:buffer', true],
-    ['lower-bound/a.ts', 'replication/a.ts', false],
-    ['index.ts', 'cli/a.ts', false],
+    ['support/input/a.ts', 'node:buffer', true],
+    ['commands/a.ts', 'topics/replication/a.ts', false],
+    ['topics/replication/a.ts', 'topics/algorithms/a.ts', false],
+    ['topics/teaching/a.ts', 'topics/algorithms/a.ts', true],
+    ['topics/teaching/a.ts', 'app/cli/a.ts', false],
+    ['proof/read/a.ts', 'proof/check/a.ts', false],
     ['elsewhere/a.ts', 'kernel/a.ts', false],
   ])('whether the layer order allows %s to import %s', (file, target, isRight) => {
     expect(isAllowed({ file, target })).toBe(isRight);
@@ -215,15 +192,13 @@ describe('the architecture checks detect', () => {
 });
 
 function isAllowed({ file, target }: Import): boolean {
-  const [from, to] = [moduleOf(file), moduleOf(target)];
-  if (!target.endsWith('.ts')) return !WITHOUT_PACKAGES.includes(from);
-  return from === to || layerOf(to) < layerOf(from);
-}
-
-/** From 0; a module that is in no plan is in none. */
-function layerOf(module: string): number {
-  const layer = LAYERS.findIndex((modules) => modules.includes(module));
-  return layer < 0 ? Number.NaN : layer;
+  if (!target.endsWith('.ts')) return !WITHOUT_PACKAGES.test(file);
+  return Object.entries(LAYERS).every(([folder, layers]) => {
+    const from = entryOf(folder, file);
+    const to = entryOf(folder, target);
+    const layerOf = (entry: string) => layers.findIndex((it) => it.split(' ').includes(entry));
+    return from === undefined || to === undefined || from === to || layerOf(to) < layerOf(from);
+  });
 }
 
 /** The types that a file declares itself and exports; an export from another file is the same. */

@@ -9,23 +9,55 @@ const SRC = fileURLToPath(new URL('../src', import.meta.url));
 const PACKAGE = JSON.parse(readFileSync(join(SRC, '../package.json'), 'utf8'));
 
 /**
- * The layers, the lowest first. A module is a folder or a file directly in `src`. It imports from
- * lower layers only. `docs/explanation/architecture.md` says what is in each.
+ * The entries of each folder of `src` that has an order. An entry imports only from earlier ones,
+ * so two entries that a space separates do not import each other. See `src/README.md`.
  */
-export const LAYERS: readonly (readonly string[])[] = [
-  ['kernel', 'collections', 'text', 'random', 'work'],
-  ['input'],
-  ['events', 'model'],
-  ['lower-bound', 'rollback-recovery', 'replication'],
-  ['refute', 'draw', 'editor'],
-  ['isolation'],
-  ['report'],
-  ['explorer', 'language-server'],
-  ['exercises'],
-  ['scenario', 'compat'],
-  ['commands'],
-  ['cli', 'playground', 'testing', 'index'],
-];
+export const LAYERS: Readonly<Record<string, readonly string[]>> = {
+  '': [
+    'kernel',
+    'support',
+    'model',
+    'similarity',
+    'proof',
+    'draw',
+    'report',
+    'explorer scenario',
+    'commands',
+    'topics',
+    'app',
+    'index.ts',
+  ],
+  'support/': ['collections text random.ts work.ts', 'input'],
+  'similarity/': ['link', 'chain', 'generate graph problem-search', 'connect'],
+  'proof/': [
+    'read',
+    'write requirements',
+    'faults',
+    'statements',
+    'check',
+    'levels lemmas byzantine set-agreement',
+    'index.ts',
+  ],
+  'topics/': ['algorithms replication rollback-recovery', 'teaching'],
+  'topics/algorithms/': [
+    'algorithm',
+    'engine',
+    'analyses',
+    'isolation',
+    'report',
+    'page',
+    'commands',
+  ],
+  'topics/algorithms/engine/': ['runtime', 'adversary', 'search', 'plain-runs', 'counterexample'],
+  'topics/algorithms/analyses/': [
+    'stages',
+    'plan',
+    'valence refute.ts explanation.ts failure-after.ts',
+    'replay.ts solve',
+    'index.ts',
+  ],
+  'app/': ['program language-server step-page', 'cli playground library'],
+};
 
 /** A file of `src` imports another one, or a package; paths begin in `src`. */
 export interface Import {
@@ -49,9 +81,14 @@ export function parse(file: string, text: string): ts.SourceFile {
   return ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
 }
 
-/** The folder directly in `src`, or the name of a file that stands there itself. */
-export function moduleOf(file: string): string {
-  return file.replace(/\.ts$/, '').split('/')[0]!;
+/** The entry of `folder` that holds a file, or undefined if the file is elsewhere. */
+export function entryOf(folder: string, file: string): string | undefined {
+  return file.startsWith(folder) ? file.slice(folder.length).split('/')[0] : undefined;
+}
+
+/** The entries of a folder in `LAYERS`, in their order. */
+export function entriesOf(folder: string): readonly string[] {
+  return LAYERS[folder]!.flatMap((layer) => layer.split(' '));
 }
 
 /** The imports in a piece of a source file, in any form: also those of types, and later ones. */

@@ -16,21 +16,16 @@
  *   step-check.ts  takes one step at a time to links.ts, gaps.ts and the requirements
  *   status.ts      decides the gaps, and says whether the file is a proof, a sketch or rejected
  *
- * README.md says where to add a requirement, a strategy or a failure model.
- * Each folder imports only from those below it:
+ * README.md says where to add a requirement. Each folder imports only from those above it:
  *
- *   set-agreement/, byzantine/, proof/  the other kinds of proof, each with its own format
- *   levels/            a chain as a recursion, for figures and the explorer
- *   check/             the way from a text to its verdict, with threads and shards
- *   statements/        turns definitions and statements into steps: instances, a graph and a path
- *   connect/           decides ≈, and finds the chains that fill gaps
- *   similarity-graph/  searches all executions of a model
- *   generate/          the constructions of chains
- *   faults/            what can be wrong with a chain, and its wording
- *   requirements/      what a user may require besides valid links
- *   write/             text, JSON and Coq
- *   read/              turns text and JSON into steps
- *   chain/, link/      what a chain and a link are: `Chain`, `Derivation`, changes and names
+ *   read/           turns text and JSON into steps
+ *   write/          text, JSON and Coq
+ *   requirements/   what a user may require besides valid links
+ *   faults/         what can be wrong with a chain, and its wording
+ *   statements/     turns definitions and statements into steps: instances, a graph and a path
+ *   check/          the way from a text to its verdict, with threads and shards
+ *   levels/         a chain as a recursion, for figures and the explorer
+ *   lemmas/, byzantine/, set-agreement/  the other kinds of proof, each with its own format
  */
 
 export type {

@@ -1,22 +1,17 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { layerMap, SUBJECTS } from '../../tools/pictures/layer-map.js';
 import { ROOT } from '../folder.js';
-import { LAYERS } from '../layers.js';
+import { entriesOf } from '../layers.js';
 
 const page = readFileSync(`${ROOT}docs/explanation/architecture.md`, 'utf8');
+const tree = readFileSync(`${ROOT}src/README.md`, 'utf8');
 
-test('the map has every module under one subject (npm run docs draws it)', async () => {
-  expect(Object.values(SUBJECTS).flat().sort()).toEqual(LAYERS.flat().sort());
-  await expect(layerMap()).toMatchFileSnapshot(`${ROOT}docs/pictures/modules.svg`);
-});
-
-test('the architecture page gives the source of every entry point', () => {
+test('src/README.md gives the source of every entry point', () => {
   const { exports } = JSON.parse(readFileSync(`${ROOT}package.json`, 'utf8'));
   const sources = Object.entries<{ default?: string }>(exports).flatMap(([path, it]) =>
     it.default ? [[`sameview${path.slice(1)}`, it.default.replace(/^.\/dist\/|\.js$/g, '')]] : [],
   );
-  const rows = [...page.matchAll(/^\| `(sameview\S*)` +\| `(\S+)\.ts`/gm)];
+  const rows = [...tree.matchAll(/^\| `(sameview\S*)` +\| `(\S+)\.ts`/gm)];
   expect(rows.map(([, ...cells]) => cells)).toEqual(sources);
 });
 
@@ -26,11 +21,12 @@ test('the core files on the architecture page are the checker and files that it 
   expect(names.filter((it) => !checker.includes(`/${it}.js'`))).toEqual(['checker']);
 });
 
-test('the architecture page has a table row for every module', () => {
-  const modules = [...page.matchAll(/^\| `([a-z-]+)(?:\/|\.ts)` +\| [A-Z]/gm)].map(
-    ([, module]) => module,
-  );
-  expect(modules).toEqual(LAYERS.flat());
+test('src/README.md lists the folders in the order that the imports follow', () => {
+  const expected = entriesOf('').flatMap((entry) => [
+    entry,
+    ...(['topics', 'app'].includes(entry) ? entriesOf(`${entry}/`) : []),
+  ]);
+  expect(tree.match(/(?<=^ *)[a-z.-]+(?=\/? {2,}\S)/gm)).toEqual(expected);
 });
 
 test('every path in CONTRIBUTING.md and in the recipes that it links to exists', () => {

@@ -9,20 +9,17 @@
  *   policy.ts       the order in which things are tried, with every restart and fallback
  *   verdict.ts      what "proven" needs, and when a proof is conditional
  *
- * Each folder imports only from those below it:
+ * The folders here, and those of `../engine/`, import only from those above them:
  *
- *   solve/           finds a chain or an algorithm for a problem, and has it checked
- *   valence/         which values can still be decided from each configuration
- *   plan/            the loop, the policy and the verdict
- *   stages/          one file per method: the chain, the merged search, one execution at a time
- *   counterexample/  shrinks a failing execution and finds its cause
- *   plain-runs/      compares a search's results with real processes that share nothing
- *   search/          the model checker, and the tables in which it stores the algorithm's steps
- *   adversary/       what may fail in each failure model, with forgeries in `byzantine/`
- *   runtime/         the interface of a language, the simulator, and the watch on module state
- *   bundled/         the algorithms that ship with sameview
- *   messages/        takes messages apart: their forms, mixtures, damage and signatures
- *   algorithm/       the interface that users implement, its properties, and its faults
+ *   engine/runtime/         the interface of a language, the simulator, and module state
+ *   engine/adversary/       what may fail in each failure model, with forgeries in `byzantine/`
+ *   engine/search/          the model checker, and its tables of the algorithm's steps
+ *   engine/plain-runs/      compares a search's results with real processes that share nothing
+ *   engine/counterexample/  shrinks a failing execution and finds its cause
+ *   stages/                 one file per method, such as the chain or the merged search
+ *   plan/                   the loop, the policy and the verdict
+ *   valence/                which values can still be decided from each configuration
+ *   solve/                  finds a chain or an algorithm for a problem, and has it checked
  */
 
 export type {
