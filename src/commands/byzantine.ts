@@ -17,9 +17,9 @@ import { CommandError, usageError } from './framework/command-error.js';
 import { assertApplicable } from './framework/declare/option-rules.js';
 import type { InputFile } from './framework/input/input.js';
 import { FORMATS } from './generate/options.js';
-import { modelOf } from './options/model.js';
+import { modelOf } from './model/model-of.js';
+import { type QuestionOptions, windowsValidity } from './model/question.js';
 import { formatOf } from './options/output.js';
-import { type QuestionOptions, windowsValidity } from './options/problem.js';
 
 /*
  * Byzantine failures in generate, check, draw and explore. These proofs use windows instead of a

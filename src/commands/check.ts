@@ -16,11 +16,11 @@ import { ALL_BUT_CHAIN_FILES } from './framework/declare/subjects.js';
 import type { Context } from './framework/host/context.js';
 import { unreadable } from './framework/host/files.js';
 import type { InputFile } from './framework/input/input.js';
+import type { OrByzantine } from './model/model-of.js';
 import { claimOption, whyOption } from './options/claim.js';
 import {
   failuresOrByzantineOption,
   faultyOption,
-  type OrByzantine,
   processesOption,
   roundsOption,
   valuesOption,

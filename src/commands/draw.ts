@@ -15,13 +15,12 @@ import { option, pathArgument, withTraits } from './framework/declare/option.js'
 import { OWN_FACTS } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
 import { exists } from './framework/host/files.js';
+import { asChainOptions, modelOf, type OrByzantine } from './model/model-of.js';
+import { assertTextbookAnswers, withRequiredProblem } from './model/question.js';
 import {
-  asChainOptions,
   cleanCrashError,
   failuresOrByzantineOption,
   faultyOption,
-  modelOf,
-  type OrByzantine,
   processesOption,
   roundsOption,
   valuesOption,
@@ -29,7 +28,7 @@ import {
 import { firstOption } from './options/naming.js';
 import { parseBigInt } from './options/number.js';
 import { withExecutionStyle, withPicture } from './options/picture.js';
-import { assertTextbookAnswers, withQuestion, withRequiredProblem } from './options/problem.js';
+import { withQuestion } from './options/problem.js';
 import { strategyOption } from './options/strategy.js';
 import { isChain } from './proof/chain-argument.js';
 

@@ -10,19 +10,19 @@ import { type HelpExample, withExamples } from './framework/declare/examples.js'
 import { pathArgument, withTraits } from './framework/declare/option.js';
 import { DIAGNOSTICS, OWN_FACTS, selected } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
+import type { ModelOptions, OrByzantine } from './model/model-of.js';
+import type { QuestionOptions } from './model/question.js';
 import { type ExecutionOptions, withExecutions } from './options/chain.js';
 import {
   failuresOrByzantineOption,
   faultyOption,
-  type ModelOptions,
-  type OrByzantine,
   processesOption,
   roundsOption,
   valuesOption,
 } from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { formatOf, formatOption, outputOption } from './options/output.js';
-import { type QuestionOptions, withQuestion } from './options/problem.js';
+import { withQuestion } from './options/problem.js';
 import { findProof } from './proof/find-proof.js';
 
 const FORMATS = ['chain', 'json', 'ndjson'] as const;

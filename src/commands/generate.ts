@@ -7,6 +7,7 @@ import type { Content } from '../report/answer.js';
 import { STRATEGY_NAMES } from '../similarity/generate/strategy.js';
 import { chainText } from './chain/chain-text.js';
 import { generatedChain, hasProofWithLemmas } from './chain/generated-chain.js';
+import { assertBuilt } from './chain/strategy-chain.js';
 import { usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
@@ -15,26 +16,24 @@ import { assertApplicable } from './framework/declare/option-rules.js';
 import { OWN_FACTS } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
 import { FORMATS, type GenerateOptions } from './generate/options.js';
-import { assertBuilt, withExecutions } from './options/chain.js';
+import { asChainOptions, modelOf, type OrByzantine } from './model/model-of.js';
+import {
+  assertSimplicesAnswer,
+  assertTextbookAnswers,
+  withRequiredProblem,
+} from './model/question.js';
+import { withExecutions } from './options/chain.js';
 import {
   agreementOption,
-  asChainOptions,
   failuresOrByzantineOption,
   faultyOption,
-  modelOf,
-  type OrByzantine,
   processesOption,
   roundsOption,
   valuesOption,
 } from './options/model.js';
 import { numberBetween } from './options/number.js';
 import { formatOf, formatOption, outputOption } from './options/output.js';
-import {
-  assertSimplicesAnswer,
-  assertTextbookAnswers,
-  withQuestion,
-  withRequiredProblem,
-} from './options/problem.js';
+import { withQuestion } from './options/problem.js';
 import { shardOption } from './options/shard.js';
 import { proofAsJson } from './proof/proof-json.js';
 

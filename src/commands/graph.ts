@@ -23,13 +23,9 @@ import { option } from './framework/declare/option.js';
 import { reportFields } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
 import { performWithinLimit } from './framework/host/perform.js';
+import { type AlgorithmModelOptions, algorithmModelOf, modelArguments } from './model/model-of.js';
 import { type FigureNameOptions, figureNames } from './options/figure-names.js';
-import {
-  type AlgorithmModelOptions,
-  algorithmModelOf,
-  modelArguments,
-  withModel,
-} from './options/model.js';
+import { withModel } from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { parseWholeNumber } from './options/number.js';
 import { formatOf, jsonOption } from './options/output.js';

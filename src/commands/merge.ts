@@ -17,8 +17,8 @@ import type { Context } from './framework/host/context.js';
 import { type Files, reasonOf, unreadable } from './framework/host/files.js';
 import { perform } from './framework/host/perform.js';
 import { openFile } from './framework/input/input.js';
+import { modelArguments } from './model/model-of.js';
 import { claimOption, whyOption } from './options/claim.js';
-import { modelArguments } from './options/model.js';
 import { reporterOption } from './reporters/report.js';
 
 const EXAMPLES: readonly HelpExample[] = [

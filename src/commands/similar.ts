@@ -14,12 +14,13 @@ import { CommandError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { type ResultOf, reportFields } from './framework/declare/result.js';
+import { type QuestionOptions, withRequiredProblem } from './model/question.js';
 import { type ExecutionArgument, modelFor, parseArguments } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { jsonOption } from './options/output.js';
-import { type QuestionOptions, withQuestion, withRequiredProblem } from './options/problem.js';
+import { withQuestion } from './options/problem.js';
 
 const HELP = `
 Without -f, the smallest model that contains both executions is used.

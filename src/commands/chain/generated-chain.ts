@@ -4,9 +4,9 @@ import { isBinaryCrashModel } from '../../model/variant.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { notBuilt, type Strategy } from '../../similarity/generate/strategy.js';
 import type { Context } from '../framework/host/context.js';
-import { assertBuilt, chainFor } from '../options/chain.js';
-import { type ModelOptions, modelOf } from '../options/model.js';
-import { type ChainQuestion, unanswered, withRequiredProblem } from '../options/problem.js';
+import { type ModelOptions, modelOf } from '../model/model-of.js';
+import { type ChainQuestion, unanswered, withRequiredProblem } from '../model/question.js';
+import { assertBuilt, chainFor } from './strategy-chain.js';
 
 /** The options that select a generated chain. */
 export interface GeneratorOptions extends ModelOptions, ChainQuestion {

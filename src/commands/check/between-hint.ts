@@ -4,7 +4,7 @@ import { formatNamed } from '../../model/notation/notation.js';
 import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { shellWord, type UserShell } from '../../support/text/shell.js';
-import { modelArguments } from '../options/model.js';
+import { modelArguments } from '../model/model-of.js';
 
 /** Whether `generate --between` searches the model within seconds. */
 function isQuickToSearch({ n, f, rounds, failures = 'crash', values = 2 }: Model): boolean {

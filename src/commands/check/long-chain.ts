@@ -7,7 +7,7 @@ import { abbreviated } from '../../support/text/count.js';
 import { type GeneratorOptions, hasProofWithLemmas } from '../chain/generated-chain.js';
 import type { Context } from '../framework/host/context.js';
 import { openFile } from '../framework/input/input.js';
-import { modelOf } from '../options/model.js';
+import { modelOf } from '../model/model-of.js';
 import type { CheckOptions } from './options.js';
 import { check as checkProofFile } from './proof-file.js';
 

@@ -6,7 +6,7 @@ import type { Answer } from '../../report/answer.js';
 import type { Strategy } from '../../similarity/generate/strategy.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
-import type { ModelOptions } from '../options/model.js';
+import type { ModelOptions } from '../model/model-of.js';
 import type { RequirementOptions } from '../options/requirements.js';
 import type { Reporter } from '../reporters/report.js';
 

@@ -1,7 +1,7 @@
 import { readProof } from '../../proof/lemmas/format/read.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
-import { assertTextbookAnswers } from '../options/problem.js';
+import { assertTextbookAnswers } from '../model/question.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
 import type { CheckFile } from './options.js';
 import { saveResult } from './result-file.js';

@@ -8,7 +8,7 @@ import { simplicesAnswer } from '../../report/set-agreement/conclusion.js';
 import { type Diagnostic, diagnosticOf, type Position } from '../../support/input/diagnostic.js';
 import { grouped } from '../../support/text/count.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
-import { assertSimplicesAnswer } from '../options/problem.js';
+import { assertSimplicesAnswer } from '../model/question.js';
 import type { CheckFile } from './options.js';
 
 /** This many views and faces take a few gigabytes. */

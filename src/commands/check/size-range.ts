@@ -6,7 +6,7 @@ import { MAX_LINE_BYTES, tooLong } from '../../support/input/lines.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { CommandError } from '../framework/command-error.js';
 import type { InputFile } from '../framework/input/input.js';
-import type { OrByzantine } from '../options/model.js';
+import type { OrByzantine } from '../model/model-of.js';
 import { processCount } from '../options/number.js';
 import type { FoundProof } from '../proof/find-proof.js';
 import type { CheckOptions } from './options.js';

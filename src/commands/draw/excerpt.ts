@@ -21,10 +21,10 @@ import {
   MAX_EXECUTIONS,
   tooManyExecutions,
 } from '../framework/output/drawable.js';
+import type { AlgorithmModelOptions } from '../model/model-of.js';
+import { assertSameProblem, withRequiredProblem } from '../model/question.js';
 import { modelFor, parseArguments } from '../options/execution.js';
 import { inferredModel } from '../options/inferred-model.js';
-import type { AlgorithmModelOptions } from '../options/model.js';
-import { assertSameProblem, withRequiredProblem } from '../options/problem.js';
 import { modelRequirements } from '../options/requirements.js';
 import { placeName } from './named.js';
 import type { DrawOptions, GivenOptions } from './options.js';

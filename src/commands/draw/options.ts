@@ -10,10 +10,10 @@ import type { PictureFormat } from '../../report/figure-content/render.js';
 import type { Strategy } from '../../similarity/generate/strategy.js';
 import type { Names } from '../../support/text/names.js';
 import { usageError } from '../framework/command-error.js';
+import type { ModelOptions } from '../model/model-of.js';
+import type { QuestionOptions } from '../model/question.js';
 import { figureNames } from '../options/figure-names.js';
-import type { ModelOptions } from '../options/model.js';
 import type { PictureSize } from '../options/picture.js';
-import type { QuestionOptions } from '../options/problem.js';
 
 export interface DrawOptions
   extends Omit<Partial<ModelOptions>, 'values'>,

@@ -1,8 +1,8 @@
 import type { GeneratedChain } from '../../explorer/subject/subject.js';
 import type { Strategy } from '../../similarity/generate/strategy.js';
+import type { ModelOptions } from '../model/model-of.js';
+import type { QuestionOptions } from '../model/question.js';
 import type { FigureNameOptions } from '../options/figure-names.js';
-import type { ModelOptions } from '../options/model.js';
-import type { QuestionOptions } from '../options/problem.js';
 
 /** The options of a page that shows a proof. */
 export interface ProofPageOptions

@@ -21,14 +21,13 @@ import { CommandError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
-import { figureNames } from '../options/figure-names.js';
-import type { OrByzantine } from '../options/model.js';
-import { modelOf } from '../options/model.js';
+import { modelOf, type OrByzantine } from '../model/model-of.js';
 import {
   assertSameProblem,
   assertTextbookAnswers,
   withRequiredProblem,
-} from '../options/problem.js';
+} from '../model/question.js';
+import { figureNames } from '../options/figure-names.js';
 import { modelRequirements } from '../options/requirements.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
 import type { FoundProof } from '../proof/find-proof.js';

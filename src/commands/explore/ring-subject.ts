@@ -4,7 +4,7 @@ import { statedProblem } from '../../model/problem/question.js';
 import { windowsConclusion } from '../../proof/byzantine/explain.js';
 import { ringOf, windowsOf } from '../byzantine.js';
 import type { InputFile } from '../framework/input/input.js';
-import type { OrByzantine } from '../options/model.js';
+import type { OrByzantine } from '../model/model-of.js';
 import type { ProofPageOptions } from './proof-options.js';
 
 /** The page for the proof that Byzantine agreement needs n > 3f. @throws CommandError */

@@ -6,7 +6,7 @@ import { writeProof } from '../../proof/lemmas/format/write.js';
 import { GrowingBuffer, readableText } from '../../support/input/bytes.js';
 import { Input } from '../../support/input/input.js';
 import { shellWord } from '../../support/text/shell.js';
-import { modelArguments } from '../options/model.js';
+import { modelArguments } from '../model/model-of.js';
 import { modelRequirements } from '../options/requirements.js';
 import type { ProofPageOptions } from './proof-options.js';
 

@@ -14,10 +14,10 @@ import { chainText } from '../chain/chain-text.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
-import { modelOf, type OrByzantine } from '../options/model.js';
+import { modelOf, type OrByzantine } from '../model/model-of.js';
+import { withRequiredProblem } from '../model/question.js';
+import { parseEndpoint } from '../options/execution.js';
 import { formatOf } from '../options/output.js';
-import { withRequiredProblem } from '../options/problem.js';
-import { parseEndpoint } from '../options/requirements.js';
 import { FORMATS, type GenerateOptions } from './options.js';
 
 /**

@@ -1,8 +1,8 @@
 import type { Shard } from '../../proof/check/shard/shard.js';
 import type { Strategy } from '../../similarity/generate/strategy.js';
+import type { ModelOptions } from '../model/model-of.js';
+import type { QuestionOptions } from '../model/question.js';
 import type { ExecutionOptions } from '../options/chain.js';
-import type { ModelOptions } from '../options/model.js';
-import type { QuestionOptions } from '../options/problem.js';
 
 /** Everything that `generate` can write, the default first. */
 export const FORMATS = ['chain', 'json', 'ndjson', 'coq', 'proof', 'proof-json'] as const;

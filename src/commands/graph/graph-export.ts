@@ -9,7 +9,7 @@ import { type SimilarityGraph, similarityGraph } from '../../similarity/graph/si
 import type { Names } from '../../support/text/names.js';
 import type { Work } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
-import { modelArguments } from '../options/model.js';
+import { modelArguments } from '../model/model-of.js';
 
 /**
  * Exports a similarity graph in the given format.

@@ -1,11 +1,6 @@
 import type { Command, OptionValues } from '@commander-js/extra-typings';
-import type { Model } from '../../kernel/model/model.js';
-import type { Chain } from '../../similarity/chain/chain.js';
-import { notBuilt, STRATEGIES, type Strategy } from '../../similarity/generate/strategy.js';
-import { CommandError } from '../framework/command-error.js';
 import { option } from '../framework/declare/option.js';
 import { ALWAYS_WHOLE } from '../framework/declare/subjects.js';
-import { modelArguments } from './model.js';
 import { parseBigInt } from './number.js';
 
 /** Which executions of a chain to write, and whether to include their names. */
@@ -39,19 +34,4 @@ export function withExecutions<A extends unknown[], O extends OptionValues, G ex
       }),
     )
     .addOption(option('--no-names', 'omit execution names', { group: 'chain' }));
-}
-
-/** Builds a strategy's chain. @throws CommandError if the strategy has no chain in this model */
-export function chainFor(strategy: Strategy, model: Model): Chain {
-  assertBuilt(strategy, model);
-  return STRATEGIES[strategy](model);
-}
-
-/** @throws CommandError if the strategy builds no chain in this model */
-export function assertBuilt(strategy: Strategy | 'shortest', model: Model): void {
-  const whyNotBuilt = notBuilt(strategy, model);
-  if (whyNotBuilt === undefined) return;
-  const needsSearch = notBuilt('textbook', model) && !notBuilt('shortest', model);
-  const hint = `search with "sameview generate ${modelArguments(model)} --strategy shortest"`;
-  throw new CommandError(needsSearch ? { ...whyNotBuilt, hint } : whyNotBuilt);
 }

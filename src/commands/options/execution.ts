@@ -1,5 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { isByzantine } from '../../model/failures/adversary.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import type { AlgorithmExecutionFault } from '../../model/failures/failure-kind.js';
@@ -18,7 +19,7 @@ import { count } from '../../support/text/count.js';
 import { visible } from '../../support/text/escape.js';
 import { quote } from '../../support/text/json.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import { type AlgorithmModelOptions, algorithmModelOf } from './model.js';
+import { type AlgorithmModelOptions, algorithmModelOf } from '../model/model-of.js';
 
 /** An execution given as an argument. It has not been checked against a model. */
 export interface ExecutionArgument {
@@ -174,4 +175,21 @@ export function modelFor(
   const fault = executionFault(model, execution);
   if (fault) throw errorAt(fault, model);
   return model;
+}
+
+/** Reads an execution or its name, and checks it against the model if that is complete. */
+export function parseEndpoint(
+  text: string | undefined,
+  source: string,
+  first: number | undefined,
+  model: Partial<Model> = {},
+): Execution | undefined {
+  if (text === undefined) return undefined;
+  const { n, f, rounds } = model;
+  const { execution, errorAt } = parseArgument(text, source, model, first);
+  if (n === undefined || f === undefined || rounds === undefined) return execution;
+  const whole = { ...model, n, f, rounds };
+  const fault = new PackedExecution(whole).load(execution);
+  if (fault) throw errorAt(fault, whole);
+  return execution;
 }

@@ -3,7 +3,7 @@ import { type Failures, MAX_ROUNDS } from '../../kernel/model/model.js';
 import { failureFields } from '../../model/failures/adversary.js';
 import { FAILURES, failuresOf } from '../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../model/failures/omissions.js';
-import type { AlgorithmModelOptions } from './model.js';
+import type { AlgorithmModelOptions } from '../model/model-of.js';
 
 /** The model options of a command that takes executions, where n is the number of inputs. */
 export type ExecutionModelOptions = Partial<Omit<AlgorithmModelOptions, 'processes'>>;

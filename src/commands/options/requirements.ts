@@ -1,17 +1,16 @@
 import type { Command, OptionValues } from '@commander-js/extra-typings';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { readExecution } from '../../proof/read/execution.js';
 import type { ChainRequest, ChainRequirements } from '../../proof/requirements/requirements.js';
 import { Reading } from '../../support/input/reading.js';
 import { option, withTraits } from '../framework/declare/option.js';
 import { ALL_BUT_CHAIN_FILES } from '../framework/declare/subjects.js';
-import { parseArgument } from './execution.js';
-import { type ModelOptions, modelOf } from './model.js';
+import { type ModelOptions, modelOf } from '../model/model-of.js';
+import { type QuestionOptions, requiredProblem } from '../model/question.js';
+import { parseEndpoint } from './execution.js';
 import { firstOption } from './naming.js';
 import { parseWholeNumber } from './number.js';
-import { type QuestionOptions, requiredProblem } from './problem.js';
 
 /** Command-line requirements on a chain, besides its model and its claim. */
 export interface RequirementOptions extends QuestionOptions {
@@ -101,21 +100,4 @@ function requiredModel(options: Partial<ModelOptions>): Partial<Model> | undefin
     ([, value]) => value !== undefined,
   );
   return given.length === 0 ? undefined : Object.fromEntries(given);
-}
-
-/** Reads an execution or its name, and checks it against the model if that is complete. */
-export function parseEndpoint(
-  text: string | undefined,
-  source: string,
-  first: number | undefined,
-  model: Partial<Model> = {},
-): Execution | undefined {
-  if (text === undefined) return undefined;
-  const { n, f, rounds } = model;
-  const { execution, errorAt } = parseArgument(text, source, model, first);
-  if (n === undefined || f === undefined || rounds === undefined) return execution;
-  const whole = { ...model, n, f, rounds };
-  const fault = new PackedExecution(whole).load(execution);
-  if (fault) throw errorAt(fault, whole);
-  return execution;
 }

@@ -7,7 +7,7 @@ import type { NotAccepted } from '../../report/chain/check-answer.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
-import { modelOf } from '../options/model.js';
+import { modelOf } from '../model/model-of.js';
 
 /** Checks a proof in a model, one case at a time. `file` is its name in diagnostics. */
 export async function checkProof(

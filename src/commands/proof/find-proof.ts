@@ -5,8 +5,8 @@ import type { Input } from '../../support/input/input.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import { otherCommand } from '../framework/input/other-command.js';
-import { asChainOptions, type ModelOptions, type OrByzantine } from '../options/model.js';
-import type { QuestionOptions } from '../options/problem.js';
+import { asChainOptions, type ModelOptions, type OrByzantine } from '../model/model-of.js';
+import type { QuestionOptions } from '../model/question.js';
 import { openFileOrChain } from './chain-argument.js';
 import { redirectedProof, standardInput } from './standard-input.js';
 

@@ -9,23 +9,22 @@ import { NO_RESULT } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { type Files, unwritable } from '../../../commands/framework/host/files.js';
 import { needsShell } from '../../../commands/framework/host/host.js';
+import { type ModelOptions, modelOf } from '../../../commands/model/model-of.js';
+import {
+  type QuestionOptions,
+  requiredProblem,
+  withRequiredProblem,
+} from '../../../commands/model/question.js';
 import {
   chainFailuresOption,
   faultyOption,
-  type ModelOptions,
-  modelOf,
   processesOption,
   roundsOption,
   valuesOption,
 } from '../../../commands/options/model.js';
 import { firstOption } from '../../../commands/options/naming.js';
 import { outputOption } from '../../../commands/options/output.js';
-import {
-  type QuestionOptions,
-  requiredProblem,
-  withQuestion,
-  withRequiredProblem,
-} from '../../../commands/options/problem.js';
+import { withQuestion } from '../../../commands/options/problem.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { Answer } from '../../../report/answer.js';
 import { readableText } from '../../../support/input/bytes.js';

@@ -1,14 +1,12 @@
 import { type Command, InvalidArgumentError, type OptionValues } from '@commander-js/extra-typings';
 import { usageError } from '../../../commands/framework/command-error.js';
 import { option, pathArgument } from '../../../commands/framework/declare/option.js';
+import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
+import type { QuestionOptions } from '../../../commands/model/question.js';
 import { withCompletions } from '../../../commands/options/completions.js';
-import {
-  type AlgorithmModelOptions,
-  agreementOption,
-  valuesOption,
-} from '../../../commands/options/model.js';
+import { agreementOption, valuesOption } from '../../../commands/options/model.js';
 import { numberBetween, parseWholeNumber } from '../../../commands/options/number.js';
-import { type QuestionOptions, withQuestion } from '../../../commands/options/problem.js';
+import { withQuestion } from '../../../commands/options/problem.js';
 import { FORGES, type Forge, isByzantine } from '../../../model/failures/adversary.js';
 import { bundled } from '../algorithm/bundled/bundled.js';
 import {

@@ -6,9 +6,9 @@ import { option } from '../../../commands/framework/declare/option.js';
 import { DIAGNOSTICS, reportFields } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { needsShell } from '../../../commands/framework/host/host.js';
+import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import { figureNames } from '../../../commands/options/figure-names.js';
 import {
-  type AlgorithmModelOptions,
   algorithmFailuresOption,
   faultyOption,
   processesOption,

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { CommandError } from '../../../commands/framework/command-error.js';
 import { type Context, Interrupted } from '../../../commands/framework/host/context.js';
 import { Supervisor } from '../../../commands/framework/host/perform.js';
-import { modelError } from '../../../commands/options/model.js';
+import { modelError } from '../../../commands/model/model-of.js';
 import type { Unjudged } from '../algorithm/fault.js';
 import type { Limits, SearchProgress } from '../algorithm/limits.js';
 import type { NoModel, Setting } from '../algorithm/setting-model.js';

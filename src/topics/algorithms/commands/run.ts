@@ -11,9 +11,9 @@ import {
 import type { Context } from '../../../commands/framework/host/context.js';
 import { needsShell } from '../../../commands/framework/host/host.js';
 import { readAsOneLine, STDIN } from '../../../commands/framework/input/input.js';
+import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import { parseArguments } from '../../../commands/options/execution.js';
 import {
-  type AlgorithmModelOptions,
   algorithmFailuresOption,
   faultyOption,
   processesOption,

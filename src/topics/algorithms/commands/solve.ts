@@ -5,11 +5,15 @@ import { option } from '../../../commands/framework/declare/option.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { perform } from '../../../commands/framework/host/perform.js';
+import { type AlgorithmModelOptions, algorithmModelOf } from '../../../commands/model/model-of.js';
 import {
-  type AlgorithmModelOptions,
+  modelWithProblem,
+  type QuestionOptions,
+  unanswered,
+} from '../../../commands/model/question.js';
+import {
   agreementOption,
   algorithmFailuresOption,
-  algorithmModelOf,
   faultyOption,
   processesOption,
   roundsOption,
@@ -18,12 +22,7 @@ import { firstOption } from '../../../commands/options/naming.js';
 import { parseWholeNumber } from '../../../commands/options/number.js';
 import { jsonOption } from '../../../commands/options/output.js';
 import { withOptionalPicture } from '../../../commands/options/picture.js';
-import {
-  modelWithProblem,
-  type QuestionOptions,
-  unanswered,
-  withQuestion,
-} from '../../../commands/options/problem.js';
+import { withQuestion } from '../../../commands/options/problem.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { isByzantine } from '../../../model/failures/adversary.js';
 import { failuresOf } from '../../../model/failures/failure-kinds.js';

@@ -4,10 +4,10 @@ import { type HelpExample, withExamples } from '../../../commands/framework/decl
 import { option } from '../../../commands/framework/declare/option.js';
 import { DIAGNOSTICS, reportFields } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
+import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import { parseArguments } from '../../../commands/options/execution.js';
 import { figureNames } from '../../../commands/options/figure-names.js';
 import {
-  type AlgorithmModelOptions,
   algorithmFailuresOption,
   faultyOption,
   processesOption,

@@ -1,12 +1,12 @@
 import { InvalidArgumentError, type Option } from '@commander-js/extra-typings';
+import { chainFor } from '../../../commands/chain/strategy-chain.js';
 import { usageError } from '../../../commands/framework/command-error.js';
 import { option } from '../../../commands/framework/declare/option.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { perform } from '../../../commands/framework/host/perform.js';
-import { chainFor } from '../../../commands/options/chain.js';
+import { type ModelOptions, modelOf } from '../../../commands/model/model-of.js';
 import { withCompletions } from '../../../commands/options/completions.js';
 import { itemsOf } from '../../../commands/options/list.js';
-import { type ModelOptions, modelOf } from '../../../commands/options/model.js';
 import { numberBetween } from '../../../commands/options/number.js';
 import type { Chain } from '../../../similarity/chain/chain.js';
 import { length } from '../../../similarity/chain/derivation.js';

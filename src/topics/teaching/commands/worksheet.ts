@@ -5,12 +5,8 @@ import { type HelpExample, withExamples } from '../../../commands/framework/decl
 import { option, withTraits } from '../../../commands/framework/declare/option.js';
 import { OWN_FACTS } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
-import {
-  faultyOption,
-  modelOf,
-  processesOption,
-  roundsOption,
-} from '../../../commands/options/model.js';
+import { modelOf } from '../../../commands/model/model-of.js';
+import { faultyOption, processesOption, roundsOption } from '../../../commands/options/model.js';
 import {
   firstOption,
   firstProcessOption,

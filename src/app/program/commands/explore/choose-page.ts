@@ -5,7 +5,7 @@ import { assertApplicable } from '../../../../commands/framework/declare/option-
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { type InputFile, openFile, openFor } from '../../../../commands/framework/input/input.js';
 import { assertNoOutputAmong } from '../../../../commands/framework/input/joined-input.js';
-import type { AlgorithmModelOptions, OrByzantine } from '../../../../commands/options/model.js';
+import type { AlgorithmModelOptions, OrByzantine } from '../../../../commands/model/model-of.js';
 import { findProof, proofIn } from '../../../../commands/proof/find-proof.js';
 import { explorerPage } from '../../../../explorer/html.js';
 import { isAdversary } from '../../../../model/failures/adversary.js';

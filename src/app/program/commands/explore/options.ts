@@ -1,4 +1,4 @@
-import type { ModelOptions } from '../../../../commands/options/model.js';
+import type { ModelOptions } from '../../../../commands/model/model-of.js';
 import type { AlgorithmPageOptions } from '../../../../topics/algorithms/commands/explore/options.js';
 import type { LogFileOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
 

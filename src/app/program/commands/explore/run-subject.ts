@@ -3,8 +3,8 @@ import { CommandError, usageError } from '../../../../commands/framework/command
 import { assertApplicable } from '../../../../commands/framework/declare/option-rules.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import type { InputFile } from '../../../../commands/framework/input/input.js';
-import type { OrByzantine } from '../../../../commands/options/model.js';
-import { assertTextbookAnswers } from '../../../../commands/options/problem.js';
+import type { OrByzantine } from '../../../../commands/model/model-of.js';
+import { assertTextbookAnswers } from '../../../../commands/model/question.js';
 import type { PageSubject, SubjectResult } from '../../../../explorer/subject/subject.js';
 import { playStoryFile } from '../../../../topics/replication/commands/story.js';
 import { headerIn } from '../../../../topics/replication/commands/trace-options.js';

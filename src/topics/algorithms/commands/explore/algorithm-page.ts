@@ -1,7 +1,7 @@
 import { CommandError, usageError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
+import type { AlgorithmModelOptions } from '../../../../commands/model/model-of.js';
 import { parseArgument } from '../../../../commands/options/execution.js';
-import type { AlgorithmModelOptions } from '../../../../commands/options/model.js';
 import { explorerPage } from '../../../../explorer/html.js';
 import { generatedChainSubject } from '../../../../explorer/subject/generated-chain.js';
 import type { Execution } from '../../../../kernel/model/execution.js';
