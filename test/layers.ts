@@ -28,7 +28,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'index.ts',
   ],
   'support/': ['collections text random.ts work.ts', 'input'],
-  'similarity/': ['link', 'chain', 'generate graph problem-search', 'connect'],
+  'similarity/': ['similar.ts link', 'chain', 'generate graph problem-search', 'connect'],
   'proof/': [
     'read',
     'write requirements',
@@ -56,7 +56,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'replay.ts solve',
     'index.ts',
   ],
-  'app/': ['program language-server step-page', 'cli playground library'],
+  'app/': ['program language-server step-page', 'cli playground', 'library'],
 };
 
 /** A file of `src` imports another one, or a package; paths begin in `src`. */

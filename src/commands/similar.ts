@@ -1,24 +1,31 @@
 import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
-import { similarity } from '../kernel/chain/similarity.js';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
+import { briefExecution } from '../model/notation/notation.js';
 import { statedProblem } from '../model/problem/question.js';
 import { writtenModel } from '../model/variant.js';
-import type { Answer } from '../report/answer.js';
-import { connectionText, renderComparisons, similarityText } from '../report/chain/similarity.js';
+import type { Answer, Screen } from '../report/answer.js';
+import {
+  connectedText,
+  renderComparisons,
+  separateText,
+  similarityText,
+} from '../report/chain/similarity.js';
+import { viewTable } from '../report/chain/view-table.js';
 import { isConstructive, separation } from '../similarity/connect/critical-round.js';
+import { whyNoProof } from '../similarity/generate/provable.js';
 import { bisect } from '../support/collections/bisect.js';
-import { count } from '../support/text/count.js';
+import { capitalize } from '../support/text/capitalize.js';
 import { visible } from '../support/text/escape.js';
-import { CommandError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
+import { option, pathArgument } from './framework/declare/option.js';
 import { type ResultOf, reportFields } from './framework/declare/result.js';
-import { type QuestionOptions, withRequiredProblem } from './model/question.js';
-import { type ExecutionArgument, modelFor, parseArguments } from './options/execution.js';
-import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
+import { type CompareOptions, type Relations, relationsOf } from './inspect/compare.js';
+import { type InspectedExecutions, inspectedExecutions } from './inspect/executions.js';
 import { withExecutionModel } from './options/model.js';
 import { firstOption } from './options/naming.js';
+import { processNumber } from './options/number.js';
 import { jsonOption } from './options/output.js';
 import { withQuestion } from './options/problem.js';
 
@@ -32,6 +39,7 @@ Exit code: 0 if the executions are similar (~), 1 if not.
 const EXAMPLES: readonly HelpExample[] = [
   ['Find the processes that do not notice a crash', "similar '0000' '0000 p0@1-p3'"],
   ['Compare two executions of the textbook chain', "similar 'alpha^1' 'alpha_1^1' -n 4"],
+  ['Ask about one witness', "similar 'alpha_1^0' 'alpha_2^0' -n 4 -f 2 --process p1"],
   ['Compare a send omission with a receive omission', "similar '0000 p0!1-p3' '0000 p3?1-p0'"],
 ];
 
@@ -40,72 +48,117 @@ const REPORTED = reportFields('similar', 'model', 'witnesses');
 /** A recording has `connected` for its model even if f was assumed, as it had in version 1.4. */
 const RESULT: ResultOf = (answer) => ({ ...REPORTED(answer), ...answer.facts?.() });
 
-export const declare: Declare = (command, _, toAction) => {
+export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Compares two executions. Shows which processes have the same view in both, which are ' +
         'faulty, and where the other views first differ.',
     )
-    .argument(
-      '<execution>',
-      'inputs and failures, such as "0000 p0@1-p3" (p0 crashes in round 1, reaching all but p3)',
+    .addArgument(
+      pathArgument(
+        '<execution>',
+        'inputs and failures, such as "0000 p0@1-p3" (p0 crashes in round 1, reaching all but ' +
+          'p3), a name such as alpha_1^0, or a chain file',
+      ),
     )
-    .argument('<execution>', 'the execution to compare it with');
+    .argument('<execution>', 'the execution to compare it with')
+    .argument('[name]', 'after a file and one of its names: a second name');
   withQuestion(withExecutionModel(baseCommand))
+    .addOption(
+      option(
+        '-p, --process <process>',
+        'ask whether this process is a witness, and show its views',
+        { group: 'output' },
+      ).argParser(processNumber),
+    )
     .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
-    .action(toAction(RESULT, (first, second, options) => similar([first, second], options)));
+    .action(
+      toAction(RESULT, async (first, second, third, options) => {
+        if (third === undefined)
+          return similar(inspectedExecutions([first, second], options), options);
+        const { fileExecutions } = await import('./inspect/file-executions.js');
+        return similar(await fileExecutions(context, [first, second, third], options), options);
+      }),
+    );
 };
 
 /** Longer executions are abbreviated instead of being quoted as typed. */
 const MAX_QUOTED_LENGTH = 320;
 
-interface SimilarOptions extends ExecutionModelOptions, QuestionOptions {
-  readonly first?: number | undefined;
-}
-
-const SOURCES = ['the first execution', 'the second execution'] as const;
-
-function similar(texts: readonly string[], given: SimilarOptions): Answer {
-  const read = parseArguments(texts, SOURCES, { ...given, rounds: given.rounds ?? given.faulty });
-  const [one, other] = read as [ExecutionArgument, ExecutionArgument];
-  const first = one.execution;
-  const second = other.execution;
-  const options = { ...given, ...inferredModel([first, second], given) };
-  const model = withRequiredProblem(modelFor(one, options), options);
-  const { n } = modelFor(other, options);
-  if (n !== model.n) throw sizeMismatchError(model.n, n, SOURCES[1]);
-  const result = similarity(model, first, second);
-  if (result.kind === 'invalid') throw new Error(`an execution was accepted: ${result.fault.code}`);
-  const { witnesses, standings: processes } = result;
-  const notations = read.map((it) => it.notation);
-  const typed = notations.join('').length <= MAX_QUOTED_LENGTH ? notations.map(visible) : undefined;
-  const problem = statedProblem(given.question);
+function similar(inspected: InspectedExecutions, options: CompareOptions): Answer {
+  const { first } = inspected;
+  const relations = relationsOf(inspected, options);
+  const { model, pair, compared, process, connected } = relations;
+  const { witnesses, standings } = compared;
+  const problem = statedProblem(options.question);
   const asked = { ...model, ...(problem && { problem }) };
-  const isSimilar = witnesses.length > 0;
-  const isDecidable = isConstructive(model);
-  const reason = isDecidable ? separation(model, first, second) : undefined;
-  // An inferred f is only the smallest possible one, so "no chain" would answer another question.
-  const isOpen = reason !== undefined && given.faulty === undefined;
-  const connection = isOpen
-    ? connectionWithMoreCrashes(model, first, second)
-    : connectionText(model, reason, options.first);
-  const closure = isDecidable && !isSimilar ? `\n${connection}` : '';
+  const { short, full } = captionsOf(inspected);
+  const text = ({ style }: Screen): string => {
+    const lines = [
+      similarityText(asked, compared, style, first, pair, process),
+      ...(witnesses.length > 0 ? [] : connectionLines(relations, inspected)),
+      '',
+      `  ${short.join(` ${signOf(relations, first)} `)}`,
+      '',
+      renderComparisons(...pair, standings, style, first, full),
+      ...(process === undefined
+        ? []
+        : [viewTable(standings[process]!, model, pair, short, style, first)]),
+    ];
+    return lines.join('\n');
+  };
   return {
-    outcome: isSimilar ? 'holds' : 'fails',
-    text: ({ style }) =>
-      `${similarityText(asked, result, style, options.first, [first, second])}${closure}\n\n` +
-      renderComparisons(first, second, processes, style, options.first, typed),
-    facts: () => (isDecidable ? { connected: reason === undefined } : {}),
+    outcome: relations.similar ? 'holds' : 'fails',
+    text,
+    facts: () => (isConstructive(model) ? { connected: relations.separation === undefined } : {}),
     data: {
-      similar: isSimilar,
-      ...(isDecidable && !isOpen && { connected: reason === undefined }),
+      similar: relations.similar,
+      ...(process !== undefined && { process }),
+      ...(connected !== undefined && { connected }),
       model: writtenModel(model),
       witnesses,
-      processes: processes.map(withLegacyFields),
+      processes: standings.map(withLegacyFields),
     },
   };
+}
+
+/** What the user called each execution, and the same after its notation. */
+function captionsOf({
+  executions,
+  first,
+}: InspectedExecutions): Record<'short' | 'full', readonly string[]> {
+  const isShort = executions.map((it) => it.notation).join('').length <= MAX_QUOTED_LENGTH;
+  const notations = executions.map((it) =>
+    isShort ? visible(it.notation) : briefExecution(it.execution, first),
+  );
+  return {
+    short: executions.map(({ name }, i) => name ?? notations[i]!),
+    full: executions.map(({ name }, i) => notations[i] + (name === undefined ? '' : ` = ${name}`)),
+  };
+}
+
+/** The sign that answers the question, as it would be written in a proof. */
+function signOf({ similar, connected, process, compared }: Relations, first: number): string {
+  const witness = process ?? compared.witnesses[0];
+  if (witness !== undefined) return `${similar ? '~' : '≁'}p${witness + first}`;
+  if (connected === undefined) return '≁';
+  return connected ? '≈' : '≉';
+}
+
+/** Whether a chain connects two executions that are not similar. */
+function connectionLines(
+  { model, pair, connected, separation: reason }: Relations,
+  { first, isInferred }: InspectedExecutions,
+): readonly string[] {
+  if (connected) return [connectedText(model)];
+  if (isInferred) return reason ? [connectionWithMoreCrashes(model, ...pair)] : [];
+  const noProof = whyNoProof(model);
+  return [
+    ...(connected === false ? [separateText(model, reason, first)] : []),
+    ...(noProof ? [`${capitalize(noProof)}.`] : []),
+  ];
 }
 
 /** Names the smallest f that connects two executions. A larger f only adds executions. */
@@ -113,7 +166,7 @@ function connectionWithMoreCrashes(model: Model, from: Execution, to: Execution)
   const connects = (f: number): boolean => separation({ ...model, f }, from, to) === undefined;
   const f = bisect(model.f + 1, model.n - 1, connects);
   return f <= model.n - 2
-    ? connectionText({ ...model, f }, undefined)
+    ? connectedText({ ...model, f })
     : 'Use -f to ask whether a chain of links connects them (≈).';
 }
 
@@ -121,10 +174,4 @@ function connectionWithMoreCrashes(model: Model, from: Execution, to: Execution)
 function withLegacyFields(comparison: ProcessComparison): object {
   const { difference, witness, ...rest } = comparison;
   return { ...rest, difference, parting: difference, witness };
-}
-
-function sizeMismatchError(first: number, second: number, source: string): CommandError {
-  const message = `this execution has ${count(second, 'process')}, but the first has ${first}`;
-  const at = { line: 1, column: 1 };
-  return new CommandError({ code: 'execution.inputs-length', at, message }, source);
 }

@@ -1,23 +1,20 @@
 import type { Model } from '../kernel/model/model.js';
+import { missedSenders } from '../model/missed-senders.js';
+import { briefExecution } from '../model/notation/notation.js';
 import { writtenModel } from '../model/variant.js';
+import { viewOf } from '../model/view.js';
 import type { Answer } from '../report/answer.js';
-import {
-  knownInputs,
-  type ProcessView,
-  processView,
-  renderProcessView,
-} from '../report/chain/process-view.js';
-import { grouped, groupedCount, range } from '../support/text/count.js';
+import { type ProcessView, processView, renderProcessView } from '../report/chain/process-view.js';
+import { grouped, groupedCount } from '../support/text/count.js';
 import { jsonPieces } from '../support/text/json.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
-import { option } from './framework/declare/option.js';
+import { option, pathArgument } from './framework/declare/option.js';
 import { reportFields } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
 import { perform } from './framework/host/perform.js';
-import { modelFor, parseArguments } from './options/execution.js';
-import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
+import { type InspectOptions, inspectedExecutions, processIn } from './inspect/executions.js';
 import { withExecutionModel } from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { processNumber } from './options/number.js';
@@ -30,6 +27,7 @@ Without -f, the smallest model that contains the execution is used.
 const EXAMPLES: readonly HelpExample[] = [
   ['Show every view in an execution with two crashes', "view '0100 p0@1-p3 p1@2'"],
   ["Show only p3's view, over two rounds", "view '0100 p0@1-p3' -r 2 --process p3"],
+  ['Show α|p, as on the slides', "view 'alpha_1^0|p1' -n 4 -f 2"],
   ['Show the views in an execution with omissions', "view '0110 p0!1-p3 p2?1-p1'"],
 ];
 
@@ -37,9 +35,15 @@ export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
       "Shows each process's view, round by round: which messages it receives, which it misses, " +
-        'and which inputs it knows.',
+        'which inputs it knows, and what it learns about the messages that others have missed.',
     )
-    .argument('<execution>', 'inputs and failures, such as "0000 p0@1-p3"');
+    .addArgument(
+      pathArgument(
+        '<execution>',
+        'inputs and failures, such as "0000 p0@1-p3", a name such as alpha_1^0, or a chain file',
+      ),
+    )
+    .argument('[name]', 'after a file: a name that it defines, such as A_{2,0}');
   withExecutionModel(baseCommand)
     .addOption(
       option('-p, --process <process>', 'show only this process, such as p2', {
@@ -50,32 +54,44 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(jsonOption())
     .addHelpText('after', HELP)
     .action(
-      toAction(reportFields('model', 'processes'), (text, options) => view(context, text, options)),
+      toAction(reportFields('model', 'processes'), (argument, name, options) =>
+        view(context, argument, name, options),
+      ),
     );
 };
 
-interface ViewOptions extends ExecutionModelOptions {
+interface ViewOptions extends InspectOptions {
   readonly process?: number | undefined;
-  readonly first?: number | undefined;
 }
 
-async function view(context: Context, text: string, options: ViewOptions): Promise<Answer> {
-  const { first = 0, process: named } = options;
-  const process = named === undefined ? undefined : named - first;
-  const { rounds = options.faulty } = options;
-  const argument = parseArguments([text], ['the execution'], { ...options, rounds })[0]!;
-  const { execution } = argument;
-  const model = modelFor(argument, inferredModel([execution], options));
-  if (process !== undefined && (process < 0 || process >= model.n))
-    throw usageError(`--process ${named}: ${range('process', first, first + model.n - 1)}`);
+async function view(
+  context: Context,
+  argument: string,
+  nameInFile: string | undefined,
+  options: ViewOptions,
+): Promise<Answer> {
+  const { text, process: number } = withoutProcess(nameInFile ?? argument, options.process);
+  const inspected =
+    nameInFile === undefined
+      ? inspectedExecutions([text], options)
+      : await (await import('./inspect/file-executions.js')).fileExecutions(
+          context,
+          [argument, text],
+          options,
+        );
+  const { model, first } = inspected;
+  const { execution, name } = inspected.executions[0]!;
+  const process = number === undefined ? undefined : processIn(inspected, number);
   const processes = process === undefined ? [...execution.inputs.keys()] : [process];
   assertReadable(model, processes.length);
   const measuring = { doing: 'computed', unit: 'rounds', total: model.rounds };
-  const known = await perform(context, measuring, knownInputs(model, execution));
-  const views = () => mapLazily(processes, (p) => processView(model, execution, known, p));
+  const missed = await perform(context, measuring, missedSenders(model, execution));
+  const views = () =>
+    mapLazily(processes, (p) => processView(viewOf(model, execution, p, missed), execution));
+  const heading = name === undefined ? '' : `${briefExecution(execution, first)} = ${name}\n\n`;
   const task = { doing: 'written', unit: 'processes', total: processes.length };
   const words = (view: ProcessView): string =>
-    (view.process > processes[0]! ? '\n' : '') + renderProcessView(view, first);
+    (view.process > processes[0]! ? '\n' : heading) + renderProcessView(view, model, first);
   return {
     outcome: 'holds',
     text: () => ({ task, pieces: mapLazily(views(), words) }),
@@ -86,6 +102,19 @@ async function view(context: Context, text: string, options: ViewOptions): Promi
       }),
     },
   };
+}
+
+/** Splits the slides' `α|p2`, which may be typed as in TeX, into its execution and its process. */
+function withoutProcess(
+  text: string,
+  option: number | undefined,
+): { readonly text: string; readonly process: number | undefined } {
+  const [suffix, digits] = /(?:[|∣]|\\mid)[ _{]*p[_{]*([\d₀-₉]+)\}*(?=[ $]*$)/i.exec(text) ?? [];
+  if (suffix === undefined) return { text, process: option };
+  const process = Number(digits!.normalize('NFKC'));
+  if (process !== (option ?? process))
+    throw usageError(`--process p${option} contradicts |p${process}`, 'remove one of them');
+  return { text: text.replace(suffix, ''), process };
 }
 
 /** Maximum number of process names in the output: two rounds with a thousand processes. */

@@ -41,3 +41,8 @@ export function modelText(model: Model, separator = ' '): string {
 export function describeModel(model: Model): string {
   return modelText(model, ', ');
 }
+
+/** A model has f rounds unless it says otherwise. */
+export function withRounds(given: Omit<Model, 'rounds'> & Partial<Model>): Model {
+  return { ...given, rounds: given.rounds ?? given.f };
+}

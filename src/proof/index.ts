@@ -49,6 +49,7 @@ export {
   type NotationFault,
   parseExecution,
 } from '../model/notation/notation.js';
+export type { MissedMessages, RoundOfView } from '../model/view.js';
 export {
   /** @deprecated Now called stepAt. */ at,
   at as stepAt,
@@ -115,6 +116,7 @@ export {
   explainComparison,
   /** @deprecated Now called explainComparison. */ explainComparison as explainStanding,
 } from '../similarity/link/explain-difference.js';
+export { isSimilarFor } from '../similarity/similar.js';
 export type { Rows } from '../support/collections/rows.js';
 export type { Diagnostic, Invalid, Position } from '../support/input/diagnostic.js';
 export type { Chunks, TextSource } from '../support/input/input.js';

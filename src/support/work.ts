@@ -29,6 +29,16 @@ export function runToEnd<T>(work: Work<T>): T {
 /** A limit, such as the number of states, was reached before there was a result. */
 export class LimitReached extends Error {}
 
+/** Returns `LimitReached` instead of throwing it. */
+export function* withinLimit<T>(work: Work<T>): Work<T | LimitReached> {
+  try {
+    return yield* work;
+  } catch (error) {
+    if (error instanceof LimitReached) return error;
+    throw error;
+  }
+}
+
 /** Rescales the progress of a subtask from the range 0 to 1 to the range `from` to `to`. */
 export function* scaleProgress<T>(work: Work<T>, from: number, to: number): Work<T> {
   for (;;) {

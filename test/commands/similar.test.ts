@@ -39,7 +39,7 @@ test('the explanation of a difference abbreviates a long path of messages', asyn
 
 test('executions with more than two input values can be compared', async () => {
   const { stdout } = await sameview("similar '0120 p1@1' '0220 p1@1' -f 1 --values 3");
-  expect(stdout.split('\n').toSpliced(2, 3)).toEqual([
+  expect(stdout.split('\n').toSpliced(2, 5)).toEqual([
     'similar: p0, p2 and p3 cannot distinguish the executions',
     'Every algorithm that solves consensus on 3 values in 1 round with n=4 processes and up to 1 ' +
       'crash decides the same value in both.',
@@ -80,4 +80,18 @@ test.each([
   ["000 '000 p0@1'", true],
 ])('in JSON, `connected` for %s is %s', async (ends, connected) => {
   expect(JSON.parse((await sameview(`similar ${ends} --json`)).stdout).connected).toBe(connected);
+});
+
+test.each([
+  ['α_1^1 α_2^1', 0, /α_1\^1 ~p0 α_2\^1.*first +1000 p1@1-p3 = α_1\^1/s],
+  ['α_1^1 α_2^1 -p p3', 0, /^similar: p3 cannot.*α_1\^1 ~p3 α_2\^1/s],
+  ['α_1^1 α_2^1 -p p2', 1, /^not similar: p2 can distinguish.*similar for p0 and p3/s],
+  ['α_1^1 α_2^1 -p p1', 1, /^not similar: p1 is faulty/],
+  ['α_1^0 α_2^0 -p p1 -f 2', 1, /learns that p2 missed p0 in round 1/],
+  ['α^0 α^4 -f 1', 1, /α\^0 ≈ α\^4/],
+])('similar %s answers in the user’s names', async (line, exit, words) => {
+  expect(await sameview(`similar ${line} -n 4`)).toMatchObject({
+    exit,
+    stdout: expect.stringMatching(words),
+  });
 });

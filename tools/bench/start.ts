@@ -18,6 +18,7 @@ export function starts(): readonly Figure[] {
     { name: 'start: node -e 0', value: node, unit: 'ms' },
     sameview('start: sameview --help', '--help'),
     sameview('start: sameview similar', 'similar', '0000', '0000 p0@1-p3', '-f', '1'),
+    sameview('start: one view at n=100, f=10', ...'view α_50^1|p2 -n 100 -f 10'.split(' ')),
     sameview('start: sameview generate', 'generate', '-n', '3', '-f', '1'),
   ];
 }

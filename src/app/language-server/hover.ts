@@ -1,11 +1,13 @@
 import type { Hover, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import type { Path } from '../../kernel/model/model.js';
+import { missedSenders } from '../../model/missed-senders.js';
 import { briefExecution } from '../../model/notation/notation.js';
+import { viewOf } from '../../model/view.js';
 import { describeByzantine } from '../../proof/byzantine/explain.js';
 import { checkWindows } from '../../proof/byzantine/format.js';
 import type { StepText } from '../../proof/read/step-text.js';
-import { knownInputs, processView, renderProcessView } from '../../report/chain/process-view.js';
+import { processView, renderProcessView } from '../../report/chain/process-view.js';
 import { renderComparisons, similarityText } from '../../report/chain/similarity.js';
 import { statementLines } from '../../report/chain/statements.js';
 import { typedLink } from '../../report/chain/typed-link.js';
@@ -65,8 +67,9 @@ async function chainText(
     return `${instance}${name} = ${briefExecution(execution, first)}${reading}`;
   const process = processAt(written, character);
   if (process === undefined) return undefined;
-  const known = await runTimeSliced(knownInputs(model, execution), signal);
-  return renderProcessView(processView(model, execution, known, process), first);
+  const missed = await runTimeSliced(missedSenders(model, execution), signal);
+  const view = processView(viewOf(model, execution, process, missed), execution);
+  return renderProcessView(view, model, first);
 }
 
 function linkText(document: TextDocument, step: StepInText): string | undefined {

@@ -4,9 +4,10 @@ import { isBinaryCrashModel } from '../../model/variant.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { notBuilt, type Strategy } from '../../similarity/generate/strategy.js';
 import type { Context } from '../framework/host/context.js';
+import { perform } from '../framework/host/perform.js';
 import { type ModelOptions, modelOf } from '../model/model-of.js';
-import { type ChainQuestion, unanswered, withRequiredProblem } from '../model/question.js';
-import { assertBuilt, chainFor } from './strategy-chain.js';
+import { type ChainQuestion, withRequiredProblem } from '../model/question.js';
+import { chainWithoutSearch } from './strategy-chain.js';
 
 /** The options that select a generated chain. */
 export interface GeneratorOptions extends ModelOptions, ChainQuestion {
@@ -23,15 +24,15 @@ export async function generatedChain(
   options: GeneratorOptions,
   model: Model = withRequiredProblem(modelOf(options), options),
 ): Promise<Chain> {
-  const { strategy = 'textbook', question } = options;
-  // A shortest chain may end where only a faulty process votes to abort.
-  if (question.isByzantine && strategy === 'shortest' && model.problem?.validity === 'commit')
-    throw unanswered(question, 'a shortest chain for Byzantine failures');
-  if (model.problem)
-    return (await import('./problem-chain.js')).problemChain(context, model, strategy);
-  if (strategy !== 'shortest') return chainFor(strategy, model);
-  assertBuilt(strategy, model);
-  return (await import('./shortest-chain.js')).shortestChain(context, model);
+  const constructed = chainWithoutSearch(model, options);
+  if (constructed) return constructed;
+  if (!model.problem) {
+    const { shortestChain } = await import('./shortest-chain.js');
+    return perform(context, { doing: 'searching' }, shortestChain(model));
+  }
+  const { problemChain } = await import('./problem-chain.js');
+  const task = { doing: 'searched', unit: 'executions' };
+  return perform(context, task, problemChain(model, options.strategy));
 }
 
 /** Whether the textbook's proof with lemmas answers the options' question too. */

@@ -5,10 +5,8 @@ import { chainFromSteps } from '../../similarity/chain/changes-between.js';
 import { notBuilt } from '../../similarity/generate/strategy.js';
 import { canUseSymmetry, MAX_PROCESSES, shortest } from '../../similarity/graph/survey.js';
 import { grouped } from '../../support/text/count.js';
-import { LimitReached } from '../../support/work.js';
+import { LimitReached, type Work, withinLimit } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
-import type { Context } from '../framework/host/context.js';
-import { performWithinLimit } from '../framework/host/perform.js';
 
 /** This many states take a few gigabytes. */
 const STATE_LIMIT = 40_000_000;
@@ -17,10 +15,10 @@ const STATE_LIMIT = 40_000_000;
  * Finds a shortest chain. The model must have a chain.
  * @throws CommandError if the search takes too much memory
  */
-export async function shortestChain(context: Context, model: Model): Promise<Chain> {
+export function* shortestChain(model: Model): Work<Chain> {
   if (model.n > MAX_PROCESSES) throw tooLarge(model, `n exceeds ${MAX_PROCESSES}`);
   const search = shortest(model, { isRenamed: canUseSymmetry(model), limit: STATE_LIMIT });
-  const steps = await performWithinLimit(context, { doing: 'searching' }, search);
+  const steps = yield* withinLimit(search);
   if (steps instanceof LimitReached)
     throw tooLarge(model, `more than ${grouped(STATE_LIMIT)} states`);
   if (steps === undefined) throw new Error('no chain in a model in which the bound can be proven');

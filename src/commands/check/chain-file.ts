@@ -4,6 +4,7 @@ import { type Model, modelFault } from '../../kernel/model/model.js';
 import { checkChain } from '../../proof/check/check-chain.js';
 import {
   type CheckedChain,
+  deadEndsOf,
   diagnosticsOf,
   NUMBER_FROM_ONE,
   type RejectedChain,
@@ -102,22 +103,26 @@ async function rejectedAnswer(
   if (all) return allFaultsAnswer(file, faulty, diagnostics);
   await saveResult(context, options, model, diagnostic);
   const step = hints === 'all' && fault.kind === 'rejected' && !fault.isGap ? fault : undefined;
-  const rejected = diagnostic.hint === NUMBER_FROM_ONE ? undefined : step?.rejected;
-  const hinted = context.isPage
-    ? diagnostic
-    : withBetweenHint(diagnostic, rejected, { model, first }, context.shell);
-  const advice = validityHint(rejected, model);
-  const lacksLinks = advice && hinted.hint && hinted.hint === checked.statements?.breakOff();
-  const result = {
-    file,
-    diagnostic: advice
-      ? { ...hinted, hint: lacksLinks ? `${hinted.hint}; ${advice}` : advice }
-      : hinted,
-    model,
-    links: faulty.right,
-  };
+  const hinted = await withAdvice(context, diagnostic, step?.rejected, { ...checked, model });
+  const result = { file, diagnostic: hinted, model, links: faulty.right };
   const form = checked.statements?.isPath ? 'statements' : gaps.length > 0 ? 'sketch' : 'chain';
   return firstFaultAnswer({ ...result, form }, step, first);
+}
+
+/** Adds the hints that name a command or an option, unless the cause is known to lie elsewhere. */
+async function withAdvice(
+  { isPage, shell }: Context,
+  diagnostic: Diagnostic,
+  rejected: Rejected | undefined,
+  checked: RejectedChain & { readonly model: Model },
+): Promise<Diagnostic> {
+  const [deadEnd] = await deadEndsOf(checked);
+  if (deadEnd || diagnostic.hint === NUMBER_FROM_ONE) return diagnostic;
+  const hinted = isPage ? diagnostic : withBetweenHint(diagnostic, rejected, checked, shell);
+  const advice = validityHint(rejected, checked.model);
+  if (advice === undefined) return hinted;
+  const lacksLinks = hinted.hint && hinted.hint === checked.statements?.breakOff();
+  return { ...hinted, hint: lacksLinks ? `${hinted.hint}; ${advice}` : advice };
 }
 
 /** The library's diagnostics do not mention options. */

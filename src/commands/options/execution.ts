@@ -26,6 +26,8 @@ export interface ExecutionArgument {
   readonly execution: Execution;
   /** The argument itself if it is plain notation, or else its execution written out. */
   readonly notation: string;
+  /** The name by which it was given, such as α_1^0. */
+  readonly name: string | undefined;
   /** Builds an error that points at the part of the argument that is invalid in a model. */
   readonly errorAt: (fault: AlgorithmExecutionFault, model: Model | undefined) => CommandError;
   /** Builds an error that points at the item at `path`. */
@@ -46,12 +48,13 @@ interface ArgumentOptions extends Pick<KnownModel, 'rounds' | 'failures'> {
  * @throws CommandError if a text stands for no execution, or if one contradicts `-n`
  */
 export function parseArguments(
-  texts: readonly string[],
+  given: readonly (string | Execution)[],
   sources: readonly string[],
   { processes, faulty: f, rounds, failures, first = 0 }: ArgumentOptions,
 ): readonly ExecutionArgument[] {
   const model = { n: processes, f, rounds, failures };
-  const alone = texts.map((text) => readArgument(text, model, first));
+  const texts = given.map((it) => textOf(it, first));
+  const alone = given.map((it) => readArgument(it, model, first));
   const sizes = alone.map((it) => (it.kind === 'execution' ? it.execution.inputs.length : 0));
   const other = sizes.findIndex((size) => size > 0 && size !== (processes ?? size));
   if (other >= 0) {
@@ -71,17 +74,30 @@ export function parseArguments(
 
 /** Reads one execution, in as much of a model as is known. @throws CommandError */
 export function parseArgument(
-  text: string,
+  given: string | Execution,
   source: string,
   model: KnownModel,
   first = 0,
 ): ExecutionArgument {
-  return toArgument(readArgument(text, model, first), text, source, first);
+  return toArgument(readArgument(given, model, first), textOf(given, first), source, first);
 }
 
 type ReadArgument = ReturnType<typeof readExecution>;
 
-function readArgument(text: string, model: KnownModel, first: number): ReadArgument {
+/** Only the library passes an execution as a value. @throws CommandError if it is something else */
+export function textOf(given: string | Execution, first: number): string {
+  if (typeof given === 'string') return given;
+  if (Array.isArray(given?.inputs) && Array.isArray(given.crashes))
+    return formatNumbered(given, first);
+  throw usageError(
+    'expected an execution',
+    'pass a string such as "0000 p0@1-p3", or an object with inputs and crashes',
+  );
+}
+
+function readArgument(text: string | Execution, model: KnownModel, first: number): ReadArgument {
+  if (typeof text !== 'string')
+    return { kind: 'execution', execution: text, notation: undefined, columnOf: () => 1 };
   const read = readExecution(text, { model, reading: new Reading(false, first) });
   const isForged = /\s[pP]\d+\*/.test(withPlainCharacters(text));
   if (isByzantine(model as Model))
@@ -140,7 +156,7 @@ function toArgument(
     };
     return locate({ code: fault.code, at: undefined, ...explanation }, fault.path);
   };
-  return { execution, notation, errorAt, locate };
+  return { execution, notation, name: read.name, errorAt, locate };
 }
 
 const EXAMPLES = { n: '-n 4', f: '-f 1', r: '-r 2' } as const;
@@ -179,7 +195,7 @@ export function modelFor(
 
 /** Reads an execution or its name, and checks it against the model if that is complete. */
 export function parseEndpoint(
-  text: string | undefined,
+  text: string | Execution | undefined,
   source: string,
   first: number | undefined,
   model: Partial<Model> = {},

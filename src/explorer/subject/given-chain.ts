@@ -8,6 +8,7 @@ import {
   type RejectedChain,
 } from '../../proof/check/checked-chain.js';
 import type { KeptStep, StepKeeper } from '../../proof/check/kept-steps.js';
+import { deadEndHint } from '../../proof/faults/dead-end.js';
 import { explainFault } from '../../proof/faults/explain-fault.js';
 import { explainLinkFault, isLinkFault } from '../../proof/faults/explain-rejection.js';
 import { isUnparsed } from '../../proof/faults/faults.js';
@@ -185,8 +186,10 @@ function rejectedPart(checked: RejectedChain, kept: PageKeeper, file: string, fi
   const diagnostic = explainFault(fault, model, checked.requirements, 'all', first);
   const { at, message } = diagnostic;
   const place = at === undefined ? file : `${file}:${at.line}:${at.column}`;
+  const hint = deadEndHint(fault, model, checked.requirements, first);
   const verdict = {
     ...diagnostic,
+    ...(hint && { hint }),
     kind: 'rejected',
     place,
     link: undefined,

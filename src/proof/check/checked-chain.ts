@@ -90,11 +90,26 @@ export async function diagnosticsOf(
   checked: RejectedChain,
   hints: Hints = 'all',
 ): Promise<readonly [Diagnostic, ...Diagnostic[]]> {
-  const [first, ...others] = explainFaults(checked.faulty, checked.requirements, hints);
+  const explained = explainFaults(checked.faulty, checked.requirements, hints);
+  const deadEnds = hints === 'all' ? await deadEndsOf(checked) : [];
+  const [first, ...others] = explained.map((it, i) =>
+    deadEnds[i] ? { ...it, hint: deadEnds[i] } : it,
+  );
   const hint = (await checked.holdsFromOne())
     ? NUMBER_FROM_ONE
     : mayLackLink(first!) && hints === 'all' && checked.statements?.breakOff();
   return [hint ? { ...first!, hint } : first!, ...others];
+}
+
+/** For each fault, why more links cannot repair it, if that is so. */
+export async function deadEndsOf({
+  faulty,
+  model,
+  requirements,
+  first,
+}: RejectedChain): Promise<readonly (string | undefined)[]> {
+  const { deadEndHint } = await import('../faults/dead-end.js');
+  return faulty.faults.map((it) => model && deadEndHint(it, model, requirements, first));
 }
 
 /** Whether a missing statement may be the cause of an error. */

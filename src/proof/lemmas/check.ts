@@ -4,6 +4,7 @@ import { ProofChecker } from '../../kernel/proof/checker.js';
 import type { Proof, ProofLemma } from '../../kernel/proof/proof.js';
 import type { Case, ProofFault, ProofVerdict } from '../../kernel/proof/verdict.js';
 import type { Explanation } from '../../model/notation/explain-execution.js';
+import { whyNoProof } from '../../similarity/generate/provable.js';
 import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
 import { count, plural, range } from '../../support/text/count.js';
 import { list } from '../../support/text/list.js';
@@ -41,17 +42,7 @@ export function explainVerdict(
   const path = pathTo(proof, fault.part);
   const { message, hint } = explain(fault, contextAt(written, path), written, model);
   const located = `${nameOf(fault.case)}: ${message}`;
-  return diagnosticOf(fault.code, at(path), located, tooFewProcesses(model) ?? hint);
-}
-
-/** The hint for a model that is too small for its rounds, where no edit to the proof can help. */
-function tooFewProcesses({ n, f, rounds }: Model): string | undefined {
-  if (n >= Math.min(f, rounds) + 2) return undefined;
-  const fix =
-    rounds <= f || n < 2
-      ? `at least ${Math.min(f, rounds) + 2} processes`
-      : `at most ${count(n - 2, 'round')}`;
-  return `there are too few processes for ${count(rounds, 'round')} because n < f+2; use ${fix}`;
+  return diagnosticOf(fault.code, at(path), located, whyNoProof(model) ?? hint);
 }
 
 /** The path to a part of a proof, or to the theorem if no part is given. */

@@ -44,6 +44,8 @@ export interface TypedExecution {
   readonly execution: Execution;
   /** The text without its markup, if it is plain notation. */
   readonly notation: string | undefined;
+  /** The text in its standard spelling, if it starts with a name such as α_1^0. */
+  readonly name?: string | undefined;
   readonly columnOf: (path: Path) => number;
 }
 
@@ -86,7 +88,8 @@ export function readExecution(
   const found = resolvePattern(pattern, model, first);
   if (found.kind === 'fault') return faulty(found.fault, found.at, model);
   if (found.kind === 'no-execution') return found;
-  return { ...found, notation: undefined, columnOf: () => column(pattern.at) };
+  const name = pattern.start.kind === 'name' ? formatPattern(pattern) : undefined;
+  return { ...found, name, notation: undefined, columnOf: () => column(pattern.at) };
 }
 
 /** Parses a text as it is, or else without its markup. */

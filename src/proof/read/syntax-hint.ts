@@ -94,7 +94,16 @@ export function unexpectedInPattern(
   const at = typedPosition(line, column - 1);
   const lookalike = /^[^\0-\x7f]/.test(line.text.slice(column - 1)) && lookalikeIn(typed[from]!);
   if (lookalike) return diagnosticOf('format.syntax', at, lookalike.message);
-  return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, hint);
+  const advice = subscriptHint(line.text, column - 1) ?? hint;
+  return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, advice);
+}
+
+/** For indices that are written as in a program, such as `X(k)` or `X[i, j]`. */
+function subscriptHint(text: string, offset: number): string | undefined {
+  const indices = /(?<!\p{L})(\p{L}+'*)[([]([\w ,+-]{1,40})[)\]]/gu;
+  if (text.length > MAX_CORRECTION_LENGTH) return undefined;
+  if (![...text.matchAll(indices)].some((it) => touches(it, offset))) return undefined;
+  return `write indices as subscripts: ${quote(text.trim().replace(indices, '$1_{$2}'))}`;
 }
 
 /** The error for a name that has no definition, at least with as many indices. */

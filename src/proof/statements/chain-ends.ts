@@ -3,6 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { textbookExecution } from '../../model/notation/textbook-name.js';
+import { whyNoProof } from '../../similarity/generate/provable.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
 import type { StatedGraph } from './stated-graph.js';
 
@@ -43,13 +44,17 @@ export function endsToTry(
   return claim === 'bound' || !other ? [bound] : [bound, ordered(nodeOf(given), nodeOf(other))];
 }
 
-/** The ends between which to look for a missing link. Some problems have no obvious ones. */
+/**
+ * The ends between which to look for a missing link. Some problems have no obvious ones, and in
+ * some models no link could complete a proof.
+ */
 export function wantedEnds(
   model: Model,
   { from, to }: ChainRequirements,
 ): readonly [Execution, Execution] | undefined {
   const { validity } = model.problem ?? {};
-  if ((validity === 'commit' || validity === 'sender') && !(from && to)) return undefined;
+  if ((validity === 'commit' || validity === 'sender' || whyNoProof(model)) && !(from && to))
+    return undefined;
   return [from ?? milestone(model, 0), to ?? milestone(model, model.n)];
 }
 

@@ -67,7 +67,15 @@ export function breakOffText(
       (it) => !isReached.has(graph.find(it, model.rounds)) && !isSame(it, start, model.rounds),
     );
   const index = new NeighbourIndex(model, others);
-  const [from, to] = missingLink(reached, index) ?? [reached.at(-1)!];
+  const isStated = (it: Execution): boolean => graph.find(it, model.rounds) !== undefined;
+  const farthest = missingLink(reached, index);
+  // A definition may allow another crash that no statement needs, which would only be a detour.
+  const isDetour =
+    farthest && !isStated(farthest[1]) && faultyIn(farthest[1]).size > faultyIn(farthest[0]).size;
+  const joining = isDetour
+    ? firstLink([farthest[0]], index, (link) => isStated(link[1]))
+    : undefined;
+  const [from, to] = joining ?? farthest ?? [reached.at(-1)!];
   const [here, there] = similarNames(
     named.get(formatExecution(from))!,
     named.get(formatExecution(to ?? index.closestTo(from) ?? end))!,

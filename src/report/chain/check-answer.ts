@@ -1,7 +1,4 @@
-import type { FirstDifference, ProcessComparison } from '../../kernel/chain/process-comparison.js';
-import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { heard } from '../../kernel/model/view.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { formatShard } from '../../proof/check/shard/shard.js';
 import { linkHeadline } from '../../proof/faults/explain-rejection.js';
@@ -16,7 +13,6 @@ import { exactNumber } from '../../support/text/json.js';
 import type { Answer, Screen } from '../answer.js';
 import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
-import { type Cell, columns } from '../table.js';
 import {
   byzantineCorollary,
   conclusion,
@@ -29,6 +25,7 @@ import {
 import { renderComparisons } from './similarity.js';
 import { breakOffSentence, readingLines, statementsData } from './statements.js';
 import { typedLink } from './typed-link.js';
+import { viewTable } from './view-table.js';
 
 /*
  * The answers of `check`. A fault here is an error in the checked file, not a process failure.
@@ -251,7 +248,7 @@ function brokenLink(
     case 'link.view-differs': {
       const { witness, standings: comparisons } = fault;
       const story = describePropagation(witness, comparisons, first, pair);
-      const views = viewsOf(comparisons[witness]!, model, pair, names, style, first);
+      const views = viewTable(comparisons[witness]!, model, pair, names, style, first);
       return { headline: linkHeadline(fault, first), details: `  ${story}.\n\n${views}` };
     }
     case 'link.no-witness':
@@ -262,62 +259,4 @@ function brokenLink(
     default:
       return undefined;
   }
-}
-
-/** What the witness sees in both executions, round by round, with the first difference marked. */
-function viewsOf(
-  { process, difference }: ProcessComparison,
-  model: Model,
-  executions: readonly [Execution, Execution],
-  names: readonly string[],
-  style: Style,
-  first: number,
-): string {
-  const [left, right] = executions.map((it) => viewRows(model, it, process, first));
-  const rows = left!.map(([when, what], round): Cell[] => {
-    const remark = round === difference?.round ? remarkOn(difference, first) : '';
-    return [when, what, right![round]![1], remark];
-  });
-  return columns([['', ...names, ''], ...rowsAround(rows, difference?.round ?? 0)], style);
-}
-
-/** Shortens a long table to its first row and the rows around `at`. */
-function rowsAround(rows: readonly Cell[][], at: number): readonly Cell[][] {
-  if (rows.length <= 12) return rows;
-  const [from, to] = [Math.max(1, at - 2), Math.min(rows.length - 1, at + 2)];
-  const skipped = (rowCount: number): Cell[][] =>
-    rowCount > 0 ? [['…', `${rowCount} more`, '', '']] : [];
-  return [
-    rows[0]!,
-    ...skipped(from - 1),
-    ...rows.slice(from, to + 1),
-    ...skipped(rows.length - 1 - to),
-  ];
-}
-
-/** `told` means that a message arrives in both executions, but its sender's views differ. */
-function remarkOn({ cause }: FirstDifference, first: number): Cell {
-  const contentNote =
-    cause.kind === 'told' ? `: the content of p${cause.sender + first}'s message` : '';
-  return { words: `← first difference${contentNote}`, meaning: 'warning' };
-}
-
-/** The input of process `p`, and the processes that it hears in each round. */
-function viewRows(
-  model: Model,
-  execution: Execution,
-  p: number,
-  first: number,
-): readonly (readonly [when: string, what: string])[] {
-  const rounds = heard(model, execution, p).map(
-    (senders, i) => [`round ${i + 1}`, sendersText(senders, first)] as const,
-  );
-  return [[`p${p + first}`, `input ${execution.inputs[p]}`], ...rounds];
-}
-
-function sendersText(senders: readonly number[] | undefined, first: number): string {
-  if (senders === undefined) return 'crashed';
-  return senders.length === 0
-    ? 'hears no process'
-    : `hears ${senders.map((q) => `p${q + first}`).join(' ')}`;
 }

@@ -21,6 +21,7 @@ import type { AcceptedLong, Merged } from '../../proof/check/shard/merge.js';
 import { formatShard, type Shard } from '../../proof/check/shard/shard.js';
 import { describeWrongEnd } from '../../proof/faults/explain-rejection.js';
 import { claimOf, provesBoundUnder } from '../../proof/requirements/requirements.js';
+import { whyNoProof } from '../../similarity/generate/provable.js';
 import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { count } from '../../support/text/count.js';
@@ -52,7 +53,7 @@ export function conclusion(
     const last = `The last one gives ${lengthText(proven)} from ${from} to ${to}.`;
     return [
       `${proven.statements.summary}, but together they do not prove the lower bound.`,
-      BigInt(links) === 0n ? 'They do not form a chain.' : last,
+      noProofSentence(model) ?? (BigInt(links) === 0n ? 'They do not form a chain.' : last),
     ];
   }
   if (BigInt(links) === 0n)
@@ -160,6 +161,8 @@ function lengthText(proven: ProvenChain): string {
 export function whatIsMissing({ model, start, end, shard }: ChainEnds, first: number): string {
   const { n, problem } = model;
   if (shard) return 'Check the other shards, then merge the results.';
+  const noProof = noProofSentence(model);
+  if (noProof) return noProof;
   if (problem)
     return forcedValue(model, start) === undefined
       ? `The chain starts ${describeWrongEnd(model, start, first)}.`
@@ -168,6 +171,11 @@ export function whatIsMissing({ model, start, end, shard }: ChainEnds, first: nu
     return 'Reverse the chain to prove the lower bound: it must start where all inputs are 0.';
   const [zeros, ones] = ['0', '1'].map((digit) => (n <= 12 ? digit.repeat(n) : `all-${digit}`));
   return `Both ends have the same decision; the bound needs a chain from ${zeros} to ${ones}.`;
+}
+
+function noProofSentence(model: Model): string | undefined {
+  const reason = whyNoProof(model);
+  return reason && `${capitalize(reason)}.`;
 }
 
 /** The theorem for one model, or for that model with each of several sizes. */

@@ -1,9 +1,8 @@
 import type { Crash, Execution, Omission, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import { heard } from '../../kernel/model/view.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { isFault } from '../../model/failures/omissions.js';
-import type { Work } from '../../support/work.js';
+import type { MissedMessages, RoundOfView, View } from '../../model/view.js';
 import { columns } from '../table.js';
 
 /** A process's view of an execution, and how the process fails. The view ends at its crash. */
@@ -16,33 +15,23 @@ export interface ProcessView {
   readonly rounds: readonly RoundView[];
 }
 
-/** What a process hears and misses in a round, and whose inputs it knows afterwards. */
-interface RoundView {
-  readonly round: number;
-  readonly hears: readonly number[];
-  readonly misses: readonly number[];
-  readonly knows: readonly { readonly process: number; readonly input: Value }[];
+interface RoundView extends Omit<RoundOfView, 'inputs'> {
+  /** All the inputs that the process knows after this round. */
+  readonly knows: RoundOfView['inputs'];
 }
 
-/** The view of one process. `known` holds the inputs that each process knows in this execution. */
-export function processView(
-  model: Model,
-  execution: Execution,
-  known: KnownInputs,
-  process: number,
-): ProcessView {
-  const { inputs } = execution;
-  const rounds = heard(model, execution, process).flatMap((hears, i): RoundView[] => {
-    if (hears === undefined) return [];
-    const isHeard = new Set([process, ...hears]);
-    const misses = [...inputs.keys()].filter((q) => !isHeard.has(q));
-    const knows = known[i]![process]!.map((q) => ({ process: q, input: inputs[q]! }));
-    return [{ round: i + 1, hears, misses, knows }];
+/** Adds to a view what its process cannot see: how it fails in this execution. */
+export function processView(view: View, execution: Execution): ProcessView {
+  const { process, input } = view;
+  let knows: RoundView['knows'] = [{ process, input }];
+  const rounds = view.rounds.map(({ inputs, learns, ...received }): RoundView => {
+    knows = [...knows, ...inputs].sort((a, b) => a.process - b.process);
+    return { ...received, knows, learns };
   });
-  return { process, proposes: inputs[process]!, ...failuresOf(execution, process), rounds };
+  return { process, proposes: input, ...ownFailures(execution, process), rounds };
 }
 
-function failuresOf(
+function ownFailures(
   { crashes, omissions = [] }: Execution,
   process: number,
 ): Pick<ProcessView, 'crash' | 'omissions'> {
@@ -54,8 +43,8 @@ function failuresOf(
   };
 }
 
-/** Renders a view with one line per round, numbering processes from `first`. */
-export function renderProcessView(view: ProcessView, first = 0): string {
+/** Renders a view round by round, numbering processes from `first`. */
+export function renderProcessView(view: ProcessView, model: Model, first = 0): string {
   const { process, proposes, crash, omissions = [], rounds } = view;
   const failures = [
     ...(crash ? [crashText(crash, first)] : []),
@@ -68,7 +57,35 @@ export function renderProcessView(view: ProcessView, first = 0): string {
     misses.length === 0 ? '' : `misses ${processList(misses, first)}`,
     `knows ${knows.map((it) => `p${it.process + first}=${it.input}`).join(' ')}`,
   ]);
-  return heading + columns(rows);
+  const indent = ' '.repeat(`  round ${rounds.length}  `.length);
+  const lines = columns(rows).split('\n');
+  const body = newMisses(rounds, model).flatMap((news, i) => [
+    `${lines[i]}\n`,
+    ...news.map((it) => `${indent}${missText(it, first)}\n`),
+  ]);
+  return heading + body.join('');
+}
+
+/**
+ * For each round, the misses that are worth a mention. If only crashes lose messages, everybody
+ * misses a process after the first round in which somebody does, so later misses are no news.
+ */
+function newMisses(rounds: readonly RoundView[], model: Model): (readonly MissedMessages[])[] {
+  if (failuresOf(model).omits.length > 0) return rounds.map((it) => it.learns);
+  const firstMissed = new Map<number, number>();
+  return rounds.map(({ round, misses, learns }) => {
+    for (const it of [...learns, { round, missed: misses }])
+      for (const q of it.missed)
+        firstMissed.set(q, Math.min(it.round, firstMissed.get(q) ?? round));
+    return learns
+      .map((it) => ({ ...it, missed: it.missed.filter((q) => firstMissed.get(q) === it.round) }))
+      .filter((it) => it.missed.length > 0);
+  });
+}
+
+export function missText({ round, processes, missed }: MissedMessages, first: number): string {
+  const who = processList(processes, first);
+  return `learns that ${who} missed ${processList(missed, first)} in round ${round}`;
 }
 
 function crashText({ round, reaches }: Pick<Crash, 'round' | 'reaches'>, first: number): string {
@@ -83,49 +100,4 @@ function omissionText({ round, kind, peers }: Omission, first: number): string {
 
 function processList(processes: readonly number[], first: number): string {
   return processes.length === 0 ? 'no process' : processes.map((p) => `p${p + first}`).join(' ');
-}
-
-/**
- * For each round (round 1 first) and each process, the processes whose inputs it knows after that
- * round, in increasing order. Processes that know the same inputs share one list.
- */
-export type KnownInputs = readonly (readonly (readonly number[])[])[];
-
-/** Computes which inputs each process knows, and reports progress after each round. */
-export function* knownInputs(model: Model, execution: Execution): Work<KnownInputs> {
-  const packed = new PackedExecution(model);
-  packed.load(execution);
-  let known: KnownInputs[number] = execution.inputs.map((_, p) => [p]);
-  const rounds: (typeof known)[] = [];
-  for (let round = 1; round <= model.rounds; round++) {
-    known = knownAfterRound(packed, round, known);
-    rounds.push(known);
-    yield round;
-  }
-  return rounds;
-}
-
-function knownAfterRound(
-  packed: PackedExecution,
-  round: number,
-  before: KnownInputs[number],
-): KnownInputs[number] {
-  const shared = new Map<string, readonly number[]>();
-  return before.map((own, p) => {
-    const told = new Set([own]);
-    for (const [q, list] of before.entries()) if (packed.hears(p, q, round)) told.add(list);
-    if (told.size === 1) return own;
-    const all = union(told, before.length);
-    const key = all.join();
-    const same = shared.get(key) ?? all;
-    shared.set(key, same);
-    return same;
-  });
-}
-
-/** The numbers below `n` that occur in any of the lists. */
-function union(lists: Iterable<readonly number[]>, n: number): readonly number[] {
-  const isIn = new Uint8Array(n);
-  for (const list of lists) for (const p of list) isIn[p] = 1;
-  return Array.from(isIn.keys()).filter((p) => isIn[p] === 1);
 }

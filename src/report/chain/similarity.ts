@@ -24,27 +24,64 @@ import { sameDecisionText } from './conclusion.js';
  * that is shown for the first process, 0 or 1.
  */
 
-/** Whether two executions of a model are similar, and what follows for algorithms. */
+/**
+ * Whether two executions of a model are similar, and what follows for algorithms.
+ * @param process the only process that counts as a witness, if the user has named one
+ */
 export function similarityText(
   model: Model,
   result: Extract<Similarity, { kind: 'compared' }>,
   style: Style,
   first = 0,
   pair?: readonly [Execution, Execution],
+  process?: number,
 ): string {
-  const [verdict, ...details] = similarityLines(model, result, first, pair);
-  const word = result.witnesses.length > 0 ? style.good('similar') : style.bad('not similar');
+  const [verdict, ...details] =
+    pair && process !== undefined
+      ? witnessLines(model, result, first, pair, process)
+      : similarityLines(model, result, first, pair);
+  const isSimilar = result.witnesses.some((it) => it === (process ?? it));
+  const word = isSimilar ? style.good('similar') : style.bad('not similar');
   const problem = model.problem ? [problemSentence(model)] : [];
   return [`${word}: ${verdict}`, ...problem, ...details].join('\n');
 }
 
-/** Whether a chain connects two executions that are not similar, or the `reason` why not. */
-export function connectionText(model: Model, reason: Separation | undefined, first = 0): string {
-  const size = describeModel(model);
-  if (reason === undefined) return `But a chain of links connects them (≈) for ${size}.`;
+/** For two executions that are not similar. */
+export function connectedText(model: Model): string {
+  return `But a chain of links connects them (≈) for ${describeModel(model)}.`;
+}
+
+/** Says that no chain connects two executions, with the `reason` if one is known. */
+export function separateText(model: Model, reason: Separation | undefined, first: number): string {
   const ends = ['the first execution', 'the second execution'] as const;
-  const why = whySeparate(reason, model, { ends, first }).map((it) => `${it}.`);
-  return [`No chain connects them (≉) for ${size}.`, ...why].join('\n');
+  const why = reason ? whySeparate(reason, model, { ends, first }).map((it) => `${it}.`) : [];
+  return [`No chain connects them (≉) for ${describeModel(model)}.`, ...why].join('\n');
+}
+
+/** The same as `similarityLines`, about one process. */
+function witnessLines(
+  model: Model,
+  { witnesses, standings }: Extract<Similarity, { kind: 'compared' }>,
+  first: number,
+  pair: readonly [Execution, Execution],
+  process: number,
+): readonly string[] {
+  const own = standings[process]!;
+  const name = `p${process + first}`;
+  if (own.witness)
+    return (own.faulty ?? own.difference)
+      ? [whyWitness(model, pair, own, { first })!]
+      : [`${name} cannot distinguish the executions`, `${sameDecisionText(model)} in both.`];
+  const reason = own.faulty ? 'is faulty' : 'can distinguish the executions';
+  const others = list(witnesses.map((it) => `p${it + first}`));
+  return [
+    hasMoreWitnesses(model)
+      ? whyNoWitness(model, pair, own, first)
+      : `${name} ${reason}, so it is not a witness`,
+    witnesses.length > 0
+      ? `But the executions are similar for ${others}.`
+      : 'No other process is a witness either.',
+  ];
 }
 
 function similarityLines(

@@ -2,6 +2,7 @@ import type { Model } from '../../kernel/model/model.js';
 import type { Explanation } from '../../model/notation/explain-execution.js';
 import { describeModel } from '../../model/variant.js';
 import { count } from '../../support/text/count.js';
+import { whyNoProof } from '../generate/provable.js';
 import { hasMoreWitnesses } from '../link/deadline-witness.js';
 import type { Connection } from './connector.js';
 import type { Separation } from './critical-round.js';
@@ -28,7 +29,9 @@ export function explainNoChain(
     return {
       code: 'chain.not-connected',
       message: [`no ${question}`, ...(reason ? whySeparate(reason, model, names) : [])].join('. '),
-      hint: 'allow more failures or fewer rounds',
+      hint:
+        whyNoProof(model) ??
+        (model.n > model.f + 2 ? 'allow more failures or fewer rounds' : 'use fewer rounds'),
     };
   }
   const [cause, hint] = hasMoreWitnesses(model)

@@ -2,6 +2,7 @@ import type { Failures, Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../model/failures/adversary.js';
 import type { Bound } from '../../model/failures/failure-kind.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { isPlainConsensus } from '../../model/problem/question.js';
 import { describeModel } from '../../model/variant.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { count } from '../../support/text/count.js';
@@ -54,4 +55,20 @@ export function whyNotBuildable(
       ? 'use the textbook or shortest strategy'
       : 'use the shortest strategy to search for a chain';
   return { code: 'chain.strategy', at: undefined, message, hint };
+}
+
+/**
+ * Says that no chain at all proves the bound in a model, and why, in a sentence without its full
+ * stop. Returns undefined if one does, or if that depends on the model's problem.
+ */
+export function whyNoProof(model: Model): string | undefined {
+  const { f, rounds, problem } = model;
+  const start = `no chain can prove the bound for ${describeModel(model)}, because`;
+  if (!problem || isPlainConsensus(problem))
+    return rounds > provableRounds(model)
+      ? `${start} ${failuresOf(model).consensus.reason(model)}`
+      : undefined;
+  return rounds > f && !problem.deadline && failuresOf(model).omits.length === 0
+    ? `${start} all surviving processes know the same inputs after f+1 = ${count(f + 1, 'round')}`
+    : undefined;
 }

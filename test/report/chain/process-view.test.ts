@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { knownInputs, processView } from '../../../src/report/chain/process-view.js';
-import { runToEnd } from '../../../src/support/work.js';
+import { viewOf } from '../../../src/model/view.js';
+import { processView } from '../../../src/report/chain/process-view.js';
 import { anExecution, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
 import { isUp, nestedView, sendersTo } from '../../oracle/views.js';
@@ -14,9 +14,8 @@ law([any])(
   'the messages and known inputs reported for a process match its full-information view',
   ([model, execution]) => {
     const allProcesses = [...execution.inputs.keys()];
-    const known = runToEnd(knownInputs(model, execution));
     for (const process of allProcesses) {
-      const { rounds } = processView(model, execution, known, process);
+      const { rounds } = processView(viewOf(model, execution, process), execution);
       const up = Array.from({ length: model.rounds }, (_, i) => i + 1).filter((round) =>
         isUp(execution, process, round),
       );

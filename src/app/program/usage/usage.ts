@@ -5,7 +5,11 @@ import { examplesOf, quotedFor } from '../../../commands/framework/declare/examp
 import type { Context } from '../../../commands/framework/host/context.js';
 import { exists } from '../../../commands/framework/host/files.js';
 import { openFile } from '../../../commands/framework/input/input.js';
-import { otherCommand } from '../../../commands/framework/input/other-command.js';
+import {
+  NAMES_AFTER_CHAIN,
+  otherCommand,
+} from '../../../commands/framework/input/other-command.js';
+import { isExecution } from '../../../model/notation/parse.js';
 import { closest } from '../../../support/text/closest.js';
 import { shellWord } from '../../../support/text/shell.js';
 import { withUnusedOutputs } from './overwrite.js';
@@ -27,6 +31,7 @@ export async function explainFailure(
   const guess =
     other ??
     (await modelAsArguments(command, context)) ??
+    (await endsAsOptions(command, context)) ??
     (await withStarterHint(error, context)) ??
     (await splitExecution(command, context));
   return (
@@ -68,7 +73,11 @@ async function otherFileError(
   context: Context,
 ): Promise<CommandError | undefined> {
   const isAboutOption = code === 'usage' || code === 'commander.unknownOption';
-  if (!isAboutOption && !MAY_BE_OTHER_FILE.includes(code)) return undefined;
+  const names = NAMES_AFTER_CHAIN[command.name()];
+  const mayBeOther = names
+    ? command.args.length <= names.length
+    : isAboutOption || MAY_BE_OTHER_FILE.includes(code);
+  if (!mayBeOther) return undefined;
   const [path = ''] = command.args;
   const status = await context.files.status(path).catch(() => undefined);
   if (status?.kind !== 'file' || command.parent?.parent) return undefined;
@@ -235,6 +244,28 @@ async function modelAsArguments(
   });
   const hint = await didYouMean([words, [...words, '-f', '1'], [...words, '-n', '4']], context);
   return hint === undefined ? undefined : usageError(`unexpected argument '${typed}'`, hint);
+}
+
+/** Detects the ends of a chain in `generate --from A --to B`, which is how `check` takes them. */
+async function endsAsOptions(
+  command: CommandUnknownOpts,
+  context: UsageContext,
+): Promise<CommandError | undefined> {
+  if (command.name() !== 'generate') return undefined;
+  const words = context.argv.flatMap((it) => /^(--from|--to)=(.*)/.exec(it)?.slice(1) ?? it);
+  const [from, to] = ['--from', '--to'].map((flag) =>
+    words.includes(flag) ? words.splice(words.indexOf(flag), 2)[1] : undefined,
+  );
+  // An index is a number too, so digits count as inputs only if there is one for each process.
+  const n = Number(words[words.findIndex((it) => it === '-n' || it === '--processes') + 1]);
+  const isEnd = (it: string): boolean =>
+    /^\d+$/.test(it) ? to !== undefined && it.length === n : isExecution(it);
+  const given = [from, to].filter((it) => it !== undefined);
+  if (given.length === 0 || !given.every(isEnd)) return undefined;
+  return usageError(
+    'generate takes the ends of a chain with --between; its --from is an index',
+    await didYouMean([[...words, '--between', from ?? 'alpha^0', to ?? 'alpha^n']], context),
+  );
 }
 
 /** For example, "sameview recover line". */

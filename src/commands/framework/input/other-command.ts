@@ -15,10 +15,10 @@ const PROGRAM = /\.(java|c)$/i;
 
 const ALGORITHM_COMMANDS = ['refute', 'run', 'valence'];
 
-/** These commands take executions. `draw` shows the same about those in a chain file. */
-const PARTS_OF_CHAIN: Readonly<Record<string, string>> = {
-  view: '--at INDEX --highlight PROCESS',
-  similar: '--link INDEX',
+/** These commands take a chain file only together with names of its executions. */
+export const NAMES_AFTER_CHAIN: Readonly<Record<string, readonly string[]>> = {
+  view: ['NAME'],
+  similar: ['NAME', 'NAME'],
 };
 
 /** Recognises a file's kind, and names the command that takes it, unless that is `command`. */
@@ -32,8 +32,8 @@ export function otherCommand(
   const isCertain = format.isDeclared || !command.endsWith('--log');
   if (!isCertain || readBy.some((it) => it === command)) return undefined;
   const other = readBy.find((it) => nameIn(it) === nameIn(command)) ?? readBy[0];
-  const part = format.name === 'chain' ? PARTS_OF_CHAIN[command] : undefined;
-  const line = part ? `sameview draw ${quoted} ${part}` : `sameview ${other} ${quoted}`;
+  const names = format.name === 'chain' ? NAMES_AFTER_CHAIN[command] : undefined;
+  const line = ['sameview', names ? command : other, quoted, ...(names ?? [])].join(' ');
   return diagnosticOf('format.other', format.at, `this is ${title}`, `read it with: ${line}`);
 }
 

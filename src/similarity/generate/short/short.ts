@@ -1,5 +1,6 @@
 import type { Model } from '../../../kernel/model/model.js';
 import { allPropose } from '../../../model/failures/omissions.js';
+import { withRounds } from '../../../model/variant.js';
 import { type IterableChain, iterable } from '../../chain/chain.js';
 import type { Change, Lemma, Link } from '../../chain/derivation.js';
 import { LEMMA_NAMES } from '../../chain/name.js';
@@ -13,7 +14,8 @@ import { bestSplit } from './split.js';
  * witness noticing, and all f crashes are used (docs/explanation/short.md).
  * @throws RangeError if there is no such chain; call `notBuilt` first
  */
-export function short(model: Model): IterableChain {
+export function short(given: Omit<Model, 'rounds'> & Partial<Model>): IterableChain {
+  const model = withRounds(given);
   const refused = notProvable(model) ?? whyNotBuildable('short', model);
   if (refused) throw new RangeError(refused.message);
   const { n, f, rounds } = model;

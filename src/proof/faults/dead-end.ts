@@ -1,0 +1,33 @@
+import type { Model } from '../../kernel/model/model.js';
+import { isConstructive, separation } from '../../similarity/connect/critical-round.js';
+import { whySeparate } from '../../similarity/connect/explain.js';
+import { whyNoProof } from '../../similarity/generate/provable.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import type { ChainRequirements } from '../requirements/requirements.js';
+import type { ChainFault } from './faults.js';
+
+/**
+ * The hint for a fault that no further links can repair, where the usual hints would send the
+ * author looking for them. Returns undefined for any other fault.
+ */
+export function deadEndHint(
+  fault: ChainFault,
+  model: Model,
+  { from, to }: ChainRequirements,
+  first: number,
+): string | undefined {
+  // A chain between two given ends need not prove the bound.
+  const noProof = from && to ? undefined : whyNoProof(model);
+  if (fault.kind !== 'rejected') return undefined;
+  const { fault: cause, before, execution } = fault.rejected;
+  if (cause.code === 'claim.start' || cause.code === 'claim.end') return noProof;
+  if (cause.code === 'execution.too-many-crashes') return noProof;
+  if (!('standings' in cause) || cause.standings.some((it) => it.witness)) return undefined;
+  if (!isConstructive(model) || !before || !execution) return noProof;
+  const reason = separation(model, before, execution);
+  if (reason === undefined)
+    return noProof && `more links can join these executions, but ${noProof}`;
+  const ends = ['the first execution', 'the second execution'] as const;
+  const why = noProof ? [capitalize(noProof)] : whySeparate(reason, model, { ends, first });
+  return ['no chain connects these executions, so more links cannot help', ...why].join('. ');
+}
