@@ -1,18 +1,24 @@
 /**
- * The exports that most programs need. The rest is in the entry points `sameview/kernel`, `/chain`,
- * `/refute`, `/recovery`, `/replication`, `/draw` and `/commands`.
+ * Five functions do what the main commands do: `view`, `similar`, `generate`, `check` and `draw`.
+ * The other exports are the parts that most programs need besides. The rest is in the entry points
+ * `sameview/kernel`, `/chain`, `/refute`, `/recovery`, `/replication`, `/draw` and `/commands`.
  *
- * Processes and executions count from 0, and rounds from 1. Bad input is reported as a value (a
- * `Diagnostic` or a verdict); an exception means a bug in the caller or in sameview. See
- * docs/reference/library.md for an example of every export.
+ * Processes and executions count from 0, and rounds from 1. See docs/reference/library.md for an
+ * example of every export.
  *
  * @module sameview
  */
 
-// Deprecated names from the first release.
-export * from './app/library/compat/functions.js';
-export { checkTrace, readStory, refute, similarity } from './app/library/compat/functions.js';
-export * from './app/library/compat/names.js';
+export { type CheckResult, type CheckSettings, check } from './app/library/check.js';
+export { type DrawSettings, draw } from './app/library/draw.js';
+export { type GenerateSettings, generate } from './app/library/generate.js';
+export { type SimilarResult, type SimilarSettings, similar } from './app/library/similar.js';
+export { view } from './app/library/view.js';
+
+// Their shared types, and the parts from which they are built.
+
+export type { ModelSettings } from './app/library/settings.js';
+export { CommandError } from './commands/framework/command-error.js';
 export { layOutPicture } from './draw/layout/lay-out-picture.js';
 export {
   link as linkPicture,
@@ -32,6 +38,7 @@ export { heard } from './kernel/model/view.js';
 export type { Run } from './model/events/run.js';
 export { unfold } from './model/events/unfold.js';
 export { formatExecution, parseExecution } from './model/notation/notation.js';
+export type { View } from './model/view.js';
 export { readChain } from './proof/check/library.js';
 export { explainRejection } from './proof/faults/explain-rejection.js';
 export { chainWriter } from './proof/write/write.js';
@@ -47,3 +54,9 @@ export { playStory } from './topics/replication/story/play-story.js';
 export type { Story } from './topics/replication/story/story.js';
 export { readRun } from './topics/rollback-recovery/format/read.js';
 export { type Recovery, recover } from './topics/rollback-recovery/recovery.js';
+
+// Deprecated names from the first release.
+
+export * from './app/library/compat/functions.js';
+export { checkTrace, readStory, refute, similarity } from './app/library/compat/functions.js';
+export * from './app/library/compat/names.js';

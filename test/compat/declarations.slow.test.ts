@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, expectTypeOf, test } from 'vitest';
+import type { view } from '../../src/index.js';
+import type { view as viewOfRun } from '../../src/model/events/view.js';
 import { breakingChanges } from '../../tools/api/compare.js';
 import { merged } from '../../tools/api/merge.js';
 import { formatRecord, parseRecord } from '../../tools/api/record.js';
@@ -15,10 +17,14 @@ const CONFLICTS = [
   'failureModelOf().chain may now be callable',
 ];
 
+/** The record merges a function's overloads, so the compiler checks the older one below. */
+const NEW_OVERLOADS = ['view() may now be object'];
+
 test('the type declarations have no breaking changes since any release', async () => {
   const released = parseRecord(readFileSync(`${ROOT}test/compat/declarations.txt`, 'utf8'));
   const current = surfaceOf(ROOT);
-  expect(breakingChanges(released, current)).toEqual(CONFLICTS);
+  expect(breakingChanges(released, current)).toEqual([...CONFLICTS, ...NEW_OVERLOADS]);
+  expectTypeOf<typeof view>().toExtend<typeof viewOfRun>();
   // Running with -u records additions, but cannot hide a breaking change.
   await expect(formatRecord(merged(released, current))).toMatchFileSnapshot('declarations.txt');
 });

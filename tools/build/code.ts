@@ -1,5 +1,5 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { type BuildOptions, build } from 'esbuild';
+import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { algorithmSources } from './algorithm-sources.js';
 import { commonChunk } from './common-chunk.js';
 import { licensesIn } from './licenses.js';
@@ -60,6 +60,16 @@ const HELPERS = [
   'src/topics/algorithms/isolation/external/relay.ts',
 ];
 
+/** The library's `check` and `draw` load the program, of which the package needs only one copy. */
+const SHARED_PROGRAM: Plugin = {
+  name: 'shared program',
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /\/cli\/index\.js$/ }, () => ({
+      path: 'sameview/commands',
+      external: true,
+    })),
+};
+
 /** Commander is CommonJS, and needs `require` for Node's built-in modules. */
 const DEFINE_REQUIRE =
   "import { createRequire as requireFrom } from 'node:module';" +
@@ -69,7 +79,7 @@ export async function buildCode(): Promise<void> {
   // The names of shared files depend on their content, so those of an older build would stay.
   rmSync('dist/shared', { recursive: true, force: true });
   const builds = await Promise.all([
-    build({ ...OPTIONS, entryPoints: LIBRARY }),
+    build({ ...OPTIONS, entryPoints: LIBRARY, plugins: [SHARED_PROGRAM] }),
     build({
       ...OPTIONS,
       entryPoints: PROGRAM,

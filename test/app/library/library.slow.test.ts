@@ -7,7 +7,7 @@ import { moduleExports } from '../../module-exports.js';
 
 const root = moduleExports('src/index.ts');
 
-test('"sameview" exports at most 46 non-deprecated names, and each is used in an example', () => {
+test('"sameview" exports at most 60 non-deprecated names, and each is used in an example', () => {
   const page = readFileSync(`${ROOT}docs/reference/library.md`, 'utf8');
   const examples = [...page.matchAll(/^```ts \S+\n([\s\S]*?)^```$/gm)].map(([, code]) => code);
   const imported = new Set(
@@ -16,9 +16,12 @@ test('"sameview" exports at most 46 non-deprecated names, and each is used in an
       return names.split(',').map((name) => name.replace('type ', '').trim());
     }),
   );
+  // The types of the five functions' options and results are inferred, so they are only listed.
+  const [types] = /^The options have the types.*?\n\n/ms.exec(page)!;
+  for (const name of types.match(/\w+(?=`)/g)!) imported.add(name);
   const names = root.current;
   expect(names.length).toBeGreaterThan(20);
-  expect(names.length).toBeLessThanOrEqual(46);
+  expect(names.length).toBeLessThanOrEqual(60);
   expect(names.filter((name) => !imported.has(name))).toEqual([]);
 });
 
@@ -59,4 +62,13 @@ test('the package has every file that its README links to', () => {
   const links = readFileSync(`${ROOT}README.md`, 'utf8').match(/(?<=\]\()[^)#:]+(?=[)#])/g)!;
   const isPacked = (link: string) => files.some((it: string) => `${link}/`.startsWith(`${it}/`));
   expect(links.filter((link) => !isPacked(link))).toEqual([]);
+});
+
+test('the README’s test passes with the built package', async () => {
+  const readme = readFileSync(`${ROOT}README.md`, 'utf8');
+  const [, names, code] = /^import (\{.*?\}) from 'sameview';\n.*?\n(.*?)```/ms.exec(readme)!;
+  const built = await import(new URL('../../../dist/index.js', import.meta.url).href);
+  const run = new Function(names!, 'expect', 'test', `return ${code!.trim()}`);
+  expect.assertions(5);
+  await run(built, expect, (_: string, body: () => Promise<void>) => body());
 });

@@ -269,10 +269,10 @@ export {
   /** @deprecated Moved to sameview/recovery. */ runSchema,
   /** @deprecated Moved to sameview/recovery. */ runToJson,
   /** @deprecated Moved to sameview/recovery. */ type Simulation,
-  /** @deprecated Moved to sameview/recovery. */ sameView,
+  /** @deprecated Use `similar` for executions. For runs, this is in sameview/recovery. */
+  sameView,
   /** @deprecated Moved to sameview/recovery. */ simulate,
   /** @deprecated Moved to sameview/recovery. */ uselessCheckpoints,
-  /** @deprecated Moved to sameview/recovery. */ view,
   /** @deprecated Use WorkloadEvent from sameview/recovery. */ type WorkloadEvent as Action,
   /** @deprecated Moved to sameview/recovery. */ type WorkloadOptions,
   /** @deprecated Moved to sameview/recovery. */ withCrashes,

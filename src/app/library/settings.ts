@@ -1,0 +1,30 @@
+import type { AgreementProblem, Failures } from '../../kernel/model/model.js';
+
+/** The options that all five functions share. A `Model` is a valid value. */
+export interface ModelSettings {
+  /** The number of processes. A name such as α_1^0 needs it, unless a proof states it. */
+  readonly n?: number | undefined;
+  /** The maximum number of faulty processes. */
+  readonly f?: number | undefined;
+  /** The default is f. */
+  readonly rounds?: number | undefined;
+  /** The default is `crash`. */
+  readonly failures?: Failures | 'clean-crash' | 'byzantine' | undefined;
+  /** The number of possible inputs. The default is 2. */
+  readonly values?: number | undefined;
+  /** The number of the first process in the arguments. Results always count from 0. */
+  readonly first?: 0 | 1 | undefined;
+  /** The default is the textbook's consensus. */
+  readonly problem?:
+    | 'consensus'
+    | 'uniform-consensus'
+    | 'commit'
+    | 'broadcast'
+    | AgreementProblem
+    | undefined;
+  readonly validity?: AgreementProblem['validity'] | undefined;
+  /** Whether faulty processes must agree too. */
+  readonly uniform?: boolean | undefined;
+  /** The round by which to decide if 0, 1, … processes fail. */
+  readonly deadline?: readonly number[] | undefined;
+}

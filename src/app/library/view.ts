@@ -1,0 +1,30 @@
+import { inspectedExecutions, processIn } from '../../commands/inspect/executions.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Event, Run } from '../../model/events/run.js';
+import { view as eventsSeen } from '../../model/events/view.js';
+import { type View, viewOf } from '../../model/view.js';
+import { parsedOptions } from './command-options.js';
+import type { ModelSettings } from './settings.js';
+
+/**
+ * α|p, the view of a process in an execution such as `α_1^2` or `0000 p0@1-p3`. Two views are
+ * deeply equal exactly when the process cannot distinguish the executions. Without `f` or `rounds`,
+ * an execution ends with its last failure, so give one of them if you compare views.
+ * @throws CommandError if the execution, the process or the model is invalid
+ */
+export function view(execution: string | Execution, process: number, options?: ModelSettings): View;
+/** The events that a process sees in a run: its initial state, computations and receive events. */
+export function view(run: Run, process: number): readonly Event[];
+export function view(
+  subject: string | Execution | Run,
+  process: number,
+  options: ModelSettings = {},
+): View | readonly Event[] {
+  if (isRun(subject)) return eventsSeen(subject, process);
+  const inspected = inspectedExecutions([subject], parsedOptions(options));
+  return viewOf(inspected.model, inspected.executions[0]!.execution, processIn(inspected, process));
+}
+
+function isRun(subject: unknown): subject is Run {
+  return 'events' in Object(subject);
+}

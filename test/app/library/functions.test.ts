@@ -1,0 +1,94 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import {
+  alpha,
+  CommandError,
+  check,
+  draw,
+  generate,
+  shortChain,
+  similar,
+  textbook,
+  unfold,
+  view,
+} from '../../../src/index.js';
+import { draws, law } from '../../law.js';
+import { sameview } from '../cli/sameview.js';
+
+const model = { n: 4, f: 1 };
+
+test('an execution may be a name, notation or a value, and a Model gives the options', () => {
+  const named = view('α_1^2', 3, model);
+  expect(view('1100 p2@1-p3', 3)).toEqual(named);
+  expect(view(alpha(model, { i: 2, j: 1 }), 3, shortChain(model).model)).toEqual(named);
+  expect(view('1100 p2!1-p3', 3)).toEqual(named);
+  expect(view('1100 p3@1-p4', 4, { first: 1 })).toEqual(named);
+});
+
+test('view still gives the events of a run', () => {
+  expect(view(unfold(alpha(model, { i: 0 }), 1), 0)).toHaveLength(5);
+});
+
+test('similar answers ≈ only if the answer is known', () => {
+  expect(similar('α^0', 'α^4', model)).toMatchObject({ similar: false, connected: true });
+  expect(similar('α^0', 'α^4', { ...model, rounds: 2 }).connected).toBe(false);
+  expect(similar('α^0', 'α^4', { n: 4, f: 3 }).connected).toBe(false);
+  expect(similar('0000', '1111').connected).toBeUndefined();
+});
+
+test('a generated chain is checked and drawn at any size', async () => {
+  const chain = generate({ n: 30, f: 10 });
+  expect(await check(chain)).toMatchObject({ provesBound: true, model: { n: 30 } });
+  expect(await draw(chain)).toBe((await sameview('draw -n 30 -f 10')).stdout);
+  expect((await check(textbook(chain.model))).verdict).toBe('incomplete');
+});
+
+test('a chain proves the bound only in its own model, and only if its links do', async () => {
+  const chain = generate(model);
+  expect((await check(chain, { requireWitnesses: true })).provesBound).toBe(true);
+  for (const result of [
+    await check(chain, { n: 4, f: 2 }),
+    await check(generate({ n: 4, f: 2, rounds: 1 }), { n: 4, f: 2 }),
+    await check({ ...chain, model: { ...model, rounds: 2 } }),
+    await check(generate({ ...model, between: ['α^0', 'α^1'] })),
+    await check('α^0 ≈ α^n', model),
+  ])
+    expect(result.provesBound).toBe(false);
+});
+
+law([fc.string({ unit: 'binary' })], { numRuns: draws(200) })(
+  'check has a verdict for any text',
+  async (text) => {
+    const { provesBound, diagnostics } = await check(text, model);
+    expect([provesBound, diagnostics.length]).toEqual([false, 1]);
+  },
+);
+
+test('a text is never taken for a path', async () => {
+  expect((await check('proofs/by-hand.proof', model)).verdict).toBe('invalid');
+  await expect(draw(['proofs/by-hand.proof'], model)).rejects.toThrow(CommandError);
+});
+
+test.each<[string, () => unknown]>([
+  ['usage', () => view('α^0', 0)],
+  ['usage', () => view('000', 3)],
+  ['usage', () => view('000', 0.5)],
+  ['usage', () => view(undefined as never, 0)],
+  ['format.syntax', () => view('000 p', 0)],
+  [
+    'execution.process-range',
+    () => view({ inputs: [0, 0], crashes: [{ process: 0, round: 1, reaches: [7] }] }, 1),
+  ],
+  ['execution.inputs-length', () => similar('000', '0000')],
+  ['bound.not-provable', () => generate({ n: 3, f: 2 })],
+  ['usage', () => generate({ ...model, strategy: 'long' as never })],
+  ['chain.not-connected', () => generate({ ...model, rounds: 2, between: ['α^0', 'α^1'] })],
+  ['format.syntax', () => draw('α^0 ~ ?', model)],
+  ['usage', () => draw('000', { format: 'png' as never })],
+])('invalid input throws the diagnostic %s: %s', async (code, call) => {
+  const error = await Promise.resolve()
+    .then(call)
+    .catch((it) => it);
+  expect(error).toBeInstanceOf(CommandError);
+  expect(error).toMatchObject({ diagnostic: { code } });
+});
