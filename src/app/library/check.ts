@@ -34,10 +34,13 @@ export interface CheckResult {
    * - `accepted`: every link is valid, although the ends may not prove the bound.
    * - `sketch`: every step holds, but links were left out.
    * - `rejected`: a step is false, or a requirement is not met.
-   * - `invalid`: the text or the options could not be read.
+   * - `invalid`: the text or the options could not be read. With `all`, a line that cannot be read
+   * is one more error of a rejected chain.
    * - `incomplete`: a limit was reached before there was a verdict.
    */
   readonly verdict: 'accepted' | 'sketch' | 'rejected' | 'invalid' | 'incomplete';
+  /** What a valid chain shows: the lower bound, or only that its ends have the same decision. */
+  readonly claim?: 'bound' | 'similar';
   /** The errors. There are none if the verdict is `accepted` or `sketch`. */
   readonly diagnostics: readonly Diagnostic[];
   /** The corrections and guesses that were made while reading the text. */
@@ -56,8 +59,9 @@ export interface CheckResult {
 }
 
 /**
- * Checks a `Chain`, or a proof's text in any form that `sameview check` reads. The text needs no
- * header, and no model line if the options give n and f. Bad input gets a verdict too.
+ * Checks a `Chain`, or a proof's text in any form that `sameview check` reads, such as `000 ~p1 000
+ * p0@1-p2 ≈ α^1` (docs/reference/notation.md). The text needs no header, and no model line if the
+ * options give n and f. Bad input gets a verdict too.
  */
 export async function check(
   proof: string | Chain,

@@ -1,10 +1,15 @@
 import { usageError } from '../../commands/framework/command-error.js';
+import {
+  type InspectedExecutions,
+  inspectedExecutions,
+} from '../../commands/inspect/executions.js';
 import { modelOf } from '../../commands/model/model-of.js';
 import { type QuestionOptions, questionIn } from '../../commands/model/question.js';
 import { textOf } from '../../commands/options/execution.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { VALIDITIES } from '../../kernel/model/model.js';
 import { FAILURES } from '../../model/failures/failure-kinds.js';
+import { textbookNameIn } from '../../model/notation/parse.js';
 import { PROBLEM_NAMES, type ProblemName } from '../../model/problem/question.js';
 import { quote } from '../../support/text/json.js';
 import type { ModelSettings } from './settings.js';
@@ -59,4 +64,18 @@ function renamed<S extends ModelSettings>({ n, f, problem, ...others }: S): Rena
     ...(n !== undefined && { processes: n }),
     ...(f !== undefined && { faulty: f }),
   };
+}
+
+/** Reads executions as `view` and `similar` do. @throws CommandError */
+export function executionsFor(
+  given: readonly (string | Execution)[],
+  settings: ModelSettings,
+): InspectedExecutions {
+  const name = given.every((it) => typeof it === 'string' && textbookNameIn(it)) && given[0];
+  if (name && settings.n === undefined)
+    throw usageError(
+      `${name} needs the number of processes`,
+      'pass options such as { n: 4, f: 1 }',
+    );
+  return inspectedExecutions(given, parsedOptions(settings));
 }

@@ -27,6 +27,7 @@ export interface GenerateSettings extends ModelSettings {
 /**
  * The chain that proves the lower bound, or one `between` two executions. Its steps are computed on
  * demand, as in `for (const { execution, witness } of chain)`, so it may have any length.
+ * `countLinks(chain.derivation)` gives that length.
  * @throws CommandError if the options are invalid, or there is no such chain
  */
 export function generate(options: GenerateSettings): IterableChain {

@@ -1,9 +1,8 @@
 import { relationsOf } from '../../commands/inspect/compare.js';
-import { inspectedExecutions } from '../../commands/inspect/executions.js';
 import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { parsedOptions } from './command-options.js';
+import { executionsFor, parsedOptions } from './command-options.js';
 import type { ModelSettings } from './settings.js';
 
 export interface SimilarSettings extends ModelSettings {
@@ -37,8 +36,7 @@ export function similar(
   other: string | Execution,
   options: SimilarSettings = {},
 ): SimilarResult {
-  const parsed = parsedOptions(options);
-  const relations = relationsOf(inspectedExecutions([one, other], parsed), parsed);
+  const relations = relationsOf(executionsFor([one, other], options), parsedOptions(options));
   const { connected, model, compared } = relations;
   const { witnesses, standings: processes } = compared;
   return { similar: relations.similar, witnesses, connected, model, processes };

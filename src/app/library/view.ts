@@ -1,9 +1,9 @@
-import { inspectedExecutions, processIn } from '../../commands/inspect/executions.js';
+import { processIn } from '../../commands/inspect/executions.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Event, Run } from '../../model/events/run.js';
 import { view as eventsSeen } from '../../model/events/view.js';
 import { type View, viewOf } from '../../model/view.js';
-import { parsedOptions } from './command-options.js';
+import { executionsFor } from './command-options.js';
 import type { ModelSettings } from './settings.js';
 
 /**
@@ -21,7 +21,7 @@ export function view(
   options: ModelSettings = {},
 ): View | readonly Event[] {
   if (isRun(subject)) return eventsSeen(subject, process);
-  const inspected = inspectedExecutions([subject], parsedOptions(options));
+  const inspected = executionsFor([subject], options);
   return viewOf(inspected.model, inspected.executions[0]!.execution, processIn(inspected, process));
 }
 

@@ -11,6 +11,7 @@ import type { Chain } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../similarity/chain/excerpt.js';
 import { textLine } from '../../support/input/lines.js';
+import { count } from '../../support/text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
@@ -92,7 +93,10 @@ function outOfRangeError(asked: ChainPlace, last: bigint): CommandError {
       `the chain has no execution ${placeName(asked)}`,
       `its executions have the indices 0 to ${last}`,
     );
-  return usageError(`there is no execution ${asked}, because the chain ends at execution ${last}`);
+  return usageError(
+    `there is no execution ${asked}, because the chain ends at execution ${last}`,
+    `the chain has ${count(last, 'link')}, and link k leads to execution k`,
+  );
 }
 
 /** Longer notation is too hard to read as a title. */

@@ -5,6 +5,8 @@ import type { Diagnostic } from '../../support/input/diagnostic.js';
  * verdict. `source` is the file or argument that the diagnostic is about.
  */
 export class CommandError extends Error {
+  override readonly name = 'CommandError';
+
   constructor(
     readonly diagnostic: Diagnostic,
     readonly source?: string,
