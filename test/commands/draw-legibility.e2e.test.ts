@@ -22,6 +22,7 @@ const COMMANDS: Record<keyof typeof FIGURE_KINDS, readonly string[]> = {
     'recover examples/starters/domino.run --steps',
     `replicate ${STORY} --messages all`,
   ],
+  'chain-table': ['draw -n 5 -f 1 --strip 3..14'],
   outline: ['draw -n 4 -f 2', 'draw -n 6 -f 4'],
   ring: ['draw -n 3 -f 1 --failures byzantine', 'draw -n 6 -f 2 --failures byzantine'],
   tree: ['valence floodset -n 3 -f 1', 'valence floodset -n 4 -f 2'],

@@ -7,7 +7,8 @@ searchInTestProcess();
 
 const STORY = 'scenarios/replicate-slides/slides.json';
 const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {
-  diagrams: 'draw -n 3 -f 1 --strip 0..3',
+  diagrams: 'draw -n 4 -f 2 --strip 0..3',
+  'chain-table': 'draw -n 3 -f 1 --strip 0..3',
   outline: 'draw -n 4 -f 2',
   ring: 'draw -n 3 -f 1 --failures byzantine',
   tree: 'valence floodset -n 3 -f 1',
@@ -36,8 +37,9 @@ describe.each(Object.values(COMMANDS))('%s', (command) => {
     const plain = await sameview(`${command} --format svg`);
     expect(plain.stdout).toContain('<svg');
     for (const flag of FLAGS) {
+      const isDefault = flag === '--messages' && command === COMMANDS['chain-table'];
       const { exit, stdout, stderr } = await sameview(
-        `${command} --format svg ${flag} ${ARGUMENTS[flag] ?? ''}`,
+        `${command} --format svg ${flag} ${isDefault ? 'all' : (ARGUMENTS[flag] ?? '')}`,
       );
       if (exit === 2) expect.soft(stderr).toContain(flag);
       else

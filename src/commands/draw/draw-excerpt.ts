@@ -1,10 +1,10 @@
 import type { ChainAnimation } from '../../draw/layout/animation.js';
 import type { Facts } from '../../report/answer.js';
 import { asksSimilarity } from '../../report/figure-content/blanks.js';
+import { chainFigure } from '../../report/figure-content/chain-figure.js';
 import {
   type Arrangement,
   brokenLink,
-  chainPicture,
   endsPicture,
   isMereList,
   whyBroken,
@@ -84,7 +84,7 @@ export async function drawExcerpt(
   const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
   const listed = options.blankExecutions;
   const blankIndices = listed === undefined ? undefined : blankIndicesIn(excerpt, listed);
-  const work = chainPicture(excerpt, arrangement, { ...style, blankIndices });
+  const work = chainFigure(excerpt, arrangement, { ...style, blankIndices });
   const picture = await perform(context, task, work);
   const isQuestion = asksSimilarity(excerpt, { ...options, blankIndices });
   return { picture, takesBlanks: arrangement === 'strip' || isQuestion, facts };

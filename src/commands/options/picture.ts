@@ -140,7 +140,8 @@ function styleOptions(): readonly Option[] {
       .default('show' as const),
     option(
       '--messages <which>',
-      'draw all messages (the usual default), or only those of the process being silenced',
+      'draw all messages, or only those of the process being silenced (the default for a ' +
+        "chain's table and for --levels)",
       {
         group: 'diagram',
       },

@@ -28,20 +28,24 @@ const SIZES = {
   compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 26, gap: 12 },
 } as const;
 
+/** The diagrams of a chain are close together. */
+const IN_CHAIN: Metrics = { ...METRICS.compact, row: 17, edge: 1, pad: 4 };
+
 /** Ever narrower rounds, tried in turn to fit a pair, or more of a chain, into one row. */
 const SQUEEZED: Readonly<Record<Size, readonly Metrics[]>> = {
   full: [108, 96, 86, 76].map((round) => ({ ...METRICS.full, roundMin: round, roundMax: round })),
   compact: [48, 44, 40, 36].map((round) => ({
-    ...METRICS.compact,
+    ...IN_CHAIN,
     roundMin: round,
     roundMax: round,
-    edge: 1,
-    pad: 4,
   })),
 };
 
 /** A chain that wraps is squeezed only to get this many executions into a row. */
 const MIN_PER_ROW = 4;
+
+/** The number of executions with which each amount of squeezing is tried. */
+const SAMPLED_CELLS = 12;
 
 /** Compact diagrams whose lines are far enough apart, at 8 mm, to draw arrows between by hand. */
 const TO_DRAW_IN: Metrics = {
@@ -78,7 +82,8 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
   // An ellipsis between two inputs needs as much room as an input.
   const spaced = (it: Metrics): Metrics =>
     rows.some(({ dots }) => dots) ? { ...it, row: Math.max(it.row, 4 * it.pill) } : it;
-  const natural = new RowLayout(shape, spaced(isEnlarged ? TO_DRAW_IN : METRICS[size]));
+  const usual = isCompactChain ? IN_CHAIN : METRICS[size];
+  const natural = new RowLayout(shape, spaced(isEnlarged ? TO_DRAW_IN : usual));
   const tight = isCompactChain ? { ...shape, slot: shape.slot - 2 * OVERHANG } : shape;
   const isPair = size === 'full' && cells.length === 2 && columns[0]?.kind === 'round';
   const squeezed = SQUEEZED[size]
@@ -89,10 +94,13 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
     stages.every((stage) => layout.capacity(stage) === stage.length),
   );
   if (unwrapped) return stages.map((stage) => unwrapped.row(stage));
-  // Wrapped rows start with a relation symbol, as the chain does from its second cell on.
-  const perRow = (layout: RowLayout): number =>
-    Math.min(MIN_PER_ROW, layout.capacity(cells.slice(1)));
-  const best = squeezed.reduce((a, b) => (perRow(b) > perRow(a) ? b : a), natural);
+  const sample = stages.reduce((a, b) => (b.length > a.length ? b : a)).slice(0, SAMPLED_CELLS);
+  const layouts = [natural, ...squeezed];
+  const enough = Math.ceil(sample.length / MIN_PER_ROW);
+  const rowCounts = layouts.map((it) =>
+    squeezed.length > 0 ? Math.max(enough, it.wrapped(sample).length) : 0,
+  );
+  const best = layouts[rowCounts.indexOf(Math.min(...rowCounts))]!;
   return stages.flatMap((stage) => (isPair ? natural : best).wrapped(stage));
 }
 
@@ -222,7 +230,8 @@ class RowLayout {
     const whole = isCompactChain ? sign.height + 4 + height : height;
     if (!isChain || relation.kind !== 'different') return { ...sign, height: whole };
     const width = Math.max(slot, relationWidths(relation, size).whole);
-    const band = box({ x: slot / 2 - 1, y: whole / 2 - 2 }, width + 2, whole + 2, 3, 'change');
+    const at = { x: slot / 2 - 1, y: sign.height / 2 };
+    const band = box(at, width + 2, 1.3 * SIZES[size].relation, 3, 'change');
     return { ...sign, height: whole, items: [band, ...sign.items] };
   }
 }
@@ -241,16 +250,26 @@ function hasOnlyPlainNames({ diagram: { columns, rows } }: PictureCell): boolean
   return columns.length === 1 && rows.every(({ omits }) => omits === undefined);
 }
 
+/** The font sizes of a relation symbol and of its witness, and their minimum width together. */
+export type SignSizes = Readonly<Record<'relation' | 'witness' | 'slot', number>>;
+
+function signSizes(size: Size | SignSizes): SignSizes {
+  return typeof size === 'string' ? SIZES[size] : size;
+}
+
 /** The width that every relation symbol between these cells fits into. */
-export function slotWidth(cells: readonly PictureCell[], size: Size): number {
+export function slotWidth(cells: readonly PictureCell[], size: Size | SignSizes): number {
   return cells.reduce<number>(
     (most, { relation }) => Math.max(most, relation ? relationWidths(relation, size).whole : 0),
-    SIZES[size].slot,
+    signSizes(size).slot,
   );
 }
 
-function relationWidths(relation: DrawnRelation, size: Size): { sign: number; whole: number } {
-  const sizes = SIZES[size];
+function relationWidths(
+  relation: DrawnRelation,
+  size: Size | SignSizes,
+): { sign: number; whole: number } {
+  const sizes = signSizes(size);
   const sign = 0.9 * sizes.relation;
   const witness = relation.kind === 'asked' ? 'p0' : symbolOf(relation).witness;
   return { sign, whole: sign + measure(witness, sizes.witness) };
@@ -259,11 +278,11 @@ function relationWidths(relation: DrawnRelation, size: Size): { sign: number; wh
 /** The relation symbol, with the witness or a blank for filling it in as a subscript. */
 export function relationBlock(
   relation: DrawnRelation,
-  size: Size,
+  size: Size | SignSizes,
   width: number,
   height: number,
 ): Block {
-  const sizes = SIZES[size];
+  const sizes = signSizes(size);
   if (relation.kind === 'asked' && relation.isSignBlank) {
     const y = (height + sizes.relation) / 2;
     return { width, height, items: [line({ x: 2, y }, { x: width - 4, y }, 'blank')] };

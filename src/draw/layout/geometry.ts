@@ -178,20 +178,33 @@ export class Geometry {
 
   /**
    * Where a lost message ends, at a bar across its receiver's line. The messages that a process
-   * misses in one round share a bar. If the round is wide enough, even an arrow from the next row
-   * passes clear of it.
+   * misses in one round share a bar.
    */
   #lossX(to: Spot): number {
     if (this.diagram.isTimed) return this.x(to);
     if (to.side === 'middle')
       return this.edges[to.column]! + 0.65 * this.#spaceBeforeEvent(to.column);
-    const { cross } = this.metrics;
     const end = this.x(to);
-    const width = end - this.x({ ...to, side: 'start' });
-    // That far before the end, such an arrow is 1.8 × `cross` away from the line. The cap keeps the
-    // bar near the end of the round.
-    const clearance = Math.min(0.22, (1.8 * cross) / this.rowHeight) * width;
-    return end - Math.max(2.8 * cross, clearance);
+    return end - this.#lossShare * (end - this.x({ ...to, side: 'start' }));
+  }
+
+  /**
+   * The share of a round that lies after its bars. With n rows, no arrow crosses a line in the last
+   * 1/(n−1) of a round, so at 1/n from the end, every arrow is at least 1/n of a row from a line.
+   * A diagram with many rows has no gap that is wide enough, but its other arrows are faint.
+   */
+  get #lossShare(): number {
+    const { rows, hasOneSender } = this.diagram;
+    if (hasOneSender) return 0;
+    return rows.length > MAX_FULL_HEIGHT_ROWS ? 0.22 : 1 / Math.max(4, rows.length);
+  }
+
+  /** Half the length of the bar at which a lost message ends. */
+  barRadius(to: Spot): number {
+    const usual = 1.15 * this.metrics.cross;
+    const { rows, hasOneSender } = this.diagram;
+    const isFree = hasOneSender || to.side === 'middle' || rows.length > MAX_FULL_HEIGHT_ROWS;
+    return isFree ? usual : Math.min(usual, 0.62 * this.#lossShare * this.rowHeight);
   }
 
   /** The space before a column's events, for a box or for the ends of lost messages. */
@@ -204,6 +217,7 @@ export class Geometry {
   crash(at: Spot): Point {
     if (this.diagram.isTimed) return moved(this.point(at), -this.#spaceBeforeEvent(at.column) / 2);
     const width = this.endOf(at.column) - this.edges[at.column]!;
+    if (this.diagram.hasOneSender) return moved(this.point(at), 0.65 * width);
     return moved(this.point(at), this.metrics.pad + (at.side === 'start' ? width / 10 : 0));
   }
 

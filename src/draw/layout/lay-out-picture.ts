@@ -2,7 +2,7 @@ import type { Picture } from '../model/picture.js';
 import { padded, proseBlock, stack, textBlock } from './arrange.js';
 import { cellRows } from './cells.js';
 import type { Block, Figure } from './figure.js';
-import { CHAIN_LEGEND, type LegendWords, legendBlock, legendOf } from './legend.js';
+import { CHAIN_WORDS, type LegendWords, legendBlock, legendOf } from './legend.js';
 import type { Size } from './metrics.js';
 import { asRows } from './pages.js';
 
@@ -31,7 +31,7 @@ const TEXT = {
 } as const;
 const FONTS = {
   full: { text: 14, space: 18, stroke: 1 },
-  compact: { text: 12, space: 12, stroke: 0.62 },
+  compact: { text: 11, space: 8, stroke: 0.62 },
 } as const;
 
 /**
@@ -65,16 +65,15 @@ function isLarge({ cells }: Picture): boolean {
 
 /** The legend, caption and notes below the diagrams. */
 export function footerBlocks(
-  { cells, caption, notes }: Picture,
+  { cells, caption, notes, isChain }: Picture,
   width: number,
   font: number,
   legend: SheetOptions['legend'],
 ): readonly Block[] {
   const diagrams = cells.map(({ diagram }) => diagram).filter(({ labels }) => labels);
-  const isCarried = cells.some((it) => it.relation && it.diagram.decision?.reason === 'link');
-  const between = isCarried && cells.length > 2 ? CHAIN_LEGEND : [];
-  const legendEntries =
-    legend === false ? [] : [...legendOf(diagrams, legend === true ? {} : legend), ...between];
+  // A chain's caption explains its signs, and a faded arrow is evidently a message.
+  const words = { ...(isChain && CHAIN_WORDS), ...(legend === true ? {} : legend) };
+  const legendEntries = legend === false ? [] : legendOf(diagrams, words);
   const { block } = textStyle(cells);
   const blocks = notes.map((note) => block(note, width, font - 1, 'note'));
   return [

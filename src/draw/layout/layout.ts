@@ -195,7 +195,7 @@ export function drawnPart(diagram: Diagram): Diagram {
       : it;
   return {
     ...diagram,
-    arrows: isFaded ? arrows.map(faded) : arrows,
+    arrows: isFaded && !diagram.hasOneSender ? arrows.map(faded) : arrows,
     marks: diagram.marks.filter((it) => !isImplicit(it)),
   };
 }
@@ -383,7 +383,7 @@ function barKey(it: Arrow): string {
 }
 
 function barItems(geometry: Geometry, it: Arrow): readonly Item[] {
-  return [bar(geometry.tip(it), 1.15 * geometry.metrics.cross, shownEmphasis(it))];
+  return [bar(geometry.tip(it), geometry.barRadius(it.to), shownEmphasis(it))];
 }
 
 /**
@@ -398,10 +398,11 @@ function lifeline(geometry: Geometry, row: Row, index: number): readonly Item[] 
     lit === undefined ? start : lit === 'end' ? aliveUntil : Math.min(aliveUntil, geometry.x(lit));
   const noticesFrom =
     notices === undefined ? aliveUntil : notices === 'before' ? start : geometry.x(notices);
+  const isFaint = lit || row.emphasis === 'muted' || geometry.diagram.hasOneSender;
   // Each entry is [from x, to x, role, emphasis]. Later entries are drawn over earlier ones.
   const stretches = [
     [aliveUntil, end, 'dead', 'plain'],
-    [litUntil, aliveUntil, 'process', lit || row.emphasis === 'muted' ? 'muted' : 'plain'],
+    [litUntil, aliveUntil, 'process', isFaint ? 'muted' : 'plain'],
     [start, litUntil, 'process', 'lit'],
     [noticesFrom, aliveUntil, 'process', 'changed'],
   ] as const;

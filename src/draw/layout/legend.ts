@@ -21,7 +21,7 @@ import {
 } from './layout.js';
 import { stepNumber } from './rollback-marks.js';
 import { isBoxed } from './step-box.js';
-import { arrow, bar, contradiction, cross, disc, dot, equality, halo, implies } from './symbols.js';
+import { arrow, bar, contradiction, cross, disc, dot, equality, halo } from './symbols.js';
 import { hasValueHeadings } from './value-headings.js';
 
 /** The size of a legend symbol. */
@@ -60,7 +60,7 @@ const SYMBOLS = {
     ...stepNumber({ x: 14, y: 8 }, '1', 11),
   ],
   seen: ['seen by', box(MIDDLE, 24, 14, 3, 'witness'), line(LEFT, RIGHT, 'process', 'lit')],
-  witness: ['witness (same view)', box(MIDDLE, 24, 14, 0, 'witness'), line(LEFT, RIGHT, 'process')],
+  witness: ['same view', box(MIDDLE, 24, 14, 0, 'witness'), line(LEFT, RIGHT, 'process')],
   outside: ['not seen', arrow(LEFT, RIGHT, 'muted')],
   kept: ['kept', line(LEFT, RIGHT, 'process', 'lit')],
   undone: ['not kept', arrow(LEFT, RIGHT, 'muted')],
@@ -77,22 +77,13 @@ function lost(emphasis: Emphasis): readonly Item[] {
 /** Custom labels for legend symbols. An empty label omits the symbol. */
 export type LegendWords = Readonly<Record<string, string>>;
 
+/** The shorter legend of a chain, in which each execution is compared with the previous one. */
+export const CHAIN_WORDS: LegendWords = { unchanged: '', changed: 'changed' };
+
 export interface LegendEntry {
   readonly items: readonly Item[];
   readonly words: string;
 }
-
-/** The symbols between the executions of a chain that carries a decision. */
-export const CHAIN_LEGEND: readonly LegendEntry[] = [
-  {
-    items: [
-      text({ x: 17, y: 6 }, 'end', '∼', 15, 'relation'),
-      text({ x: 17, y: 11 }, 'start', 'p', 9, 'relation'),
-    ],
-    words: 'p has the same view',
-  },
-  { items: implies(MIDDLE, 16, 4), words: 'so the decision is the same' },
-];
 
 /** The legend entries for the symbols that these diagrams use. */
 export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}): LegendEntry[] {

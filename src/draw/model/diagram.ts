@@ -112,6 +112,11 @@ export interface Diagram {
   readonly arrows: readonly Arrow[];
   readonly marks: readonly Mark[];
   readonly labels: boolean;
+  /**
+   * Set if the arrows are one process's messages in a single round, so that they never cross.
+   * @internal
+   */
+  readonly hasOneSender?: boolean | undefined;
   /** The word before the number of a round; default `round`. */
   readonly roundWord?: string | undefined;
   /**

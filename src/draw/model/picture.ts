@@ -135,7 +135,7 @@ function describeRelation(
   if (kind === 'different')
     return name === undefined
       ? 'no process is correct in both and has the same view'
-      : `${name} can distinguish them`;
+      : `${name} ${differ.includes(witness!) ? 'can distinguish them' : 'is not a witness'}`;
   const same = `${name ?? 'a process'} has the same view`;
   return differ.length === 0
     ? same

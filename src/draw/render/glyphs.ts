@@ -73,8 +73,8 @@ export const ASCII: Glyphs = {
 
 function asciiBox(character: string): string {
   if (/[─╴╶]/u.test(character)) return '-';
-  if (/[━╸╺╼╾]/u.test(character)) return '=';
-  return /[│┃╵╷╹╻╽╿]/u.test(character) ? '|' : '+';
+  if (/[═━╸╺╼╾]/u.test(character)) return '=';
+  return /[╞╡│┃╵╷╹╻╽╿]/u.test(character) ? '|' : '+';
 }
 
 const GREEK = (

@@ -118,7 +118,7 @@ function sideBySide(blocks: readonly TextBlock[]): Canvas {
  * Splits text so that no line starts with a word and a colon, which would make a name in a note
  * look like a verdict.
  */
-function wordsOf(content: string): readonly string[] {
+export function wordsOf(content: string): readonly string[] {
   return content.split(/ (?!\S*:(?: |$))/);
 }
 
@@ -134,7 +134,7 @@ export function textParagraph(content: string, width: number): readonly string[]
 }
 
 /** Wraps words into lines of at most `width`. A longer word gets a line of its own. */
-function wrapped(words: readonly string[], space: string, width: number): readonly string[] {
+export function wrapped(words: readonly string[], space: string, width: number): readonly string[] {
   const sized = words.map((word) => ({ word, width: stringWidth(word) }));
   return flow(sized, width, space.length).map((line) => line.map((it) => it.word).join(space));
 }

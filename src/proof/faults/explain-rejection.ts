@@ -120,7 +120,7 @@ export function explainLinkFault(
     const comparisons = fault.standings;
     const shown =
       'witness' in fault ? [comparisons[fault.witness]!] : comparisons.slice(0, MAX_SHOWN);
-    const message = shown.map((it) => whyNoWitness(model, executions, it, first)).join('; ');
+    const message = shown.map((it) => whyNoWitness(model, executions, it, { first })).join('; ');
     return { message, hint: witnessHint(comparisons, first) ?? NO_WITNESS };
   }
   if (fault.code === 'link.no-witness') {
@@ -151,7 +151,7 @@ export function explainLinkFault(
     }
     case 'link.view-differs': {
       const comparisons = fault.standings;
-      const story = describePropagation(fault.witness, comparisons, first, executions);
+      const story = describePropagation(fault.witness, comparisons, { first }, executions);
       return {
         message: `${linkHeadline(fault, first)}: ${story}`,
         hint:

@@ -240,14 +240,14 @@ function brokenLink(
   // views would not explain the error.
   if ('standings' in fault && hasMoreWitnesses(model)) {
     const shown = 'witness' in fault ? [fault.standings[fault.witness]!] : fault.standings;
-    const reasons = shown.map((it) => `  ${whyNoWitness(model, pair, it, first)}.\n`).join('');
+    const reasons = shown.map((it) => `  ${whyNoWitness(model, pair, it, { first })}.\n`).join('');
     const details = `  first   ${names[0]}\n  second  ${names[1]}\n\n${reasons}`;
     return { headline: linkHeadline(fault, first), details };
   }
   switch (fault.code) {
     case 'link.view-differs': {
       const { witness, standings: comparisons } = fault;
-      const story = describePropagation(witness, comparisons, first, pair);
+      const story = describePropagation(witness, comparisons, { first }, pair);
       const views = viewTable(comparisons[witness]!, model, pair, names, style, first);
       return { headline: linkHeadline(fault, first), details: `  ${story}.\n\n${views}` };
     }

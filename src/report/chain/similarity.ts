@@ -76,7 +76,7 @@ function witnessLines(
   const others = list(witnesses.map((it) => `p${it + first}`));
   return [
     hasMoreWitnesses(model)
-      ? whyNoWitness(model, pair, own, first)
+      ? whyNoWitness(model, pair, own, { first })
       : `${name} ${reason}, so it is not a witness`,
     witnesses.length > 0
       ? `But the executions are similar for ${others}.`
@@ -93,7 +93,7 @@ function similarityLines(
   const [witness] = witnesses;
   if (pair && hasMoreWitnesses(model) && comparisons.every((it) => it.faulty ?? it.difference)) {
     if (witness !== undefined) return [whyWitness(model, pair, comparisons[witness]!, { first })!];
-    const reasons = comparisons.map((it) => `${whyNoWitness(model, pair, it, first)}.`);
+    const reasons = comparisons.map((it) => `${whyNoWitness(model, pair, it, { first })}.`);
     return ['no process is a witness', ...reasons];
   }
   if (witness === undefined) return ['no process is correct and has the same view in both'];

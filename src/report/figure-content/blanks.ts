@@ -30,7 +30,10 @@ export function withBlanks(
   const isBlank = (i: number): boolean =>
     blankIndices?.has(excerpt.steps[i]?.index ?? -1n) ?? false;
   const titles = rowNames(excerpt);
-  return steps.map((step, i): DrawnStep => {
+  // The decisions stop at an invalid link, so they would show which blank has no witness.
+  const hidesDecisions = blankWitnesses && steps.some((it) => it.relation?.kind === 'different');
+  const shown = hidesDecisions ? steps.map((it) => ({ ...it, decision: undefined })) : steps;
+  return shown.map((step, i): DrawnStep => {
     const hasWitness = step.relation && step.relation.kind !== 'connected';
     const relation = blankWitnesses && hasWitness ? { kind: 'asked' as const } : step.relation;
     const { index, isNotation } = excerpt.steps[i]!;

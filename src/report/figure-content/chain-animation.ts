@@ -27,11 +27,11 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
   const decided = chainDecisions(excerpt, options);
   const conclusion = conclusionPicture(excerpt, decided, options);
   const links = linksOf(excerpt, decided.decisions, options).map((picture, i): AnimationScene => {
-    const reason = linkReason(compare(model, steps[i]!.execution, steps[i + 1]!.execution));
+    const comparison = compare(model, steps[i]!.execution, steps[i + 1]!.execution);
     const verdict = picture.cells[1]!.relation!;
     const sentences = [
-      ...changeSentences(reason, options.names ?? {}),
-      ...(verdict.kind === 'asked' ? [] : [witnessSentence(verdict, options.names)]),
+      ...changeSentences(linkReason(comparison), options.names ?? {}),
+      ...(verdict.kind === 'asked' ? [] : [witnessSentence(comparison, verdict, options.names)]),
     ];
     const captioned = withStatus({ ...picture, caption: sentences.join(' ') }, excerpt);
     return {

@@ -1,5 +1,6 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { deadlineText, namesFor, problemName, whyForced } from '../../model/problem/describe.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { DecisionTracker, type ForcedDecision } from '../../similarity/chain/forced-decision.js';
@@ -29,6 +30,8 @@ export interface ChainDecisions {
   readonly contradiction: readonly [from: number, to: number] | undefined;
   /** Explains the decisions, if there are any. */
   readonly caption: string | undefined;
+  /** The caption without the supposition that opens it. */
+  readonly argument: string;
 }
 
 export function chainDecisions(
@@ -52,11 +55,12 @@ export function chainDecisions(
   const from = decisions.findLastIndex((it, i) => i === 0 || (i < to && it?.reason === 'validity'));
   const isBroken = decisions.some((it, i) => decisions[i - 1] && it?.reason !== 'link');
   const sentences = [
-    supposition(model),
     ...(decisions[0]?.reason === 'link'
       ? [`Validity and the links before this excerpt force the decision ${decisions[0].value}.`]
       : []),
-    ...(isList && !decisions.some((it) => it?.reason === 'link') ? [] : linkRule(model)),
+    ...(isList && !decisions.some((it) => it?.reason === 'link')
+      ? ['Validity then forces the decisions that are shown.']
+      : linkRule(model)),
     ...(isBroken && !isList
       ? ['The decision is not carried across ≁, which is an invalid link.']
       : []),
@@ -65,7 +69,8 @@ export function chainDecisions(
   return {
     decisions,
     contradiction: to < 0 ? undefined : [from, to],
-    caption: decisions.some(Boolean) ? sentences.join(' ') : undefined,
+    caption: decisions.some(Boolean) ? [supposition(model), ...sentences].join(' ') : undefined,
+    argument: sentences.join(' '),
   };
 }
 
@@ -80,14 +85,16 @@ export function supposition(model: Model): string {
   const { problem, rounds } = model;
   const name = problem ? problemName(model) : 'consensus';
   const deadline = problem?.deadline ? `, and decides ${deadlineText(problem.deadline)}` : '';
-  return `Suppose that an algorithm solves ${name} in ${count(rounds, 'round')}${deadline}.`;
+  const size = `${count(rounds, 'round')} with ${failuresOf(model).budget(model.f)}`;
+  return `Suppose that an algorithm solves ${name} in ${size}${deadline}.`;
 }
 
 function linkRule({ problem }: Model): readonly string[] {
+  const correct = problem?.uniform ? '' : 'is correct and ';
   const until = problem?.deadline ? ' until it decides' : '';
   const sentences = [
-    'Each ∼ preserves the decision, because the process next to it has the same view on both ' +
-      `sides${until}, and the others must agree with it.`,
+    `Each ∼ preserves the decision, because the process that it names ${correct}has the same ` +
+      `view on both sides${until}, and the others must agree with it.`,
     problem?.deadline &&
       'A process decides at its mark, because it has the same view as in an execution whose ' +
         'deadline has come.',

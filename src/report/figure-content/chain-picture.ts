@@ -25,7 +25,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { unfold } from '../../model/events/unfold.js';
 import { children, type Derivation, length, titleIn } from '../../similarity/chain/derivation.js';
 import type { Excerpt, NumberedStep } from '../../similarity/chain/excerpt.js';
-import { compare } from '../../similarity/link/comparison.js';
+import { type Comparison, compare } from '../../similarity/link/comparison.js';
 import {
   earlyDecision,
   hasMoreWitnesses,
@@ -34,6 +34,7 @@ import {
 import { executionSummary } from '../../similarity/link/execution-summary.js';
 import { linkReason } from '../../similarity/link/link-reason.js';
 import { changeSentences, propagationSentences } from '../../similarity/link/reason-sentences.js';
+import { whyInvalid } from '../../similarity/link/why-invalid.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../support/text/names.js';
 import type { Work } from '../../support/work.js';
 import { impossibility } from '../chain/conclusion.js';
@@ -148,8 +149,8 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
     yield 0;
   }
   const cells = yield* stripCells(steps, excerpt, options);
-  const hasRoomToDraw = blank || options.blankIndices !== undefined;
-  if (blank && !hasBlanks(options)) return { ...stripOf(steps, cells, options), hasRoomToDraw };
+  if (blank && !hasBlanks(options))
+    return { ...stripOf(steps, cells, options), hasRoomToDraw: true };
   const caption = [
     excerpt.isSketch && SKETCH_CAPTION,
     invalidLinkText(excerpt, steps, names),
@@ -158,13 +159,14 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
     .filter(Boolean)
     .join(' ');
   const isChain = steps.every((it, i) => i === 0 || it.relation !== undefined);
-  const chain = { caption: caption || undefined, isChain, hasRoomToDraw };
+  const chain = { caption: caption || undefined, isChain, hasRoomToDraw: blank };
   if (hasBlanks(options)) {
     const asked = withBlanks(steps, excerpt, options);
     const askedCells = yield* stripCells(asked, excerpt, options);
     const sized = askedCells.map((cell, i) => ({ ...cell, solution: cells[i] }));
     const question = stripOf(named(asked), sized, options);
-    return { ...question, ...chain, caption: decided.caption, description: question.title };
+    const explained = asked.some((it) => it.decision) ? decided.caption : undefined;
+    return { ...question, ...chain, caption: explained, description: question.title };
   }
   const links = (): readonly Picture[] => {
     const conclusion = conclusionPicture(excerpt, decided, options);
@@ -237,14 +239,10 @@ function invalidLinkText(
 }
 
 /** Why the link to the execution with this index is invalid, as a clause. */
-export function whyBroken(excerpt: Excerpt, index: bigint, names: Names): string {
-  const { witness } = linkTo(
-    excerpt,
-    excerpt.steps.findIndex((it) => it.index === index),
-  ).relation;
-  return witness === undefined
-    ? 'it has no witness'
-    : `${processName(names, witness)} is not a witness`;
+export function whyBroken({ model, steps }: Excerpt, index: bigint, names: Names): string {
+  const i = steps.findIndex((it) => it.index === index);
+  const { execution, witness } = steps[i]!;
+  return whyInvalid(compare(model, steps[i - 1]!.execution, execution), witness, names);
 }
 
 /**
@@ -279,7 +277,7 @@ function withEarlyDecisions(step: DrawnStep, excerpt: Excerpt, i: number, value 
  * failures. They are α^1 to α^(n−1) in the textbook chain. A chain that starts with a failure,
  * as a shortest one does, has no such pattern.
  */
-function stageBreaks({ steps }: Excerpt): ReadonlySet<number> {
+export function stageBreaks({ steps }: Excerpt): ReadonlySet<number> {
   const fails = steps.map(({ execution: it }) => it.crashes.length > 0 || !!it.omissions?.length);
   if (fails[0] && steps[0]!.index === 0n) return new Set();
   return new Set(
@@ -463,11 +461,10 @@ export function linkPicture(
   const title = `${titles[0]} ${sign}${witness} ${titles[1]}`;
   const sentences = [
     ...changeSentences(reason, names),
-    ...(isGap ? [] : propagationSentences(reason, names)),
+    ...(relation.kind === 'similar' ? propagationSentences(reason, names) : []),
+    witnessSentence(comparison, relation, names),
   ];
-  const last =
-    whyWitnessIn(comparison, relation.witness, names) ?? witnessSentence(relation, names);
-  const caption = `${title}: ${[...sentences, last].join(' ')}`;
+  const caption = `${title}: ${sentences.join(' ')}`;
   const [one, two] = executions.map((execution) => description(execution, model, names));
   const cells = [
     { diagram: first!, name: titles[0], relation: undefined },
@@ -476,16 +473,19 @@ export function linkPicture(
   return picture(title, `First: ${one} Second: ${two}`, cells, caption, options);
 }
 
-/** What the witness of a link sees, as a sentence. */
+/** Why a link is valid or invalid, as a sentence. */
 export function witnessSentence(
+  comparison: Comparison,
   { kind, witness }: PicturedLink['relation'],
   names: Names = DEFAULT_NAMES,
 ): string {
   if (kind === 'connected') return 'A chain of similar executions connects the two.';
-  if (witness === undefined) return 'No process is correct in both and has the same view.';
-  return kind === 'similar'
-    ? `${processName(names, witness)} has the same view in both.`
-    : `${processName(names, witness)} can distinguish the executions.`;
+  if (kind === 'different')
+    return `This is not a link, because ${whyInvalid(comparison, witness, names)}.`;
+  return (
+    whyWitnessIn(comparison, witness, names) ??
+    `${processName(names, witness!)} has the same view in both.`
+  );
 }
 
 function description(execution: Execution, { n, rounds }: Model, names: Names): string {

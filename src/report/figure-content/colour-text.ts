@@ -2,8 +2,8 @@ import type { Meaning, Style } from '../style.js';
 
 /** The symbols that carry meaning in a text diagram, each with its colour. */
 const SYMBOLS: readonly (readonly [RegExp, Exclude<Meaning, 'strong'>])[] = [
-  [/[*†+](?= |[─━◦]|$)/gmu, 'warning'],
-  [/[━┃┏┓┗┛┣┫┳┻╋╂┿╀╁╃╄╅╆╇╈╉╊]+/gu, 'hint'],
+  [/[*†+](?= |[─━◦│╞]|$)/gmu, 'warning'],
+  [/[═╞╡━┃┏┓┗┛┣┫┳┻╋╂┿╀╁╃╄╅╆╇╈╉╊]+/gu, 'hint'],
   [/(?<![\p{L}\p{N}])ø(?![\p{L}\p{N}])|(?<=[─━●])X|\bX(?= crash\b)/gu, 'bad'],
   [/[¦◦]/gu, 'faint'],
 ];

@@ -22,6 +22,9 @@ import { text, textOutline, textRing } from '../../draw/render/text.js';
 import { slotFigure, slotFrames } from '../../draw/slots/slot-figure.js';
 import type { SlotTables } from '../../draw/slots/slot-tables.js';
 import { slotText } from '../../draw/slots/slot-text.js';
+import { type ChainTable, withTableCaption } from '../../draw/table/chain-table.js';
+import { tableFigure } from '../../draw/table/table-figure.js';
+import { chainTableText } from '../../draw/table/table-text.js';
 import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
 import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
@@ -29,6 +32,7 @@ import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
 /** Everything that can be drawn. `FIGURE_KINDS` has a row for each member. */
 export type Drawable =
   | Picture
+  | ChainTable
   | DrawnOutline
   | Ring
   | SlotTables
@@ -101,6 +105,16 @@ export const FIGURE_KINDS: {
     mermaid,
     figure: (it, { width, legendWords }) => layOutPicture(it, { width, legend: legendWords }),
     slides: (it, room, { legendWords }) => pictureSlides(it, room, legendWords),
+  },
+  'chain-table': {
+    noun: 'the table of a chain',
+    options: KIND_OPTIONS,
+    withoutCaption: (it) => withTableCaption(it, false),
+    withCaption: withTableCaption,
+    text: chainTableText,
+    mermaid: (it) => mermaid(it.strip),
+    figure: (it, { width, legendWords }) => tableFigure(it, { width, legend: legendWords }),
+    slides: (it, room, { legendWords }) => pictureSlides(it.strip, room, legendWords),
   },
   outline: {
     noun: 'an outline',

@@ -70,9 +70,9 @@ export function whyNoWitness(
   model: Model,
   pair: Pair,
   { process, faulty, difference }: ProcessComparison,
-  first = 0,
+  names: Names,
 ): string {
-  const name = `p${process + first}`;
+  const name = processName(names, process);
   const due = deadlineOf(model, pair, process);
   if (due === undefined) return `${name} is faulty in both executions, so it need not decide`;
   const { round, here, there, other } = due;

@@ -6,6 +6,7 @@ import type {
 import type { Execution } from '../../kernel/model/execution.js';
 import { omittedBy } from '../../model/failures/omissions.js';
 import { plural } from '../../support/text/count.js';
+import { type Names, processName, valueName } from '../../support/text/names.js';
 
 /*
  * Puts the kernel's comparison of two executions into words. `comparisons` has an entry for each
@@ -27,7 +28,7 @@ export function explainComparison(
 ): string {
   const steps = traceBack(process, comparisons).map(
     ({ process: p, difference }) =>
-      (p === process ? '' : `p${p + first} `) + differenceText(difference, first),
+      (p === process ? '' : `p${p + first} `) + differenceText(difference, { first }),
   );
   if (steps.length <= MAX_STEPS) return steps.join(' because ');
   const skipped = `and so on through ${steps.length - 3} more processes`;
@@ -41,16 +42,16 @@ export function explainComparison(
 export function describePropagation(
   process: number,
   comparisons: readonly ProcessComparison[],
-  first: number,
+  names: Names,
   executions?: readonly [Execution, Execution],
 ): string {
   const steps = traceBack(process, comparisons).map(({ process: p, difference }) => {
-    const name = `p${p + first}`;
+    const name = processName(names, p);
     if (difference?.cause.kind === 'told')
-      return `${name} ${receives(difference.cause.sender + first, difference.round)}`;
-    if (difference?.cause.kind !== 'input') return `${name} ${differenceText(difference, first)}`;
-    const values = executions && ` from ${executions[0].inputs[p]} to ${executions[1].inputs[p]}`;
-    return `${name}'s input changes${values ?? ''}`;
+      return `${name} ${receives(processName(names, difference.cause.sender), difference.round)}`;
+    if (difference?.cause.kind !== 'input') return `${name} ${differenceText(difference, names)}`;
+    const values = executions?.map((it) => valueName(names, it.inputs[p]!));
+    return `${name}'s input changes${values ? ` from ${values.join(' to ')}` : ''}`;
   });
   const [last, ...earlier] = steps;
   const skipped = `the difference passes through ${steps.length - 3} more processes`;
@@ -72,24 +73,24 @@ function traceBack(
 
 /** Whether and why a process is a witness of a link, as a phrase that follows its name. */
 export function comparisonText({ faulty, difference }: ProcessComparison, first = 0): string {
-  return faulty ? `is faulty in ${sideName(faulty)}` : differenceText(difference, first);
+  return faulty ? `is faulty in ${sideName(faulty)}` : differenceText(difference, { first });
 }
 
-function differenceText(difference: FirstDifference | undefined, first: number): string {
+function differenceText(difference: FirstDifference | undefined, names: Names): string {
   if (difference === undefined) return 'has the same view in both';
   const { cause, round } = difference;
   switch (cause.kind) {
     case 'input':
       return 'has a different input';
     case 'only':
-      return `${receives(cause.sender + first, round)} only in ${sideName(cause.side)}`;
+      return `${receives(processName(names, cause.sender), round)} only in ${sideName(cause.side)}`;
     case 'told':
-      return `receives a different round-${round} message from p${cause.sender + first}`;
+      return `receives a different round-${round} message from ${processName(names, cause.sender)}`;
   }
 }
 
-function receives(sender: number, round: number): string {
-  return `receives p${sender}'s round-${round} message`;
+function receives(sender: string, round: number): string {
+  return `receives ${sender}'s round-${round} message`;
 }
 
 export function sideName(side: Side | 'both'): string {

@@ -15,11 +15,8 @@ import { namesFor } from '../../../../model/problem/describe.js';
 import { namedWindows } from '../../../../proof/byzantine/construction.js';
 import { formatWindows } from '../../../../proof/byzantine/format.js';
 import type { Answer, Content } from '../../../../report/answer.js';
-import {
-  chainPicture,
-  lemmasOf,
-  MAX_STRIP_LINKS,
-} from '../../../../report/figure-content/chain-picture.js';
+import { chainFigure } from '../../../../report/figure-content/chain-figure.js';
+import { lemmasOf, MAX_STRIP_LINKS } from '../../../../report/figure-content/chain-picture.js';
 import type { Drawable, PictureFormat } from '../../../../report/figure-content/render.js';
 import { length } from '../../../../similarity/chain/derivation.js';
 import { excerpt } from '../../../../similarity/chain/excerpt.js';
@@ -119,7 +116,7 @@ function pictureOf(impossible: Impossibility, options: EvidenceFiles): Drawable 
   if (links > MAX_STRIP_LINKS) return lemmasOf(chain.derivation, names);
   const highlight = highlightedProcess(options, chain.model.n);
   return runToEnd(
-    chainPicture(excerpt(inNames(chain, names), 0n, links), 'strip', {
+    chainFigure(excerpt(inNames(chain, names), 0n, links), 'strip', {
       ...options,
       highlight,
       names,

@@ -1,0 +1,312 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Item, Point, SimpleItem } from '../../../src/draw/layout/figure.js';
+import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
+import type { Diagram } from '../../../src/draw/model/diagram.js';
+import { type PictureCell, single } from '../../../src/draw/model/picture.js';
+import { UNIT } from '../../../src/draw/render/tikz.js';
+import { type ChainTable, linesOfRow, markedWitness } from '../../../src/draw/table/chain-table.js';
+import { tableFigure } from '../../../src/draw/table/table-figure.js';
+import { chainTableText } from '../../../src/draw/table/table-text.js';
+import { similarity } from '../../../src/kernel/chain/similarity.js';
+import type { Execution } from '../../../src/kernel/model/execution.js';
+import { unfold } from '../../../src/model/events/unfold.js';
+import { chainAnimation } from '../../../src/report/figure-content/chain-animation.js';
+import { chainFigure } from '../../../src/report/figure-content/chain-figure.js';
+import type { ChainPictureOptions } from '../../../src/report/figure-content/chain-picture.js';
+import { fitFigure } from '../../../src/report/figure-content/fit.js';
+import type { Excerpt } from '../../../src/similarity/chain/excerpt.js';
+import { excerpt as excerptOf } from '../../../src/similarity/chain/excerpt.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { runToEnd } from '../../../src/support/work.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { anExecution } from '../../arbitraries.js';
+import { draws, law, premise } from '../../law.js';
+import { isDelivered, isUp } from '../../oracle/views.js';
+
+/** A part of a student's proof, which takes the senders and their receivers in any order. */
+const excerpts = fc.integer({ min: 3, max: 5 }).chain((n) => {
+  const all = [...Array(n).keys()];
+  const order = fc.shuffledSubarray(all, { minLength: n });
+  const row = fc.record({
+    sender: fc.nat(n - 1),
+    lose: order,
+    restore: order,
+    flips: fc.boolean(),
+    isSlow: fc.boolean(),
+  });
+  return fc
+    .tuple(fc.array(row, { minLength: 1, maxLength: 3 }), fc.nat(2))
+    .map(([rows, skipped]): Excerpt => {
+      const executions: Execution[] = [{ inputs: all.map(() => 0), crashes: [] }];
+      for (const { sender, lose, restore, flips, isSlow } of rows) {
+        const before = executions.at(-1)!.inputs;
+        const after = flips ? before.with(sender, 1 - before[sender]!) : before;
+        const crashing = (inputs: readonly number[], receivers: number[]) =>
+          all.slice(0, isSlow ? n : -1).map((k) => ({
+            inputs,
+            crashes: [
+              {
+                process: sender,
+                round: 1,
+                reaches: receivers.filter((it) => it !== sender).slice(0, k),
+              },
+            ],
+          }));
+        executions.push(...crashing(before, lose).reverse(), ...crashing(after, restore), {
+          inputs: after,
+          crashes: [],
+        });
+      }
+      const steps = executions.map((execution, i) => ({
+        execution,
+        index: BigInt(i),
+        witness: undefined,
+        name: undefined,
+      }));
+      return { model: { n, f: 1, rounds: 1 }, steps: steps.slice(skipped) };
+    });
+});
+
+const figureOf = (excerpt: Excerpt, options: ChainPictureOptions = {}) =>
+  runToEnd(chainFigure(excerpt, 'strip', options));
+
+function tableOf(excerpt: Excerpt, options?: ChainPictureOptions): ChainTable {
+  const figure = figureOf(excerpt, options);
+  expect(figure.kind).toBe('chain-table');
+  return figure as ChainTable;
+}
+
+/** All that an execution of one round consists of. */
+function factsOf(execution: Execution) {
+  const all = [...execution.inputs.keys()];
+  return all.map((p) => ({
+    input: String(execution.inputs[p]),
+    misses: isUp(execution, p, 1)
+      ? all.filter((q) => q !== p && !isDelivered(execution, q, p, 1))
+      : 'crashed',
+  }));
+}
+
+/** Reads a diagram in which every message that is not drawn arrives. */
+function readDiagram({ rows, arrows }: Diagram) {
+  return rows.map(({ value, crash }, p) => ({
+    input: value,
+    misses: crash
+      ? 'crashed'
+      : arrows
+          .filter((it) => it.to.row === p && it.fate === 'lost')
+          .map((it) => it.from.row)
+          .sort(),
+  }));
+}
+
+law([excerpts])('a table’s diagrams, labels and note determine every execution', (excerpt) => {
+  const { rows, notes } = tableOf(excerpt);
+  const cells = rows.flatMap((row, i) => row.cells.slice(i === 0 ? 0 : 1));
+  expect(cells.map((it) => readDiagram(it.diagram))).toEqual(
+    excerpt.steps.map((it) => factsOf(it.execution)),
+  );
+  expect(notes.join()).toContain('leaves out all arrive');
+  for (const { label, cells } of rows) {
+    const sender = Number(/p(\d)/.exec(label.shown)![1]);
+    for (const { diagram } of cells)
+      expect(diagram.arrows.map((it) => it.from.row)).toEqual(
+        Array(excerpt.model.n - 1).fill(sender),
+      );
+  }
+});
+
+law([excerpts, fc.integer({ min: 40, max: 160 })], { numRuns: draws(200) })(
+  'the text of a table determines every execution at any width',
+  (excerpt, width) => {
+    const table = tableOf(excerpt);
+    const lines = chainTableText(table, { width }).split('\n');
+    expect(lines.filter((it) => it.length > width)).toEqual([]);
+    const byProcess = excerpt.steps[0]!.execution.inputs.map((_, p) =>
+      lines
+        .filter((it) => it.trim().startsWith(`p${p} `))
+        .flatMap((it) => it.match(/(?<=[│╡])\d.{4}/g)!),
+    );
+    const read = byProcess[0]!.map((_, i) => {
+      const cell = byProcess.map((it) => it[i]!);
+      const sender = cell.findIndex((it) => it.includes('●'));
+      return cell.map((it) => ({
+        input: it[0],
+        misses: it.includes('X') ? 'crashed' : it.includes('ø') ? [sender] : [],
+      }));
+    });
+    expect(read).toEqual(
+      table.rows.flatMap((row) => row.cells.map((it) => readDiagram(it.diagram))),
+    );
+  },
+);
+
+const MODEL = { n: 4, f: 2, rounds: 1 };
+const anyExcerpt = (executions: readonly Execution[], witness?: number): Excerpt => ({
+  model: MODEL,
+  steps: executions.map((execution, i) => ({
+    execution,
+    index: BigInt(i),
+    witness,
+    name: undefined,
+  })),
+});
+
+law([fc.array(anExecution(MODEL), { minLength: 3, maxLength: 4 })])(
+  'any other figure determines every execution too',
+  (executions) => {
+    const figure = figureOf(anyExcerpt(executions));
+    const cells = figure.kind === 'diagrams' ? figure.cells : figure.rows.flatMap((it) => it.cells);
+    const distinct = cells.filter((it, i) => i === 0 || it.relation);
+    expect(distinct.map((it) => readDiagram(it.diagram))).toEqual(executions.map(factsOf));
+  },
+);
+
+law([excerpts])('a heading is true of every link below it', (excerpt) => {
+  const { headings, rows } = tableOf(excerpt);
+  premise(rows.length > 1 && headings.length > 0);
+  const lostIn = ({ diagram }: PictureCell) =>
+    diagram.arrows.filter((it) => it.fate === 'lost').length;
+  const wordsFor = (before: PictureCell, after: PictureCell) =>
+    after.diagram.rows.some((it, p) => it.value !== before.diagram.rows[p]!.value)
+      ? 'new input'
+      : ['messages restored', 'nothing', 'messages lost'][1 + lostIn(after) - lostIn(before)];
+  for (const { from, to, shown } of headings)
+    for (const { column, cells } of rows) {
+      const below = cells.filter((_, i) => from <= column + i && column + i <= to);
+      for (const [i, cell] of below.slice(1).entries())
+        expect(wordsFor(below[i]!, cell)).toBe(shown);
+    }
+});
+
+law([excerpts, fc.integer({ min: 2, max: 9 })])(
+  'a row never wraps at its change of input',
+  (excerpt, capacity) => {
+    for (const row of tableOf(excerpt).rows) {
+      const lines = linesOfRow(row, capacity);
+      expect(lines.flatMap((it) => it.cells.map((cell) => cell.name))).toEqual(
+        row.cells.map((it) => it.name),
+      );
+      for (const { column, cells } of lines) {
+        expect(column + cells.length).toBeLessThanOrEqual(capacity);
+        expect(cells[0]!.diagram.rows.some((it) => it.changed)).toBe(false);
+      }
+    }
+  },
+);
+
+/** The items that are not groups, each with the origin of its group. */
+function placed(
+  items: readonly Item[],
+  origin = { x: 0, y: 0 },
+): (SimpleItem & { origin: Point })[] {
+  return items.flatMap((it) =>
+    it.kind === 'group'
+      ? placed(it.items, { x: origin.x + it.at.x, y: origin.y + it.at.y })
+      : { ...it, origin },
+  );
+}
+
+law([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, max: 900 })], {
+  numRuns: draws(200),
+})('blanks move nothing, and no words say what a blank execution is', (excerpt, picks, width) => {
+  const blankIndices = new Set(picks.map((it) => excerpt.steps[it % excerpt.steps.length]!.index));
+  const question = tableOf(excerpt, { blankIndices, blankWitnesses: true });
+  const framesOf = (table: ChainTable) =>
+    placed(tableFigure(table, { width }).items).filter((it) => it.role === 'edge');
+  expect(framesOf(question)).toEqual(framesOf(tableOf(excerpt)));
+  expect(question.headings.filter((it) => it.shown)).toEqual([]);
+  const isBlank = ({ diagram }: PictureCell) => diagram.rows[0]!.value === '';
+  for (const [i, { cells, label }] of question.rows.entries()) {
+    if (i > 0) expect(isBlank(cells[0]!)).toBe(isBlank(question.rows[i - 1]!.cells.at(-1)!));
+    if (cells.some(isBlank)) expect(label.shown).not.toContain('input');
+    expect(
+      cells.filter(
+        (it) =>
+          (isBlank(it) && it.outcome?.shown.includes('decides')) || markedWitness(it) !== undefined,
+      ),
+    ).toEqual([]);
+  }
+});
+
+test('blank witnesses do not show where a wrong chain breaks', async () => {
+  const { stdout } = await sameview(
+    "draw '000 ~ 000 p1@1-p0 ~p2 010 p1@1-p0' -n 3 -f 1 --blank-witnesses",
+  );
+  expect(stdout).toContain('~p_');
+  expect(stdout).not.toMatch(/decides|≁|invalid/);
+});
+
+law([anExecution(MODEL), anExecution(MODEL), fc.option(fc.nat(3), { nil: undefined })])(
+  'every caption of an invalid link has its cause, and not the argument for a valid one',
+  (a, b, witness) => {
+    const compared = similarity(MODEL, a, b);
+    if (
+      !premise(
+        compared.kind === 'compared' && !compared.witnesses.some((it) => it === (witness ?? it)),
+      )
+    )
+      return;
+    const excerpt = anyExcerpt([a, b], witness);
+    const isFaulty = [a, b].some((it) => it.crashes.some(({ process }) => process === witness));
+    for (const { caption } of [
+      figureOf(excerpt),
+      runToEnd(chainFigure(excerpt, 'link', {})),
+      chainAnimation(excerpt, {}).scenes[0]!.picture,
+    ]) {
+      expect(caption).toMatch(
+        isFaulty
+          ? /because a witness must be correct/
+          : /because .*(receives|input changes|no process is correct)/,
+      );
+      expect(caption).not.toMatch(/Only .* it, but/);
+    }
+  },
+);
+
+test.each([3, 4, 5, 6, 7])('with n=%i, no arrow passes through the bar of a lost message', (n) => {
+  const run = unfold(
+    { inputs: Array(n).fill(0), crashes: [{ process: 1, round: 1, reaches: [] }] },
+    1,
+  );
+  for (const size of ['compact', 'full'] as const) {
+    const lines = placed(layOutPicture(single({ run }), { size, legend: false }).items).filter(
+      (it) => it.kind === 'line',
+    );
+    const bars = lines.filter((it) => it.role === 'stop');
+    expect(bars).toHaveLength(n - 1);
+    for (const bar of bars)
+      for (const { from, to } of lines.filter((it) => it.head)) {
+        const y = from.y + ((to.y - from.y) * (bar.from.x - from.x)) / (to.x - from.x);
+        expect(Math.max(bar.from.y - y, y - bar.to.y)).toBeGreaterThan(0.5);
+      }
+  }
+});
+
+test.each([
+  [3, 0.6],
+  [4, 0.75],
+])(
+  'the proof for n=%i takes at most %f of an A4 article’s page, with 7-point text',
+  async (n, share) => {
+    const chain = textbook({ n, f: 1 });
+    const table = tableOf(excerptOf(chain, 0n, BigInt(n * (2 * n - 1))));
+    const room = { width: 345 / UNIT, height: 598 / UNIT, scale: 1 };
+    const { figure, scale, textSize, rows } = fitFigure(
+      (width) => tableFigure(table, { width }),
+      room,
+    );
+    expect(rows).toHaveLength(n);
+    expect(figure.height * scale).toBeLessThanOrEqual(share * room.height);
+    expect(textSize).toBeGreaterThanOrEqual(7);
+  },
+);
+
+test('the smallest proof takes at most 32 lines of 80 columns', async () => {
+  expect((await sameview('draw -n 3 -f 1')).stdout).toMatch(/^(.{0,80}\n){20,32}$/);
+});
+
+test('a caption goes on after its supposition', async () => {
+  expect((await sameview('draw α^i -n 3')).stdout).toMatch(/Suppose that[^.]*\.\sValidity/);
+});
