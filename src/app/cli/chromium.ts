@@ -3,9 +3,10 @@ import { mkdtemp, readlink, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve as resolvePath } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { usageError } from '../../commands/framework/command-error.js';
+import { CommandError, usageError } from '../../commands/framework/command-error.js';
 import { reasonOf, unwritable } from '../../commands/framework/host/files.js';
-import { findBrowser } from './find-browser.js';
+import { visible } from '../../support/text/escape.js';
+import { findBrowsers } from './find-browser.js';
 import type { ProcessState } from './io.js';
 
 /** Without these, Chromium asks the network for updates and the like. */
@@ -19,6 +20,9 @@ const ARGUMENTS = [
   '--disable-sync',
 ];
 
+/** How many characters to keep from the end of a browser's error output. */
+const MAX_ERROR_OUTPUT = 600;
+
 /** A Chromium page, driven through the two pipes of its DevTools protocol. */
 export class ChromiumPage {
   readonly #process: ChildProcess;
@@ -27,11 +31,12 @@ export class ChromiumPage {
   #session: string | undefined;
   #lastId = 0;
   #partialMessage = '';
+  #errorOutput = '';
 
   private constructor(path: string, profile: string, signal: AbortSignal, isSandboxed: boolean) {
     const options = [`--user-data-dir=${profile}`, ...(isSandboxed ? [] : ['--no-sandbox'])];
     this.#process = spawn(resolvePath(path), [...ARGUMENTS, ...options, 'about:blank'], {
-      stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'],
+      stdio: ['ignore', 'ignore', 'pipe', 'pipe', 'pipe'],
       // Chromium keeps its settings and temporary files in the profile, which we remove. TMPDIR is
       // relative because it holds a socket, whose path is limited to about 100 bytes.
       cwd: profile,
@@ -39,22 +44,29 @@ export class ChromiumPage {
       detached: process.platform !== 'win32',
     });
     this.#ended = new Promise((_, reject) => {
-      const fail = (): void => reject(usageError(`${path} exited before rendering anything`));
-      this.#process.on('error', fail).on('exit', fail);
+      const fail = (output: string): void => reject(browserFailure(path, output));
+      this.#process.on('error', (error) => fail(reasonOf(error)));
+      // The last output can arrive after 'exit', and 'close' waits for the browser's children.
+      this.#process.on('exit', () => setTimeout(() => fail(this.#errorOutput), 200).unref());
+      this.#process.on('close', () => fail(this.#errorOutput));
       signal.addEventListener('abort', () => reject(signal.reason));
     });
     this.#ended.catch(() => undefined);
+    this.#process.stderr!.setEncoding('utf8').on('data', (chunk: string) => {
+      this.#errorOutput = (this.#errorOutput + chunk).slice(-MAX_ERROR_OUTPUT);
+    });
     (this.#process.stdio[3] as Writable).on('error', () => undefined);
     (this.#process.stdio[4] as Readable)
       .setEncoding('utf8')
+      .on('error', () => undefined)
       .on('data', (chunk: string) => this.#onData(chunk));
   }
 
   /** Opens a page, gives it to `use`, and closes the browser whatever happens. */
   static async with<T>(io: ProcessState, use: (page: ChromiumPage) => Promise<T>): Promise<T> {
-    const path = findBrowser(io.env);
+    const paths = findBrowsers(io.env);
     return withTemporaryFolder(io, async (profile) => {
-      const page = await ChromiumPage.#open(path, profile, io.signal);
+      const page = await ChromiumPage.#openFirst(paths, profile, io.signal);
       try {
         return await use(page);
       } finally {
@@ -62,6 +74,24 @@ export class ChromiumPage {
         await removeSocket(profile);
       }
     });
+  }
+
+  /** Opens the first browser that starts. @throws CommandError of the first one, if none does */
+  static async #openFirst(
+    paths: readonly string[],
+    profile: string,
+    signal: AbortSignal,
+  ): Promise<ChromiumPage> {
+    let failure: CommandError | undefined;
+    for (const path of paths) {
+      try {
+        return await ChromiumPage.#open(path, profile, signal);
+      } catch (error) {
+        if (!(error instanceof CommandError) || signal.aborted) throw error;
+        failure ??= error;
+      }
+    }
+    throw failure;
   }
 
   /** Uses the sandbox if possible. It is unavailable to root and in some containers. */
@@ -116,7 +146,16 @@ export class ChromiumPage {
       if (this.#process.kill()) await ended;
     }
     killGroup(pid);
+    this.#process.stderr!.destroy();
   }
+}
+
+function browserFailure(path: string, output: string): CommandError {
+  const message = visible(output.trim().replace(/\s+/g, ' '));
+  return usageError(
+    `${path} exited before rendering anything${message && `: ${message}`}`,
+    'set CHROMIUM to the path of a working Chrome, Edge or Chromium; SVG output needs no browser',
+  );
 }
 
 /** Kills the browser's child processes, which could otherwise still write to its profile. */

@@ -17,10 +17,10 @@ const WINDOWS_PROGRAMS = [
 ];
 const MACOS_APPS = ['Google Chrome', 'Chromium', 'Microsoft Edge'];
 
-/** The path of a Chromium-based browser. @throws CommandError if none is installed */
-export function findBrowser(env: Io['env']): string {
-  const found = browserCandidates(env, process.platform).find(isExecutable);
-  if (found !== undefined) return found;
+/** The paths of the Chromium-based browsers. @throws CommandError if none is installed */
+export function findBrowsers(env: Io['env']): readonly string[] {
+  const found = browserCandidates(env, process.platform).filter(isExecutable);
+  if (found.length > 0) return [...new Set(found)];
   throw usageError(
     'PNG and PDF output needs Chrome, Edge or Chromium, and none was found',
     "install one (Debian: apt-get install chromium), or set CHROMIUM to the browser's path; " +

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { sharedFolder } from '../../folder.js';
@@ -55,6 +55,19 @@ test('an unusable temporary folder is named in the error', async () => {
     2,
     expect.stringContaining('cannot write /nowhere: no such file or folder'),
   ]);
+});
+
+test('a broken browser is skipped, or else its message is shown', async (context) => {
+  const bin = join(folder, 'bin');
+  mkdirSync(bin);
+  writeFileSync(join(bin, 'chromium'), '#!/bin/sh\necho no snap >&2\nexit 1\n', { mode: 0o755 });
+  const draw = () => sameview(`draw 000 -o ${join(folder, 'd.png')}`, { env: { PATH: bin } });
+  expect(await draw()).toMatchObject({
+    exit: 2,
+    stderr: expect.stringMatching(/no snap.*CHROMIUM/s),
+  });
+  symlinkSync(tool('Chromium', context), join(bin, 'google-chrome'));
+  expect(await draw()).toMatchObject({ exit: 0, stderr: '' });
 });
 
 test('without Chromium, the error says what to install', async () => {
