@@ -78,6 +78,7 @@ export class TextDiagram {
     return panelRanges(this.#lanes, this.width - this.#margin - 1).map(([from, to]) => {
       const canvas = new Canvas();
       canvas.place(this.#margin, 0, this.#canvas.slice(from, to + 1));
+      if (this.#top > 0) this.#headers(canvas, from, to);
       for (const [y, row] of rows.entries()) this.#label(canvas, row, this.#y(y), from === 0);
       const height = Math.max(
         this.#y(rows.length - 1) + 1,
@@ -96,7 +97,7 @@ export class TextDiagram {
   /** Later characters cover earlier ones. */
   #draw(): void {
     const { rows, arrows, marks } = this.diagram;
-    if (this.#top > 0) this.#headers();
+    if (this.#top > 0) this.#gaps();
     for (const [y, row] of rows.entries()) this.#line(row, y);
     const isSolid = (it: Arrow) => it.fate === 'received' || isRouted(this.diagram, it);
     for (const arrow of arrows) if (isSolid(arrow)) this.#arrowLine(arrow);
@@ -137,15 +138,26 @@ export class TextDiagram {
     return this.#top + this.#tracks.line(row);
   }
 
-  #headers(): void {
+  /** Each panel labels its own part of a column, so that no label is cut. */
+  #headers(panel: Canvas, from: number, to: number): void {
     const { edges } = this.#lanes;
     for (const [i, column] of this.diagram.columns.entries()) {
-      const [from, width] = [edges[i]!, edges[i + 1]! - edges[i]!];
+      const start = Math.max(from, edges[i]!);
+      const width = Math.min(to, edges[i + 1]!) - start;
+      if (width <= 0) continue;
       const text = headerOf(column, width, this.glyphs, this.diagram.roundWord);
-      const indent = Math.floor((width - text.length) / 2);
-      this.#canvas.put(from + Math.min(30, indent), 0, text);
-      if (column.kind === 'gap')
-        for (const y of this.diagram.rows.keys()) this.#canvas.put(from + indent, this.#y(y), text);
+      const indent = Math.min(30, Math.floor((width - text.length) / 2));
+      panel.put(this.#margin + start - from + indent, 0, text);
+    }
+  }
+
+  #gaps(): void {
+    const { edges } = this.#lanes;
+    const text = this.glyphs.text('…');
+    for (const [i, column] of this.diagram.columns.entries()) {
+      if (column.kind !== 'gap') continue;
+      const x = Math.floor((edges[i]! + edges[i + 1]! - text.length) / 2);
+      for (const y of this.diagram.rows.keys()) this.#canvas.put(x, this.#y(y), text);
     }
   }
 
