@@ -48,6 +48,11 @@ test.for(Object.entries(PRINTERS))(
     const text = execFileSync(pdftotext, ['-layout', 'a.pdf', '-'], { cwd: folder }).toString();
     const pages = SHEETS.flatMap((it) => pagesOf(it, STYLE));
     expect(text.match(/\f/g)).toHaveLength(pages.length);
+    const numbers = [...text.matchAll(/(\d+)(?: (?:of|von) \d+)?\s*\f/g)].map((it) =>
+      Number(it[1]),
+    );
+    expect(numbers).toEqual(SHEETS.flatMap((it) => pagesOf(it, STYLE).map((_, i) => i + 1)));
+    expect(text.replace(/\s+/g, ' ')).toMatch(/alles, was ihr Absender.*all that its sender knows/);
     const linesOf = (all: string) =>
       all.split('\n').map((it) => it.normalize().trim().replace(/ +/g, ' '));
     const forms = pages.flat().flatMap(({ file = '' }) => linesOf(file));

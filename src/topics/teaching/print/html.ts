@@ -3,11 +3,11 @@ import { svg } from '../../../draw/render/svg.js';
 import { escapeXml } from '../../../support/text/escape.js';
 import { formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
-import { codeSize, type PrintedSection, pagesOf, RULED_LINE } from './pages.js';
+import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
 import { frameOf, type SheetPart, type SheetStyle } from './sheet-text.js';
 
 /** The print styles. `pages.ts` estimates the heights that they produce. */
-const STYLE = (paper: string) => `
+const STYLE = (paper: SheetStyle['paper']) => `
 @page { size: ${paper}; margin: 16mm 18mm }
 :root { color-scheme: light }
 body { max-width: 174mm; margin: auto; color: #000; background: #fff }
@@ -29,7 +29,9 @@ sub, sup { line-height: 0; font-size: 75% }
 .row .line { flex: 1 }
 header { border-bottom: 1px solid #000; padding-bottom: 10px }
 article + article, .page + .page { break-before: page }
-footer { break-before: avoid; margin-top: 8px; font-style: italic }
+footer { margin-top: auto; padding-top: 8px }
+.page { display: flex; flex-direction: column }
+@media print { .page { min-height: ${TEXT_HEIGHT[paper]}mm } }
 @media screen { body { margin: 2em auto } pre { overflow-x: auto } }
 `;
 
@@ -54,16 +56,21 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
       ? `<p class="line">${name}:</p>`
       : `<p>${name}: <b>${escapeXml(value)}</b></p>`,
   );
-  return [
-    `<article><header><h1>${escapeXml(title)}</h1>`,
+  const header = [
+    `<header><h1>${escapeXml(title)}</h1>`,
     `<p>${escapeXml(facts)}</p>`,
     `<div class="row">${filled.join('')}</div></header>`,
     ...preface.map(paragraph),
-    ...pagesOf(sheet, style).map(
-      (page) => `<div class="page">${page.map(sectionText).join('\n')}</div>`,
-    ),
-    `<footer>${foot}</footer></article>`,
   ];
+  // The page numbers are plain text, because few browsers can restart theirs for each worksheet.
+  const pages = pagesOf(sheet, style).flatMap((page, i, { length }) => [
+    '<div class="page">',
+    ...(i === 0 ? header : []),
+    ...page.map(sectionText),
+    `<footer class="row"><i>${i === length - 1 ? foot : ''}</i>`,
+    `<span>${sheet.texts.head.page(i + 1, length)}</span></footer></div>`,
+  ]);
+  return ['<article>', ...pages, '</article>'];
 }
 
 /** Formats an exercise, or a piece of a long one. It ends with `room` blank lines to write on. */

@@ -5,6 +5,7 @@ import { choiceWord, chosenProcess, firstInAnswers, type Question } from '../exe
 import { prose, type Wording } from '../prose.js';
 import { checkDigits } from '../salted-seed.js';
 import type { Worksheet } from '../worksheet.js';
+import { alternativeText } from './alternative-text.js';
 import { inline, paragraph, preformatted, tableText } from './html.js';
 import { unpagedSvg } from './sheet-figure.js';
 import {
@@ -52,9 +53,10 @@ function questionText(sheet: Worksheet, index: number, style: SheetStyle): strin
   const essay = questions.length === 0 ? chain : undefined;
   const id = checkDigits([sheet.variant, ...sheet.exercises.map((it) => it.given)].join(), 9);
   const file = `exercise-${index + 1}-${id}.svg`;
+  const alt = asked && escapeXml(alternativeText(asked, sheet.texts));
   const statement = [
     ...[...preface(sheet, [sheet.names[index]!], style), named(quizTask)].map(paragraph),
-    ...(asked ? [`<p><img src="@@PLUGINFILE@@/${file}" alt="${escapeXml(title)}"></p>`] : []),
+    ...(asked ? [`<p><img src="@@PLUGINFILE@@/${file}" alt="${alt}"></p>`] : []),
     ...(table ? [tableText(tableOf(exercise))] : []),
     ...(chain ? [paragraph(named((it) => namesInFiles(sheet, it).join(' ')))] : []),
     ...(essay ? [preformatted(essay.form)] : []),
@@ -68,7 +70,7 @@ function questionText(sheet: Worksheet, index: number, style: SheetStyle): strin
       (it) => `<div>${escapeBraces(inline(named(it.text)))} ${field(it, word)}</div>`,
     ),
   ];
-  const svg = asked && unpagedSvg(asked, sheet.texts.signs);
+  const svg = asked && unpagedSvg(asked, sheet.texts);
   const picture = svg
     ? `<file name="${file}" path="/" encoding="base64">${base64(svg)}</file>`
     : '';

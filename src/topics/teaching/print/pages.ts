@@ -1,14 +1,8 @@
-import type { LegendWords } from '../../../draw/layout/legend.js';
 import type { Picture } from '../../../draw/model/picture.js';
 import { sumOf } from '../points.js';
 import type { Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
-import {
-  type FlexibleFigure,
-  flexibleFigure,
-  type ScaledFigure,
-  TEXT_WIDTH,
-} from './sheet-figure.js';
+import { commonScale, type ScaledFigure, sheetFigure, TEXT_WIDTH } from './sheet-figure.js';
 import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';
 
 /*
@@ -34,21 +28,30 @@ const CHARACTERS_PER_LINE = 110;
 const MAX_LINES = 14;
 
 /**
- * Distributes the exercises over pages. Each page takes as many as fit with legible figures. The
- * remaining space goes to the figures first, and then to lines to write on.
+ * Distributes the exercises over pages. Each page takes as many as fit, and the remaining space
+ * goes to lines to write on.
  */
 export function pagesOf(sheet: Worksheet, style: SheetStyle): readonly PrintedSection[][] {
   const height = (TEXT_HEIGHT[style.paper] * 96) / 25.4 - HEIGHT.foot;
   const header = HEIGHT.title + sumOf(frameOf(sheet, style).preface.map(proseHeight));
-  const sections = partsOf(sheet, style).flatMap((part, i) =>
-    sectionsOf(part, sheet.texts.signs, i === 0 ? height - header : height, height),
-  );
+  const parts = partsOf(sheet, style);
+  const sectionsAt = (scale: number): readonly Section[] => {
+    const draw = (picture: Picture) => sheetFigure(picture, sheet.texts, scale);
+    return parts.flatMap((it, i) => sectionsOf(it, draw, i ? height : height - header, height));
+  };
+  const largest = commonScale(parts.flatMap((it) => it.picture ?? []));
+  let sections = sectionsAt(largest);
+  // Smaller figures are better than an exercise that continues on another page.
+  for (const scale of largest > 1 ? [(largest + 1) / 2, 1] : []) {
+    if (sections.length === parts.length) break;
+    const smaller = sectionsAt(scale);
+    if (smaller.length < sections.length) sections = smaller;
+  }
   const pages = [{ sections: [] as Section[], free: height - header }];
   for (const section of sections) {
-    const needed = section.textHeight + section.figureHeight;
-    if (needed > pages.at(-1)!.free) pages.push({ sections: [], free: height });
+    if (section.height > pages.at(-1)!.free) pages.push({ sections: [], free: height });
     pages.at(-1)!.sections.push(section);
-    pages.at(-1)!.free -= needed;
+    pages.at(-1)!.free -= section.height;
   }
   return pages.map((it) => fillPage(it.sections, it.free, style));
 }
@@ -59,18 +62,14 @@ export function codeSize(file: string): number {
   return Math.min(10, Math.floor((0.75 * (TEXT_WIDTH - 20)) / (0.61 * maxLineLength)));
 }
 
-interface Section {
-  readonly part: SheetPart;
-  readonly textHeight: number;
-  readonly figure: FlexibleFigure | undefined;
-  /** The space reserved for the figure. */
-  readonly figureHeight: number;
+interface Section extends PrintedSection {
+  readonly height: number;
 }
 
-/** Splits an exercise into as few sections as keep its diagrams legible. */
+/** Splits an exercise into the fewest sections that each fit on a page. */
 function sectionsOf(
   whole: SheetPart,
-  legend: LegendWords,
+  draw: (picture: Picture) => ScaledFigure,
   firstHeight: number,
   height: number,
 ): readonly Section[] {
@@ -78,14 +77,12 @@ function sectionsOf(
   for (let count = 1; ; count++) {
     const sections = Array.from({ length: count }, (_, i): Section => {
       const part = sectionPiece(whole, i, count);
-      const text = textHeight(part);
-      const space = Math.floor((i === 0 ? firstHeight : height) - text);
-      const figure = part.picture && flexibleFigure(part.picture, legend, space);
-      const figureHeight = figure ? Math.min(figure.preferredHeight, space) : 0;
-      return { part, textHeight: text, figure, figureHeight };
+      const drawn = part.picture && draw(part.picture);
+      const figureHeight = drawn ? drawn.figure.height * drawn.scale : 0;
+      return { ...part, figure: drawn, height: textHeight(part) + figureHeight };
     });
-    const isLegible = sections.every((it) => it.figureHeight >= (it.figure?.minHeight ?? 0));
-    if (isLegible || count > diagrams) return sections;
+    const fits = sections.every((it, i) => !it.figure || it.height <= (i ? height : firstHeight));
+    if (fits || count > diagrams) return sections;
   }
 }
 
@@ -113,26 +110,10 @@ function diagramShare(picture: Picture, index: number, count: number): Picture |
   return { ...picture, cells: [...repeated, ...cells.slice(from, start(index + 1))] };
 }
 
-/** Shares a page's free space among its figures, and then adds lines to write on (`room`). */
-function fillPage(
-  sections: readonly Section[],
-  space: number,
-  style: SheetStyle,
-): PrintedSection[] {
-  let free = space;
-  const figures = sections.map(({ figure, figureHeight }, i) => {
-    if (figure === undefined) return undefined;
-    const sharers = sections.slice(i).filter((it) => it.figure).length;
-    const scaled = figure.within(figureHeight + free / sharers);
-    free -= scaled.figure.height * scaled.scale - figureHeight;
-    return scaled;
-  });
+/** Shares a page's free space among its sections, as lines to write on (`room`). */
+function fillPage(sections: readonly Section[], free: number, style: SheetStyle): PrintedSection[] {
   const extra = style.isSolved ? 0 : Math.max(0, Math.floor(free / RULED_LINE / sections.length));
-  return sections.map(({ part }, i) => ({
-    ...part,
-    figure: figures[i],
-    room: Math.min(part.room + extra, MAX_LINES),
-  }));
+  return sections.map((it) => ({ ...it, room: Math.min(it.room + extra, MAX_LINES) }));
 }
 
 function textHeight({ task, picture, table, lines, words, file, room }: SheetPart): number {

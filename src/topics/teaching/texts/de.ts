@@ -45,6 +45,7 @@ export const de: SheetTexts = {
     number: 'Matrikelnummer',
     sheet: (seed) => `Blatt ${seed}`,
     variant: (variant) => `Variante ${variant}`,
+    page: (page, pages) => `Seite ${page} von ${pages}`,
     edition: (edition) => `Ausgabe ${edition}.`,
   },
   preface: {
@@ -54,9 +55,9 @@ export const de: SheetTexts = {
     model: ({ n, f, rounds }) =>
       `Es gibt n=${n} Prozesse, von denen höchstens ${f === 1 ? 'einer' : f} ` +
       `${plural(f, 'abstürzt', 'abstürzen')}, und ${count(rounds, 'Runde', 'Runden')}. In ` +
-      'einer Runde sendet jeder Prozess jedem anderen eine Nachricht. Stürzt ein Prozess in ' +
-      'einer Runde ab, so sendet er in ihr womöglich nur einen Teil seiner Nachrichten und ' +
-      'danach keine mehr.',
+      'einer Runde sendet jeder Prozess jedem anderen eine Nachricht. Sie enthält alles, was ihr ' +
+      'Absender weiß. Stürzt ein Prozess in einer Runde ab, so sendet er in ihr womöglich nur ' +
+      'einen Teil seiner Nachrichten und danach keine mehr.',
     similar: (p) =>
       `Zwei Ausführungen sind für ${p} ähnlich, α ~${p} β, wenn ${p} in beiden korrekt ist und ` +
       'dasselbe sieht: Er hat dieselbe Eingabe, hört in jeder Runde dieselben Prozesse und ' +
@@ -100,6 +101,20 @@ export const de: SheetTexts = {
     cut: 'Schnitt',
     same: 'sieht dasselbe',
     notices: 'merkt es',
+  },
+  diagram: {
+    blank: 'Ein leeres Diagramm zum Ausfüllen.',
+    delivered: 'Alle anderen Nachrichten zwischen laufenden Prozessen kommen an.',
+    message: 'eine Nachricht',
+    inRound: (round) => `(Runde ${round})`,
+    input: (value) => `hat die Eingabe ${value}`,
+    send: (message, to) => `sendet ${message} an ${to}`,
+    receive: (message, from) => `empfängt ${message} von ${from}`,
+    lost: (to) => `erreicht ${to} nicht`,
+    step: 'macht einen Schritt',
+    crash: 'stürzt ab',
+    checkpoint: 'setzt Checkpoint',
+    cut: 'kreuzt den Schnitt',
   },
   handIn: {
     chain: (file) =>

@@ -60,6 +60,7 @@ export const en = {
     // Also the default assignment title, which selects the column in a Canvas gradebook.
     sheet: (seed: number) => `Sheet ${seed}`,
     variant: (variant: number) => `Variant ${variant}`,
+    page: (page: number, pages: number) => `Page ${page} of ${pages}`,
     edition: (edition: number) => `Edition ${edition}.`,
   },
   preface: {
@@ -70,8 +71,8 @@ export const en = {
     model: ({ n, f, rounds }: Model) =>
       `The system has n=${n} processes and runs for ${count(rounds, 'round')}, with up to ` +
       `${count(f, 'crash', 'crashes')}. In each round, every process sends a message to every ` +
-      `other process. A process that crashes may send only some of its messages in that ` +
-      `round, and sends none afterwards.`,
+      'other process. A message carries all that its sender knows. A process that crashes may ' +
+      'send only some of its messages in that round, and sends none afterwards.',
     similar: (p: string) =>
       `Two executions are similar for ${p}, written α ~${p} β, if ${p} is correct in both and ` +
       'has the same view in both: it has the same input and receives the same messages in every ' +
@@ -92,6 +93,21 @@ export const en = {
   round: 'round',
   /** Overrides for diagram legends, which default to English. */
   signs: { cut: 'cut' } as LegendWords,
+  /** The alternative text of a diagram. The phrases from `input` on follow a process's name. */
+  diagram: {
+    blank: 'An empty diagram to fill in.',
+    delivered: 'All other messages between running processes arrive.',
+    message: 'a message',
+    inRound: (round: number) => `in round ${round}`,
+    input: (value: string) => `has input ${value}`,
+    send: (message: string, to: string) => `sends ${message} to ${to}`,
+    receive: (message: string, from: string) => `receives ${message} from ${from}`,
+    lost: (to: string) => `does not reach ${to}`,
+    step: 'takes a step',
+    crash: 'crashes',
+    checkpoint: 'takes checkpoint',
+    cut: 'crosses the cut',
+  },
   handIn: {
     chain: (file: string) =>
       `To submit your answer, copy this form into \`${file}\` and fill it in.`,

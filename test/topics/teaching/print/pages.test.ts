@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Item } from '../../../../src/draw/layout/figure.js';
+import { rowsOf } from '../../../../src/draw/layout/pages.js';
 import { textbook } from '../../../../src/similarity/generate/textbook.js';
 import { pagesOf, TEXT_HEIGHT } from '../../../../src/topics/teaching/print/pages.js';
 import {
@@ -24,9 +25,10 @@ slowTest.each([
   [3, 1, 'easy'],
   [4, 2, 'medium'],
   [6, 3, 'hard'],
-] as const)('with n=%i and f=%i, %s figures are legible and fit the page', (n, f, difficulty) => {
+] as const)('with n=%i and f=%i, %s figures fit, at one legible scale', (n, f, difficulty) => {
   const names = EXERCISE_NAMES.filter((it) => it !== 'rule');
   const sheet = worksheet(textbook({ n, f, rounds: f }), 7, { names, difficulty });
+  const sizes = new Set<string>();
   for (const page of pagesOf(sheet, ASKED)) {
     const figures = page.flatMap((it) => it.figure ?? []);
     const height = figures.reduce((sum, it) => sum + it.figure.height * it.scale, 0);
@@ -35,18 +37,27 @@ slowTest.each([
       expect(it.figure.width * it.scale).toBeLessThan(TEXT_WIDTH + 0.01);
       const points = 0.75 * it.scale * textsIn(it, 'process')[0]!.size;
       expect(points, page[0]!.heading).toBeGreaterThanOrEqual(7);
+      sizes.add(points.toFixed(8));
     }
   }
+  expect(sizes.size).toBe(1);
 });
 
-test('the default worksheet has figures of at least 10 by 5 cm, and room for answers', () => {
+test('the default worksheet has process lines 7.5 mm apart, and room for answers', () => {
   const sheet = worksheet(textbook({ n: 4, f: 1, rounds: 1 }), 7);
   const sections = pagesOf(sheet, { ...ASKED, paper: 'a4' }).flat();
-  for (const { figure, scale } of sections.map((it) => it.figure!)) {
-    expect(figure.width * scale).toBeGreaterThan(10 * CENTIMETRE);
-    expect(figure.height * scale).toBeGreaterThan(5 * CENTIMETRE);
+  for (const drawn of sections.map((it) => it.figure!)) {
+    const [first, second] = textsIn(drawn, 'process');
+    expect((second!.at.y - first!.at.y) * drawn.scale).toBeGreaterThan(0.75 * CENTIMETRE);
   }
   for (const { room } of sections.slice(1)) expect(room).toBeGreaterThan(1);
+});
+
+test.each([3, 4])('with n=%i, four executions of one round fill one row', (n) => {
+  const sheet = worksheet(textbook({ n, f: 1, rounds: 1 }), 7, { names: ['witness'] });
+  const { figure, scale } = pagesOf(sheet, ASKED)[0]![0]!.figure!;
+  expect(rowsOf(figure)).toHaveLength(1);
+  expect(figure.width * scale).toBeGreaterThan(0.9 * TEXT_WIDTH);
 });
 
 slowTest('a chain that needs several pages has both ends of each link on one page', () => {
@@ -68,4 +79,9 @@ test('questions that would leave no room for their diagram move to the next page
   const [first, second] = pagesOf(sheet, ASKED).flat();
   expect(first!.figure!.figure.width * first!.figure!.scale).toBeGreaterThan(14 * CENTIMETRE);
   expect(second!.lines).toHaveLength(18);
+});
+
+test('figures are not enlarged so far that an exercise needs a second page', () => {
+  const sheet = worksheet(textbook({ n: 4, f: 2, rounds: 2 }), 7);
+  expect(pagesOf(sheet, { ...ASKED, paper: 'a4' }).flat()).toHaveLength(sheet.exercises.length);
 });

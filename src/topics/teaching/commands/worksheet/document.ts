@@ -59,7 +59,7 @@ function markdownFiles(
       if (output === '-') return fenced(render(picture, { format: 'text', legend }));
       const number = sheet.variant ? `${sheet.variant}-${exercise}` : exercise;
       const file = `${basename(output, extname(output))}-${number}.svg`;
-      pictures.set(join(dirname(output), file), unpagedSvg(picture, legend));
+      pictures.set(join(dirname(output), file), unpagedSvg(picture, sheet.texts));
       return `![exercise ${exercise}](${encodeURI(file)})`;
     }),
   );

@@ -1,0 +1,93 @@
+import type { Spot } from '../../../draw/layout/grid.js';
+import { isImplicit } from '../../../draw/layout/layout.js';
+import { type Arrow, type Diagram, type Mark, rowName } from '../../../draw/model/diagram.js';
+import { type Picture, symbolOf } from '../../../draw/model/picture.js';
+import type { SheetTexts } from '../texts/en.js';
+
+/**
+ * A picture in words, for students who cannot see it. The text is made from what is drawn, and not
+ * from the executions, so it cannot give away a blank or a witness.
+ */
+export function alternativeText({ cells, notes }: Picture, texts: SheetTexts): string {
+  const diagrams = cells.flatMap(({ name, relation, diagram }) => {
+    const symbol = relation && symbolOf(relation);
+    const link = symbol && symbol.sign + symbol.witness;
+    return [link, name && `${name}:`, ...sentences(diagram, texts.diagram)];
+  });
+  return [...diagrams, ...notes].filter(Boolean).join(' ');
+}
+
+type Words = SheetTexts['diagram'];
+
+interface DrawnEvent {
+  readonly at: Spot;
+  readonly text: string;
+  /** At one spot, a process receives (0), takes a step (1), sends (2) and then crashes (3). */
+  readonly order: number;
+}
+
+const SIDES: readonly Spot['side'][] = ['left', 'start', 'middle', 'end', 'right'];
+
+/** One sentence for each process, with its events from left to right. */
+function sentences(diagram: Diagram, words: Words): readonly string[] {
+  const { rows, columns, arrows, marks, cut = [] } = diagram;
+  if (arrows.length + marks.length === 0) return [words.blank];
+  const isBroadcast = isAllToAll(diagram);
+  const events: DrawnEvent[] = [
+    ...arrows.flatMap((it) => messageEvents(it, diagram, { words, isBroadcast })),
+    ...marks
+      .filter((it) => !isImplicit(it))
+      .map(({ at, kind, text = '' }) => ({
+        at,
+        text: markText(kind, text, words),
+        order: kind === 'crash' ? 3 : 1,
+      })),
+    ...cut.map((place, row): DrawnEvent => {
+      const column = place === 'before' ? -1 : place === 'after' ? columns.length : place.column;
+      return { at: { row, column, side: 'right' }, text: words.cut, order: 0 };
+    }),
+  ].sort(byTime);
+  const phrase = ({ at, text }: DrawnEvent): string => {
+    const column = columns[at.column];
+    return column?.kind === 'round' ? `${text} ${words.inRound(column.round)}` : text;
+  };
+  const processes = rows.map((row, i) => {
+    const input = row.value ? [words.input(row.value)] : [];
+    const phrases = [...input, ...events.filter(({ at }) => at.row === i).map(phrase)];
+    return phrases.length > 0 ? `${rowName(row)} ${phrases.join(', ')}.` : '';
+  });
+  return isBroadcast ? [...processes, words.delivered] : processes;
+}
+
+function byTime(a: DrawnEvent, b: DrawnEvent): number {
+  const side = SIDES.indexOf(a.at.side) - SIDES.indexOf(b.at.side);
+  return a.at.column - b.at.column || side || a.order - b.order;
+}
+
+function markText(kind: Mark['kind'], text: string, words: Words): string {
+  if (kind === 'crash') return words.crash;
+  if (kind === 'checkpoint') return `${words.checkpoint} ${text}`;
+  return text ? `${words.step} (${text})` : words.step;
+}
+
+/** Whether everyone sends to everyone in rounds, so that it is enough to list what is lost. */
+function isAllToAll({ rows, columns, arrows }: Diagram): boolean {
+  const first = arrows.filter(({ from, label }) => from.column === 0 && label === undefined);
+  return columns[0]?.kind === 'round' && first.length === rows.length * (rows.length - 1);
+}
+
+function messageEvents(
+  { from, to, fate, label }: Arrow,
+  { rows }: Diagram,
+  { words, isBroadcast }: { readonly words: Words; readonly isBroadcast: boolean },
+): readonly DrawnEvent[] {
+  const receiver = rowName(rows[to.row]!);
+  const loss = fate === 'lost' ? [{ at: from, text: words.lost(receiver), order: 2 }] : [];
+  if (isBroadcast) return loss;
+  const message = label ?? words.message;
+  const receipt = { at: to, text: words.receive(message, rowName(rows[from.row]!)), order: 0 };
+  return [
+    { at: from, text: words.send(message, receiver), order: 2 },
+    ...(fate === 'received' ? [receipt] : loss),
+  ];
+}

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { formatExecution } from '../../../../src/model/notation/notation.js';
+import { length } from '../../../../src/similarity/chain/derivation.js';
+import { excerpt } from '../../../../src/similarity/chain/excerpt.js';
+import { textbook } from '../../../../src/similarity/generate/textbook.js';
+import {
+  questionSteps,
+  renameSteps,
+} from '../../../../src/topics/teaching/exercises/chain-steps.js';
+import { alternativeText } from '../../../../src/topics/teaching/print/alternative-text.js';
+import { moodle } from '../../../../src/topics/teaching/print/moodle.js';
+import { de } from '../../../../src/topics/teaching/texts/de.js';
+import { en } from '../../../../src/topics/teaching/texts/en.js';
+import { worksheet } from '../../../../src/topics/teaching/worksheet.js';
+
+const chain = textbook({ n: 4, f: 1, rounds: 1 });
+const { steps } = excerpt(chain, 0n, length(chain.derivation));
+
+test.each([en, de])('a text in $language determines an execution, unless it is blank', (texts) => {
+  const textOf = (shown: typeof steps, blank: readonly number[]) =>
+    alternativeText(questionSteps(chain.model, renameSteps(shown), blank)(false), texts);
+  const executions = new Set(steps.map((it) => formatExecution(it.execution)));
+  expect(new Set(steps.map((it) => textOf([it], []))).size).toBe(executions.size);
+  expect(new Set(steps.slice(1).map((it) => textOf([steps[0]!, it], [1]))).size).toBe(1);
+});
+
+test.each([
+  ['witness', /γ_1: p0 has input \d.*crashes in round 1/],
+  ['orphans', /sends m1 to p\d.*crosses the cut/],
+] as const)('Moodle’s image for %s has its content as alternative text', (name, content) => {
+  const xml = moodle(worksheet(chain, 7, { names: [name] }), { isSolved: false, paper: 'a4' });
+  expect(/alt="(.*?)"/.exec(xml)![1]).toMatch(content);
+});
