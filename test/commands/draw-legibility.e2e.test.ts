@@ -44,9 +44,11 @@ async function measured(line: string) {
   return { pictures, smallest: smallestText(stdout), stderr };
 }
 
+const TEXT_NODE = /\\node\[sv (?!relation).*?scale=([\d.]+)\] .*?\{(.+)\};/g;
+
 /** The size in points of the smallest text other than a relation's index. */
 function smallestText(tikz: string): number {
-  const texts = [...tikz.matchAll(/\\node\[sv (?!relation).*?scale=([\d.]+)\] .*\{.+\};/g)];
+  const texts = [...tikz.matchAll(TEXT_NODE)];
   return 10 * Math.min(...texts.map((it) => Number(it[1])));
 }
 
@@ -60,13 +62,30 @@ test.each(Object.values(COMMANDS).flat())(
     expect(Math.max(...pictures.map((it) => it.height))).toBeLessThanOrEqual(550.1);
     const height = pictures.reduce((sum, it) => sum + it.height, 0);
     expect(stderr.includes('continues over')).toBe(height > 550.1);
+    expect(pictures.length > 1).toBe(height > 550.1);
   },
 );
 
-test.each(Object.values(COMMANDS).flat())('%s has slides with text of 8 pt', async (line) => {
-  const smallest = smallestText((await sameview(`${line} --format beamer`)).stdout);
-  expect(smallest).toBeGreaterThanOrEqual(8);
-  expect(smallest).toBeLessThan(12);
+test.each(Object.values(COMMANDS).flat())(
+  '%s has a drawing on every slide, and shows each text in 8 pt',
+  async (line) => {
+    const { stdout } = await sameview(`${line} --format beamer`);
+    for (const show of stdout.split('\\else % 16:9')) {
+      // A recap repeats the labels of a drawing at a smaller size.
+      const sizes = new Map<string, number>();
+      for (const [, scale, text] of show.matchAll(TEXT_NODE))
+        sizes.set(text!, Math.max(sizes.get(text!) ?? 0, 10 * Number(scale)));
+      expect(Math.min(...sizes.values())).toBeGreaterThanOrEqual(8);
+      expect(Math.min(...sizes.values())).toBeLessThan(12);
+      const slides = show.split('\\only<').slice(1);
+      expect(slides.findIndex((it) => !/\\node\[sv (?!note|caption)/.test(it))).toBe(-1);
+    }
+  },
+);
+
+test.each([3, 4, 5])('a counterexample with %i processes is one slide', async (n) => {
+  const { stdout } = await sameview(`refute floodset -n ${n} -f 1 -r 1 --format beamer`);
+  expect(new Set(stdout.match(/only<\d+>/g))).toEqual(new Set(['only<1>']));
 });
 
 test.each(['alpha^0 alpha_1^0 -n 4', '-n 4 -f 2 --link 20'])(

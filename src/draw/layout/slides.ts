@@ -10,6 +10,7 @@ import { group, text } from './items.js';
 import { footerBlocks, type SheetOptions } from './lay-out-picture.js';
 import { layOutPanel, panelsOf } from './layout.js';
 import { METRICS, type Metrics } from './metrics.js';
+import { recap } from './recap.js';
 import { SlidesTooLarge } from './slides-too-large.js';
 
 /** No text is smaller than 11 units (8.25 points). */
@@ -46,8 +47,8 @@ export function pictureSlides(
 /**
  * The figures for each step. A step has one or two cells, each drawn as a heading, a diagram and
  * the forced decision. Two cells are side by side if every diagram fits in half the width;
- * otherwise each panel gets its own figure. The caption goes below, or in a separate figure if the
- * rows would get too little height.
+ * otherwise each panel gets its own figure. The caption goes below. If the rows would then get too
+ * little height, it follows in another figure, below a smaller copy of the diagram.
  * @param isSingle whether the steps show one growing diagram, of which only the latest panel is
  *   drawn
  */
@@ -106,7 +107,7 @@ export function stepSlides(
       ? [
           ...pages,
           ...(captions[i]!.height > 0 && (!isGrowing || i === steps.length - 1)
-            ? [captions[i]!]
+            ? [recap(pages.at(-1)!, captions[i]!, room.height)]
             : []),
         ]
       : pages.map((it) => stack([it, captions[i]!], GAP, 'centre'));
@@ -123,10 +124,13 @@ function fittedHeight(diagrams: readonly Diagram[], room: Room): { height: numbe
     maxHeight(
       diagrams.flatMap((it) => panels(it, { ...room, height }).map((panel) => layOutPanel(panel))),
     ) - room.height;
-  const excess = excessAt(room.height);
-  if (excess <= TOLERANCE) return { height: room.height, fits: true };
-  const height = room.height - excess;
-  return { height, fits: excessAt(height) <= TOLERANCE };
+  let { height } = room;
+  let excess = excessAt(height);
+  while (excess > TOLERANCE && height > 0) {
+    height -= excess;
+    excess = excessAt(height);
+  }
+  return { height, fits: excess <= TOLERANCE };
 }
 
 /** A slide that is this much too tall still has 8-point text once it is scaled to fit. */

@@ -3,6 +3,7 @@ import type { Figure } from '../../draw/layout/figure.js';
 import type { Room } from '../../draw/layout/geometry.js';
 import type { SheetOptions } from '../../draw/layout/lay-out-picture.js';
 import { pagesOf, unbrokenParts } from '../../draw/layout/pages.js';
+import { withRecaps } from '../../draw/layout/recap.js';
 import { titled } from '../../draw/layout/title.js';
 import { codePoint } from '../../draw/model/label.js';
 import { beamer } from '../../draw/render/beamer.js';
@@ -113,7 +114,11 @@ function renderFramed(drawn: Drawable, rendering: Rendering): string {
       return (title ? mermaidTitle(title) : '') + kind.mermaid!(drawn) + below;
     }
     case 'beamer': {
-      const layOut = (room: Room) => kind.slides(drawn, room, style);
+      const layOut = (room: Room) => {
+        const figures = kind.slides(drawn, room, style);
+        // Space-time diagrams make their own recaps, and may have no labels to recognise them by.
+        return drawn.kind === 'diagrams' ? figures : withRecaps(figures, room);
+      };
       return slides(
         drawn.title,
         caption ? (room) => captionedSlides(layOut, caption, room) : layOut,
@@ -165,7 +170,7 @@ function renderFigure(layOut: LayOut, rendering: Rendering): string {
     ? fitted(layOut(room.width / scale), scale, room)
     : fitFigure(layOut, room);
   if (!isAtLeast(found.textSize, LEGIBLE_TEXT) && (!isForScreen || found.scale < scale))
-    note?.(smallTextNote(found, room));
+    note?.(smallTextNote(found, room, layOut));
   return height === undefined
     ? svg(found.figure, { scale: found.scale, theme })
     : pagedTikz(found, height / found.scale, rendering);
@@ -181,10 +186,7 @@ function pagedTikz(
   const options = { scale, standalone, within, theme };
   const parts = unbrokenParts(rows, height);
   const pages = pagesOf(parts, height);
-  // A small figure leaves no large gap on a page, and a narrow one may be next to another.
-  const isLarge = figure.height > height / 3 && figure.width * scale * UNIT > TEXT_COLUMN / 2;
-  if (pages.length === 1)
-    return isLarge && !standalone ? tikzColumn(parts, options) : tikz(figure, options);
+  if (pages.length === 1) return tikz(figure, options);
   const shrink = isAtLeast(textSize, LEGIBLE_TEXT)
     ? '; a lower --scale gives smaller text instead'
     : '';
@@ -193,13 +195,29 @@ function pagedTikz(
   return standalone ? tikzPages(pages, options) : tikzColumn(parts, options);
 }
 
-function smallTextNote({ figure, scale, textSize }: FittedFigure, room: FigureRoom): string {
-  const size = `the smallest text in this figure has ${Math.floor(10 * textSize) / 10} pt`;
-  if (room.scale < 1) return `${size}, because of --scale ${room.scale}`;
-  if (!isAtLeast(figure.width * scale, room.width))
-    return `${size}, because it is too tall for a page; use fewer processes, or --format svg`;
-  const needed = Math.ceil((room.width * UNIT * LEGIBLE_TEXT) / textSize);
-  return `${size}; it needs --width ${needed}pt for ${LEGIBLE_TEXT} pt, or a smaller model`;
+/** The number of ever larger widths to try for a figure whose text is too small. */
+const MAX_WIDENINGS = 4;
+
+/** Suggests only a scale or a width at which the text has turned out to be legible. */
+function smallTextNote(found: FittedFigure, room: FigureRoom, layOut: LayOut): string {
+  const size = `the smallest text in this figure has ${Math.floor(10 * found.textSize) / 10} pt`;
+  const sizeAt = (points: number): number =>
+    fitFigure(layOut, { ...room, width: points / UNIT, scale: Math.max(1, room.scale) }).textSize;
+  let points = room.width * UNIT;
+  let textSize = room.scale < 1 ? sizeAt(points) : found.textSize;
+  if (isAtLeast(textSize, LEGIBLE_TEXT))
+    return `${size}, because of --scale ${room.scale}; use --scale 1`;
+  const scale = room.scale < 1 ? ' --scale 1' : '';
+  for (let i = 0; i < MAX_WIDENINGS; i++) {
+    points = Math.ceil((points * LEGIBLE_TEXT) / textSize);
+    textSize = sizeAt(points);
+    if (!isAtLeast(textSize, LEGIBLE_TEXT)) continue;
+    // A point in --width is TeX's, which is slightly smaller than that of SVG.
+    const needed = Math.ceil(points / UNIT / pixels(1));
+    const options = `--width ${needed}pt${scale}`;
+    return `${size}; it needs ${options} for ${LEGIBLE_TEXT} pt, or a smaller model`;
+  }
+  return `${size}, because it is too tall for a page; use fewer processes, or --format svg`;
 }
 
 function slides(
