@@ -24,7 +24,11 @@ export function print(
 async function pngOf(page: ChromiumPage, svg: string): Promise<Uint8Array> {
   const { width, height } = sizeOf(svg);
   if (Math.max(width, height) * RESOLUTION > MAX_SCREENSHOT_SIDE)
-    throw usageError('this diagram is too large for PNG', 'draw a smaller part, or use SVG or PDF');
+    throw usageError(
+      'this diagram is too large for PNG',
+      'write an .svg or .pdf file instead; for a chain, you can also draw its structure with ' +
+        '--levels, or a part with --strip',
+    );
   await setContent(page, `<style>body{margin:0}svg{display:block}</style>${svg}`);
   const clip = { x: 0, y: 0, width, height, scale: RESOLUTION };
   const params = { format: 'png', clip, captureBeyondViewport: true };

@@ -30,13 +30,22 @@ export function assertDrawable(
 
 /** Throws CommandError if this many executions do not fit in one diagram. */
 export function assertChainDrawable({ n, rounds }: Model, executions: number): void {
-  if (executions > MAX_EXECUTIONS) throw tooManyExecutions();
-  const messages = executions * n * (n - 1) * rounds;
-  assertAtMost(MAX_CHAIN_MESSAGES, messages, 'message', 'draw fewer or smaller executions');
+  const messages = n * (n - 1) * rounds;
+  const fitting = Math.min(MAX_EXECUTIONS, Math.floor(MAX_CHAIN_MESSAGES / messages));
+  const hint = fitting > 0 ? fewerExecutions(fitting) : 'use fewer processes or rounds';
+  if (executions > MAX_EXECUTIONS) throw tooManyExecutions(hint);
+  assertAtMost(MAX_CHAIN_MESSAGES, executions * messages, 'message', hint);
 }
 
-export function tooManyExecutions(): CommandError {
-  const hint = 'draw part of the chain with --strip, --link or --at';
+/** A hint suggests a part that is quick to draw, and not the largest one that is allowed. */
+const SUGGESTED_EXECUTIONS = 8;
+
+function fewerExecutions(fitting: number): string {
+  const part = fitting > 1 ? `--strip 0..${Math.min(fitting, SUGGESTED_EXECUTIONS) - 1}` : '--at 0';
+  return `name fewer executions, or select part of a chain, such as ${part}`;
+}
+
+export function tooManyExecutions(hint = fewerExecutions(MAX_EXECUTIONS)): CommandError {
   return tooLarge(`cannot draw more than ${MAX_EXECUTIONS} executions`, hint);
 }
 
