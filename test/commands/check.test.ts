@@ -63,7 +63,7 @@ describe('check', () => {
     expect(stdout).toMatch(/… {2,}18 more/);
     expect(stdout).toMatch(/round 21 .*← first difference/);
     expect(stdout.match(/^ {2}round \d+ /gm)).toHaveLength(5);
-    expect(stdout.split('\n').length).toBeLessThan(23);
+    expect(stdout.split('\n').length).toBeLessThan(24);
   });
 
   test.each([

@@ -4,7 +4,7 @@ import { sharedFolder, writerIn } from '../folder.js';
 
 const write = writerIn(sharedFolder());
 const drawn = async (line: string) => (await sameview(`draw ${line} --width 300`)).stdout;
-const namesIn = (text: string) => text.match(/[αβ](?:_\d)?\^\d/g)?.join(' ');
+const namesIn = (text: string) => text.match(/[αβ](?:_\d)?\^\d(?! decides)/g)?.join(' ');
 const fileOf = (name: string, text: string) => `'${write(name, `sameview/chain 1\n${text}\n`)}'`;
 
 const BY_HAND = fileOf(
@@ -58,13 +58,12 @@ test.each(['-n 4 -f 1 --strip 0..7', '-n 3 -f 1', '-n 4 -f 2 --strip 2..7'])(
   },
 );
 
-test('a row with a blank execution is taller, to leave room for drawing', async () => {
-  const heightOf = async (line: string) => Number((await layoutOf(line)).size!.split(' ')[3]);
-  const line = 'alpha_j^1 -n 4';
-  expect(await heightOf(`${line} --blank-executions 1`)).toBeGreaterThan(
-    30 + (await heightOf(line)),
-  );
-});
+test.each(['alpha_j^1 -n 4', '-n 4 -f 2 --strip 0..7'])(
+  'a blank execution does not change the size of %s',
+  async (line) => {
+    expect((await layoutOf(`${line} --blank-executions 1`)).size).toBe((await layoutOf(line)).size);
+  },
+);
 
 test('a blank execution loses a title that spells it out', async () => {
   const text = await drawn("000 '000 p0@1-p2' '000 p0@1' --blank-executions 1");
@@ -105,7 +104,7 @@ test('an invalid link has a band, and the caption begins with it', async () => {
   const bands = async (line: string) =>
     (await layoutOf(line)).svg.match(/<rect class="sv change"/g)?.length ?? 0;
   expect(await bands(file)).toBe((await bands(`${BY_HAND} --strip 0..2`)) + 1);
-  expect(await drawn(file)).toMatch(/^The .*link.* is invalid, because p1 is not a witness/m);
+  expect(await drawn(file)).toMatch(/^The .*link.* is invalid, because p1 can distinguish/m);
 });
 
 test.each([

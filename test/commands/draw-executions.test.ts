@@ -69,7 +69,7 @@ test.each([['draw'], ['view'], ['similar', '111']])(
     const clean = ['--failures', 'clean-crash'];
     const plain = await withCrash('p2@1-');
     // No construction decides ≈ for clean crashes.
-    const stdout = plain.stdout.replace(/^But a chain.*\n/m, '');
+    const stdout = plain.stdout.replace(/^But a chain.*\n/m, '').replace('≈', '≁');
     expect(await withCrash('p2@1-', ...clean)).toEqual({ ...plain, stdout });
     const { exit, stderr } = await withCrash('p2@1:p1', ...clean);
     expect(exit).toBe(2);

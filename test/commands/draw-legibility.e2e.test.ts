@@ -71,12 +71,8 @@ test.each(Object.values(COMMANDS).flat())(
   async (line) => {
     const { stdout } = await sameview(`${line} --format beamer`);
     for (const show of stdout.split('\\else % 16:9')) {
-      // A recap repeats the labels of a drawing at a smaller size.
-      const sizes = new Map<string, number>();
-      for (const [, scale, text] of show.matchAll(TEXT_NODE))
-        sizes.set(text!, Math.max(sizes.get(text!) ?? 0, 10 * Number(scale)));
-      expect(Math.min(...sizes.values())).toBeGreaterThanOrEqual(8);
-      expect(Math.min(...sizes.values())).toBeLessThan(12);
+      expect(smallestText(show)).toBeGreaterThanOrEqual(8);
+      expect(smallestText(show)).toBeLessThan(12);
       const slides = show.split('\\only<').slice(1);
       expect(slides.findIndex((it) => !/\\node\[sv (?!note|caption)/.test(it))).toBe(-1);
     }

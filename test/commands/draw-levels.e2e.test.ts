@@ -62,8 +62,7 @@ test.each(SIZES)('%s fits an A4 page with margins, with no text under 7 pt', asy
 });
 
 test.each(SIZES)('the slides for %s fill the frame, with no text under 8 pt', async (line) => {
-  // The lead and the caption come with a smaller copy of a level.
-  const beamer = await levels(`${line} --format beamer --no-caption`);
+  const beamer = await levels(`${line} --format beamer`);
   expect(smallestText(beamer)).toBeGreaterThanOrEqual(8);
   const overlays = beamer.split('\\only<').filter((it) => it.includes('Level'));
   expect(overlays.length).toBeGreaterThan(2);

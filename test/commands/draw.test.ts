@@ -26,7 +26,7 @@ describe('draw shows', () => {
 
   test('why two executions are not similar', async () => {
     expect(await drawn('000', '000 p0@1')).toMatch(
-      /to pass it on\. No\sprocess\sis\scorrect\sin\sboth/,
+      /not a link,\sbecause every correct process can distinguish/,
     );
   });
 
@@ -54,10 +54,11 @@ describe('draw shows', () => {
   test('one execution of a chain, a range of executions, or the whole chain', async () => {
     expect(await drawn('-n', '3', '-f', '1', '--at', '2')).toMatch(/^ +α_2\^0\n/);
     expect(
-      (await drawn('-n', '3', '-f', '1', '--strip', '1..3')).match(/α_1\^0|α_2\^0|β_2\^0/g)?.length,
+      (await drawn('-n', '3', '-f', '1', '--strip', '1..3')).match(/[αβ]_\d\^0(?! decides)/g)
+        ?.length,
     ).toBe(3);
     // α^1 and α^2 each end one stage and start the next.
-    expect((await drawn('-n', '3', '-f', '1')).match(/round 1/g)?.length).toBe(18);
+    expect((await drawn('-n', '3', '-f', '1')).match(/─●/g)?.length).toBe(18);
   });
 
   test('an outline of the lemmas if the chain is too long to list', async () => {
@@ -73,7 +74,7 @@ describe('draw shows', () => {
       const chain = (await sameview(`generate -n 3 -f 1 --format ${format}`)).stdout;
       const wrong = chain.replace(/~p1|"witness":1/, format === 'chain' ? '~p2' : '"witness":2');
       const { stdout } = await sameview('draw - --link 1', { stdin: wrong });
-      expect(stdout.replaceAll('\n', ' ')).toContain('p2 can distinguish the executions.');
+      expect(stdout.replaceAll('\n', ' ')).toContain('p2 can distinguish the executions:');
       const whole = await sameview('draw -', { stdin: chain });
       expect(whole.stdout.match(/~p\d/g)?.length).toBe(15);
     },
@@ -115,9 +116,9 @@ describe('formats and options', () => {
   });
 
   test('a diagram fits the width of the terminal', async () => {
-    const { stdout } = await sameview('draw -n 3 -f 1 --strip 0..3', { stdoutIsTerminal: true });
+    const { stdout } = await sameview('draw -n 5 -f 1 --strip 0..9', { stdoutIsTerminal: true });
     const text = stripVTControlCharacters(stdout);
-    expect(text).toMatch(/α\^0 +α_1\^0\n.*α_2\^0 +β_2\^0\n/s);
+    expect(text).toMatch(/α_4\^0 +~p1 +β_4\^0\n.*β_1\^0 +~p1 +α\^1\n/s);
     expect(text).not.toMatch(/^.{81}/m);
   });
 });

@@ -222,7 +222,8 @@ test.each(['draw', 'explore', 'expand'])('%s rejects a file for another model', 
 test.each([
   ['0000 1111 -f 2', true],
   ["0000 '0000 p0@1 p1@1' -f 2", false],
-  ['000 111 -f 2', undefined],
+  ['000 111 -f 2', false],
+  ['000 110 -f 2', undefined],
 ])('similar %s exits with 1, and says whether a chain exists', async (words, connected) => {
   const { exit, stdout } = await sameview(`similar ${words} --json`);
   expect([exit, JSON.parse(stdout).connected]).toEqual([1, connected]);

@@ -9,6 +9,9 @@ const GAP = 4;
 /** A smaller copy of a drawing would not be recognisable. */
 const MIN_SCALE = 0.25;
 
+/** Smaller text would have less than 8 points, so the copy leaves it out. */
+const MIN_FONT = 11;
+
 /**
  * A slide for words that do not fit below their drawing. They keep their size, and the drawing
  * shrinks, because the neighbouring slide shows it in full.
@@ -56,7 +59,9 @@ function scaled(item: Item, scale: number): Item {
     case 'group':
       return { ...item, at, items: item.items.map((it) => scaled(it, scale)) };
     case 'text':
-      return { ...item, at, size: scale * item.size };
+      return scale * item.size >= MIN_FONT
+        ? { ...item, at, size: scale * item.size }
+        : { ...item, at, text: '' };
     case 'box': {
       const { width, height, corner } = item;
       return { ...item, at, width: scale * width, height: scale * height, corner: scale * corner };

@@ -19,18 +19,16 @@ slowTest.each([409, 530])(
   'figures fit a slide %d units wide with a font size of at least 11',
   (width) => {
     const strips = [stripOf(3, 1), stripOf(5, 3), stripOf(10, 7), stripOf(20, 9)];
-    for (const picture of [...Object.values(PICTURES), ...strips]) {
-      const shown = new Set<string>();
+    for (const picture of [...Object.values(PICTURES), ...strips])
       for (const figure of pictureSlides(picture, { width, height: 273 })) {
-        const texts = figure.items.flatMap(flat).filter((it) => it.kind === 'text');
-        // A recap repeats the labels of the slide before it at a smaller size.
-        expect(texts.filter((it) => it.size < 11 && !shown.has(it.text))).toEqual([]);
-        for (const it of texts) shown.add(it.text);
+        const sizes = figure.items
+          .flatMap(flat)
+          .flatMap((it) => (it.kind === 'text' ? [it.size] : []));
+        expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
         expect(Math.max(figure.width / width, figure.height / 273), picture.title).toBeLessThan(
           1.001,
         );
       }
-    }
   },
 );
 
