@@ -1,7 +1,7 @@
 import type { LevelCell } from '../../draw/levels/proof-levels.js';
-import type { Diagram } from '../../draw/model/diagram.js';
-import { executionDiagram, lastRoundOf } from '../../draw/model/execution-diagram.js';
+import { executionDiagram } from '../../draw/model/execution-diagram.js';
 import { type DrawnRelation, namedCell } from '../../draw/model/picture.js';
+import { sentBy, silencedIn } from '../../draw/model/silenced.js';
 import { type Viewport, viewportOf, type Zoom } from '../../draw/model/viewport.js';
 import type { Execution, Model } from '../../kernel/index.js';
 import { faultyIn, isFailureFree } from '../../model/failures/omissions.js';
@@ -22,7 +22,7 @@ export interface RowDrawing {
   readonly names: Names;
   /** The maximum numbers of processes and rounds in a diagram. */
   readonly zoom: Pick<Zoom, 'processes' | 'rounds'>;
-  /** Whether to draw the messages that are the same throughout the row. */
+  /** Whether to draw the messages of processes that the row does not silence. */
   readonly hasAllMessages: boolean;
   /** The process whose view is highlighted. */
   readonly viewer: number | undefined;
@@ -47,19 +47,24 @@ export function rowCells({ executions, signs }: ShownRow, drawing: RowDrawing): 
   // An equation has only one execution, and so no step.
   const ends = compare(model, executions[0]!.execution, executions.at(-1)!.execution);
   const viewport = rowViewport(ends, steps, signs, drawing);
-  const senders = sendersOfInterest(executions.map((it) => it.execution));
+  const diagrams = executions.map((_, i) => {
+    const step = steps[i - 1];
+    const shown = step?.second ?? ends.first;
+    const marks = step && changesIn(step, signs[i - 1]!);
+    const past = viewer === undefined ? undefined : new CausalPast(model, shown, viewer);
+    return executionDiagram({ model, shown, marks, past, viewport });
+  });
+  const senders = diagrams.flatMap(silencedIn);
   const omitsMessages =
     !drawing.hasAllMessages &&
     steps.length > 0 &&
     viewer === undefined &&
-    viewport.processes.some((p) => (senders.get(p) ?? Infinity) > viewport.from);
+    senders.length > 0 &&
+    viewport.processes.some((p) => !senders.includes(p));
   const footnoteOf = failureCounter(executions, model);
   const cells = executions.map((it, i): LevelCell => {
     const [step, sign] = [steps[i - 1], signs[i - 1]];
-    const shown = step?.second ?? ends.first;
-    const marks = step && changesIn(step, sign!);
-    const past = viewer === undefined ? undefined : new CausalPast(model, shown, viewer);
-    const full = executionDiagram({ model, shown, marks, past, viewport });
+    const full = diagrams[i]!;
     const decision = drawing.decisionIn(it);
     const diagram = { ...(omitsMessages ? sentBy(full, senders) : full), decision };
     return {
@@ -89,29 +94,6 @@ function rowViewport(
   });
   const pinned = [viewer, ...named, ...signs.map((it) => it.witness)].flatMap((it) => it ?? []);
   return viewportOf(ends, { ...zoom, centre: undefined, pinned });
-}
-
-/** The processes whose messages differ in the row or do not all arrive, and from which round. */
-function sendersOfInterest(executions: readonly Execution[]): ReadonlyMap<number, number> {
-  const senders = executions.flatMap(({ inputs, crashes, omissions = [] }) => [
-    ...inputs.flatMap((value, process) =>
-      value === executions[0]!.inputs[process] ? [] : { process, round: 1 },
-    ),
-    ...crashes,
-    ...omissions.flatMap(({ kind, process, peers, round }) =>
-      (kind === 'receive' ? peers : [process]).map((it) => ({ process: it, round })),
-    ),
-  ]);
-  return new Map(senders.sort((a, b) => b.round - a.round).map((it) => [it.process, it.round]));
-}
-
-function sentBy(diagram: Diagram, senders: ReadonlyMap<number, number>): Diagram {
-  const { rows, columns } = diagram;
-  const arrows = diagram.arrows.filter(
-    ({ from }) =>
-      lastRoundOf(columns[from.column]!) >= (senders.get(rows[from.row]!.process) ?? Infinity),
-  );
-  return { ...diagram, arrows };
 }
 
 /** In a small diagram, marks for several changes, or for their consequences, would cover it. */
