@@ -1,8 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { ProofLevel } from '../../proof/levels/level.js';
-import { grouped } from '../../support/text/count.js';
+import { levelAction } from '../../proof/levels/level-words.js';
+import { moreSteps, rowCuts } from '../../proof/levels/row-cuts.js';
 import type { Names } from '../../support/text/names.js';
-import { actionOf } from '../views/level-reasons.js';
 
 /** Executions with a sign between each two. They are built on demand, as there may be thousands. */
 export interface ProofRow {
@@ -48,7 +48,7 @@ export interface ShownRow {
   readonly signs: readonly RowSign[];
 }
 
-/** The parts of a ≈. `describe` can give a sign other words, or a basis. */
+/** The parts of a ≈. `describe` can give a sign a basis and a peak. */
 export function rowOf(
   level: ProofLevel,
   names: Names,
@@ -64,7 +64,7 @@ export function rowOf(
     sign(i: number): RowSign {
       const part = level.part(i);
       const { isLink, witness } = part;
-      return { isLink, witness, words: actionOf(part, names), opens: part, ...describe(part) };
+      return { isLink, witness, words: levelAction(part, names), opens: part, ...describe(part) };
     },
   };
 }
@@ -76,14 +76,13 @@ export function listedRow({ executions, signs }: ShownRow): ProofRow {
 /** A longer row leaves out its middle. */
 const MAX_SIGNS = 5;
 
-/** Keeps the steps at both ends of a long row, and the one at `focus`. */
+/** Keeps the key steps of a long row, and the one at `focus`. */
 export function shownPart(row: ProofRow, focus = 0): ShownRow {
   const { size } = row;
-  const wanted =
+  const cuts =
     size <= MAX_SIGNS
-      ? Array.from({ length: size + 1 }, (_, i) => i)
-      : [0, 1, focus, focus + 1, size - 1, size, ...(focus < 2 ? [2] : [])];
-  const cuts = [...new Set(wanted)].sort((a, b) => a - b);
+      ? rowCuts(size, [], size)
+      : rowCuts(size, [focus, ...keySteps(size, (i) => row.execution(i).execution)]);
   const signs = cuts.slice(1).map((end, i): RowSign => {
     const start = cuts[i]!;
     if (end === start + 1) return row.sign(start);
@@ -92,6 +91,17 @@ export function shownPart(row: ProofRow, focus = 0): ShownRow {
   return { executions: cuts.map((i) => row.execution(i)), signs };
 }
 
-export function moreSteps(count: number): string {
-  return `${grouped(count)} more steps`;
+/** The first and last step of a row, and the one that changes the inputs, if only one does. */
+export function keySteps(size: number, executionAt: (index: number) => Execution): number[] {
+  const inputsAt = (index: number): string => executionAt(index).inputs.join();
+  const first = inputsAt(0);
+  // Bisection avoids building every execution of the row.
+  let before = 0;
+  let after = size;
+  while (after > before + 1) {
+    const middle = (before + after) >> 1;
+    if (inputsAt(middle) === first) before = middle;
+    else after = middle;
+  }
+  return inputsAt(after) === inputsAt(size) ? [0, before, size - 1] : [0, size - 1];
 }

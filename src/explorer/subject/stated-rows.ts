@@ -3,6 +3,7 @@ import { formatExecution } from '../../model/notation/notation.js';
 import { canonical } from '../../model/notation/same-execution.js';
 import type { ChainContents } from '../../proof/check/checked-chain.js';
 import type { KeptStep } from '../../proof/check/kept-steps.js';
+import { moreSteps, rowCuts } from '../../proof/levels/row-cuts.js';
 import type { StatementExample, StatementWords } from '../../proof/statements/examples.js';
 import type { LevelStep } from '../../report/figure-content/levels-picture.js';
 import {
@@ -16,7 +17,8 @@ import {
 } from '../../report/figure-content/statement-rows.js';
 import { groupBy } from '../../support/collections/groups.js';
 import type { Names } from '../../support/text/names.js';
-import { moreSteps } from '../rows/proof-row.js';
+import { keySteps } from '../rows/proof-row.js';
+import { textbookDefinitions } from '../tour/textbook-names.js';
 import { MAX_OWN_STOPS, type StatedRow, type StatedRowStep } from './subject.js';
 
 /** The part of a file's chain that is on the page. */
@@ -29,7 +31,7 @@ interface WrittenChain {
   readonly numberOf: (step: KeptStep) => bigint;
 }
 
-/** The page holds only two executions at each end of a longer row. */
+/** The page holds only the key steps of a longer row. */
 const MAX_EXECUTIONS = 25;
 
 /**
@@ -51,10 +53,12 @@ export function statedRows(
   const explained = new Set<string | undefined>([undefined]);
   return stated.others.slice(0, MAX_OWN_STOPS + 1).map((example, i): StatedRow => {
     const definitions = definitionsFor(example, stated.definitions);
-    const notation = crashNotationIn([example, ...definitions].map((it) => it.text));
+    const texts = [example, ...definitions].map((it) => it.text);
+    const notation = crashNotationIn(texts);
+    const hasOwnMeaning = definitions.some((it) => /^[αβ][_^]/.test(it.text));
     const notes = [...notation, renumberingText(first, names)].filter((it) => !explained.has(it));
     for (const it of notes) explained.add(it);
-    const row = withoutMiddle(exampleRow(example.steps, model, first, names)).map(
+    const row = withoutMiddle(exampleRow(example, model, first, names)).map(
       ({ execution, name, witness, step, isGap }, j, all): StatedRowStep => ({
         execution: formatExecution(execution),
         name,
@@ -67,8 +71,12 @@ export function statedRows(
     return {
       title: example.title ?? `Statement ${i + 1}`,
       text: mathematics(example.text),
-      explanation: exampleText(example),
-      definitions: [...definitions.map(definitionText), ...(notes[0] ? [notes.join(' ')] : [])],
+      explanation: exampleText(example, model),
+      definitions: [
+        ...(hasOwnMeaning ? [] : textbookDefinitions(texts.join(' '), model, names)),
+        ...definitions.map(definitionText),
+        ...(notes[0] ? [notes.join(' ')] : []),
+      ],
       steps: row,
     };
   });
@@ -114,8 +122,17 @@ function spanFinder({
 
 function withoutMiddle(row: readonly LevelStep[]): readonly LevelStep[] {
   if (row.length <= MAX_EXECUTIONS) return row;
-  const { execution, name } = row.at(-2)!;
-  const isGap = row.slice(2, -1).some((it) => it.isGap);
-  const middle = { execution, name, step: moreSteps(row.length - 3), isGap };
-  return [...row.slice(0, 2), middle, row.at(-1)!];
+  const size = row.length - 1;
+  const kept = keySteps(size, (i) => row[i]!.execution);
+  return rowCuts(size, kept).map((end, i, cuts) => {
+    const joined = row.slice((cuts[i - 1] ?? -1) + 1, end + 1);
+    if (joined.length === 1) return row[end]!;
+    const { execution, name } = row[end]!;
+    return {
+      execution,
+      name,
+      step: moreSteps(joined.length),
+      isGap: joined.some((it) => it.isGap),
+    };
+  });
 }

@@ -5,6 +5,7 @@ import { supposition } from '../../report/figure-content/chain-decisions.js';
 import type { Names } from '../../support/text/names.js';
 import { listedRow } from '../rows/proof-row.js';
 import type { Paragraph, TourStop } from './stop.js';
+import { FAILURE_FREE_NAME } from './textbook-names.js';
 
 /* Every tour of a proof opens with the supposition, and leads to its contradiction. */
 
@@ -25,7 +26,9 @@ const PLAN: Paragraph = [
 /** @param hasMoves whether the moves follow, which state the plan themselves */
 export function goalStop(whole: ProofLevel, names: Names, hasMoves: boolean): TourStop {
   const forced = contradictionAt(whole, names);
-  if (forced === undefined) return { kind: 'goal', level: whole };
+  const isNamed = [whole.first, whole.last].some((it) => whole.nameOf(it)?.startsWith('α^'));
+  const definitions = isNamed ? [FAILURE_FREE_NAME] : [];
+  if (forced === undefined) return { kind: 'goal', level: whole, definitions };
   const [first, last] = forced;
   const { model } = whole.chain;
   const demands = model.problem
@@ -34,7 +37,7 @@ export function goalStop(whole: ProofLevel, names: Names, hasMoves: boolean): To
       `${first} if all inputs are ${first}, and ${last} if all are ${last} (validity).`;
   const goal = `${supposition(model)} ${demands}`;
   const stop = { kind: 'goal', level: whole, title: 'The goal' } as const;
-  if (!hasMoves) return { ...stop, text: [['Goal', goal], PLAN] };
+  if (!hasMoves) return { ...stop, text: [['Goal', goal], PLAN], definitions };
   const executions = [
     { execution: whole.first, name: undefined, index: whole.from },
     { execution: whole.last, name: undefined, index: whole.to },

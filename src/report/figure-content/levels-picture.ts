@@ -19,6 +19,7 @@ import {
   levelPlan,
   levelTitle,
 } from '../../proof/levels/level-words.js';
+import { moreSteps, rowCuts } from '../../proof/levels/row-cuts.js';
 import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import { executionTitle } from '../../similarity/link/execution-summary.js';
 import { DEFAULT_NAMES, type Names } from '../../support/text/names.js';
@@ -26,9 +27,6 @@ import { FILLED_SKETCH_CAPTION } from '../chain/status.js';
 import { chainDecisions, type DecisionOptions, supposition } from './chain-decisions.js';
 import { withShownMessages } from './level-messages.js';
 import { titleValues } from './title-values.js';
-
-/** A row with more parts than this joins some of them into one ≈. */
-const MAX_STEPS = 4;
 
 export interface LevelsOptions extends PictureOptions, DecisionOptions {
   readonly isSketch?: boolean;
@@ -143,10 +141,7 @@ type PartRun = readonly [first: ProofLevel, last: ProofLevel];
 function runsAround(part: ProofLevel): readonly PartRun[] {
   const { parent, index } = part;
   if (parent === undefined) return [[part, part]];
-  const wanted = new Set(
-    [0, parent.size, index, index + 1, 1, 2, 3].filter((i) => i <= parent.size),
-  );
-  const cuts = [...wanted].slice(0, MAX_STEPS + 1).sort((a, b) => a - b);
+  const cuts = rowCuts(parent.size, [index]);
   return cuts.slice(1).map((end, i) => [parent.part(cuts[i]!), parent.part(end - 1)]);
 }
 
@@ -167,7 +162,7 @@ function cellsOf(
       execution,
       name,
       witness: witnessOfRun(run),
-      step: parts > 1 ? `${parts} more steps` : levelAction(first, names),
+      step: parts > 1 ? moreSteps(parts) : levelAction(first, names),
       // Marks would cover the whole diagram if more than one message changed.
       isMarked:
         parts === 1 && (first.isLink || first.action.kind === 'input' || 'to' in first.action),

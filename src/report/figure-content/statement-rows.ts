@@ -2,7 +2,6 @@ import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution, Model } from '../../kernel/index.js';
 import { actionBetween } from '../../proof/levels/level-action.js';
 import {
-  type ExampleStep,
   examplesOf,
   type StatementExample,
   type StatementWords,
@@ -16,6 +15,7 @@ import { actionTitle } from '../../similarity/chain/step-titles.js';
 import { compare } from '../../similarity/link/comparison.js';
 import { linkReason } from '../../similarity/link/link-reason.js';
 import type { Position } from '../../support/input/diagnostic.js';
+import { list } from '../../support/text/list.js';
 import { type Names, processName } from '../../support/text/names.js';
 import type { LevelStep } from './levels-picture.js';
 import { briefChanges, isStaleLabel } from './step-titles.js';
@@ -52,11 +52,13 @@ export function definitionText({ text, comment }: StatementWords): string {
 }
 
 /** The author's comment, any `remark`, and the values for which the statement is shown. */
-export function exampleText(example: StatementExample, remark?: string): string {
+export function exampleText(example: StatementExample, model: Model, remark?: string): string {
   const { comment } = example;
   const values = valuesText(example);
   const sentence = comment && (/[.!?]$/.test(comment) ? comment : `${comment}.`);
-  return [sentence, remark, values && `Shown for ${values}.`].filter(Boolean).join(' ');
+  const idle = list([...idleInstances(example, model).values()]);
+  const skipped = idle && `The row skips ${idle}, where the same messages arrive on both sides.`;
+  return [sentence, remark, values && `Shown for ${values}.`, skipped].filter(Boolean).join(' ');
 }
 
 /** Explains the forms of a crash that these statements and definitions use. */
@@ -81,11 +83,14 @@ export function renumberingText(first: number, names: Names): string | undefined
 
 /** @param first the number of the first process in the file */
 export function exampleRow(
-  steps: readonly ExampleStep[],
+  example: StatementExample,
   model: Model,
   first: number,
   names: Names,
 ): readonly LevelStep[] {
+  const idle = idleInstances(example, model);
+  const start = example.steps.findIndex((_, i) => !idle.has(i));
+  const steps = example.steps.filter((_, i) => i === start || (i > start && !idle.has(i - 1)));
   return steps.map(({ execution, relation, ...step }, i): LevelStep => {
     const before = steps[i - 1]?.execution;
     const own = step.names.filter((it) => !isStaleLabel(it, names, first));
@@ -103,6 +108,24 @@ export function exampleRow(
       isGap: relation === 'gap',
     };
   });
+}
+
+/**
+ * The instances of a series whose two diagrams would look the same, unless all of them would. Each
+ * has its position in the series and its value, such as `j=1`.
+ */
+function idleInstances(
+  { steps, values }: StatementExample,
+  model: Model,
+): ReadonlyMap<number, string> {
+  const [variable, series = []] = Object.entries(values).find(([, all]) => all.length > 1) ?? [];
+  const idle = series.flatMap((value, i) => {
+    const step = steps[i + 1];
+    if (step === undefined || step.relation === 'gap') return [];
+    const { changes } = linkReason(compare(model, steps[i]!.execution, step.execution));
+    return changes.length > 0 ? [] : [[i, `${variable}=${value}`] as const];
+  });
+  return new Map(idle.length < series.length ? idle : []);
 }
 
 /** What a step changes. A link also says so if its two diagrams look the same. */

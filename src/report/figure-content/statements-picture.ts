@@ -58,8 +58,8 @@ export function statementsPicture(
     return {
       heading: `${example.title ?? title}: ${mathematics(example.text)}`,
       cost: costOf(steps.map((it) => it.execution)),
-      explanation: exampleText(example, why),
-      cells: levelCells(exampleRow(steps, model, first, names), model, { ...given, decisions }),
+      explanation: exampleText(example, model, why),
+      cells: levelCells(exampleRow(example, model, first, names), model, { ...given, decisions }),
     };
   };
   const theorem = file.theorem ?? impliedTheorem(whole, first);

@@ -28,6 +28,21 @@ law([fc.integer({ min: 1, max: 2000 }), fc.nat()])(
   },
 );
 
+law([fc.integer({ min: 1, max: 2000 }), fc.nat(), fc.nat()])(
+  'a row with one change of input shows that step, wherever its focus is',
+  (size, change, focus) => {
+    const row: ProofRow = {
+      size,
+      execution: (i) => ({
+        execution: { inputs: [Number(i > change % size)], crashes: [] },
+        name: undefined,
+      }),
+      sign: (i) => ({ isLink: true, words: String(i) }),
+    };
+    expect(shownPart(row, focus % size).signs).toContainEqual(row.sign(change % size));
+  },
+);
+
 const anyLevel = fc
   .tuple(fc.integer({ min: 1, max: 9 }), fc.nat(3), fc.array(fc.nat(), { maxLength: 6 }))
   .map(([f, more, path]) => {

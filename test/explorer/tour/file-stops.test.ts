@@ -4,6 +4,8 @@ import { shownPart } from '../../../src/explorer/rows/proof-row.js';
 import type { TourStop } from '../../../src/explorer/tour/stop.js';
 import { isSame } from '../../../src/model/notation/same-execution.js';
 import { levelAction } from '../../../src/proof/levels/level-words.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
+import { linkReason } from '../../../src/similarity/link/link-reason.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { stopsOf, written } from './subjects.js';
 
@@ -100,4 +102,39 @@ test.each([40, 41])('the tour of a file with %d parts says if it skips any', asy
   const steps = Array.from({ length: n }, (_, i) => `≈ α^${i + 1}\n`).join('');
   const parts = stopsOf(await written(`n=${n} f=1\nα^0\n${steps}`)).slice(1, -1);
   expect([parts.length, parts.at(-1)!.next?.includes('skips') ?? false]).toEqual([40, n > 40]);
+});
+
+const ONE_LINE = 'α^i = α_0^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1}';
+
+test.each([3, 4, 7, 12, 13, 30])(
+  'the one-line proof for n=%d shows its change of input',
+  async (n) => {
+    const [stop] = await statementsOf(`n=${n} f=1\n${ONE_LINE}\n`);
+    const changes = shownPart(stop!.row!).signs.filter((it) => it.words.endsWith('input'));
+    expect(changes).toMatchObject([{ isLink: true }]);
+  },
+);
+
+test.each([
+  ['f=1', 'because p_i crashes'],
+  ['f=1 first=1', 'because p_{i+1} crashes'],
+  ['f=3 rounds=1 failures=message-loss', 'miss p_i’s round-1 message.'],
+])('with %s, the tour defines α and β', async (model, words) => {
+  const [goal, stop] = stopsOf(await written(`n=4 ${model}\n${ONE_LINE}\n`));
+  expect(goal!.definitions![0]).toContain('In α^i');
+  for (const it of ['In α^i', 'In α_j^i', 'β_j^i is', words])
+    expect(stop!.definitions![0]).toContain(it);
+});
+
+test.each([4, 5])('with n=%d, something changes in each shown instance of a series', async (n) => {
+  const stops = await statementsOf(TWO_CRASHES.replace('n=4', `n=${n}`));
+  for (const { row, level, text } of stops.slice(0, 2)) {
+    for (let i = 0; i < row!.size; i++) {
+      const [before, after] = [i, i + 1].map((j) => row!.execution(j).execution);
+      const comparison = compare(level.chain.model, before!, after!);
+      expect(linkReason(comparison).changes).toHaveLength(1);
+      expect(comparison.witnesses).toContain(row!.sign(i).witness);
+    }
+    expect(text![0]![1].split('skips')[1]!.match(/=/g)).toHaveLength(n - row!.size);
+  }
 });
