@@ -1,11 +1,20 @@
 import type { ProofLevel } from '../../proof/levels/level.js';
 import { type Names, processName } from '../../support/text/names.js';
 import { listedRow, type RowSign } from '../rows/proof-row.js';
-import { LEMMA } from '../views/level-reasons.js';
 import type { TourStop } from './stop.js';
 
+/**
+ * The textbook's lemma. It usually assumes that no process crashes in round k or later. The
+ * diagrams draw a process that is silent from round k as crashing in that round, so this wording
+ * speaks of messages instead.
+ */
+const LEMMA =
+  'If fewer than k processes crash, and none of them sends anything in round k or later, we can ' +
+  'silence one more from round k without changing the decision.';
+
 const WITH_SPARE_CRASHES =
-  'In f rounds, silencing a process from round k takes f−k+1 spare crashes.';
+  'In f rounds, f−k+1 spare crashes can silence a process from round k without changing the ' +
+  'decision.';
 
 const PROOF =
   'Use induction on k, backwards. The last round takes one crash (move 2). An earlier round ' +

@@ -1,10 +1,11 @@
 import type { ProofLevel } from '../../proof/levels/level.js';
-import { levelPlan } from '../../proof/levels/level-words.js';
+import { levelAction, levelPlan } from '../../proof/levels/level-words.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { count } from '../../support/text/count.js';
 import { type Names, processName } from '../../support/text/names.js';
-import { type ProofRow, type RowSign, rowOf } from '../rows/proof-row.js';
-import type { Paragraph, TourStop } from './stop.js';
+import { type ProofRow, rowOf } from '../rows/proof-row.js';
+import type { ChainSubject } from '../subject/subject.js';
+import type { LevelWords, Paragraph, TourStop } from './stop.js';
 
 /*
  * Builds the textbook proof from the bottom up. For each round, starting with the last, one move
@@ -14,8 +15,9 @@ import type { Paragraph, TourStop } from './stop.js';
 
 const SAME = 'without changing the decision';
 
-/** Undefined unless the chain is the textbook's, with at least one round. */
-export function movesOf(whole: ProofLevel, names: Names): Moves | undefined {
+/** Undefined unless the page generates the textbook's chain, with at least one round. */
+export function movesOf(subject: ChainSubject, whole: ProofLevel, names: Names): Moves | undefined {
+  if (subject.kind === 'given') return undefined;
   const path = whole.deepest.path.slice(0, -1);
   const { rounds } = whole.chain.model;
   const isTextbook = path.length === 2 * rounds + 1 && path.every((it) => levelPlan(it, names));
@@ -61,33 +63,75 @@ export class Moves {
   /** A level's row, in which each sign names its move. Only the whole chain needs the α^i. */
   row(level: ProofLevel): ProofRow {
     const row = rowOf(level, this.names, (part) => ({
-      ...this.#sign(part),
-      peak: this.#peak(part),
+      basis: this.#isMove(part) ? this.#basis(part) : undefined,
+      peak: this.crashesIn(part) > part.faulty.length ? this.crashesIn(part) : undefined,
     }));
     if (level.parent === undefined) return row;
     return { ...row, execution: (i) => ({ ...row.execution(i), name: undefined }) };
   }
 
-  #sign(part: ProofLevel): Partial<RowSign> {
-    const { action, isLink, parent } = part;
-    if (!('process' in action)) return {};
-    const p = this.#nameIn(part, 'process');
-    if (action.kind === 'input')
-      return { words: `change ${p}’s input`, basis: isLink ? undefined : this.#use(0) };
-    const isBackwards = action.kind === 'restore' || action.kind === 'resend';
-    const basis = `${this.#use(action.round, !('to' in action))}${isBackwards ? ' backwards' : ''}`;
-    if ('to' in action) {
-      const words = `${isBackwards ? 'deliver' : 'lose'} ${p}→${this.#nameIn(part, 'to')}`;
-      return { words, basis: 'to' in parent!.action ? undefined : basis };
-    }
-    const from = isBackwards || this.#rounds === 1 ? '' : ` ${this.#from(action.round)}`;
-    return { words: `${action.kind} ${p}${from}`, basis };
+  /** The most crashes in one execution. A ≈ borrows one for each round after the one it changes. */
+  crashesIn({ action, isLink, faulty }: ProofLevel): number {
+    return faulty.length + (isLink ? 0 : this.#rounds - ('round' in action ? action.round : 0));
   }
 
-  /** A ≈ borrows one crash for each round after the one that it changes. */
-  #peak({ action, isLink, faulty }: ProofLevel): number | undefined {
-    const borrowed = this.#rounds - ('round' in action ? action.round : 0);
-    return borrowed > 0 && !isLink ? faulty.length + borrowed : undefined;
+  /** Explains a ≈ as an instance of its move, at that move's stop and wherever it is opened. */
+  wordsOf(level: ProofLevel): LevelWords | undefined {
+    const plan = levelPlan(level, this.names, (part) => this.#basis(part));
+    if (plan === undefined) return undefined;
+    const row = this.row(level);
+    if (!this.#isMove(level)) return { row };
+    return {
+      title: `${capitalize(this.#basis(level))}: ${levelAction(level, this.names)}`,
+      text: [prose(`${plan} ${this.#remark(level)}`)],
+      result: this.#result(level),
+      row,
+    };
+  }
+
+  /** The link in the middle of a move is no move itself. */
+  #isMove({ action, isLink }: ProofLevel): boolean {
+    return isLink ? 'round' in action && action.round === this.#rounds : 'process' in action;
+  }
+
+  #basis({ action }: ProofLevel): string {
+    if (!('round' in action)) return `move ${this.losingNumber(0)}`;
+    const number = this.losingNumber(action.round) + Number(!('to' in action));
+    const isBackwards = action.kind === 'restore' || action.kind === 'resend';
+    return `move ${number}${isBackwards ? ' backwards' : ''}`;
+  }
+
+  /** What a figure has no room to add to a level's plan. */
+  #remark(level: ProofLevel): string {
+    const { action } = level;
+    const silent = this.#nameIn(level, 'to' in action ? 'to' : 'process');
+    if (action.kind === 'restore')
+      return (
+        `${silent} does not come back to life. Instead, we go to another execution, in which ` +
+        `${silent} never crashes.`
+      );
+    if (action.kind !== 'silence')
+      return `The middle step is a link because nobody hears from ${silent} afterwards.`;
+    return action.round === this.#rounds
+      ? 'Each time, only the receiver notices, so any other correct process can be the witness.'
+      : 'Each step gives back the crashes that it borrows, so no execution on the way has more ' +
+          `than ${this.crashesIn(level)} crashes.`;
+  }
+
+  #result({ action }: ProofLevel): string {
+    if (!('round' in action))
+      return `In an execution without crashes, any one input can be changed ${SAME}.`;
+    const { round } = action;
+    const borrowed = this.#rounds - round;
+    if ('to' in action)
+      return (
+        `If its sender is silent from round ${round + 1}, a round-${round} message can be lost ` +
+        `${SAME}${this.#proviso(round)}. This borrows ` +
+        `${count(borrowed, 'more crash', 'more crashes')}.`
+      );
+    const spare = count(borrowed + 1, 'spare crash', 'spare crashes');
+    const when = this.#rounds === 1 ? '' : ` from round ${round}`;
+    return `With ${spare}, any process can be silenced${when} ${SAME}${this.#proviso(round)}.`;
   }
 
   #plan(): TourStop {
@@ -130,19 +174,11 @@ export class Moves {
   }
 
   #firstChain(): TourStop {
-    const round = this.#rounds;
-    const when = round > 1 ? ` in round ${round}` : '';
-    const text = [
-      prose(
-        `Repeat move 1 until ${this.#sender} sends nothing${when}. Each time, only the receiver ` +
-          'notices, so any other correct process can be the witness. We write its name next to ~.',
-      ),
-      prose(
-        'Such a sequence of links is a chain (≈), and its ends have the same decision. This one ' +
-          'needs a spare crash, one that the first execution does not use yet.',
-      ),
-    ];
-    return { ...this.#silencing(round), text };
+    return withNote(
+      this.#silencing(this.#rounds),
+      'Such a sequence of links is a chain (≈), and its ends have the same decision. This one ' +
+        'needs a spare crash, one that the first execution does not use yet.',
+    );
   }
 
   #attempt(): TourStop {
@@ -163,22 +199,11 @@ export class Moves {
 
   #losing(round: number): TourStop {
     const level = this.#silencingLevel(round).part(1);
-    const [p, q] = [this.#sender, this.#nameIn(level, 'to')];
-    const later = this.#from(round + 1);
-    const text = [
-      prose(
-        `${p} is already silent ${later}, as if it had crashed at the end of round ${round}. ` +
-          `First silence ${q} too, with ${this.#use(round + 1, true)}. Then lose ${p}’s message ` +
-          `to ${q}, so that ${p} now crashes in round ${round}. That is a link because nobody ` +
-          `hears from ${q} afterwards. Finally, restore ${q}, while the message stays lost.`,
-      ),
-    ];
-    const borrowed = this.#rounds - round;
-    const result =
-      `If its sender is silent ${later}, a round-${round} message can be lost ${SAME}` +
-      `${this.#proviso(round)}. This borrows ${count(borrowed, 'more crash', 'more crashes')}, ` +
-      `and gives ${borrowed === 1 ? 'it' : 'them'} back.`;
-    return { ...this.#move(level, round, false), text, result };
+    return withNote(
+      this.#move(level, round, false),
+      `${this.#sender} is already silent from round ${round + 1}, as if it had crashed at the ` +
+        `end of round ${round}. With this loss, ${this.#sender} now crashes in round ${round}.`,
+    );
   }
 
   /** @param hiding a level that silences a process, makes a change and restores the process */
@@ -187,38 +212,16 @@ export class Moves {
     const p = this.#nameIn(level, 'process');
     const change =
       'to' in hiding.action ? `${this.#sender}’s message stays lost` : 'the new input stays';
-    const text = [
-      prose(
-        `${p} does not come back to life. Instead, we go to another execution, in which ${p} ` +
-          `never crashes. That is the last one below, and move 2 would silence ${p} in it.`,
-      ),
-      prose(
-        `A link holds in both directions, so we can undo move 2, one message at a time. ${p}’s ` +
-          `messages arrive again, while ${change}. In the end, the crash is free again.`,
-      ),
-    ];
     const title = `How ${p} is restored`;
-    return { kind: 'move', level, name: 'restore', title, text, row: this.row(level) };
+    const { text = [], row } = this.wordsOf(level) ?? {};
+    return withNote(
+      { kind: 'move', level, name: 'restore', title, text, row },
+      `Read backwards, the row below is move 2. ${p}’s messages arrive again, while ${change}.`,
+    );
   }
 
   #silencing(round: number): TourStop {
-    const level = this.#silencingLevel(round);
-    const crashes = this.#rounds - round + 1;
-    const text = [
-      prose(
-        `First silence ${this.#sender} ${this.#from(round + 1)}, with ` +
-          `${this.#use(round + 1, true)}. Then use ${this.#use(round)} for each of its ` +
-          `round-${round} messages. The borrowed ${crashes > 2 ? 'crashes come' : 'crash comes'} ` +
-          `back each time, so no execution on the way has more than ${crashes} crashes.`,
-      ),
-    ];
-    return { ...this.#move(level, round, true), text, result: this.#silencingResult(round) };
-  }
-
-  #silencingResult(round: number): string {
-    const spare = count(this.#rounds - round + 1, 'spare crash', 'spare crashes');
-    const when = this.#rounds === 1 ? '' : ` ${this.#from(round)}`;
-    return `With ${spare}, any process can be silenced${when} ${SAME}${this.#proviso(round)}.`;
+    return this.#move(this.#silencingLevel(round), round, true);
   }
 
   #middleRounds(): TourStop {
@@ -245,36 +248,26 @@ export class Moves {
   }
 
   #inputChange(): TourStop {
-    const p = this.#sender;
-    const silencing = this.#use(1, true);
-    const text = [
-      prose(
-        `Now we can carry out the plan. Silence ${p} with ${silencing}. Then change its input, ` +
-          `which is a link because nobody hears from ${p}. Finally, restore ${p} by following ` +
-          `${silencing} backwards, with the new input.`,
-      ),
-    ];
-    const result = `In an execution without crashes, any one input can be changed ${SAME}.`;
-    return { ...this.#move(this.turn, 0, false), text, result };
+    return this.#move(this.turn, 0, false);
   }
 
-  /** The title, name, row and map entry of a move. */
+  /** The stop that introduces a move. */
   #move(level: ProofLevel, round: number, isSilencing: boolean): TourStop {
     const hasOneRound = this.#rounds === 1;
     const [name, words] =
       round === 0
         ? ['input', 'change an input']
         : isSilencing
-          ? [`silence-${round}`, `silence a process${hasOneRound ? '' : ` ${this.#from(round)}`}`]
+          ? [`silence-${round}`, `silence a process${hasOneRound ? '' : ` from round ${round}`}`]
           : [`lose-${round}`, `lose a ${hasOneRound ? '' : `round-${round} `}message`];
     const number = this.losingNumber(round) + Number(isSilencing);
-    const crashes = this.#rounds - Math.max(1, round) + 1;
+    const crashes = this.crashesIn(level);
     return {
+      ...this.wordsOf(level),
       kind: 'move',
       level,
       name,
       title: `Move ${number}: ${words}`,
-      row: level.isLink ? undefined : this.row(level),
       entry: { words: `${number}. ${capitalize(words)}`, crashes },
     };
   }
@@ -282,14 +275,6 @@ export class Moves {
   /** The level that silences the sender from a round. It starts with the one for the next round. */
   #silencingLevel(round: number): ProofLevel {
     return this.turn.descend(new Array(round).fill(0));
-  }
-
-  #use(round: number, isSilencing = false): string {
-    return `move ${this.losingNumber(round) + Number(isSilencing)}`;
-  }
-
-  #from(round: number): string {
-    return `${round === this.#rounds ? 'in' : 'from'} round ${round}`;
   }
 
   /** If only one process may crash in each round, a spare crash also needs a round of its own. */
@@ -306,4 +291,9 @@ export class Moves {
 
 function prose(words: string): Paragraph {
   return ['', words];
+}
+
+/** Adds what a reader needs only on first meeting a move. */
+function withNote(stop: TourStop, note: string): TourStop {
+  return { ...stop, text: [...(stop.text ?? []), prose(note)] };
 }

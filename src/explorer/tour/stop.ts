@@ -12,7 +12,7 @@ export interface TourStop {
   readonly name?: string;
   readonly title?: string;
   readonly text?: readonly Paragraph[];
-  /** The author's definitions of the names that a statement uses. */
+  /** The definitions of the names that the stop uses. */
   readonly definitions?: readonly string[];
   /** What the stop has proved, and later stops may use. */
   readonly result?: string;
@@ -23,6 +23,9 @@ export interface TourStop {
   /** The stop's line in the map, if it is a move or a statement. */
   readonly entry?: MapEntry;
 }
+
+/** What the tour says and draws for a level, which need not be one of its stops. */
+export type LevelWords = Pick<TourStop, 'title' | 'text' | 'result' | 'row'>;
 
 /**
  * - `attempt` compares the ends of a ≈ directly, to show that they are no link.

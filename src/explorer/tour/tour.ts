@@ -18,10 +18,10 @@ export function tourOf(
   subject: ChainSubject,
   whole: ProofLevel,
   names: Names,
+  moves = movesOf(subject, whole, names),
 ): readonly TourStop[] {
   if (subject.kind === 'given')
     return [goalStop(whole, names, false), ...fileStops(subject, whole, names)];
-  const moves = movesOf(whole, names);
   return [
     goalStop(whole, names, moves !== undefined),
     ...(moves?.stops ?? [linkStop(whole, names), ...levelStops(whole, names)]),

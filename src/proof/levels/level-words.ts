@@ -56,8 +56,16 @@ function hasOwnNames(level: ProofLevel): boolean {
   );
 }
 
-/** How a ≈ is proved from its parts. Undefined if it does not follow the textbook. */
-export function levelPlan(level: ProofLevel, names: Names): string | undefined {
+/**
+ * How a ≈ is proved from its parts. Undefined if it does not follow the textbook.
+ * @param basisOf names the earlier result by which a part holds, such as `move 2`
+ */
+export function levelPlan(
+  level: ProofLevel,
+  names: Names,
+  basisOf?: (part: ProofLevel) => string,
+): string | undefined {
+  const cite = (part: number): string => (basisOf ? ` (${basisOf(level.part(part))})` : '');
   const { action } = level;
   if (!followsTextbook(level)) return undefined;
   if (!('process' in action)) return 'Change the inputs one at a time.';
@@ -65,19 +73,20 @@ export function levelPlan(level: ProofLevel, names: Names): string | undefined {
   switch (action.kind) {
     case 'input':
       return (
-        `${p} would tell everyone its new input in round 1. So silence ${p} with a crash, ` +
-        'change its input, and restore it.'
+        `${p} would tell everyone its new input in round 1. So silence ${p} with a ` +
+        `crash${cite(0)}, change its input, and restore it.`
       );
     case 'silence':
     case 'restore':
-      return silencePlan(action, level.chain.model, p);
+      return silencePlan(action, level.chain.model, p, cite);
     case 'drop':
     case 'resend': {
       const q = processName(names, action.to);
       const verb = action.kind === 'drop' ? 'lose' : 'deliver';
       return (
         `${q} would tell the others in round ${action.round + 1}. So silence ${q} with one more ` +
-        `crash, ${verb} the message, and restore ${q}, which frees that crash for the next message.`
+        `crash${cite(0)}, ${verb} the message, and restore ${q}, which frees that crash for ` +
+        'the next message.'
       );
     }
   }
@@ -87,6 +96,7 @@ function silencePlan(
   { kind, round }: Extract<LevelAction, { kind: 'silence' | 'restore' }>,
   { rounds }: Model,
   p: string,
+  cite: (part: number) => string,
 ): string {
   if (kind === 'restore')
     return (
@@ -95,9 +105,9 @@ function silencePlan(
     );
   return round === rounds
     ? `Round ${round} is the last, so a receiver cannot tell anyone. Each message to a ` +
-        'running process takes one link.'
-    : `First silence ${p} from round ${round + 1}. Then lose its round-${round} messages one ` +
-        `by one. That is still one crash, now in round ${round}.`;
+        `running process takes one link${cite(0)}.`
+    : `First silence ${p} from round ${round + 1}${cite(0)}. Then lose its round-${round} ` +
+        `messages one by one${cite(1)}. That is still one crash, now in round ${round}.`;
 }
 
 /** Whether a ≈ has the parts that the textbook gives to its action. */

@@ -31,7 +31,7 @@ describe('the proof animation', () => {
       /^p3’s round-2 message to p1 gets through again\. p\d has the same view\.$/,
     );
     expect(await wrong.count()).toBe(0);
-    await visit.press('ArrowRight');
+    await visit.press('.');
     expect(await wrong.count()).toBe(4);
     await page.locator('.motion select').selectOption('1');
     expect(await wrong.count()).toBe(0);

@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { embeddedChain } from '../../../src/explorer/embedded-chain.js';
 import { findStop, nearestStop } from '../../../src/explorer/tour/find-stop.js';
+import { movesOf } from '../../../src/explorer/tour/moves.js';
 import type { TourStop } from '../../../src/explorer/tour/stop.js';
-import { lemmaText } from '../../../src/explorer/views/level-reasons.js';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../../src/kernel/index.js';
 import type { ProofLevel } from '../../../src/proof/levels/level.js';
+import { levelAction, levelPlan } from '../../../src/proof/levels/level-words.js';
 import { DEFAULT_NAMES } from '../../../src/support/text/names.js';
-import { generated, stopsOf, written } from './subjects.js';
+import { generated, stopsOf } from './subjects.js';
 
 type Ends = Pick<ProofLevel, 'chain' | 'first' | 'last'>;
 
@@ -244,27 +245,36 @@ test.each([
   ).toBe(names);
 });
 
-describe('the lemma', () => {
-  const lemma = async (model: string, from: string, to: string) => {
-    const { whole } = embeddedChain(await written(`${model}\n${from}\n≈ ${to}\n`));
-    return lemmaText(whole, DEFAULT_NAMES);
-  };
-
-  test('has both of its hypotheses', async () => {
-    expect(await lemma('n=4 f=2', '0000', '0000 p0@2')).toMatch(
-      /fewer than k processes crash, and none of them sends anything in round k or later/,
+test.each(['crash', 'one-per-round'] as const)(
+  'the lemma for %s keeps the decision',
+  (failures) => {
+    const tour = stopsOf(generated({ n: 4, f: 2, rounds: 2, failures }));
+    expect(tour[findStop(tour, 'induction')]!.text![0]![1]).toContain(
+      'without changing the decision',
     );
-  });
+  },
+);
 
-  test('is not stated for more than f rounds', async () => {
-    expect(await lemma('n=4 f=2 rounds=3', '0000', '0000 p0@3')).toBeUndefined();
-  });
-
-  test('is not stated if a crashing process still sends in round k', async () => {
-    expect(await lemma('n=4 f=2', '0000 p1@2', '0000 p0@2 p1@2')).toContain('so far: p1');
-    const steps = ['-p3', ''].map((it) => `~ 0000 p0@2${it} p2@2:p3`).join('\n');
-    const { whole } = embeddedChain(await written(`n=4 f=2\n0000 p2@2:p3\n${steps}\n`));
-    expect(whole.action.kind).toBe('silence');
-    expect(lemmaText(whole, DEFAULT_NAMES)).toBeUndefined();
-  });
-});
+test.each(SIZES.filter(([, f]) => f < 4))(
+  'for n=%d and f=%d, an opened ≈ has the words and crashes of its sign, move and figure',
+  (n, f) => {
+    const subject = generated({ n, f, rounds: f });
+    const { whole } = embeddedChain(subject);
+    const moves = movesOf(subject, whole, DEFAULT_NAMES)!;
+    const tour = stopsOf(subject);
+    const open = (level: ProofLevel): void => {
+      expect(moves.crashesIn(level)).toBe(mostCrashes(level));
+      if (level.isLink) return;
+      const { basis, words } = moves.row(level.parent!).sign(level.index);
+      const { title, text, result } = moves.wordsOf(level)!;
+      expect(words).toBe(levelAction(level, DEFAULT_NAMES));
+      expect(title!.toLowerCase()).toBe(`${basis}: ${words}`);
+      expect(result).toBe(tour[nearestStop(tour, level)]!.result);
+      expect(text![0]![1].replace(/ \(move \d+\)/g, '')).toContain(levelPlan(level, DEFAULT_NAMES));
+      partsOf(level).forEach(open);
+    };
+    open(whole.part(n - 1));
+    for (const { level, text, entry } of tour)
+      if (entry && !level.isLink) expect(moves.wordsOf(level)!.text![0]).toEqual(text![0]);
+  },
+);

@@ -5,7 +5,7 @@ import { button, textButton } from '../widgets/controls.js';
 type KeyRow = readonly [keys: string, meaning: string];
 
 const CHAIN_KEYS: readonly KeyRow[] = [
-  ['→ ←', 'next and previous stop of the tour or, off the tour, part'],
+  ['→ ←', 'next and previous stop of the tour, like Next and Back'],
   ['↓ ↑', 'step into the highlighted part, step out'],
   ['t', 'return to the start of the tour'],
   [', .', 'previous link, next link'],

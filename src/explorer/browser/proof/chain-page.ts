@@ -8,6 +8,7 @@ import { hasLesson } from '../../lesson/scenes.js';
 import { positionText } from '../../position.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { findStop } from '../../tour/find-stop.js';
+import { type Moves, movesOf } from '../../tour/moves.js';
 import type { TourStop } from '../../tour/stop.js';
 import { tourOf } from '../../tour/tour.js';
 import { formatFragment, parseFragment } from '../../url-fragment.js';
@@ -42,6 +43,7 @@ export class ChainPage implements Mode, ChainContext {
   readonly element: HTMLElement;
   readonly chain: IndexedChain;
   readonly names: Names;
+  readonly moves: Moves | undefined;
   readonly #tour: readonly TourStop[];
   readonly #controls: TourControls;
   readonly #bar: PositionBar;
@@ -85,7 +87,8 @@ export class ChainPage implements Mode, ChainContext {
     this.chain = embeddedChain(subject);
     this.names = subject.names ?? DEFAULT_NAMES;
     const { whole, model, first, last, milestones } = this.chain;
-    this.#tour = tourOf(subject, whole, this.names);
+    this.moves = movesOf(subject, whole, this.names);
+    this.#tour = tourOf(subject, whole, this.names, this.moves);
     this.#controls = new TourControls(this, this.#tour);
     // A rejected chain opens at its fault.
     this.#position = this.#atStop(rejectionOf(subject) ? Infinity : 0);
@@ -120,9 +123,7 @@ export class ChainPage implements Mode, ChainContext {
     listenTo(this.element, {
       ...this.#bar.keys,
       ...this.#navigator.keys,
-      ...arrowKeys((by) =>
-        this.#position.stop === undefined ? this.#navigator.step(by) : this.#controls.move(by),
-      ),
+      ...arrowKeys((by) => this.#controls.move(by)),
       ',': this.#bar.keys['ArrowLeft']!,
       '.': this.#bar.keys['ArrowRight']!,
       t: () => this.go(this.#atStop(0)),
@@ -246,9 +247,9 @@ export class ChainPage implements Mode, ChainContext {
   }
 
   #showHeader(shown: ShownLink, panel: Panel): void {
-    const { level, process, names, stop } = shown;
+    const { level, process, names, stop, words } = shown;
     const title =
-      stop?.title ?? (level.links === 0n ? 'The only execution' : titleOf(level, names));
+      words?.title ?? (level.links === 0n ? 'The only execution' : titleOf(level, names));
     const heading = /^[a-z]{2}/.test(title) ? capitalize(title) : title;
     fill(this.#linkTitle, label(heading));
     fill(this.#claim, claimOf(shown));
@@ -259,7 +260,7 @@ export class ChainPage implements Mode, ChainContext {
     );
     fill(this.#next, stop?.next ? label(stop.next) : undefined);
     fill(this.#definitions, each('li', stop?.definitions?.map(label) ?? []));
-    fill(this.#result, stop?.result ? label(stop.result) : undefined);
+    fill(this.#result, words?.result ? label(words.result) : undefined);
     this.#viewer.selectedIndex = process === undefined ? 0 : process + 1;
     const witness = stop?.kind === 'limit' ? 'the former witness' : 'the witness';
     this.#viewer.options[0]!.text = level.isLink ? witness : 'no process';

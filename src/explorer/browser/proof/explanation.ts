@@ -6,7 +6,7 @@ import {
 import { processName } from '../../../support/text/names.js';
 import { positionText } from '../../position.js';
 import { brokenConclusion, conclusion } from '../../views/decisions.js';
-import { claimName, claimText, lemmaText, proofText } from '../../views/level-reasons.js';
+import { claimText, noticingText, proofText } from '../../views/level-reasons.js';
 import { endText } from '../../views/spread.js';
 import { type Child, h, label } from '../dom.js';
 import { explained } from '../views/glossary-panel.js';
@@ -16,18 +16,19 @@ const GAP = 'The file leaves this as a gap, which sameview filled.';
 
 /** What a ≈ claims, or what changes in a link. */
 export function claimOf(shown: ShownLink): Child {
-  const { level, names, fault, stop } = shown;
-  if (stop?.text && !fault) return paragraph(...stop.text[0]!);
+  const { level, names, fault, words } = shown;
+  if (words?.text && !fault) return paragraph(...words.text[0]!);
   if (level.isLink) return label(linkSentence(shown));
   if (fault) return fault;
-  return paragraph(claimName(level, names), lemmaText(level, names) ?? claimText(level, names));
+  return paragraph('Claim', claimText(level, names));
 }
 
 /** Why this step holds, or why it does not. */
 export function reasonOf(shown: ShownLink): Child {
-  const { level, names, fault, stop, status } = shown;
-  if (fault) return level.isLink ? [propagation(shown), ' ', faultText(fault)] : undefined;
-  if (stop?.text) return stop.text[1] && paragraph(...stop.text[1]);
+  const { level, names, fault, words, status } = shown;
+  if (fault)
+    return level.isLink ? [noticingText(shown.reason, names), ' ', faultText(fault)] : undefined;
+  if (words?.text) return words.text[1] && paragraph(...words.text[1]);
   if (level.links === 0n) return undefined;
   const gap = status === 'gap' ? h('span', { class: 'filled' }, ` ${GAP}`) : undefined;
   const why = shown.reason.informed.length > 0 ? propagation(shown) : 'No process can notice this.';
@@ -36,10 +37,11 @@ export function reasonOf(shown: ShownLink): Child {
 }
 
 /** What changes in a link, and which process has the same view. */
-export function linkSentence({ level, comparison, reason, witness, names }: ShownLink): string {
+export function linkSentence(shown: ShownLink): string {
+  const { level, comparison, reason, witness, names, fault } = shown;
   if (level.links === 0n) return 'There is no link yet.';
   const change = changeSentences(reason, names).join(' ');
-  return witness !== undefined && comparison.witnesses.includes(witness)
+  return !fault && witness !== undefined && comparison.witnesses.includes(witness)
     ? `${change} ${processName(names, witness)} has the same view.`
     : change;
 }

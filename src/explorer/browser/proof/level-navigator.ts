@@ -2,7 +2,7 @@ import type { ProofLevel } from '../../../proof/levels/level.js';
 import type { Keys } from '../keys.js';
 import type { ChainContext } from './panel.js';
 
-/** The keys that step over, into and out of a level. */
+/** The keys that step into and out of a level. */
 export class LevelNavigator {
   readonly keys: Keys = {
     ArrowUp: () => this.#go(this.#level.parent),
@@ -21,14 +21,6 @@ export class LevelNavigator {
     );
     this.inner = level.isLink ? undefined : (!isOnTour && left) || level.deeper;
     this.#level = level;
-  }
-
-  /** Goes to the next or previous part, or at the end of a level to the one next to that level. */
-  step(by: 1 | -1): void {
-    const edge = this.#level.path.findLast(
-      ({ parent, index }) => parent && index + by >= 0 && index + by < parent.size,
-    );
-    if (edge) this.#go(edge.parent!.part(edge.index + by));
   }
 
   #go(level: ProofLevel | undefined): void {

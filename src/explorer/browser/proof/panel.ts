@@ -9,7 +9,8 @@ import type { Names } from '../../../support/text/names.js';
 import type { IndexedChain } from '../../indexed-chain.js';
 import type { ProofRow } from '../../rows/proof-row.js';
 import type { ChainSubject } from '../../subject/subject.js';
-import type { TourStop } from '../../tour/stop.js';
+import type { Moves } from '../../tour/moves.js';
+import type { LevelWords, TourStop } from '../../tour/stop.js';
 import type { PageFragment } from '../../url-fragment.js';
 import type { HistoryMode } from '../frame/address-bar.js';
 
@@ -39,6 +40,8 @@ export interface ShownLink {
   readonly status: LevelStatus | undefined;
   /** Set if the reader is on the tour. Its last stop compares the ends after one more round. */
   readonly stop: TourStop | undefined;
+  /** The stop's words or, off the tour, those of the level's move. */
+  readonly words: LevelWords | undefined;
   /** Undefined if the two ends are drawn as a pair. */
   readonly row: ProofRow | undefined;
   /** The part of a ≈ that ↓ opens. */
@@ -63,6 +66,7 @@ export interface ChainContext {
   readonly subject: ChainSubject;
   readonly chain: IndexedChain;
   readonly names: Names;
+  readonly moves: Moves | undefined;
   /** Navigates to a position. Without `stop`, a new level leaves the tour. */
   readonly go: (to: Partial<ChainPosition>, how?: HistoryMode) => void;
 }

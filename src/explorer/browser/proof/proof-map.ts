@@ -98,12 +98,12 @@ export class ProofMap {
 
   /** `offset` is the number of levels by which the row lies below the current one. */
   #row(level: ProofLevel, offset: number): HTMLElement {
-    const { names, subject, go } = this.page;
+    const { names, subject, moves, go } = this.page;
     const own = statusOf(level, subject);
     const status = level.parent && statusOf(level.parent, subject) === own ? undefined : own;
     const content = [
       h('span', {}, label(titleOf(level, names)), status && h('small', {}, ` ${status}`)),
-      this.#tokensOf(faultyAtOnce(level)),
+      moves ? this.#tokens(moves.crashesIn(level)) : this.#tokensOf(faultyAtOnce(level)),
     ];
     const [from, to] = level.parent ? litSpan(level.parent) : [0, 1];
     return h(

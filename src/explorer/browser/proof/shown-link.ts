@@ -27,6 +27,7 @@ export function shownLink(
     ? compareLonger(level)
     : compare(chain.model, before.execution, after.execution);
   const tipping = level.isLink ? refutedIn(subject)?.tipping : undefined;
+  const words = stop ?? page.moves?.wordsOf(level);
   return {
     level,
     before,
@@ -37,7 +38,8 @@ export function shownLink(
     fault: faultIn(level, subject),
     status: statusOf(level, subject),
     stop,
-    row: stop?.row ?? (level.isLink || stop?.kind === 'attempt' ? undefined : rowOf(level, names)),
+    words,
+    row: words?.row ?? (level.isLink || stop?.kind === 'attempt' ? undefined : rowOf(level, names)),
     inner,
     forcedAt: (step) => forcedAt(step, page, stop),
     witness: level.isLink ? (after.witness ?? comparison.witnesses[0]) : undefined,

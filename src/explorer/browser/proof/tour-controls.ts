@@ -1,4 +1,5 @@
 import { failureCount } from '../../../proof/levels/level-words.js';
+import { count } from '../../../support/text/count.js';
 import { nearestStop } from '../../tour/find-stop.js';
 import type { TourStop } from '../../tour/stop.js';
 import { fill, h, set } from '../dom.js';
@@ -31,7 +32,9 @@ export class TourControls {
     set(this.#back, 'aria-disabled', String(stop === 0));
     set(this.#next, 'aria-disabled', String(near === tour.length - 1));
     fill(this.#place, `${stop === undefined ? 'near ' : ''}${near + 1} of ${tour.length}`);
-    const cost = [`depth ${level.path.length}`, h('br', {}), failureCount(level.last)];
+    const crashes = this.page.moves?.crashesIn(level);
+    const failures = crashes ? count(crashes, 'crash', 'crashes') : failureCount(level.last);
+    const cost = [`depth ${level.path.length}`, h('br', {}), failures];
     fill(this.#cost, stop !== undefined && tour.some((it) => it.entry) ? undefined : cost);
   }
 

@@ -67,7 +67,7 @@ describe('the page of a generated chain', () => {
 
   test('the Back button returns to the link before a jump, skipping single steps', async () => {
     const visit = await chromium.explore('-n 3 -f 1');
-    await visit.press('.', '.', '.', 'End', 'ArrowLeft');
+    await visit.press('.', '.', '.', 'End', ',');
     expect(await visit.title()).toBe('Link 14');
     await visit.page.waitForURL(/link=14/);
     await visit.page.goBack();
@@ -189,7 +189,7 @@ describe('the graph of all executions', () => {
     const here = page.locator('.graph > svg .here');
     await here.waitFor({ state: 'attached' });
     const before = await here.getAttribute('d');
-    await visit.press('ArrowRight');
+    await visit.press('.');
     expect(await here.getAttribute('d')).not.toBe(before);
     await page.locator('.graph > svg').click({ position: { x: 5, y: 200 } });
     expect(await visit.title()).not.toBe('Link 8');
@@ -258,7 +258,7 @@ describe('the page of a chain that the user wrote', () => {
     await visit.press('v');
     await visit.press(',');
     expect(await visit.text('.relation')).toContain('~');
-    await visit.press('ArrowRight', 'ArrowRight');
+    await visit.press('.', '.');
     expect(await visit.title()).toBe('Link 4');
   });
 

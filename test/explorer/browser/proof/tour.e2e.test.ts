@@ -72,7 +72,7 @@ test('a sign leaves the tour, and Next continues after the move of the same kind
   const visit = await chromium.explore('-n 4 -f 2 #stop=lose-1');
   await visit.click(/restore p3/);
   expect([await visit.title(), await visit.text('.place')]).toEqual([
-    'Restore p3 from round 2',
+    'Move 2 backwards: restore p3 from round 2',
     'near 4 of 12',
   ]);
   expect(await visit.executions()).toEqual([
@@ -88,18 +88,36 @@ test('a sign leaves the tour, and Next continues after the move of the same kind
   expect(await visit.title()).toBe('Move 5: change an input');
 });
 
+test.each(['stop=lose-1', 'level=1.0.1', 'link=47'])(
+  'at #%s, → and ← do what Next and Back do',
+  async (place) => {
+    const address = `${await chromium.write('explore -n 4 -f 2')}#${place}`;
+    for (const [key, button] of [
+      ['ArrowRight', /^Next$/],
+      ['ArrowLeft', /^Back$/],
+    ] as const) {
+      const pressed = await chromium.open(address);
+      await pressed.press(key);
+      const title = await pressed.title();
+      const clicked = await chromium.open(address);
+      await clicked.click(button);
+      expect(title).toBe(await clicked.title());
+    }
+  },
+);
+
 test('a long row opens the steps that it leaves out', async () => {
   const visit = await chromium.explore('-n 30 -f 1 #level=');
   await visit.click('27 more steps');
   await visit.click('change p15’s input');
-  expect(await visit.title()).toBe('α15 ≈ α16');
+  expect(await visit.title()).toBe('Move 3: change p15’s input');
 });
 
 test('going up a level puts the focus on the sign that was open', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #level=');
   await visit.page.getByRole('button', { name: /change p2’s input/ }).focus();
   for (const key of ['Enter', 'ArrowUp', 'Enter']) await visit.press(key);
-  expect(await visit.title()).toBe('α2 ≈ α3');
+  expect(await visit.title()).toBe('Move 5: change p2’s input');
 });
 
 const SKETCH = [
