@@ -10,8 +10,8 @@ const PICTURES = fileURLToPath(new URL('../../docs/pictures/', import.meta.url))
 const GALLERY = Array.from(
   readFileSync(`${PICTURES}../how-to/pictures.md`, 'utf8')
     .replace(/\\\n */g, '')
-    .matchAll(/^sameview (.*) -o (\S+\.svg)\n```\n\n!?\[.*\/\2\)$/gm),
-  ([, line, name]) => [name!, `${line} --format svg`],
+    .matchAll(/\/([\w-]+\.svg)\)\n\n```sh\nsameview (.*) -o \1$/gm),
+  ([, name, line]) => [name!, `${line} --format svg`],
 );
 
 test('the gallery has the figures of the lecture', () => {
@@ -20,7 +20,7 @@ test('the gallery has the figures of the lecture', () => {
 
 test.each([
   ...GALLERY,
-  ['chain.svg', 'draw -n 3 -f 1 --strip 0..5 --format svg'],
+  ['chain.svg', 'draw -n 3 -f 1 --format svg'],
   ['graph.svg', 'graph -n 3 -f 1 --format svg'],
   ['graph-disconnected.svg', 'graph -n 3 -f 1 -r 2 --format svg'],
   ['omissions.svg', "draw '0120 p0!1-p3' '0120 p3?1-p0' --format svg"],

@@ -44,7 +44,7 @@ async function firstPicture(): Promise<number> {
 /** Milliseconds for each of so many steps, until the pictures are laid out again. */
 async function walk(steps: number): Promise<number[]> {
   const times: number[] = [];
-  const keys = ['ArrowUp', 'ArrowRight', 'ArrowDown', '.'];
+  const keys = ['ArrowUp', '.', 'ArrowDown', '.'];
   for (let i = 0; i < steps; i++) {
     const start = performance.now();
     document.body.dispatchEvent(

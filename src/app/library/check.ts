@@ -40,7 +40,7 @@ export interface CheckResult {
    */
   readonly verdict: 'accepted' | 'sketch' | 'rejected' | 'invalid' | 'incomplete';
   /** What a valid chain shows: the lower bound, or only that its ends have the same decision. */
-  readonly claim?: 'bound' | 'similar';
+  readonly claim?: 'bound' | 'set-agreement' | 'similar';
   /** The errors. There are none if the verdict is `accepted` or `sketch`. */
   readonly diagnostics: readonly Diagnostic[];
   /** The corrections and guesses that were made while reading the text. */
@@ -70,7 +70,7 @@ export async function check(
   try {
     const { data, notes } = await runOnProof('check', proof, options);
     const { file: _file, source: _source, ...report } = data!;
-    const provesBound = report['verdict'] === 'accepted' && report['claim'] === 'bound';
+    const provesBound = report['verdict'] === 'accepted' && report['claim'] !== 'similar';
     return { ...(report as Omit<CheckResult, 'provesBound' | 'notes'>), provesBound, notes };
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;

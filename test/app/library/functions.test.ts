@@ -64,6 +64,14 @@ law([fc.string({ unit: 'binary' })], { numRuns: draws(200) })(
   },
 );
 
+test.each(['--format proof', '--format json', '--agreement 2', '--failures byzantine'])(
+  'the text of generate %s proves its bound',
+  async (options) => {
+    const { stdout } = await sameview(`generate -n 5 -f 2 ${options}`);
+    expect((await check(stdout)).provesBound).toBe(true);
+  },
+);
+
 test('a text is never taken for a path', async () => {
   expect((await check('proofs/by-hand.proof', model)).verdict).toBe('invalid');
   await expect(draw(['proofs/by-hand.proof'], model)).rejects.toThrow(CommandError);
