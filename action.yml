@@ -1,6 +1,9 @@
-name: Grade chains and algorithms
-description: Grades the answers in a repository against an assignment and annotates mistakes.
+name: Check scenarios or grade answers
+description: Replays a folder of scenarios, or grades the answers to an assignment, and annotates mistakes.
 inputs:
+  scenarios:
+    description: A folder of scenarios to replay with --strict, instead of grading
+    default: ""
   assignment:
     description: The assignment file (see "sameview schema assignment")
     default: homework.json
@@ -26,8 +29,20 @@ runs:
     - name: Build sameview
       shell: bash
       working-directory: ${{ github.action_path }}
-      run: test -d dist || { npm ci --ignore-scripts --no-audit --no-fund && npm run build -- code; }
+      run: test -d dist || { npm ci --ignore-scripts --no-audit --no-fund && npm run build -- code pages; }
+    - name: Replay the scenarios
+      if: inputs.scenarios != ''
+      shell: bash
+      env:
+        SCENARIOS: ${{ inputs.scenarios }}
+        TRUST: ${{ inputs.trust == 'true' && '--trust' || '' }}
+      run: |
+        # A bare word could be the name of bundled scenarios.
+        [[ $SCENARIOS == /* || $SCENARIOS == ?:* ]] || SCENARIOS=./$SCENARIOS
+        node "$GITHUB_ACTION_PATH/bin/sameview.js" scenarios "$SCENARIOS" --strict \
+          ${TRUST:+--trust} --reporter github
     - name: Grade the answers
+      if: inputs.scenarios == ''
       shell: bash
       env:
         ASSIGNMENT: ${{ inputs.assignment }}

@@ -31,6 +31,7 @@ import { withRequirements } from './options/requirements.js';
 import { shardOption } from './options/shard.js';
 import { strategyOption } from './options/strategy.js';
 import { type FoundProof, findProof, proofIn } from './proof/find-proof.js';
+import { withUnreadInputNote } from './proof/standard-input.js';
 import { reporterOption } from './reporters/report.js';
 
 const HELP = `
@@ -157,11 +158,10 @@ async function check(
     if (path !== undefined) await prepareForFile(context, options, path);
     const found = await findProof(context, 'check', path, options);
     if (path === undefined && found.file) await prepareForFile(context, options);
-    answers.push(
-      await (isRange
-        ? checkSizes(context, found.file, processes, options)
-        : checkFound(context, found, options)),
-    );
+    const answer = await (isRange
+      ? checkSizes(context, found.file, processes, options)
+      : checkFound(context, found, options));
+    answers.push(found.file ? answer : withUnreadInputNote(answer, context));
   }
   return combineAnswers(answers as [Answer, ...Answer[]]);
 }

@@ -3,6 +3,7 @@ import type { TaskDescription } from '../support/work.js';
 import type { Drawable } from './figure-content/render.js';
 import type { PictureWidth } from './figure-content/width.js';
 import type { Style } from './style.js';
+import type { Warning } from './warning.js';
 
 /**
  * The result of a command, independent of options and terminals. The caller chooses an output form,
@@ -21,6 +22,8 @@ export interface Answer {
   readonly facts?: (() => Facts) | undefined;
   /** For reporters: one finding per file, algorithm or case that was checked. */
   readonly findings?: readonly Finding[];
+  /** Every output shows these. Add them with `withWarnings`. */
+  readonly warnings?: readonly Warning[];
   /** For reporters: the points in all, if they are not the sum of the findings' points. */
   readonly total?: number;
   readonly picture?: () => Drawable;
@@ -97,7 +100,22 @@ export interface Report {
   readonly command: string;
   readonly data: object;
   readonly findings: readonly Finding[];
+  readonly warnings?: readonly Warning[];
   readonly total?: number | undefined;
+}
+
+/** Adds warnings to an answer that is a success, and turns its verdict from green to yellow. */
+export function withWarnings<A extends Answer>(answer: A, warnings: readonly Warning[]): A {
+  if (warnings.length === 0 || answer.outcome !== 'holds') return answer;
+  const { text } = answer;
+  const inYellow = (screen: Screen): Content =>
+    text!({ ...screen, style: { ...screen.style, good: screen.style.warning } });
+  return { ...answer, ...(text && { text: inYellow }), warnings };
+}
+
+/** The machine-readable form of an answer, with its warnings. */
+export function answerData({ data, warnings = [] }: Answer): object | undefined {
+  return data && warnings.length > 0 ? { ...data, warnings } : data;
 }
 
 /** Combines the answers for several files. The worst outcome wins. */
@@ -105,8 +123,10 @@ export function combineAnswers(answers: readonly [Answer, ...Answer[]]): Answer 
   const [first, ...others] = answers;
   if (others.length === 0) return first;
   const outcomes = answers.map((it) => it.outcome);
+  const outcome = WORST_FIRST.find((it) => outcomes.includes(it)) ?? 'holds';
   return {
-    outcome: WORST_FIRST.find((it) => outcomes.includes(it)) ?? 'holds',
+    outcome,
+    warnings: outcome === 'holds' ? answers.flatMap((it) => it.warnings ?? []) : [],
     text: (screen) =>
       answers.map((it) => it.text?.({ ...screen, isOneOfSeveral: true }) ?? '').join(''),
     data: { files: answers.flatMap(({ data }) => (data && 'files' in data ? data.files : [data])) },

@@ -1,12 +1,16 @@
 import type { Answer, Finding } from '../report/answer.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import type { Style } from '../report/style.js';
+import type { Warning } from '../report/warning.js';
 import { count } from '../support/text/count.js';
 import { visible } from '../support/text/escape.js';
 import { besidesCause, type FailureCause, failureCause } from './cause.js';
+import { differenceLines } from './difference-text.js';
+import type { ResultDifference } from './differences.js';
 import { isMishap } from './record.js';
 import type { BrokenScenario, FoundScenario, ScenarioOutcome } from './replay.js';
 import type { Scenario } from './scenario.js';
+import { scenarioWarnings } from './warnings.js';
 
 /** A scenario that was replayed. */
 export interface ReplayedScenario {
@@ -14,29 +18,37 @@ export interface ReplayedScenario {
   readonly outcome: ScenarioOutcome;
 }
 
-/**
- * The combined result of all scenarios.
- * @param ownFolders is set if no path was given. It names the project's folders that were left out
- */
+interface ReplaySummary {
+  readonly broken: readonly BrokenScenario[];
+  readonly warnings: readonly Warning[];
+  readonly isUpdating: boolean;
+  /** Whether a warning is a failure. */
+  readonly isStrict: boolean;
+  /** The project's folders that were left out, if only bundled scenarios were replayed. */
+  readonly ownFolders: readonly string[];
+}
+
+/** The combined result of all scenarios. */
 export function scenariosAnswer(
   replayed: readonly ReplayedScenario[],
-  broken: readonly BrokenScenario[],
-  {
-    isUpdating,
-    ownFolders,
-  }: { readonly isUpdating?: boolean | undefined } & Pick<Totals, 'ownFolders'>,
+  summary: ReplaySummary,
 ): Answer {
+  const { broken, warnings, isUpdating, isStrict } = summary;
+  const bundled = replayed.filter(({ found }) => found.group).length;
+  const isRefused = isStrict && warnings.length > 0;
   const all = replayed.length + broken.length;
   const differing = replayed.filter(({ outcome }) => isFailure(outcome));
-  const updated = replayed.filter(({ outcome }) => outcome.isUpdated).length;
+  const updated = replayed.filter(({ outcome }) => outcome.update).length;
   const mayUpdate =
     !isUpdating &&
-    !ownFolders &&
+    bundled === 0 &&
     differing.some(({ outcome: { result } }) => result && !isMishap(result));
   const failed = differing.length + broken.length;
   return {
-    outcome: replayed.length === 0 ? 'invalid' : failed === 0 ? 'holds' : 'fails',
-    text: ({ style }) => totalText({ found: all, failed, updated, mayUpdate, ownFolders }, style),
+    outcome: replayed.length === 0 ? 'invalid' : failed === 0 && !isRefused ? 'holds' : 'fails',
+    text: ({ style }) =>
+      totalText({ found: all, failed, updated, mayUpdate, bundled }, summary, style),
+    warnings,
     data: {
       scenarios: replayed.map(({ found, outcome }) => {
         const {
@@ -46,7 +58,9 @@ export function scenariosAnswer(
           group,
         } = found;
         const cause = causeOf(found, outcome);
-        const { differences, seconds, isUpdated: updated } = outcome;
+        const { seconds } = outcome;
+        const differences = differenceLines(outcome.differences);
+        const updated = outcome.update && true;
         return { name, manifest, title, group: group?.name, differences, cause, seconds, updated };
       }),
       broken,
@@ -54,12 +68,20 @@ export function scenariosAnswer(
     findings: [
       ...broken.map(({ manifest, diagnostic }) => ({ source: manifest, diagnostic })),
       ...replayed.map(findingOf),
+      ...(isRefused ? [refusal(warnings)] : []),
     ],
   };
 }
 
-function isFailure({ differences, isUpdated }: ScenarioOutcome): boolean {
-  return differences.length > 0 && !isUpdated;
+/** A report must have a failure too, because some CI systems never look at the exit code. */
+function refusal(warnings: readonly Warning[]): Finding {
+  const { source, code } = warnings[0]!;
+  const message = `--strict fails because of ${count(warnings.length, 'warning')}`;
+  return { source, name: '--strict', diagnostic: { code, at: undefined, message } };
+}
+
+function isFailure({ differences, update }: ScenarioOutcome): boolean {
+  return differences.length > 0 && !update;
 }
 
 function causeOf(found: FoundScenario, outcome: ScenarioOutcome): FailureCause | undefined {
@@ -72,9 +94,11 @@ function causeOf(found: FoundScenario, outcome: ScenarioOutcome): FailureCause |
 function findingOf({ found, outcome }: ReplayedScenario): Finding {
   const { manifest, scenario } = found;
   if (!isFailure(outcome))
-    return { source: manifest, conclusion: scenario.title, verdict: 'as expected' };
+    return { source: manifest, conclusion: titleOf(scenario, outcome), verdict: 'as expected' };
   const cause = causeOf(found, outcome);
-  const differences = firstLines(besidesCause(outcome.differences, cause)).join('; ');
+  const differences = firstLines(differenceLines(besidesCause(outcome.differences, cause))).join(
+    '; ',
+  );
   const message = cause ? `${cause.message} (${manifest}: ${differences})` : differences;
   const hint = `${cause?.hint ? `${cause.hint}; ` : ''}the command was: ${scenario.run}`;
   const diagnostic = { code: 'scenario.differs', at: cause?.at ?? START, message, hint } as const;
@@ -91,40 +115,47 @@ export function scenarioText(
   style: Style,
 ): string {
   const { name, scenario } = found;
-  const { differences, printed, needsOutput, isUpdated, seconds } = outcome;
+  const { differences, printed, update, seconds } = outcome;
   const fails = isFailure(outcome);
-  const mark = fails ? style.bad('FAIL') : isUpdated ? style.warning('new ') : style.good('ok  ');
+  const colour = update || scenarioWarnings(found, outcome).length > 0 ? style.warning : style.good;
+  const mark = fails ? style.bad('FAIL') : colour(update ? 'new ' : 'ok  ');
   const time = style.faint(`(${seconds.toFixed(1)} s)`);
-  const lines = isUpdated
-    ? changeLines(scenario, differences)
+  const lines = update
+    ? changeLines(differences)
     : failureLines(differences, causeOf(found, outcome));
   const details = lines.map((it) => `      ${visible(it)}\n`).join('');
-  const shown = needsOutput && fails ? excerpt(printed) : '';
-  const heading = `${mark}  ${visible(name).padEnd(width)}  ${visible(scenario.title)}`;
+  const shown = fails && differences.some((it) => it.kind === 'output') ? excerpt(printed) : '';
+  const heading = `${mark}  ${visible(name).padEnd(width)}  ${visible(titleOf(scenario, outcome))}`;
   return `${heading} ${time}\n${details}${shown}`;
 }
 
+/** An "ok" next to a proof's name must not suggest that the proof is accepted if it is not. */
+function titleOf({ title, expect }: Scenario, { update = expect }: ScenarioOutcome): string {
+  const { exit } = update;
+  return exit === 0 ? title : `${title} [expects ${EXPECTED[exit] ?? `exit code ${exit}`}]`;
+}
+
+const EXPECTED: Readonly<Record<number, string>> = {
+  1: 'a rejection',
+  2: 'an error',
+  3: 'no verdict',
+};
+
 function failureLines(
-  differences: readonly string[],
+  differences: readonly ResultDifference[],
   cause: FailureCause | undefined,
 ): readonly string[] {
   const place = cause?.at ? `${cause.file}:${cause.at.line}: ` : '';
   return [
     ...(cause ? [place + cause.message] : []),
     ...(cause?.hint ? `hint: ${cause.hint}`.split('\n') : []),
-    ...firstLines(besidesCause(differences, cause)),
+    ...firstLines(differenceLines(besidesCause(differences, cause))),
   ];
 }
 
-/** The differences of an updated scenario, whose expectation used to be that of `earlier`. */
-function changeLines(earlier: Scenario, differences: readonly string[]): readonly string[] {
+function changeLines(differences: readonly ResultDifference[]): readonly string[] {
   if (differences.length === 0) return ['added the facts that the command declares as its result'];
-  const hadProof = Object(earlier.expect.result ?? earlier.expect.json).claim === 'bound';
-  const losesProof = hadProof && differences.some((it) => it.startsWith('/claim '));
-  return [
-    ...differences.map((it) => it.replace(', expected ', ', was ')),
-    ...(losesProof ? ['warning: this scenario no longer requires a proof of the bound'] : []),
-  ];
+  return differenceLines(differences, 'was');
 }
 
 /** Maximum number of differences, or of output lines, that are shown. */
@@ -151,12 +182,17 @@ interface Totals {
   readonly failed: number;
   readonly updated: number;
   readonly mayUpdate: boolean;
-  readonly ownFolders: readonly string[] | undefined;
+  readonly bundled: number;
 }
 
-/** Says whose scenarios are replayed if no path is given, since they always pass. */
-export function bundledNotice(ownFolders: readonly string[]): string {
-  return `These are the scenarios that are bundled with sameview.\n${ownHint(ownFolders)}`;
+/** Says whose scenarios are replayed if any are bundled, since those always pass. */
+export function bundledNotice(
+  found: readonly FoundScenario[],
+  ownFolders: readonly string[],
+): string {
+  if (!found.some((it) => it.group)) return '';
+  const which = found.every((it) => it.group) ? 'These' : 'Some of these';
+  return `${which} scenarios are bundled with sameview.\n${ownHint(ownFolders)}`;
 }
 
 function ownHint(folders: readonly string[] = []): string {
@@ -166,19 +202,34 @@ function ownHint(folders: readonly string[] = []): string {
 
 /** The summary line. */
 function totalText(
-  { found, failed, updated, mayUpdate, ownFolders }: Totals,
+  { found, failed, updated, mayUpdate, bundled }: Totals,
+  { warnings, isStrict, isUpdating, ownFolders }: ReplaySummary,
   style: Style,
 ): string {
   const total = count(found, 'scenario');
-  const rewritten = updated > 0 ? `${style.warning('updated')}: ${updated} of ${total}\n` : '';
-  const hint = mayUpdate
-    ? `${style.hint('hint:')} to accept an intended change, add --update\n`
-    : '';
-  if (failed === 0 && updated > 0) return rewritten;
+  const warned = warnings.length > 0 ? `, with ${count(warnings.length, 'warning')}` : '';
+  const rewritten = `${style.warning('updated')}: ${updated} of ${total}`;
+  if (failed === 0 && updated > 0) return `${rewritten}${warned}\n`;
   const verdict =
     failed > 0
       ? style.bad(`${failed} of ${total} failed`)
-      : `${style.good('all as expected')}: ${total}`;
-  const origin = ownFolders ? ' (bundled with sameview)' : '';
-  return `${hint}${ownHint(ownFolders)}${rewritten}${verdict}${origin}\n`;
+      : `${passedText(warnings.length > 0, isStrict, style)}: ${total}`;
+  const share = bundled < found ? `${bundled} ` : '';
+  return [
+    mayUpdate && `${style.hint('hint:')} to accept an intended change, add --update\n`,
+    ownHint(ownFolders),
+    updated > 0 && `${rewritten}\n`,
+    isUpdating &&
+      isStrict &&
+      warned &&
+      'Nothing was updated, because --strict allows no warnings.\n',
+    `${verdict}${warned}${bundled > 0 ? ` (${share}bundled with sameview)` : ''}\n`,
+  ]
+    .filter(Boolean)
+    .join('');
+}
+
+function passedText(hasWarnings: boolean, isStrict: boolean, style: Style): string {
+  if (hasWarnings && isStrict) return style.bad('failed because of --strict');
+  return style[hasWarnings ? 'warning' : 'good']('all as expected');
 }

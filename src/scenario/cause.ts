@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import type { Position } from '../support/input/diagnostic.js';
+import { isNewError } from './difference-text.js';
+import type { ResultDifference } from './differences.js';
 import type { PipelineResult } from './pipeline.js';
 import type { FoundScenario } from './replay.js';
 
@@ -32,11 +34,12 @@ export function failureCause(
   return { message: `${code}: ${message}`, hint, ...(at && existsSync(file) && { file, at }) };
 }
 
-/** Leaves out the difference that only repeats the cause as JSON. */
+/** Leaves out the difference that only repeats the cause. */
 export function besidesCause(
-  differences: readonly string[],
+  differences: readonly ResultDifference[],
   cause: FailureCause | undefined,
-): readonly string[] {
-  const others = differences.filter((it) => !/^\S*\/errors\/0 is \{.*, expected missing$/.test(it));
+): readonly ResultDifference[] {
+  const repeated = differences.find((it) => it.kind === 'fact' && isNewError(it));
+  const others = differences.filter((it) => it !== repeated);
   return cause && others.length > 0 ? others : differences;
 }

@@ -1,4 +1,5 @@
 import type { Facts } from '../report/answer.js';
+import type { Warning } from '../report/warning.js';
 import type { Diagnostic } from '../support/input/diagnostic.js';
 
 /* What `scenarios` and its workers send each other. */
@@ -27,8 +28,12 @@ export interface PipelineResult {
 export interface CommandReport {
   /** The result that the command declares, if it has one. */
   readonly facts?: Facts | undefined;
-  /** Facts that are no longer recorded, but that stored scenarios may expect. */
-  readonly earlierFacts?: Facts;
+  /** Facts that are not recorded, but that an older or a hand-written scenario may expect. */
+  readonly otherFacts?: Facts;
+  readonly warnings?: readonly Warning[] | undefined;
+  readonly exit?: number;
+  /** If there are several verdicts, the file or the size that each is about. */
+  readonly subjects?: readonly string[] | undefined;
   /** The number of the first process in each input, in the order of the facts about them. */
   readonly numberings?: readonly number[];
   /** Why the command could not run. */
@@ -43,14 +48,6 @@ export interface CommandReport {
   /** Set if the command ran without reading what the command before it wrote. */
   readonly ignoresPipe?: boolean;
 }
-
-/** Such a scenario passes whatever its earlier commands write, which its author cannot want. */
-export function ignoresPipe(result: PipelineResult | undefined): boolean {
-  return result?.reports.some((it) => it.ignoresPipe) ?? false;
-}
-
-export const IGNORED_PIPE_NOTE =
-  'note: a command in this pipeline does not read its input; give it - as its file\n';
 
 /** The pipeline was stopped or could not start; the message says why. */
 export class PipelineStopped extends Error {}

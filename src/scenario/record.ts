@@ -1,6 +1,8 @@
+import { isDeepStrictEqual } from 'node:util';
 import { CODES } from '../support/input/codes.js';
-import { isRecord, jsonIn } from './differences.js';
+import { differences, isRecord, jsonIn } from './differences.js';
 import type { PipelineResult } from './pipeline.js';
+import type { ScenarioOutcome } from './replay.js';
 import type { Scenario } from './scenario.js';
 
 type Expectation = Scenario['expect'];
@@ -10,7 +12,11 @@ type Expectation = Scenario['expect'];
  * the texts of an `earlier` expectation, and its JSON fields with their new values.
  */
 export function expectationOf(result: PipelineResult, earlier?: Expectation): Expectation {
-  const { facts = {} } = result.reports.at(-1) ?? {};
+  const { facts: declared, otherFacts = {} } = result.reports.at(-1) ?? {};
+  const facts = {
+    ...declared,
+    ...(earlier?.result?.['warnings'] !== undefined && { warnings: otherFacts['warnings'] }),
+  };
   const report = earlier?.json === undefined ? undefined : jsonIn(result.stdout);
   // An expected error code is no text that a person wrote, and the facts have the new one.
   const stderr = earlier?.stderr?.filter(
@@ -43,4 +49,20 @@ export function formatScenario(scenario: Scenario): string {
 /** Whether a command of a pipeline could not run, or crashed. Nobody wants to record that. */
 export function isMishap({ exit, reports }: PipelineResult): boolean {
   return exit < 0 || exit > 3 || reports.some((it) => it.failure);
+}
+
+/**
+ * The new expectation of a scenario whose result has changed, or which lacks some of its facts.
+ * Texts that a person expects are never dropped.
+ */
+export function updatedExpectation(
+  earlier: Expectation,
+  outcome: ScenarioOutcome,
+): Expectation | undefined {
+  const { result } = outcome;
+  if (result === undefined || isMishap(result)) return undefined;
+  const expect = expectationOf(result, earlier);
+  const isCurrent =
+    outcome.differences.length === 0 && isDeepStrictEqual(expect.result, earlier.result);
+  return isCurrent || differences(result, expect).length > 0 ? undefined : expect;
 }

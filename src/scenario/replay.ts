@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { Diagnostic } from '../support/input/diagnostic.js';
 import { commandsOf } from './command-line.js';
-import { differences } from './differences.js';
+import { differences, type ResultDifference } from './differences.js';
 import type { ScenarioGroup } from './groups.js';
 import { environmentOf, realPathOf, type ScenarioPermissions } from './permissions.js';
 import { type PipelineResult, PipelineStopped } from './pipeline.js';
@@ -61,14 +61,14 @@ export async function* replayAll(
  * took.
  */
 export interface ScenarioOutcome {
-  readonly differences: readonly string[];
+  readonly differences: readonly ResultDifference[];
   readonly printed: string;
-  /** True if `printed` is needed to understand a difference. */
-  readonly needsOutput?: boolean;
+  /** True if the result is only the expected one when every ellipsis is read as a gap. */
+  readonly needsOldEllipses?: boolean;
   /** Missing if the commands did not finish. */
   readonly result?: PipelineResult;
-  /** True if the scenario's file was rewritten, so that the differences are gone. */
-  readonly isUpdated?: boolean;
+  /** What the scenario expects after `--update`, so that the differences are gone. */
+  readonly update?: Scenario['expect'] | undefined;
   readonly seconds: number;
 }
 
@@ -85,7 +85,8 @@ export async function replay(
   { folder, isTrusted }: ScenarioPermissions,
   { worker, seconds, signal }: Supervision,
 ): Promise<ScenarioOutcome> {
-  if (signal.aborted) return { differences: ['interrupted'], printed: '', seconds: 0 };
+  if (signal.aborted)
+    return { differences: [{ kind: 'other', message: 'interrupted' }], printed: '', seconds: 0 };
   const start = performance.now();
   const time = (): number => (performance.now() - start) / 1000;
   const directory =
@@ -106,16 +107,19 @@ export async function replay(
     const mayBeFinished =
       own.length > 0 && result.exit === 0 && JSON.stringify(scenario.expect).includes('sketch');
     const isSame = mayBeFinished && differences(await run(true), scenario.expect).length === 0;
-    const found = isSame ? [] : own;
     return {
-      differences: [...new Set(found.map((it) => it.message))],
+      differences: isSame ? [] : own,
       printed: result.stdout,
       result,
-      needsOutput: found.some((it) => it.needsOutput),
+      needsOldEllipses: isSame,
       seconds: time(),
     };
   } catch (error) {
     if (!(error instanceof PipelineStopped)) throw error;
-    return { differences: [error.message], printed: '', seconds: time() };
+    return {
+      differences: [{ kind: 'other', message: error.message }],
+      printed: '',
+      seconds: time(),
+    };
   }
 }

@@ -2,14 +2,14 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT, sharedFolder } from '../folder.js';
+import { ROOT, sharedFolder, writerIn } from '../folder.js';
 
-/** The script of the last step of the GitHub Action. */
-function script(): string {
-  const [, block = ''] = /run: \|\n([\s\S]*)$/.exec(
-    readFileSync(join(ROOT, 'action.yml'), 'utf8'),
+/** The script of a step of the GitHub Action, by default the last one. */
+function script(position = -1): string {
+  const blocks = readFileSync(join(ROOT, 'action.yml'), 'utf8').match(
+    /(?<=run: \|\n)( {8}.*\n)+/g,
   )!;
-  return block.replace(/^ {8}/gm, '');
+  return blocks.at(position)!.replace(/^ {8}/gm, '');
 }
 
 const folder = sharedFolder();
@@ -62,4 +62,21 @@ test("the GitHub Action grades one student's algorithm, and links to no missing 
   expect(text.match(/^# /gm)).toHaveLength(1);
   expect(text).toContain('Reproduce');
   expect(text).not.toContain('.svg');
+});
+
+test('the GitHub Action replays a folder strictly, and never the bundled scenarios', () => {
+  const write = writerIn(folder);
+  write('checks/half.chain', 'n=3 f=1\nα^0 ~ α_1^0');
+  write('checks/scenario.json', '{ "run": "check half.chain", "expect": {} }');
+  const replay = (SCENARIOS: string) =>
+    spawnSync('bash', ['-e', '-c', script(0)], {
+      cwd: folder,
+      encoding: 'utf8',
+      env: { PATH: process.env['PATH'], GITHUB_ACTION_PATH: ROOT, SCENARIOS },
+    });
+  expect(replay('checks')).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('::warning'),
+  });
+  expect(replay('grading').status).toBe(2);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { differenceLines } from '../../src/scenario/difference-text.js';
 import { differences } from '../../src/scenario/differences.js';
 
 const found = (result: Partial<Parameters<typeof differences>[0]>) => ({
@@ -21,19 +22,27 @@ test.each([
   [{ stdout: 'a' }, { stdout: ['a', 'b'] }, 'standard output does not contain "b"'],
   [{ stderr: 'a' }, { stderr: ['b'] }, 'standard error does not contain "b"'],
   [{ stdout: 'a' }, { json: 1 }, 'standard output is not JSON'],
-  [{ stdout: '2' }, { json: 1 }, '/ is 2, expected 1'],
-  [{ stdout: '{"a":{}}' }, { json: { a: { b: 1 } } }, '/a/b is missing, expected 1'],
-  [{ stdout: '{"a":[1,2]}' }, { json: { a: [1] } }, '/a/1 is 2, expected missing'],
-  [{ stdout: '{"a":[]}' }, { json: { a: {} } }, '/a is [], expected {}'],
+  [{ stdout: '2' }, { json: 1 }, 'the JSON is 2, expected 1'],
+  [
+    { stdout: '{"a":{}}' },
+    { json: { a: { b: 1 } } },
+    '"b" of "a" in the JSON is missing, expected 1',
+  ],
+  [
+    { stdout: '{"a":[1,2]}' },
+    { json: { a: [1] } },
+    'item 2 of "a" in the JSON is 2, which was not expected',
+  ],
+  [{ stdout: '{"a":[]}' }, { json: { a: {} } }, '"a" in the JSON is [], expected {}'],
 ])('the result %j with the expectation %j is reported as: %s', (result, expected, difference) => {
   const all = differences(found(result), { exit: 0, ...expected });
-  expect(all.map((it) => it.message)).toEqual([difference]);
+  expect(differenceLines(all)).toEqual([difference]);
 });
 
 test('a failed scenario shows its standard output only if that output is what differs', () => {
   const expected = { exit: 1, stdout: ['a'], stderr: ['b'], json: 1 };
   const all = differences(found({}), expected);
-  expect(all.filter((it) => it.needsOutput).map((it) => it.message)).toEqual([
+  expect(differenceLines(all.filter((it) => it.kind === 'output'))).toEqual([
     'standard output does not contain "a"',
     'standard output is not JSON',
   ]);

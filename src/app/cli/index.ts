@@ -12,6 +12,7 @@ import { capture } from '../program/capture.js';
 import { nodeHost } from './node-host.js';
 
 export type { Finding } from '../../report/answer.js';
+export type { Warning } from '../../report/warning.js';
 export type { Captured } from '../program/capture.js';
 export type { FileNote } from '../program/respond.js';
 
@@ -45,10 +46,11 @@ export async function sameview(
   const memory = files && new MemoryFiles(Object.entries(files));
   const processState = { env: process.env, signal, holdInterrupts: () => async () => undefined };
   const bytes = typeof stdin === 'string' ? bytesOf(stdin) : stdin;
+  const chunks = bytes instanceof Uint8Array ? [bytes] : bytes;
   const captured = await capture(
     typeof line === 'string' ? commandsOf(line) : [line],
     (argv) => ({ ...nodeHost(processState, argv), ...(memory && { files: memory }) }),
-    bytes instanceof Uint8Array ? [bytes] : bytes,
+    stdin === '' ? undefined : chunks,
   );
   return Object.assign(captured, { written: Object.fromEntries(memory?.written ?? []) });
 }

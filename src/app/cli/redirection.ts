@@ -1,4 +1,4 @@
-import { fstatSync, readFileSync, readSync, statfsSync } from 'node:fs';
+import { fstatSync, readFileSync, readSync, type Stats, statfsSync } from 'node:fs';
 
 /* What the shell has connected to the standard streams. */
 
@@ -9,11 +9,19 @@ const PEEKED_BYTES = 1 << 16;
 export function peekStdin(): Uint8Array | 'pipe' | undefined {
   return ifAvailable(() => {
     const status = fstatSync(0);
-    if (!status.isFile()) return status.isFIFO() ? 'pipe' : undefined;
+    if (!status.isFile()) return isPipe(status, process.platform) ? 'pipe' : undefined;
     const start = new Uint8Array(PEEKED_BYTES);
     // Reading at an explicit position leaves the shell's own position in the file unchanged.
     return start.subarray(0, readSync(0, start, 0, start.length, inputPosition()));
   });
+}
+
+/** Node cannot recognise a pipe on Windows, but a console and NUL are character devices there. */
+export function isPipe(
+  status: Pick<Stats, 'isFIFO' | 'isCharacterDevice'>,
+  platform: string,
+): boolean {
+  return platform === 'win32' ? !status.isCharacterDevice() : status.isFIFO();
 }
 
 /** How much of a redirected file has been read already. Only Linux reveals that. */

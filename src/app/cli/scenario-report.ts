@@ -1,3 +1,4 @@
+import type { Model } from '../../kernel/model/model.js';
 import type { Answer, Facts } from '../../report/answer.js';
 import type { CommandReport } from '../../scenario/pipeline.js';
 import { couldNotRun } from '../../support/input/code-kinds.js';
@@ -18,10 +19,18 @@ export async function scenarioReport({
   const own = answer.outcome === 'invalid' ? errors : [];
   const cause = errors.find((it) => !it.score && (it.diagnostic.at || !own.includes(it)));
   const declared = result?.(answer);
-  const files: readonly { readonly file: string }[] | undefined = Object(answer.data).files;
+  const files: readonly { readonly file: string; readonly model?: Model }[] | undefined = Object(
+    answer.data,
+  ).files;
   const report: CommandReport = {
     facts: declared && (await recordedFacts(declared, errors, sources)),
-    earlierFacts: { diagnostics: declared?.['diagnostics'], files: declared?.['files'] },
+    otherFacts: {
+      diagnostics: declared?.['diagnostics'],
+      files: declared?.['files'],
+      warnings: answer.warnings?.map((it) => it.code) ?? [],
+    },
+    warnings: answer.warnings,
+    subjects: files?.map(({ file, model }) => (model ? `${file}, n=${model.n}` : file)),
     numberings: files?.map((it) => numberings.get(it.file) ?? 0) ?? [...numberings.values()],
     failure: own.find((it) => couldNotRun(it.diagnostic.code))?.diagnostic,
     shortfall: shortfallOf(answer),

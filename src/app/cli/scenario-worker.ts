@@ -52,7 +52,7 @@ async function runPipeline({ commands, directory, environment }: Pipeline): Prom
       input.stream.destroy();
       output?.stream.end();
       const ignoresPipe = i > 0 && !input.isRead && stage.report.failure === undefined;
-      return { ...stage, report: { ...stage.report, ignoresPipe } };
+      return { ...stage, report: { ...stage.report, exit: stage.exit, ignoresPipe } };
     }),
   );
   if (abort.signal.reason instanceof Interrupted) exitWithSignal(abort.signal.reason);

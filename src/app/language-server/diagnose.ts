@@ -5,8 +5,10 @@ import { type CheckedChain, diagnosticsOf } from '../../proof/check/checked-chai
 import { explainLinkFault, isLinkFault } from '../../proof/faults/explain-rejection.js';
 import { checkingProof, explainVerdict } from '../../proof/lemmas/check.js';
 import { readProof } from '../../proof/lemmas/format/read.js';
+import { type ProvenChain, whatIsMissing } from '../../report/chain/conclusion.js';
 import { filledLinksText, writtenGaps } from '../../report/chain/sketch.js';
-import { type Diagnostic, namingInstance } from '../../support/input/diagnostic.js';
+import { breakOffSentence } from '../../report/chain/statements.js';
+import { type Diagnostic, diagnosticOf, namingInstance } from '../../support/input/diagnostic.js';
 import { type Input, openInput } from '../../support/input/input.js';
 import { Reading } from '../../support/input/reading.js';
 import { readRun } from '../../topics/rollback-recovery/format/read.js';
@@ -60,6 +62,8 @@ async function errorsAndGapsIn(checked: CheckedChain): Promise<readonly Diagnost
       const message = `this gap makes the chain a sketch; it takes ${filledLinksText(instances)}`;
       return { code: 'claim.gap', at: instances[0]!.at, message };
     });
+  if (checked.status === 'unfinished')
+    return [unfinished({ ...checked.verdict, statements: checked.statements }, checked.first)];
   if (checked.status !== 'rejected') return [];
   const { faults, model, first } = checked.faulty;
   return (await diagnosticsOf(checked)).map((diagnostic, i) => {
@@ -78,7 +82,13 @@ async function diagnoseProof(input: Input, signal: AbortSignal): Promise<readonl
   if (read.kind === 'invalid') return [read.diagnostic];
   if (read.model === undefined) return [];
   const verdict = await runTimeSliced(checkingProof(read.proof, read.model), signal);
-  return verdict.kind === 'accepted' ? [] : [explainVerdict(read, read.model, verdict)];
+  if (verdict.kind !== 'accepted') return [explainVerdict(read, read.model, verdict)];
+  return verdict.claim === 'bound' ? [] : [unfinished(verdict, 0)];
+}
+
+function unfinished(proven: ProvenChain, first: number): Diagnostic {
+  const [hint = whatIsMissing(proven, first)] = breakOffSentence(proven.statements);
+  return diagnosticOf('claim.unproven', undefined, 'this does not prove the lower bound yet', hint);
 }
 
 async function diagnoseRun(input: Input): Promise<readonly Diagnostic[]> {
@@ -91,6 +101,13 @@ async function diagnoseWindows(input: Input): Promise<readonly Diagnostic[]> {
   const fault = read.kind === 'invalid' ? read.diagnostic : read.fault;
   return fault ? [fault] : [];
 }
+
+/** A proof is unfinished for as long as it is being written, so that is only information. */
+const SEVERITIES: Partial<Record<EditorFinding['code'], DiagnosticSeverity>> = {
+  'claim.unproven': DiagnosticSeverity.Information,
+  'claim.gap': DiagnosticSeverity.Warning,
+  guess: DiagnosticSeverity.Warning,
+};
 
 /** Converts a diagnostic for the editor, with a range that extends to the end of the word. */
 export function toLspDiagnostic(
@@ -108,10 +125,7 @@ export function toLspDiagnostic(
       start: { line, character: from },
       end: { line, character: Math.max(start + word.length, from + 1) },
     },
-    severity:
-      code === 'claim.gap' || code === 'guess'
-        ? DiagnosticSeverity.Warning
-        : DiagnosticSeverity.Error,
+    severity: SEVERITIES[code] ?? DiagnosticSeverity.Error,
     code,
     source: 'sameview',
     message: hint === undefined ? message : `${message}\n${hint}`,

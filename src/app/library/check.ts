@@ -43,6 +43,8 @@ export interface CheckResult {
   readonly claim?: 'bound' | 'set-agreement' | 'similar';
   /** The errors. There are none if the verdict is `accepted` or `sketch`. */
   readonly diagnostics: readonly Diagnostic[];
+  /** Has an entry if the proof is unfinished, unless an option such as `to` asked for less. */
+  readonly warnings: readonly Diagnostic[];
   /** The corrections and guesses that were made while reading the text. */
   readonly notes: readonly { readonly at: Position; readonly message: string }[];
   /** A proof that Byzantine agreement needs n > 3f holds for any number of rounds. */
@@ -68,14 +70,19 @@ export async function check(
   options: CheckSettings = {},
 ): Promise<CheckResult> {
   try {
-    const { data, notes } = await runOnProof('check', proof, options);
+    const { data, notes, warnings = [] } = await runOnProof('check', proof, options);
     const { file: _file, source: _source, ...report } = data!;
     const provesBound = report['verdict'] === 'accepted' && report['claim'] !== 'similar';
-    return { ...(report as Omit<CheckResult, 'provesBound' | 'notes'>), provesBound, notes };
+    return {
+      ...(report as Omit<CheckResult, 'provesBound' | 'notes'>),
+      provesBound,
+      warnings,
+      notes,
+    };
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     const { diagnostic } = error;
     const verdict = isIncomplete(diagnostic.code) ? 'incomplete' : 'invalid';
-    return { verdict, provesBound: false, diagnostics: [diagnostic], notes: [] };
+    return { verdict, provesBound: false, diagnostics: [diagnostic], warnings: [], notes: [] };
   }
 }

@@ -4,6 +4,7 @@ import { type CommandHost, EXIT, type Stream } from '../../commands/framework/ho
 import { MemorySink } from '../../commands/framework/host/memory-files.js';
 import { FILE_SCREEN } from '../../commands/framework/output/write-answer.js';
 import type { Finding } from '../../report/answer.js';
+import type { Warning } from '../../report/warning.js';
 import { once } from '../../support/collections/lazy.js';
 import { readableText } from '../../support/input/bytes.js';
 import type { Chunks } from '../../support/input/input.js';
@@ -19,6 +20,8 @@ export interface Captured {
   readonly data: Readonly<Record<string, unknown>> | undefined;
   /** A conclusion for each accepted input, and a diagnostic for each problem. */
   readonly findings: readonly Finding[];
+  /** Where a command has checked less than it may seem. Absent if there are no warnings. */
+  readonly warnings?: readonly Warning[];
   readonly notes: readonly FileNote[];
 }
 
@@ -29,7 +32,7 @@ export type HostWithoutStreams = System & Pick<CommandHost, 'print'>;
 export async function capture(
   commands: readonly (readonly string[])[],
   hostFor: (argv: readonly string[]) => HostWithoutStreams,
-  stdin: Chunks = [],
+  stdin?: Chunks,
 ): Promise<Captured> {
   const errors = new MemorySink('standard error');
   // Notes are written during other work, which must not fail if this buffer is full.
@@ -42,14 +45,20 @@ export async function capture(
   for (const argv of commands) {
     const output = new MemorySink('standard output');
     const stdout: Stream = { ...FILE_SCREEN, write: (text) => output.write(text) };
-    const streams = { stdin: printed ? [printed] : stdin, stdinIsTerminal: false, stdout, stderr };
-    const peekStdin = printed && (() => 'pipe' as const);
+    const streams = {
+      stdin: printed ? [printed] : (stdin ?? []),
+      stdinIsTerminal: false,
+      stdout,
+      stderr,
+    };
+    const peekStdin = (printed ?? stdin) && (() => 'pipe' as const);
     responses.push(await respond(argv, { ...hostFor(argv), ...streams, peekStdin }));
     printed = output.bytes;
     // A truncated chain is still a valid chain, so the next command must not receive it.
     if (output.isFull) break;
   }
   const { answer } = responses.at(-1)!;
+  const warnings = responses.flatMap((it) => it.answer.warnings ?? []);
   const data = once(() => reportOf(answer));
   return {
     exit: EXIT[answer.outcome],
@@ -60,6 +69,7 @@ export async function capture(
       return data();
     },
     findings: responses.flatMap((it) => it.answer.findings ?? []),
+    ...(warnings.length > 0 && { warnings }),
     notes: responses.flatMap((it) => it.notes),
   };
 }

@@ -13,6 +13,7 @@ import type { CheckPool } from '../../proof/check/parallel/task.js';
 import { isUnparsed } from '../../proof/faults/faults.js';
 import { NO_MODEL } from '../../proof/read/text.js';
 import type { Answer } from '../../report/answer.js';
+import { withWarnings } from '../../report/answer.js';
 import {
   allFaultsAnswer,
   faultAnswer,
@@ -32,6 +33,7 @@ import { requirementsFrom } from '../options/requirements.js';
 import { withBetweenHint } from './between-hint.js';
 import { allowsGaps, type CheckFile, type CheckOptions, poolFor } from './options.js';
 import { saveResult } from './result-file.js';
+import { unprovenWarnings } from './unproven.js';
 
 /** Checks a chain, or a shard of one, while reading it. */
 export const checkChainFile: CheckFile = async (source, options, context) => {
@@ -59,7 +61,10 @@ export const checkChainFile: CheckFile = async (source, options, context) => {
       '--shard and --result require a chain that is written out',
       `run "sameview expand ${source.quoted}" first`,
     );
-  const answer = await answerFor(context, file, checked, options);
+  const valid =
+    checked.status === 'sketch' ? checked.sketch : 'verdict' in checked && checked.verdict;
+  const warnings = valid ? unprovenWarnings(source, valid, options) : [];
+  const answer = withWarnings(await answerFor(context, file, checked, options), warnings);
   const isResized = checked.requirements.replacesN && options.size === undefined;
   return isResized ? withSizeNamed(answer, options.processes!) : answer;
 };

@@ -1,13 +1,16 @@
 import { readProof } from '../../proof/lemmas/format/read.js';
+import { withWarnings } from '../../report/answer.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import { assertTextbookAnswers } from '../model/question.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
 import type { CheckFile } from './options.js';
 import { saveResult } from './result-file.js';
+import { unprovenWarnings } from './unproven.js';
 
 /** Reads a proof and checks it in the model given by the options, or else in its own model. */
-export const check: CheckFile = async ({ name: file, input }, options, context) => {
+export const check: CheckFile = async (source, options, context) => {
+  const { name: file, input } = source;
   assertApplicable(options, 'proofFile');
   assertTextbookAnswers(options.question, 'a proof');
   const read = await readProof(input);
@@ -18,5 +21,6 @@ export const check: CheckFile = async ({ name: file, input }, options, context) 
   if (result.kind !== 'accepted') return faultAnswer(result);
   await saveResult(context, options, model, result.verdict);
   const { shard, question, why } = options;
-  return provenAnswer(file, { ...result.verdict, shard, question }, 0, why);
+  const answer = provenAnswer(file, { ...result.verdict, shard, question }, 0, why);
+  return withWarnings(answer, unprovenWarnings(source, result.verdict, options));
 };

@@ -71,7 +71,7 @@ function inputOf(
   const hasSize = given.processes !== undefined && given.faulty !== undefined;
   // Without a size, `explore` opens the lesson.
   const canGenerate = command === 'explore' || (command !== 'expand' && hasSize);
-  return canGenerate ? redirectedProof(context, command) : standardInput(context);
+  return canGenerate ? redirectedProof(context) : standardInput(context);
 }
 
 /** The second half of `findProof`, for an input that is open already, or that is missing. */

@@ -1,3 +1,4 @@
+import type { Answer } from '../../report/answer.js';
 import { leadingSpaces } from '../../support/input/bytes.js';
 import type { FormatName } from '../../support/input/format.js';
 import { openInput } from '../../support/input/input.js';
@@ -18,16 +19,26 @@ export async function standardInput(context: Context): Promise<InputFile | undef
  * For a command that could generate its proof. Scripts run those inside `while read`, so they must
  * neither consume other input nor wait for it. Only a redirected file allows a harmless look.
  */
-export async function redirectedProof(
-  context: Context,
-  command: string,
-): Promise<InputFile | undefined> {
+export async function redirectedProof(context: Context): Promise<InputFile | undefined> {
   const start = context.peekStdin?.();
-  if (start === undefined) return undefined;
-  const format = start === 'pipe' ? undefined : (await openInput(start)).format;
-  if (format?.isDeclared && PROOF_FORMATS.includes(format.name)) return openFile(context, '-');
-  await context.note(`note: standard input was not read; to ${command} it, add the argument -\n`);
-  return undefined;
+  if (start === undefined || start === 'pipe') return undefined;
+  const { format } = await openInput(start);
+  return format?.isDeclared && PROOF_FORMATS.includes(format.name)
+    ? openFile(context, '-')
+    : undefined;
+}
+
+/**
+ * For a verdict on a generated proof, which could be taken for one on standard input. This is only
+ * a note, because `make` and git hooks connect a pipe to every command.
+ */
+export function withUnreadInputNote(answer: Answer, context: Context): Answer {
+  const start = context.peekStdin?.();
+  if (start === undefined || start.length === 0) return answer;
+  return {
+    ...answer,
+    error: () => 'note: standard input was not read; to check it, add the argument -\n',
+  };
 }
 
 const PROOF_FORMATS: readonly FormatName[] = ['chain', 'proof', 'simplices', 'windows'];

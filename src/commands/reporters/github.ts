@@ -1,11 +1,12 @@
 import type { Finding, Report } from '../../report/answer.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { visibleLines } from '../../support/text/escape.js';
 
-/** GitHub shows this many errors and this many notices per step. The rest are only logged. */
+/** GitHub shows this many annotations of each level per step. The rest are only logged. */
 const MAX_ANNOTATIONS = 10;
 
 /** The findings as GitHub Actions workflow commands, which annotate the source lines. */
-export function github({ findings }: Report): string {
+export function github({ findings, warnings = [] }: Report): string {
   const errors = findings.filter((it) => 'diagnostic' in it);
   const notices = findings.filter((it) => 'conclusion' in it);
   return findings
@@ -13,12 +14,17 @@ export function github({ findings }: Report): string {
       (it) =>
         annotation(it) + overflowNote(it, errors, 'errors') + overflowNote(it, notices, 'notices'),
     )
+    .concat(
+      warnings.map(
+        (it) => problem('warning', it.source, it) + overflowNote(it, warnings, 'warnings'),
+      ),
+    )
     .map((line) => `${line}\n`)
     .join('');
 }
 
 /** The last visible annotation gives the total. */
-function overflowNote(finding: Finding, all: readonly Finding[], what: string): string {
+function overflowNote(finding: object, all: readonly object[], what: string): string {
   if (all.length <= MAX_ANNOTATIONS || all[MAX_ANNOTATIONS - 1] !== finding) return '';
   return escapeMessage(
     `\nGitHub shows ${MAX_ANNOTATIONS} of ${all.length} ${what}. See the log for the rest.`,
@@ -31,10 +37,18 @@ function annotation(finding: Finding): string {
     const { conclusion, verdict = 'accepted' } = finding;
     return `::notice ${file},title=${escapeProperty(verdict)}::${escapeMessage(conclusion)}`;
   }
-  const { code, at, message: text, hint } = finding.diagnostic;
+  return problem('error', finding.source, finding.diagnostic);
+}
+
+function problem(
+  level: 'error' | 'warning',
+  source: string,
+  { code, at, message: text, hint }: Diagnostic,
+): string {
+  const file = `file=${escapeProperty(source)}`;
   const place = at === undefined ? '' : `,line=${at.line},col=${at.column}`;
   const words = hint === undefined ? text : `${text} (${hint})`;
-  return `::error ${file}${place},title=${escapeProperty(code)}::${escapeMessage(words)}`;
+  return `::${level} ${file}${place},title=${escapeProperty(code)}::${escapeMessage(words)}`;
 }
 
 /** Workflow commands need escapes in their text, and additional ones in their properties. */

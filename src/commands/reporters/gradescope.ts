@@ -1,4 +1,6 @@
 import type { Finding, Report } from '../../report/answer.js';
+import { PLAIN } from '../../report/style.js';
+import { warningsText } from '../../report/warning.js';
 import { jsonDocument } from '../../support/text/json.js';
 
 /**
@@ -6,8 +8,9 @@ import { jsonDocument } from '../../support/text/json.js';
  * without points of its own is worth one. The format is specified at
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
-export function gradescope({ findings, total }: Report): string {
-  return jsonDocument({ score: total, tests: findings.map(testOf) });
+export function gradescope({ findings, total, warnings = [] }: Report): string {
+  const output = warningsText(warnings, PLAIN) || undefined;
+  return jsonDocument({ score: total, output, tests: findings.map(testOf) });
 }
 
 function testOf(finding: Finding): object {

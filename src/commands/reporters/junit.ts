@@ -1,19 +1,27 @@
 import type { Finding, Report } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { PLAIN } from '../../report/style.js';
+import { type Warning, warningsText } from '../../report/warning.js';
 import { groupBy } from '../../support/collections/groups.js';
 import { escapeXml } from '../../support/text/escape.js';
 
 /** The findings as a JUnit test suite, with one test case each. */
-export function junit({ command, findings }: Report): string {
+export function junit({ command, findings, warnings = [] }: Report): string {
   const failures = findings.filter((it) => 'diagnostic' in it).length;
   const counts = `tests="${findings.length}" failures="${failures}" errors="0"`;
   const names = testNames(findings);
+  // Most viewers show only the output of a test case, so a warning goes there if it has one.
+  const passed = new Set(findings.filter((it) => 'conclusion' in it).map((it) => it.source));
+  const bySource = groupBy(warnings, (it) => (passed.has(it.source) ? it.source : undefined));
+  const others = bySource.get(undefined);
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="sameview" ${counts}>`,
     `  <testsuite name="${command}" ${counts}>`,
-    ...findings.flatMap((finding, i) => testCase(command, names[i]!, finding)),
+    ...findings.flatMap((finding, i) =>
+      testCase(command, names[i]!, resultOf(finding, bySource.get(finding.source))),
+    ),
+    ...(others ? [`    ${outputOf([], others)}`] : []),
     '  </testsuite>',
     '</testsuites>',
     '',
@@ -44,16 +52,21 @@ function errorSuffix(finding: Finding): string {
   return at ? `: ${code} at ${at.line}:${at.column}` : `: ${code}`;
 }
 
-function testCase(command: string, name: string, finding: Finding): readonly string[] {
+function testCase(command: string, name: string, result: string): readonly string[] {
   return [
     `    <testcase classname="sameview.${command}" name="${escapeXml(name)}">`,
-    `      ${resultOf(finding)}`,
+    `      ${result}`,
     '    </testcase>',
   ];
 }
 
-function resultOf(finding: Finding): string {
-  if ('conclusion' in finding) return `<system-out>${escapeXml(finding.conclusion)}</system-out>`;
+function outputOf(lines: readonly string[], warnings: readonly Warning[]): string {
+  const all = [...lines, ...warningsText(warnings, PLAIN).split('\n').slice(0, -1)];
+  return `<system-out>${all.map(escapeXml).join('\n')}</system-out>`;
+}
+
+function resultOf(finding: Finding, warnings: readonly Warning[] = []): string {
+  if ('conclusion' in finding) return outputOf([finding.conclusion], warnings);
   const { diagnostic, source } = finding;
   // GitLab shows only the body, so that repeats the message.
   const lines = renderDiagnostic(diagnostic, source, PLAIN).split('\n');

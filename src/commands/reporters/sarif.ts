@@ -1,17 +1,18 @@
 import { sep } from 'node:path';
-import type { Finding, Report } from '../../report/answer.js';
+import type { Report } from '../../report/answer.js';
 import { CODES } from '../../support/input/codes.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { EARLIER_CODES } from '../../support/input/earlier-codes.js';
 import { jsonDocument } from '../../support/text/json.js';
 import { version } from '../framework/host/version.js';
 import { STDIN } from '../framework/input/input.js';
 
 /**
- * The findings as SARIF 2.1.0, for code scanning tools. Only errors are results, because GitHub is
- * reported to show even a result of the kind `pass` as an alert. The other findings are in the
- * run's properties.
+ * The findings as SARIF 2.1.0, for code scanning tools. Only errors and warnings are results,
+ * because GitHub is reported to show even a result of the kind `pass` as an alert. The other
+ * findings are in the run's properties.
  */
-export function sarif({ findings }: Report): string {
+export function sarif({ findings, warnings = [] }: Report): string {
   const errors = findings.filter((it) => 'diagnostic' in it);
   const verdicts = findings
     .filter((it) => 'conclusion' in it)
@@ -21,7 +22,7 @@ export function sarif({ findings }: Report): string {
       verdict,
       conclusion,
     }));
-  const codes = new Set(errors.map((it) => it.diagnostic.code));
+  const codes = new Set([...errors.map((it) => it.diagnostic), ...warnings].map((it) => it.code));
   const rules = [...codes].map((id) => {
     const earlier = EARLIER_CODES.get(id);
     const deprecatedIds = earlier === undefined ? {} : { deprecatedIds: [earlier] };
@@ -35,24 +36,28 @@ export function sarif({ findings }: Report): string {
       {
         tool: { driver },
         columnKind: 'utf16CodeUnits',
-        results: errors.map(resultOf),
+        results: [
+          ...errors.map((it) => resultOf('error', it.source, it.diagnostic)),
+          ...warnings.map((it) => resultOf('warning', it.source, it)),
+        ],
         properties: { verdicts },
       },
     ],
   });
 }
 
-function resultOf(finding: Extract<Finding, { readonly diagnostic: unknown }>): object {
-  const { code, at, message, hint } = finding.diagnostic;
+function resultOf(
+  level: 'error' | 'warning',
+  source: string,
+  { code, at, message, hint }: Diagnostic,
+): object {
   const region = at && { region: { startLine: at.line, startColumn: at.column } };
   return {
     ruleId: code,
     kind: 'fail',
-    level: 'error',
+    level,
     message: { text: hint === undefined ? message : `${message} (${hint})` },
-    locations: [
-      { physicalLocation: { artifactLocation: { uri: uriOf(finding.source) }, ...region } },
-    ],
+    locations: [{ physicalLocation: { artifactLocation: { uri: uriOf(source) }, ...region } }],
   };
 }
 

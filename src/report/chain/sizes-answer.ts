@@ -2,7 +2,7 @@ import type { Model } from '../../kernel/model/model.js';
 import type { ProblemQuestion } from '../../model/problem/question.js';
 import type { SizeRange } from '../../model/size-range.js';
 import { capitalize } from '../../support/text/capitalize.js';
-import { abbreviated } from '../../support/text/count.js';
+import { abbreviated, count } from '../../support/text/count.js';
 import { type Answer, combineAnswers, type Screen } from '../answer.js';
 import { verdictHead, withOrigin, withSizeNamed } from './check-answer.js';
 import { askedModel, byzantineCorollary, impossibility } from './conclusion.js';
@@ -28,7 +28,7 @@ export function sizesAnswer(
 ): Answer {
   const named = answers.map((answer, i) => withSizeNamed(answer, sizes.from + i));
   const [head, ...others] = named as [Answer, ...Answer[]];
-  const combined = combineAnswers([head, ...others]);
+  const combined = withOneWarning(combineAnswers([head, ...others]));
   const reports = answers.map((it) => it.data as SizeReport);
   const [first] = reports as [SizeReport];
   // A proof with windows has no links, and its verdict covers any number of rounds.
@@ -54,4 +54,12 @@ export function sizesAnswer(
     return `${verdictHead(screen.style.good('accepted'), first.file, screen)}${lines.join('\n')}\n`;
   };
   return { ...combined, text };
+}
+
+/** The warning for the smallest size stands for those of the larger ones. */
+function withOneWarning(answer: Answer): Answer {
+  const [first, ...others] = answer.warnings ?? [];
+  if (first === undefined || others.length === 0) return answer;
+  const message = `${first.message}, nor for ${count(others.length, 'larger size')}`;
+  return { ...answer, warnings: [{ ...first, message }] };
 }

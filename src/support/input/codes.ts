@@ -55,6 +55,7 @@ export const CODES = {
   'claim.witness': 'a link names no witness, but witnesses are required',
   'claim.links': 'the chain has too few or too many links',
   'claim.gap': 'a step leaves out links that a finished proof needs',
+  'claim.unproven': 'warning: every step holds, but the file is no finished proof of the bound',
   'chain.empty': 'the chain has no executions',
   'chain.strategy': 'the strategy cannot build a chain in this model',
   'chain.not-connected': 'no chain connects two executions',
@@ -140,6 +141,7 @@ export const CODES = {
   'trace.quorum-size': 'a quorum size is not between 1 and the number of servers',
   'trace.unknown-server': 'an event or ballot refers to a server that is not in the header',
   'trace.mapping': 'a line matches the mapping, but a field is missing or invalid',
+  'trace.silent-log': 'warning: one of several logs yields no event',
   'trace.unchecked': 'the log contains no events, so there is nothing to check',
   'trace.wrong-role': 'a server acts in a role that the header does not give it',
   'trace.slot-range': 'an event refers to a slot before the first slot',
@@ -269,6 +271,11 @@ export const CODES = {
   'replication.not-live': 'a stable Multi-Paxos leader fails to decide',
   'replication.incomplete': 'the search exceeds the state limit',
   'scenario.differs': "a command's result differs from what its scenario expects",
+  'scenario.pipeline': 'warning: a command of a pipeline failed, or its output was not read',
+  'scenario.skipped': 'warning: a file that looks like a scenario was not replayed',
+  'scenario.none': 'warning: a given folder holds no scenario',
+  'scenario.old-ellipses': 'warning: a scenario passes only if every ellipsis is read as a gap',
+  'scenario.lost-proof': 'warning: after an update, a scenario no longer requires a proof',
   'scenario.forbidden':
     'a scenario runs code or writes a file without being trusted, writes outside its folder, or' +
     ' replays other scenarios',

@@ -3,6 +3,7 @@ import { shellHost } from '../../../src/app/cli/node-host.js';
 import { scenarioReport } from '../../../src/app/cli/scenario-report.js';
 import { respond } from '../../../src/app/program/respond.js';
 import type { Facts } from '../../../src/report/answer.js';
+import { differenceLines } from '../../../src/scenario/difference-text.js';
 import { differences } from '../../../src/scenario/differences.js';
 import type { CommandReport } from '../../../src/scenario/pipeline.js';
 import { sharedFolder, writerIn } from '../../folder.js';
@@ -20,7 +21,7 @@ async function reportOn(line: string, text: string): Promise<CommandReport> {
 
 async function differencesFrom(result: Facts, line: string, text: string): Promise<string[]> {
   const run = { exit: 0, stdout: '', stderr: '', reports: [await reportOn(line, text)] };
-  return differences(run, { exit: 0, result }).map((it) => it.message);
+  return [...differenceLines(differences(run, { exit: 0, result }))];
 }
 
 async function changes(line: string, before: string, after: string): Promise<string[]> {

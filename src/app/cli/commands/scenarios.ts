@@ -10,6 +10,8 @@ import { withCompletions } from '../../../commands/options/completions.js';
 import { numberBetween } from '../../../commands/options/number.js';
 import { type Reporter, reporterOption } from '../../../commands/reporters/report.js';
 import type { Answer } from '../../../report/answer.js';
+import { withWarnings } from '../../../report/answer.js';
+import type { Warning } from '../../../report/warning.js';
 import {
   brokenText,
   bundledNotice,
@@ -19,14 +21,14 @@ import {
 } from '../../../scenario/answer.js';
 import { SCENARIO_GROUPS } from '../../../scenario/groups.js';
 import { groupHeading, listAnswer } from '../../../scenario/listing.js';
-import { IGNORED_PIPE_NOTE, ignoresPipe } from '../../../scenario/pipeline.js';
-import { type FoundScenario, replayAll } from '../../../scenario/replay.js';
-import { visible } from '../../../support/text/escape.js';
+import { updatedExpectation } from '../../../scenario/record.js';
+import { type FoundScenario, replayAll, type ScenarioOutcome } from '../../../scenario/replay.js';
+import { scenarioWarnings } from '../../../scenario/warnings.js';
 import type { Io } from '../io.js';
 import { assertNoScenario } from '../scenario-guard.js';
 import { bundledScenarios } from './scenarios/bundled.js';
 import { findScenarios, projectFolders } from './scenarios/find.js';
-import { DEFAULT_TIMEOUT, updateScenario } from './scenarios/save.js';
+import { DEFAULT_TIMEOUT, saveScenario } from './scenarios/save.js';
 import { MANIFEST } from './scenarios/search.js';
 
 const HELP = `
@@ -81,6 +83,11 @@ export const declareScenarios =
           'update',
         ),
       )
+      .addOption(
+        option('--strict', 'fail on any warning, and then update nothing', {
+          group: 'other',
+        }).conflicts('list'),
+      )
       .addOption(reporterOption())
       .addHelpText('after', HELP)
       .action(
@@ -92,6 +99,7 @@ interface ScenariosOptions {
   readonly timeout: number;
   readonly trust?: true;
   readonly update?: true;
+  readonly strict?: true;
   readonly list?: true;
   readonly reporter: Reporter;
 }
@@ -99,63 +107,78 @@ interface ScenariosOptions {
 async function answerTo(
   { io, stdout, context }: { readonly io: Io; readonly stdout: Stream; readonly context: Context },
   paths: readonly string[],
-  { timeout, trust, update, list, reporter }: ScenariosOptions,
+  { timeout, trust, update, strict, list, reporter }: ScenariosOptions,
 ): Promise<Answer> {
   assertNoScenario(io);
   if (update && paths.length === 0)
     throw usageError('--update requires a folder', 'name the folder with your scenarios');
-  const { found, broken } = await findScenarios(context, paths, {
+  const {
+    found,
+    broken,
+    warnings: skipped,
+  } = await findScenarios(context, paths, {
     isTrusted: trust,
     isUpdating: update,
   });
   // A list in a format for CI could be taken for a report of success.
   if (list && reporter !== 'human' && reporter !== 'json')
     throw usageError(`--list cannot be used with --reporter ${reporter}`);
-  if (list) return listAnswer(found, broken);
-  const ownFolders = paths.length === 0 ? await projectFolders() : undefined;
+  if (list) return withWarnings(listAnswer(found, broken), skipped);
+  const ownFolders =
+    found.length > 0 && found.every((it) => it.group) ? await projectFolders() : [];
   const liveOutput = reporter === 'human' ? stdout : undefined;
-  const notice = ownFolders && bundledNotice(ownFolders);
+  const notice = bundledNotice(found, ownFolders);
   if (notice) await (liveOutput ? liveOutput.write(notice) : context.note(notice));
   for (const it of broken) await liveOutput?.write(brokenText(it, liveOutput.screen.style));
   // Each command leads its own process group, which Ctrl-C at a terminal does not reach.
   const release = io.holdInterrupts();
-  const options = { timeout, update, liveOutput };
-  const replayed = await replayEach(io, found, options).finally(release);
-  await noteIgnoredPipes(context, replayed);
-  const answer = scenariosAnswer(replayed, broken, { isUpdating: update, ownFolders });
+  const mode = { isUpdating: update === true, isStrict: strict === true };
+  const options = { ...mode, timeout, liveOutput, skipped };
+  const { replayed, warnings } = await replayEach(io, found, options).finally(release);
+  const answer = scenariosAnswer(replayed, { ...mode, broken, warnings, ownFolders });
   return notice && !liveOutput ? { ...answer, error: () => notice } : answer;
-}
-
-async function noteIgnoredPipes(
-  context: Context,
-  replayed: readonly ReplayedScenario[],
-): Promise<void> {
-  for (const { found, outcome } of replayed)
-    if (ignoresPipe(outcome.result))
-      await context.note(`${visible(found.name)}: ${IGNORED_PIPE_NOTE}`);
 }
 
 interface ReplayOptions {
   readonly timeout: number;
-  readonly update: true | undefined;
+  readonly isUpdating: boolean;
+  readonly isStrict: boolean;
   readonly liveOutput: Stream | undefined;
+  /** The warnings from the search for the scenarios. */
+  readonly skipped: readonly Warning[];
 }
 
-/** Prints the outcomes in order, each as early as possible. */
+/** Saves and prints the outcomes in order, each as early as possible. */
 async function replayEach(
   io: Io,
   scenarios: readonly FoundScenario[],
-  { timeout, update, liveOutput }: ReplayOptions,
-): Promise<readonly ReplayedScenario[]> {
+  { timeout, isUpdating, isStrict, liveOutput, skipped }: ReplayOptions,
+): Promise<{
+  readonly replayed: readonly ReplayedScenario[];
+  readonly warnings: readonly Warning[];
+}> {
   const width = Math.max(...scenarios.map((it) => it.name.length));
+  const warnings = [...skipped];
   const replayed: ReplayedScenario[] = [];
-  for await (const first of replayAll(scenarios, timeout, io.signal)) {
+  const finish = async (outcome: ScenarioOutcome): Promise<void> => {
     const found = scenarios[replayed.length]!;
+    if (outcome.update)
+      await saveScenario(io, found.manifest, { ...found.scenario, expect: outcome.update });
     await liveOutput?.write(groupHeading(scenarios, replayed.length, liveOutput.screen.style));
-    io.signal.throwIfAborted();
-    const outcome = update ? await updateScenario(io, found, first) : first;
-    replayed.push({ found, outcome });
     await liveOutput?.write(scenarioText(found, outcome, width, liveOutput.screen.style));
+    replayed.push({ found, outcome });
+  };
+  // A strict update has to wait, because even the last scenario's warning cancels it.
+  const waiting: ScenarioOutcome[] = [];
+  for await (const first of replayAll(scenarios, timeout, io.signal)) {
+    io.signal.throwIfAborted();
+    const found = scenarios[replayed.length + waiting.length]!;
+    const update = isUpdating ? updatedExpectation(found.scenario.expect, first) : undefined;
+    const outcome = { ...first, update };
+    warnings.push(...scenarioWarnings(found, outcome));
+    if (isUpdating && isStrict) waiting.push(outcome);
+    else await finish(outcome);
   }
-  return replayed;
+  for (const it of waiting) await finish(warnings.length > 0 ? { ...it, update: undefined } : it);
+  return { replayed, warnings };
 }

@@ -1,4 +1,5 @@
 import type { Answer, Facts } from '../../../report/answer.js';
+import { answerData } from '../../../report/answer.js';
 import { jsonDocument } from '../../../support/text/json.js';
 
 /**
@@ -27,8 +28,9 @@ export function reportFields(...paths: readonly string[]): ResultOf {
 }
 
 /** An answer's JSON report as plain data, whichever format the user has chosen. */
-export function reportOf({ data, documents }: Answer): Facts | undefined {
-  const json = data ? jsonDocument(data) : documents?.['json']?.();
+export function reportOf(answer: Answer): Facts | undefined {
+  const data = answerData(answer);
+  const json = data ? jsonDocument(data) : answer.documents?.['json']?.();
   return json && JSON.parse(typeof json === 'string' ? json : [...json.pieces].join(''));
 }
 

@@ -1,4 +1,3 @@
-import { leadingSpaces } from '../../../support/input/bytes.js';
 import type { Diagnostic, Position } from '../../../support/input/diagnostic.js';
 import { openInput } from '../../../support/input/input.js';
 import { LINE_FEED } from '../../../support/input/lines.js';
@@ -38,9 +37,13 @@ export class JoinedLogs {
     return this.isSeveral ? this.#offsets : undefined;
   }
 
+  get names(): readonly string[] {
+    return this.#files.map((it) => it.name);
+  }
+
   /** What a verdict calls all the files together. */
   get name(): string {
-    return this.#files.map((it) => it.name).join(', ');
+    return this.names.join(', ');
   }
 
   /** Call this once. Each file has had its own encoding and line endings converted. */
@@ -48,9 +51,6 @@ export class JoinedLogs {
     const [first] = this.#files as [InputFile];
     const unusable = this.#files.find((it) => it.input.fault);
     if (unusable || !this.isSeveral) return unusable ?? first;
-    for (const file of this.#files)
-      if (leadingSpaces(file.input.head) === file.input.head.length)
-        await context.note(`${visible(file.name)}: note: this log is empty\n`);
     const input = await openInput(this.#bytes(), context.reading(this.name));
     return { ...first, name: this.name, input };
   }

@@ -1,5 +1,6 @@
 import { SlidesTooLarge } from '../../../draw/layout/slides-too-large.js';
 import type { Answer, Content, Pieces, Screen } from '../../../report/answer.js';
+import { answerData } from '../../../report/answer.js';
 import { colourText } from '../../../report/figure-content/colour-text.js';
 import type { Drawable, PictureFormat } from '../../../report/figure-content/render.js';
 import { PLAIN } from '../../../report/style.js';
@@ -37,6 +38,12 @@ export async function writeAnswer(
     if (form.afterWriting && output !== '-') await host.showPage?.(output, form.afterWriting);
   }
   const { screen } = host.stderr;
+  if (reporter === 'human' && answer.warnings?.length) {
+    const { warningsText } = await import('../../../report/warning.js');
+    await host.stderr.write(
+      await wrapped(warningsText(answer.warnings, screen.style), screen, argv),
+    );
+  }
   const error = await sources.renderWithSources(screen.style, (style) =>
     answer.error?.({ ...screen, style }),
   );
@@ -86,9 +93,15 @@ async function reportOf(
   notes: readonly object[],
 ): Promise<string> {
   const { formatReport } = await import('../../reporters/report.js');
-  const data = { ...answer.data, ...(notes.length > 0 && { notes }) };
+  const data = { ...answerData(answer), ...(notes.length > 0 && { notes }) };
   return formatReport(
-    { command, findings: answer.findings ?? [], data, total: answer.total },
+    {
+      command,
+      findings: answer.findings ?? [],
+      warnings: answer.warnings ?? [],
+      data,
+      total: answer.total,
+    },
     reporter,
   );
 }

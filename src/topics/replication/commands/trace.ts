@@ -17,13 +17,14 @@ import { namingOf } from '../../../commands/options/naming.js';
 import { withPicture } from '../../../commands/options/picture.js';
 import { reporterOption } from '../../../commands/reporters/report.js';
 import type { Answer } from '../../../report/answer.js';
+import { withWarnings } from '../../../report/answer.js';
 import { FIGURE_FORMATS } from '../../../report/figure-content/render.js';
 import { toInvalid } from '../../../support/input/diagnostic.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import type { MessagesChoice } from '../report/picture.js';
 import { changingSteps } from '../report/slot-grid.js';
 import { loggedName, traceEventText } from '../report/text.js';
-import { traceAnswer } from '../report/trace-answer.js';
+import { traceAnswer, traceWarnings } from '../report/trace-answer.js';
 import { traceSlots } from '../report/trace-slots.js';
 import { type TraceVerdict, verifyTrace } from '../trace/check.js';
 import { type RecordedTrace, recordTrace } from '../trace/recorded-trace.js';
@@ -120,6 +121,7 @@ async function checkTraceFiles(
     parser,
     excerpt,
     fileStarts: logs.fileStarts,
+    fileNames: logs.names,
     excerptAdvice: 'add --excerpt',
     missingHeaderAdvice: MISSING_HEADER_ADVICE,
     mayReadAhead: path !== '-' && (await context.files.status(path)).kind === 'file',
@@ -133,7 +135,8 @@ async function checkTraceFiles(
       throw new CommandError(...logs.located(trace.diagnostic, file.name));
     const data = answerFor(trace.verdict, logs, file.name).data!;
     if (logs.isSeveral) await context.note(`${SEVERAL_LOGS}\n`);
-    return { ...drawTrace(trace, logs, picture), data, form: picture };
+    const drawn = withWarnings(drawTrace(trace, logs, picture), traceWarnings(trace.verdict));
+    return { ...drawn, data, form: picture };
   }
   const verdict = other ? toInvalid(other) : await verifyTrace(file.input, settings);
   return { ...answerFor(verdict, logs, file.name), form: { reporter } };

@@ -1,6 +1,9 @@
 import type { Answer, Finding } from '../../../report/answer.js';
+import { withWarnings } from '../../../report/answer.js';
 import { renderDiagnostic } from '../../../report/diagnostic.js';
 import type { Style } from '../../../report/style.js';
+import type { Warning } from '../../../report/warning.js';
+import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import { groupedCount, plural } from '../../../support/text/count.js';
 import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';
@@ -10,12 +13,23 @@ import type { TraceSummary } from '../trace/verifier.js';
 
 /** The verdict on a recorded trace. `file` names the trace in diagnostics. */
 export function traceAnswer(file: string, verdict: TraceVerdict): Answer {
-  return {
+  const answer: Answer = {
     outcome: OUTCOMES[verdict.kind],
     text: ({ style }) => textOf(file, verdict, style),
     data: dataOf(file, verdict),
     findings: [findingOf(file, verdict)],
   };
+  return withWarnings(answer, traceWarnings(verdict));
+}
+
+export function traceWarnings(verdict: TraceVerdict): readonly Warning[] {
+  const message = 'no event was read from this log, so nothing in it was checked';
+  const hint = "unless the log is empty, compare its lines with the header's mapping";
+  const silentLogs = (verdict.kind === 'accepted' && verdict.silentLogs) || [];
+  return silentLogs.map((source) => ({
+    source,
+    ...diagnosticOf('trace.silent-log', undefined, message, hint),
+  }));
 }
 
 const OUTCOMES = {
@@ -74,7 +88,7 @@ const MAX_LISTED_SERVERS = 9;
 /** What an accepted trace shows, one sentence per line. */
 export function traceConclusion(verdict: TraceVerdict & { kind: 'accepted' }): readonly string[] {
   const { summary, passedOver, passedNames, remarks = [] } = verdict;
-  const shown = [...conclusion(summary), ...remarks];
+  const shown = [...conclusion(summary, verdict.silentServers?.length), ...remarks];
   if (passedOver === 0) return shown;
   const lines = groupedCount(passedOver, 'line');
   const such = passedNames.length === 0 ? '' : `, such as ${list(passedNames.map(quote))}`;
@@ -98,12 +112,13 @@ const WORDS = {
   },
 } as const;
 
-function conclusion(summary: TraceSummary): readonly string[] {
+function conclusion(summary: TraceSummary, silent = 0): readonly string[] {
   const { servers, events, ballots, protocol: key = 'paxos' } = summary;
   const { protocol, ballot, slot, chosen, safety } = WORDS[key];
+  const heard = (silent > 0 ? `${servers - silent} of ` : '') + groupedCount(servers, 'server');
   if (summary.undecided)
     return [
-      `an excerpt of ${groupedCount(events, 'event')} from ${groupedCount(servers, 'server')} ` +
+      `an excerpt of ${groupedCount(events, 'event')} from ${heard} ` +
         'shows no violation of the Raft rules.',
       'Its lines have no double vote, second leader, falling term, entry with two values, or ' +
         'repeated or conflicting execution.',
@@ -112,7 +127,7 @@ function conclusion(summary: TraceSummary): readonly string[] {
         'kept and executed without gaps, and snapshots, restarts and changes of voters are safe.',
     ];
   return [
-    `${groupedCount(events, 'event')} from ${groupedCount(servers, 'server')} in ` +
+    `${groupedCount(events, 'event')} from ${heard} in ` +
       `${groupedCount(ballots, ballot)} ${plural(events, 'follows', 'follow')} ` +
       `the ${protocol} rules.`,
     `${groupedCount(summary.chosen, chosen[0], chosen[1])}; ${executedSlotsText(summary, slot)}.`,

@@ -15,6 +15,10 @@ export type TraceVerdict =
       readonly passedOver: number;
       /** A sample of those names. */
       readonly passedNames: readonly string[];
+      /** The servers that have no event, if there are any. */
+      readonly silentServers?: readonly string[];
+      /** Those of several logs that have no event, if there are any. */
+      readonly silentLogs?: readonly string[];
       /** Sentences that describe skipped lines and what could not be checked. */
       readonly remarks?: readonly string[];
     }
@@ -65,7 +69,16 @@ export async function verdictOf(chunks: TextSource, reader: TraceReader): Promis
   if (summary.events === 0)
     return { kind: 'incomplete', diagnostic: passedOver.whyUnchecked(header?.mapping), summary };
   const passed = { passedOver: passedOver.count, passedNames: [...passedOver.names] };
-  return { kind: 'accepted', summary, ...passed, ...withRemarks(judge.unchecked) };
+  const silentServers = reader.sources.silentServers(summary);
+  const { silentLogs } = reader.sources;
+  return {
+    kind: 'accepted',
+    summary,
+    ...passed,
+    ...(silentServers.length > 0 && { silentServers }),
+    ...(silentLogs.length > 0 && { silentLogs }),
+    ...withRemarks(judge.unchecked),
+  };
 }
 
 /** Reads a trace header from a separate file. */

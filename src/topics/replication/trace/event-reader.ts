@@ -7,6 +7,7 @@ import { quote } from '../../../support/text/json.js';
 import { etcdEventIn, etcdSchema } from './etcd/event.js';
 import { withVoterLog } from './etcd/vote-line.js';
 import type { TraceHeader } from './event.js';
+import type { EventSources } from './event-sources.js';
 import { type EventShapes, isEventOf } from './fields.js';
 import { withExactIntegers } from './large-integers.js';
 import { Mapper } from './mapping.js';
@@ -28,14 +29,28 @@ export interface EventReader {
 }
 
 /** Reads native events, or the events that the header's mapping describes. */
-export function eventReader(header: TraceHeader, skipped: SkippedLines): EventReader {
+export function eventReader(
+  header: TraceHeader,
+  skipped: SkippedLines,
+  sources: EventSources,
+): EventReader {
   const { shapes, validate } = header.protocol === 'raft' ? RAFT : PAXOS;
   // A shape lists an event's fields. Raft's opt-in events are mapped only if the header has them.
   const mappedShapes = header.protocol === 'raft' ? mappedRaftFields(header) : shapes;
   const mapper = new Mapper(header.mapping ?? {}, mappedShapes);
+  /** Completes an event that lacks only its server, if the name of its file gives that. */
+  const withServer = <E extends object>(event: E, { line }: LogRecord): E => {
+    const lacksServer =
+      !('server' in event) &&
+      !isEventOf(shapes, event) &&
+      isEventOf(shapes, { ...event, server: header.servers[0] });
+    const server = lacksServer ? sources.serverAt(line, header.servers) : undefined;
+    return server === undefined ? event : { ...event, server };
+  };
   const readNative: EventReader['read'] = (record) => {
     const { value } = record;
-    if (isEventOf(shapes, value)) return { event: exactValue(record), record };
+    if (isEventOf(shapes, withServer(value, record)))
+      return { event: withServer(exactValue(record), record), record };
     return (
       otherProtocolError(header, record, mapper.nameIn(value) ?? '', false) ??
       toInvalid(validate({ kind: 'value', value, at: (path) => fieldPosition(record, path) })!)
@@ -44,7 +59,8 @@ export function eventReader(header: TraceHeader, skipped: SkippedLines): EventRe
   const readMapped: EventReader['read'] = (record) => {
     const value = exactValue(record);
     const name = mapper.nameIn(value);
-    const found = name === undefined ? undefined : mapper.eventIn(value, name);
+    const found =
+      name === undefined ? undefined : mapper.eventIn(value, name, (it) => withServer(it, record));
     // In etcd's text log, a vote's line also gives the voter's last entry.
     const event = found && record.parser ? withVoterLog(found, record.text) : found;
     if (event === undefined) skipped.add(record.value, name, record.line);

@@ -49,15 +49,24 @@ export class Mapper {
   /**
    * Maps a line with this event name to a protocol event, or returns undefined if it is not one.
    * Events listed in the mapping are checked for missing fields later.
+   * @param complete adds the fields that do not come from the line
    */
-  eventIn(line: unknown, name: string): Entries | undefined {
+  eventIn(
+    line: unknown,
+    name: string,
+    complete = (event: Entries): Entries => event,
+  ): Entries | undefined {
     const { events } = this.mapping;
-    if (events === undefined) return this.#readers.get(name)?.(line);
-    if (Object.hasOwn(events, name)) return this.#readers.get(events[name]!)?.(line);
+    const readAs = (kind: string): Entries | undefined => {
+      const reader = this.#readers.get(kind);
+      return reader && complete(reader(line));
+    };
+    if (events === undefined) return readAs(name);
+    if (Object.hasOwn(events, name)) return readAs(events[name]!);
     // A mapping may omit events that already have their standard names. Unrelated lines can use
     // such a name by chance, so the shape must match too.
     if (Object.values<string>(events).includes(name)) return undefined;
-    const event = this.#readers.get(name)?.(line);
+    const event = readAs(name);
     return event && isEventOf(this.shapes, event) ? event : undefined;
   }
 

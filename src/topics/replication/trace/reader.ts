@@ -18,6 +18,7 @@ import { etcdVerifier } from './etcd/checker.js';
 import { etcdEventIn } from './etcd/event.js';
 import type { RaftEvent, TraceEvent, TraceHeader } from './event.js';
 import { type EventReader, etcdReader, eventReader } from './event-reader.js';
+import { EventSources } from './event-sources.js';
 import { headerFault } from './header-fault.js';
 import { withExactIntegers } from './large-integers.js';
 import { LateStart } from './late-start.js';
@@ -55,6 +56,8 @@ export interface TraceSettings {
   readonly excerpt?: true | undefined;
   /** For several logs in a row: the lines before each. This implies `"order":"servers"`. */
   readonly fileStarts?: readonly number[] | undefined;
+  /** The names of the logs, in their order. */
+  readonly fileNames?: readonly string[];
   /** How a hint says to declare an excerpt, if not in the header. */
   readonly excerptAdvice?: string;
   /** Extra advice to append to the hint if the log has no header. */
@@ -85,6 +88,7 @@ export function parseHeader(bytes: Uint8Array): HeaderResult {
 export class TraceReader implements Reader<ReadTrace> {
   readonly limit = Number.POSITIVE_INFINITY;
   readonly skipped = new SkippedLines();
+  readonly sources: EventSources;
   header: TraceHeader | undefined;
   verifier: TraceVerifier | undefined;
   /** The events, if the caller asked to record them: `kept` for Multi-Paxos, `history` for Raft. */
@@ -122,6 +126,7 @@ export class TraceReader implements Reader<ReadTrace> {
     readonly settings: TraceSettings,
     readonly isRecording: boolean,
   ) {
+    this.sources = new EventSources(settings.fileNames, settings.fileStarts);
     const wrong = settings.header && headerFault(settings.header);
     if (wrong) this.#headerError = invalid(wrong.code, undefined, wrong.message);
     else if (settings.header) this.#begin(settings.header);
@@ -162,7 +167,13 @@ export class TraceReader implements Reader<ReadTrace> {
   /** Remarks on the lines that were read, up to the event at which the check stopped. */
   get remarks(): readonly string[] {
     const remark = this.#commits?.remark;
-    return this.#remarksAtHalt ?? [...this.skipped.remarks, ...(remark ? [remark] : [])];
+    return (
+      this.#remarksAtHalt ?? [
+        ...this.sources.remarks,
+        ...this.skipped.remarks,
+        ...(remark ? [remark] : []),
+      ]
+    );
   }
 
   get #missingHeaderHint(): string {
@@ -201,6 +212,7 @@ export class TraceReader implements Reader<ReadTrace> {
     if (!this.#commits && (this.settings.excerpt || this.header?.excerpt))
       return invalid('trace.protocol', { line: record.line, column: 1 }, NO_EXCERPTS);
     this.#hasEvents = true;
+    this.sources.add(logged.event, record.line);
     this.#commits?.observe(logged.event as RaftEvent, record.line);
     this.#lateStart?.observe(logged as Logged<RaftEvent>);
     this.#mistakes?.observe(logged.event as RaftEvent, record.line);
@@ -249,7 +261,7 @@ export class TraceReader implements Reader<ReadTrace> {
     };
     this.header = header;
     this.#records.use(header.mapping);
-    this.#eventReader = eventReader(header, this.skipped);
+    this.#eventReader = eventReader(header, this.skipped, this.sources);
     if (header.protocol === 'raft') {
       if (this.isRecording) this.history = new RaftHistory();
       const checker = new RaftChecker(header, this.history);
@@ -298,8 +310,25 @@ export class TraceReader implements Reader<ReadTrace> {
     const hint = mistakeHint ?? this.verifier!.hint(fault) + also;
     return {
       kind: 'broken',
-      diagnostic: diagnosticOf(code, at, message, hint + this.#historyHint(fault, event)),
+      diagnostic: diagnosticOf(
+        code,
+        at,
+        message + (isFullyRead ? this.#silence(code) : ''),
+        hint + this.#historyHint(fault, event),
+      ),
     };
+  }
+
+  /** A quorum may only seem to be missing because a server's log is. */
+  #silence(code: string): string {
+    const silent = this.sources.silentServers(this.verifier!.checker.summary);
+    if (
+      !code.endsWith('-without-quorum') ||
+      this.header?.order !== 'servers' ||
+      silent.length === 0
+    )
+      return '';
+    return `; there is no event from ${list(silent)}, so a log may be missing`;
   }
 
   /** The verdict on a log that evidently starts late: a violation in it, or else an error. */

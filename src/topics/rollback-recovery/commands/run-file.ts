@@ -5,6 +5,7 @@ import type { Context } from '../../../commands/framework/host/context.js';
 import { exists } from '../../../commands/framework/host/files.js';
 import { type InputFile, openFor } from '../../../commands/framework/input/input.js';
 import { assertNoOutputAmong, JoinedLogs } from '../../../commands/framework/input/joined-input.js';
+import { leadingSpaces } from '../../../support/input/bytes.js';
 import type { Code } from '../../../support/input/codes.js';
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import { visible } from '../../../support/text/escape.js';
@@ -70,6 +71,9 @@ export async function readNamedRun(
   source: LogFileOptions,
 ): Promise<SourcedRun> {
   const logs = new JoinedLogs(files);
+  for (const { name, input } of logs.isSeveral ? files : [])
+    if (!input.fault && leadingSpaces(input.head) === input.head.length)
+      await context.note(`${visible(name)}: note: this log is empty\n`);
   const { name, input } = await logs.open(context);
   const options = logOptions(source);
   const result = await readRun(input, options && { ...options, fileStarts: logs.fileStarts });

@@ -3,13 +3,13 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { CommandError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { openFor } from '../../../../commands/framework/input/input.js';
+import type { Warning } from '../../../../report/warning.js';
 import { commandsOf } from '../../../../scenario/command-line.js';
 import { groupOf, SCENARIO_GROUPS } from '../../../../scenario/groups.js';
 import { isWithin } from '../../../../scenario/permissions.js';
 import type { BrokenScenario, FoundScenario } from '../../../../scenario/replay.js';
 import { readScenario } from '../../../../scenario/scenario.js';
 import { diagnosticOf } from '../../../../support/input/diagnostic.js';
-import { visible } from '../../../../support/text/escape.js';
 import { BUNDLED, bundledNamed, bundledScenarios } from './bundled.js';
 import { MANIFEST, type ScenarioFile, scenarioFilesAt } from './search.js';
 
@@ -17,6 +17,7 @@ import { MANIFEST, type ScenarioFile, scenarioFilesAt } from './search.js';
 interface Scenarios {
   readonly found: readonly FoundScenario[];
   readonly broken: readonly BrokenScenario[];
+  readonly warnings: readonly Warning[];
 }
 
 interface SearchOptions {
@@ -34,17 +35,13 @@ export async function findScenarios(
   paths: readonly string[],
   { isTrusted = false, isUpdating = false }: SearchOptions = {},
 ): Promise<Scenarios> {
-  const files = await filesOf(context, paths, isUpdating);
+  const { files, warnings } = await filesOf(paths, isUpdating);
   const read = new Map<ScenarioFile, FoundScenario | BrokenScenario>();
   for (const file of files.filter(({ kind }) => kind !== 'similar'))
     read.set(file, await scenarioIn(context, file, isTrusted));
   const inputs = inputsOf([...read.values()].filter((it) => 'scenario' in it));
   const own = files.filter(({ kind, path }) => kind === 'manifest' || !inputs.has(resolve(path)));
-  for (const { path } of own.filter(({ kind }) => kind === 'similar'))
-    await context.note(
-      `${visible(path)}: note: this looks like a scenario, but it is not replayed; ` +
-        `add "format": "sameview/scenario", or name it ${MANIFEST}\n`,
-    );
+  const skipped = own.filter(({ kind }) => kind === 'similar').map(skippedFile);
   const rank = (it: FoundScenario | BrokenScenario): number =>
     'group' in it && it.group ? SCENARIO_GROUPS.indexOf(it.group) : -1;
   const all = own.flatMap((file) => read.get(file) ?? []).sort((a, b) => rank(a) - rank(b));
@@ -52,8 +49,10 @@ export async function findScenarios(
     return {
       found: all.filter((it) => 'scenario' in it),
       broken: all.filter((it) => 'diagnostic' in it),
+      warnings: [...warnings, ...skipped],
     };
-  const hint = 'record one with "sameview new scenario FOLDER -- check FILE"';
+  const [other] = skipped;
+  const hint = other ? `${other.source} looks like one; ${other.hint}` : RECORD_HINT;
   throw new CommandError(
     diagnosticOf('file.unreadable', undefined, `no ${MANIFEST} in ${paths.join(', ')}`, hint),
   );
@@ -63,7 +62,8 @@ export async function findScenarios(
 export async function projectFolders(): Promise<readonly string[]> {
   const folders: string[] = [];
   for (const folder of ['scenarios', 'checks'])
-    if ((await hasScenario(folder)) && realpathSync(folder) !== BUNDLED) folders.push(folder);
+    if ((await hasScenario(folder)) && realpathSync(folder) !== BUNDLED)
+      folders.push(`./${folder}`);
   return folders;
 }
 
@@ -86,27 +86,40 @@ async function isOwnPath(word: string, isUpdating: boolean): Promise<boolean> {
 }
 
 async function filesOf(
-  context: Context,
   paths: readonly string[],
   isUpdating: boolean,
-): Promise<readonly ScenarioFile[]> {
+): Promise<{ readonly files: readonly ScenarioFile[]; readonly warnings: readonly Warning[] }> {
   const bundled = (name: string): ScenarioFile => ({
     path: join(BUNDLED, name, MANIFEST),
     kind: 'manifest',
   });
-  if (paths.length === 0) return bundledScenarios().map(bundled);
+  if (paths.length === 0) return { files: bundledScenarios().map(bundled), warnings: [] };
+  const warnings: Warning[] = [];
   const files = new Map<string, ScenarioFile>();
   for (const path of paths.toSorted()) {
     const names = bundledNamed(path);
     const isName = names.length > 0 && !(await isOwnPath(path, isUpdating));
-    if (isName && existsSync(path))
-      await context.note(
-        `note: your folder ${path} has no scenario, so the bundled ones are used\n`,
-      );
-    for (const file of isName ? names.map(bundled) : await scenarioFilesAt(path))
+    const found = isName ? names.map(bundled) : await scenarioFilesAt(path);
+    if (found.length === 0 || (isName && existsSync(path)))
+      warnings.push(emptyFolder(path, isName));
+    for (const file of found)
       if (file.kind === 'manifest' || !files.has(file.path)) files.set(file.path, file);
   }
-  return [...files.values()];
+  return { files: [...files.values()], warnings };
+}
+
+const RECORD_HINT = 'record one with "sameview new scenario FOLDER -- check FILE"';
+
+function emptyFolder(source: string, isBundledName: boolean): Warning {
+  const instead = isBundledName ? ', so the bundled ones of that name are used' : '';
+  const message = `this folder has no scenario${instead}`;
+  return { source, ...diagnosticOf('scenario.none', undefined, message, RECORD_HINT) };
+}
+
+function skippedFile({ path: source }: ScenarioFile): Warning {
+  const message = 'this looks like a scenario, but it is not replayed';
+  const hint = `name it ${MANIFEST}, or add "format": "sameview/scenario" and remove any comment`;
+  return { source, ...diagnosticOf('scenario.skipped', undefined, message, hint) };
 }
 
 /** The paths that scenarios name in their commands. One that is named itself hides no others. */

@@ -1,22 +1,17 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { type CommandError, usageError } from '../../../../commands/framework/command-error.js';
 import type { ScenarioRequest } from '../../../../commands/framework/host/context.js';
 import { unwritable } from '../../../../commands/framework/host/files.js';
 import type { Answer } from '../../../../report/answer.js';
 import { commandLineFault, commandsOf, lineOf } from '../../../../scenario/command-line.js';
-import { differences } from '../../../../scenario/differences.js';
+import { differenceLines } from '../../../../scenario/difference-text.js';
 import { isWithin, realPathOf } from '../../../../scenario/permissions.js';
-import {
-  type CommandReport,
-  IGNORED_PIPE_NOTE,
-  ignoresPipe,
-  type PipelineResult,
-} from '../../../../scenario/pipeline.js';
+import type { CommandReport, PipelineResult } from '../../../../scenario/pipeline.js';
 import { expectationOf, formatScenario, isMishap } from '../../../../scenario/record.js';
-import { type FoundScenario, replay, type ScenarioOutcome } from '../../../../scenario/replay.js';
+import { replay, type ScenarioOutcome } from '../../../../scenario/replay.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
+import { scenarioWarnings } from '../../../../scenario/warnings.js';
 import { ScenarioWorker } from '../../../../scenario/worker.js';
 import { visible } from '../../../../support/text/escape.js';
 import { shellOf, shellWord } from '../../../../support/text/shell.js';
@@ -41,18 +36,22 @@ export async function recordScenario(io: Io, request: ScenarioRequest): Promise<
     .finally(() => worker.stop())
     .finally(release);
   await new DiskFiles(io).makeFolder(folder);
-  await save(io, manifest, scenario);
+  await saveScenario(io, manifest, scenario);
   const { expect } = scenario;
   const hasOutputs = result.reports.some((it) => it.outputs?.length);
-  const path = shellWord(folder, shellOf(io.env));
+  // A bare word may also be the name of bundled scenarios.
+  const path = shellWord(
+    isAbsolute(folder) || folder.startsWith('.') ? folder : `./${folder}`,
+    shellOf(io.env),
+  );
   const command = `sameview scenarios ${path}${trust ? ' --trust' : ''}`;
   const text =
     `Wrote ${visible(manifest)}, which expects ${visible(summaryOf(expect))}.\n` +
     (expect.result ? '' : 'This command declares no result, so only its exit code is checked.\n') +
     (hasOutputs ? 'A scenario discards the files that its command writes.\n' : '') +
-    (ignoresPipe(result) ? IGNORED_PIPE_NOTE : '') +
     `Replay it with:\n  ${visible(command)}\n`;
-  return { outcome: 'holds', text: () => text };
+  const warnings = scenarioWarnings({ manifest, scenario }, { result, differences: [] });
+  return { outcome: 'holds', text: () => text, warnings };
 }
 
 /** A pipeline may be one quoted word, or have a quoted `|` between its commands. */
@@ -88,7 +87,7 @@ async function scenarioFor(
   if (result === undefined || isMishap(result)) throw noResultError(first);
   const run = lineOf(typed.map((command, i) => withRelativePaths(command, result.reports[i]!)));
   const scenario = { title: run, run, directory, expect: expectationOf(result) };
-  const [difference] = (await tryOut(scenario)).differences;
+  const [difference] = differenceLines((await tryOut(scenario)).differences);
   if (difference !== undefined)
     throw usageError(
       `nothing was saved, because a replay gave another result: ${difference}`,
@@ -97,7 +96,8 @@ async function scenarioFor(
   return { scenario, result };
 }
 
-function noResultError({ result, differences: [difference] }: ScenarioOutcome): CommandError {
+function noResultError({ result, differences }: ScenarioOutcome): CommandError {
+  const [difference] = differenceLines(differences);
   const failure = result?.reports.find((it) => it.failure)?.failure;
   const reason = failure ? `${failure.code}: ${failure.message}` : difference;
   const needsTrust = failure?.code === 'scenario.forbidden' && failure.hint !== undefined;
@@ -132,25 +132,6 @@ function summaryOf({ exit, result = {} }: Scenario['expect']): string {
   return `exit code ${exit}${facts.length > 0 ? ` (${facts.join(', ')})` : ''}`;
 }
 
-/**
- * Rewrites a scenario whose result has changed, or which lacks some of its facts. Texts that a
- * person expects are never dropped.
- */
-export async function updateScenario(
-  io: Io,
-  { manifest, scenario }: FoundScenario,
-  outcome: ScenarioOutcome,
-): Promise<ScenarioOutcome> {
-  const { result } = outcome;
-  if (result === undefined || isMishap(result)) return outcome;
-  const expect = expectationOf(result, scenario.expect);
-  const isCurrent =
-    outcome.differences.length === 0 && isDeepStrictEqual(expect.result, scenario.expect.result);
-  if (isCurrent || differences(result, expect).length > 0) return outcome;
-  await save(io, manifest, { ...scenario, expect });
-  return { ...outcome, isUpdated: true };
-}
-
-function save(io: Io, manifest: string, scenario: Scenario): Promise<void> {
+export function saveScenario(io: Io, manifest: string, scenario: Scenario): Promise<void> {
   return new DiskFiles(io, true).write(manifest, (sink) => sink.write(formatScenario(scenario)));
 }

@@ -1,0 +1,131 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { diagnose } from '../../src/app/language-server/diagnose.js';
+import { check } from '../../src/index.js';
+import type { Warning } from '../../src/report/warning.js';
+import { scenarioWarnings } from '../../src/scenario/warnings.js';
+import { sameview } from '../app/cli/sameview.js';
+import { ROOT, sharedFolder, writerIn } from '../folder.js';
+import { shareScenarioWorker } from './shared-worker.js';
+
+shareScenarioWorker();
+const folder = sharedFolder();
+const write = writerIn(folder);
+const scenario = (name: string, run: string, expected: object = {}) =>
+  write(`${name}/scenario.json`, JSON.stringify({ run, expect: expected }));
+const replay = (name: string, ...options: string[]) =>
+  sameview(['scenarios', `${folder}/${name}`, ...options]);
+
+const PROOFS = {
+  readme: /```text proof.chain\n(.*?)```/s.exec(readFileSync(`${ROOT}README.md`, 'utf8'))![1]!,
+  'two-crashes': readFileSync(`${ROOT}examples/slides/two-crashes.chain`, 'utf8'),
+  plain: (await sameview('generate -n 3 -f 1')).stdout,
+};
+
+const COMPLAINTS = {
+  json: /"code"/,
+  github: /^::(error|warning)/m,
+  sarif: /"level": "(error|warning)"/,
+  junit: /<failure|warning:/,
+  gradescope: /"failed"|warning:/,
+};
+
+test.each(Object.entries(PROOFS))(
+  'every output says so if the proof %s is damaged',
+  async (name, text) => {
+    const path = write(`${name}/p.chain`, text);
+    scenario(`${name}/minimal`, 'check ../p.chain');
+    await sameview(['new', 'scenario', `${folder}/${name}/recorded`, '--', 'check', path]);
+    const lines = text.split('\n').filter((it) => /^[^#]/.test(it));
+    const damaged = lines.flatMap((_, i) => [lines.toSpliced(i, 1), lines.slice(0, i)]);
+    for (const stdin of [lines, ...damaged].map((it) => `${it.join('\n')}\n`)) {
+      write(`${name}/p.chain`, stdin);
+      const isProof = (await sameview('check - --claim bound', { stdin })).exit === 0;
+      const human = await sameview('check -', { stdin });
+      const library = await check(stdin);
+      const complaints: Record<string, boolean> = {
+        human: human.exit !== 0 || human.stderr.includes('--claim bound'),
+        library: library.warnings.length + library.diagnostics.length > 0,
+        editor: (await diagnose(stdin, 'chain', new AbortController().signal)).length > 0,
+      };
+      for (const [reporter, words] of Object.entries(COMPLAINTS))
+        complaints[reporter] = words.test(
+          (await sameview(`check - --reporter ${reporter}`, { stdin })).stdout,
+        );
+      for (const kind of ['minimal', 'recorded'])
+        complaints[kind] = (await replay(`${name}/${kind}`, '--strict')).exit === 1;
+      expect(
+        Object.keys(complaints).filter((it) => complaints[it] === isProof),
+        stdin,
+      ).toEqual([]);
+    }
+  },
+);
+
+const HALF = write('half.chain', 'sameview/chain 1\nn=3 f=1\nα^0 ~ α_1^0\n');
+write('whole.chain', PROOFS.readme);
+
+test.each([
+  ['', true],
+  ['--from α^0', true],
+  ['--allow-gaps', true],
+  ['-n 3..5', true],
+  ['--claim similar', false],
+  ['--to α_1^0', false],
+])('with the options "%s", an unfinished proof is yellow and warns: %s', async (options, warns) => {
+  const { exit, stdout, stderr } = await sameview(`check '${HALF}' ${options}`, {
+    env: { FORCE_COLOR: '1' },
+  });
+  expect([exit, stderr.includes('claim.unproven')]).toEqual([0, warns]);
+  expect(stdout).toContain(warns ? '\x1b[33m' : '\x1b[32m');
+});
+
+test.each([
+  ['check ../half.chain', {}, ['claim.unproven']],
+  ['check ../half.chain', { result: { verdict: 'accepted' } }, ['claim.unproven']],
+  ['check ../half.chain', { result: { claim: 'similar' } }, []],
+  ['check ../half.chain', { result: { warnings: ['claim.unproven'] } }, []],
+  ['check ../half.chain --json', { json: { warnings: [{ code: 'claim.unproven' }] } }, []],
+  [
+    'check ../half.chain -n 3..4 --json',
+    { json: { files: [{ claim: 'similar' }, {}] } },
+    ['claim.unproven'],
+  ],
+  ['generate -n 3 -f 1 | check -n 3 -f 1', {}, ['scenario.pipeline']],
+  ['check ../whole.chain', { result: { verdict: 'sketch' } }, ['scenario.old-ellipses']],
+])('"%s" with the expectation %j passes with the warnings %j', async (run, expected, codes) => {
+  scenario('one', run, expected);
+  const { exit, stdout } = await replay('one', '--json');
+  const { warnings = [] } = JSON.parse(stdout);
+  expect([exit, warnings.map((it: Warning) => it.code)]).toEqual([0, codes]);
+  expect((await replay('one', '--strict')).exit).toBe(codes.length);
+});
+
+test('a failed command warns even if the next one reads its output and succeeds', () => {
+  const result = { exit: 0, stdout: '', stderr: '', reports: [{ exit: 3 }, { exit: 0 }] };
+  const found = {
+    manifest: 'a',
+    scenario: { title: '', run: 'expand a | check -', expect: { exit: 0 } },
+  };
+  expect(scenarioWarnings(found, { result, differences: [] })).toMatchObject([
+    { code: 'scenario.pipeline' },
+  ]);
+});
+
+test.each(['', '-n 3..4', '../../whole.chain'])(
+  'a strict update that would lose a proof of "check FILE %s" changes no file',
+  async (rest) => {
+    write('update/b/p.chain', PROOFS.readme);
+    const manifest = scenario('update/b', `check p.chain ${rest}`);
+    expect((await replay('update/b', '--update', '--strict')).exit).toBe(0);
+    const paths = [scenario('update/a', 'check -n 3 -f 1'), manifest];
+    const contents = () => paths.map((it) => readFileSync(it, 'utf8'));
+    const before = contents();
+    write('update/b/p.chain', `${PROOFS.readme}α^0 ~ α^1\n`);
+    const stderr = expect.stringContaining('scenario.lost-proof');
+    expect(await replay('update', '--update', '--strict')).toMatchObject({ exit: 1, stderr });
+    expect(contents()).toEqual(before);
+    expect(await replay('update', '--update')).toMatchObject({ exit: 0, stderr });
+    expect((await replay('update/b')).stdout).toContain('[expects a rejection]');
+  },
+);
