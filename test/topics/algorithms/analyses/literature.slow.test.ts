@@ -6,7 +6,7 @@ import { loadAlgorithm } from '../../../../src/topics/algorithms/isolation/load/
 const SAFE = { properties: ['agreement', 'validity'] } as const;
 const LOSSY = { failures: 'message-loss', ...SAFE } as const;
 const COMMIT = { validity: 'commit' } as const;
-const VOTING = '../../../examples/consensus/last-voting.ts';
+const VOTING = '../../../../../examples/consensus/last-voting.ts';
 const translations = new Map();
 
 /** Each is proven for n=3, f=1 and the first options, and refuted once the second are added. */
