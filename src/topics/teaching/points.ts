@@ -3,9 +3,11 @@ export function sumOf(points: readonly number[]): number {
   return Number(points.reduce((sum, it) => sum + it, 0).toPrecision(12));
 }
 
-/** A share of some points, rounded to two decimal places. */
+/** A share of some points, rounded to two decimal places, but never up to all of them. */
 export function shareOf(points: number, share: number): number {
-  return share === 1 ? points : Math.min(points, Math.round(points * share * 100) / 100);
+  if (share === 1 || points === 0) return points;
+  const hundredths = Math.round(points * share * 100);
+  return (hundredths / 100 < points ? hundredths : hundredths - 1) / 100;
 }
 
 /** Parses points with a decimal point or comma. Returns undefined if the text is not a number. */

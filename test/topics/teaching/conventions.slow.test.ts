@@ -154,17 +154,17 @@ test.each([{}, { problem: 'consensus' }])(
   },
 );
 
-test('a chain that stops halfway, or reverses the given ends, earns nothing', async () => {
+test('a chain that stops halfway, or reverses the given ends, earns its share', async () => {
   const wrong = WITNESSES.with(0, 'p0').with(1, 'p0');
   const halves = [
     ...bothWays(EXECUTIONS.slice(0, 6), wrong.slice(0, 5)),
-    ...bothWays(EXECUTIONS.slice(5), wrong.slice(0, -5)),
+    ...bothWays(EXECUTIONS.slice(5), WITNESSES.slice(5)),
   ];
-  expect((await gradeAll(halves, { partial: true })).totals).toEqual([0, 0, 0, 0]);
+  expect((await gradeAll(halves, { partial: true })).totals).toEqual([20, 20, 66.67, 66.67]);
   const [, reversed] = bothWays(EXECUTIONS, wrong);
   for (const ends of [{ from: '000' }, { to: '111' }])
     expect((await gradeAll([reversed], { partial: true, claim: 'bound', ...ends })).totals).toEqual(
-      [0],
+      [86.67],
     );
 });
 

@@ -139,8 +139,9 @@ function assigned(files: FileTree, ...changes: readonly object[]) {
 }
 
 test('a part in an assignment file can enable partial credit', async () => {
-  const { totals } = await assigned({ 'in/ada/a.chain': WRONG }, { points: 3, partial: true });
-  expect(totals).toEqual([2]);
+  const part = { points: 15, partial: true, claim: 'bound' };
+  const { totals } = await assigned({ 'in/ada/a.chain': 'n=3 f=1\n000 ~ 000 p0@1-p1' }, part);
+  expect(totals).toEqual([1]);
 });
 
 test('fractional points add up without floating-point noise', async () => {

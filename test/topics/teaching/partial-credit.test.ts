@@ -1,7 +1,11 @@
-import { expect, test } from 'vitest';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
 import { sameview } from '../../../src/app/cli/index.js';
+import { formatExecution, textbook } from '../../../src/index.js';
+import type { Model } from '../../../src/kernel/model/model.js';
+import { shareOf } from '../../../src/topics/teaching/points.js';
 
-test('a chain that ends where it starts earns no partial credit for a proof', async () => {
+test('a chain that jumps back to its start earns only the two links that lead away', async () => {
   const model = { n: 3, f: 1, rounds: 1 };
   const part = { name: 'proof', partial: true, model, claim: 'bound', problem: 'consensus' };
   const assignment = { format: 'sameview/assignment', version: 1, title: 'T', parts: [part] };
@@ -10,5 +14,110 @@ test('a chain that ends where it starts earns no partial credit for a proof', as
     'ada/proof.chain': 'n=3 f=1\n111\n~ 111 p0@1-p2\n~ 111 p0@1\n~ 111\n',
   };
   const { stdout } = await sameview('grade hw.json ada --single --json', { files });
-  expect(JSON.parse(stdout).students[0].points).toBe(0);
+  expect(JSON.parse(stdout).students[0].points).toBe(0.13);
+});
+
+const SIZES = [
+  { n: 3, f: 1, rounds: 1 },
+  { n: 4, f: 1, rounds: 1 },
+  { n: 4, f: 2, rounds: 2 },
+];
+
+/** The points out of 100 for each answer, which is a list of executions. */
+async function pointsFor(part: { model: Model; [key: string]: unknown }, answers: string[][]) {
+  const parts = [{ name: 'proof', points: 100, partial: true, validity: 'weak', ...part }];
+  const files = Object.fromEntries([
+    ['hw.json', JSON.stringify({ format: 'sameview/assignment', version: 1, title: 'T', parts })],
+    ...answers.map((it, i) => [
+      `class/s${1000 + i}/proof.chain`,
+      `n=${part.model.n} f=${part.model.f} first=0\n${it.join('\n~ ')}\n`,
+    ]),
+  ]);
+  const { stdout } = await sameview('grade hw.json class --json', { files });
+  const students: { points: number }[] = JSON.parse(stdout).students;
+  expect(students).toHaveLength(answers.length);
+  return students.map((it) => it.points);
+}
+
+function proofFor(model: Model) {
+  return [...textbook(model)].map((it) => formatExecution(it.execution));
+}
+
+describe.each(SIZES)('n=$n, f=$f', (model) => {
+  const proof = proofFor(model);
+  const links = proof.length - 1;
+  const places = fc.sample(fc.integer({ min: 1, max: links - 1 }), 8);
+  const starts = places.map((i) => proof.slice(0, i + 1));
+
+  test('the start of a proof earns about its share, in either direction', async () => {
+    const points = await pointsFor({ model }, starts);
+    for (const [k, i] of places.entries())
+      expect(Math.abs(points[k]! / 100 - i / links)).toBeLessThan(0.09);
+    const reversed = starts.map((it) => it.toReversed());
+    expect(await pointsFor({ model }, reversed)).toEqual(points);
+  });
+
+  test('a detour that returns to its start earns nothing', async () => {
+    const loops = starts.map((it) => [...it, ...it.toReversed().slice(1)]);
+    expect(await pointsFor({ model }, loops)).toEqual(loops.map(() => 0));
+    const padded = starts.map((it, k) => [...loops.at(k - 1)!, ...it.slice(1)]);
+    expect(await pointsFor({ model }, padded)).toEqual(await pointsFor({ model }, starts));
+  });
+
+  test('an answer without a valid link gets 0', async () => {
+    const milestones = fc.shuffledSubarray(
+      proof.filter((it) => !it.includes('@')),
+      { minLength: 2 },
+    );
+    const answers = fc.sample(milestones, 8);
+    expect(await pointsFor({ model }, answers)).toEqual(answers.map(() => 0));
+  });
+
+  test('one mistyped input leaves at least 70%, and only a right answer gets all', async () => {
+    const typos = fc.sample(fc.tuple(fc.nat(links), fc.nat(model.n - 1)), 12).map(([i, p]) => {
+      const text = proof[i]!;
+      return proof.with(i, text.slice(0, p) + (text[p] === '0' ? 1 : 0) + text.slice(p + 1));
+    });
+    const points = await pointsFor({ model }, typos);
+    const allOrNothing = await pointsFor({ model, partial: false }, typos);
+    expect(Math.min(...points)).toBeGreaterThanOrEqual(70);
+    expect(points.map((it) => it === 100)).toEqual(allOrNothing.map((it) => it === 100));
+  });
+
+  test('a chain between required ends is right in either direction', async () => {
+    for (const chain of [starts[0]!, proof]) {
+      const [from, to] = [chain[0], chain.at(-1)];
+      const claim = chain === proof ? 'bound' : undefined;
+      for (const ends of [{ from, to }, { from }, { to }, { from: to, to: from }]) {
+        const part = { model, claim, ...ends };
+        expect(await pointsFor(part, [chain, chain.toReversed()])).toEqual([100, 100]);
+      }
+    }
+  });
+});
+
+test('a jump to the end earns no more than the links before it', async () => {
+  const model = SIZES[0]!;
+  const start = proofFor(model).slice(0, 6);
+  const answers = [start, [...start, '111'], [...start, '… ~ 111']];
+  expect(await pointsFor({ model }, answers)).toEqual([33.33, 33.33, 33.33]);
+});
+
+test('the grade stays open if the task has no ends, or the answer too many stretches', async () => {
+  const model = SIZES[0]!;
+  const stretch = ['000', '000 p0@1-p1', '111'];
+  expect(await pointsFor({ model, links: 5 }, [stretch])).toEqual([null]);
+  const repeated = [50, 51].map((times) => Array(times).fill(stretch).flat());
+  expect(await pointsFor({ model }, repeated)).toEqual([6.67, null]);
+});
+
+test('rounding never gives a wrong answer all points', () => {
+  const points = fc.integer({ min: 1, max: 100_000 }).map((it) => it / 1000);
+  const share = fc.double({ min: 0.9, max: 1, maxExcluded: true, noNaN: true });
+  fc.assert(
+    fc.property(points, share, (all, earned) => {
+      expect(shareOf(all, earned)).toBeLessThan(all);
+      expect(shareOf(all, earned)).toBeCloseTo(all * earned, 1);
+    }),
+  );
 });

@@ -42,6 +42,8 @@ export interface ChainTask extends AnyPart {
   readonly endsFromOne?: Pick<ChainRequirements, 'from' | 'to'> | undefined;
   /** True if the worksheet may be from edition 1, which did not require `requirements.links`. */
   readonly mayLackMinimum?: boolean;
+  /** For an exercise of a worksheet: the number of links that its form has lines for. */
+  readonly formLinks?: number | undefined;
   /** For a range of n: this part for each size. The other fields are those of the smallest. */
   readonly sizes?: readonly ChainTask[];
 }

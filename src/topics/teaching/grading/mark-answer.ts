@@ -2,7 +2,7 @@ import { Reading } from '../../../support/input/reading.js';
 import type { Attempt } from '../submissions/attempt.js';
 import type { ChainTask, FormTask, TextPart } from './assignment.js';
 import { type Conventions, markUnderConventions, type OtherConvention } from './convention.js';
-import { hasFault, type Marking } from './grade.js';
+import { hasFault, type Marking, startsElsewhere } from './grade.js';
 import { markChain, markReversedChain } from './mark-chain.js';
 import { codeIn, markForm } from './mark-form.js';
 import { markEachSize } from './mark-sizes.js';
@@ -50,11 +50,33 @@ function chainConventions(
   return { mark: () => markInEitherDirection(attempt, part, reading), others };
 }
 
-function markInEitherDirection(
+/** Because ~ is symmetric, a chain from `to` to `from` solves the task as well. */
+async function markInEitherDirection(
   attempt: Attempt,
   task: ChainTask,
   reading: Reading,
 ): Promise<Marking> {
+  const forwards = await markBetweenEnds(attempt, task, reading);
+  const { from, to, executions, lastMessages } = task.requirements;
+  const hasOtherEnds =
+    forwards.isBackwards || hasFault(forwards, from ? 'claim.start' : 'claim.end');
+  // An exercise that asks for the next execution does have a direction.
+  if (!(from || to) || lastMessages || !(hasOtherEnds || forwards.status === 'open'))
+    return forwards;
+  const swapped = { from: to, to: from, executions: executions?.toReversed() };
+  const requirements = { ...task.requirements, ...swapped };
+  const backwards = await markBetweenEnds(attempt, { ...task, requirements }, reading);
+  // If both directions earn the same, the feedback is for the one in which the start is right.
+  const startsAtEnd = hasOtherEnds && to && !startsElsewhere(backwards);
+  const [likely, other] = startsAtEnd ? [backwards, forwards] : [forwards, backwards];
+  return markUnderConventions(
+    { mark: async () => likely, others: [{ mark: async () => other }] },
+    task,
+  );
+}
+
+/** Keeps `from` and `to` in their places, but lets a proof of the bound start at all inputs 1. */
+function markBetweenEnds(attempt: Attempt, task: ChainTask, reading: Reading): Promise<Marking> {
   // Unless the model has a problem, a chain that runs backwards is rejected for its start.
   const allowsAnyStart = task.requirements.model?.problem !== undefined;
   const backwards = async (forwards: Marking): Promise<Marking | undefined> =>

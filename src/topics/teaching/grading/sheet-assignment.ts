@@ -21,7 +21,7 @@ function partsOf(sheet: Worksheet): readonly Part[] {
     };
     const codes = [0, 1].map((it) => formCode(given, it));
     return chain
-      ? { ...part, requirements: chain.requirements }
+      ? { ...part, requirements: chain.requirements, formLinks: chain.form.match(/^~/gm)?.length }
       : { ...part, number: i + 1, codes, questions, texts };
   });
 }
