@@ -15,7 +15,7 @@ import {
 import { StretchCheck } from '../../proof/check/shard/stretch-check.js';
 import { explainRejection } from '../../proof/faults/explain-rejection.js';
 import { claimOf } from '../../proof/requirements/requirements.js';
-import type { Answer } from '../../report/answer.js';
+import { type Answer, withWarnings } from '../../report/answer.js';
 import { firstFaultAnswer, GENERATED, provenAnswer } from '../../report/chain/check-answer.js';
 import type { ProvenChain } from '../../report/chain/conclusion.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
@@ -32,6 +32,7 @@ import { perform } from '../framework/host/perform.js';
 import { version } from '../framework/host/version.js';
 import { openFile } from '../framework/input/input.js';
 import { GeneratedLinks } from './generated-links.js';
+import { lateDeadlineWarnings } from './late-deadline.js';
 import { type CheckOptions, poolFor } from './options.js';
 import { readResultFile } from './result-file.js';
 
@@ -63,13 +64,15 @@ export async function checkGeneratedChain(
     strategy === 'shortest'
       ? checkSearched(chain, stretch, options)
       : await checkRange(context, chain, { strategy, ...stretch }, options);
-  if (outcome.kind !== 'rejected')
-    return provenAnswer(
+  if (outcome.kind !== 'rejected') {
+    const answer = provenAnswer(
       GENERATED,
       { ...provenResult(chain, outcome, options), question: options.question },
       options.first,
       options.why,
     );
+    return withWarnings(answer, lateDeadlineWarnings(GENERATED, chain.model));
+  }
   const { model } = chain;
   const diagnostic = {
     code: outcome.fault.code,

@@ -5,6 +5,7 @@ import { claimOf } from '../../proof/requirements/requirements.js';
 import type { Warning } from '../../report/warning.js';
 import type { Sketch } from '../../similarity/connect/fill-gaps.js';
 import { type InputFile, STDIN } from '../framework/input/input.js';
+import { lateDeadlineWarnings } from './late-deadline.js';
 import type { CheckOptions } from './options.js';
 
 /** A chain, a sketch or a proof with lemmas, all of whose steps hold. */
@@ -12,6 +13,7 @@ type ValidProof = Pick<Accepted, 'model' | 'start' | 'end'> & Partial<Pick<Sketc
 
 /**
  * The warning for a file that is no finished proof of the bound, unless the user asked for less.
+ * Any other file may still leave some deadlines unchecked.
  */
 export function unprovenWarnings(
   { path, name }: InputFile,
@@ -27,7 +29,7 @@ export function unprovenWarnings(
     (to !== undefined && forcedValue(model, end) !== 1);
   const gap = allowGaps ? undefined : gaps[0];
   const isEnough = !gap && (asksForPart || claimOf(model, start, end) === 'bound');
-  if (isQuoted || isEnough) return [];
+  if (isQuoted || isEnough) return lateDeadlineWarnings(name, model);
   const subject = gap ? 'this sketch' : 'this file';
   return [
     {

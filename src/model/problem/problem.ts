@@ -4,7 +4,7 @@
  */
 
 import type { Value } from '../../kernel/model/execution.js';
-import type { AgreementProblem } from '../../kernel/model/model.js';
+import type { AgreementProblem, Model } from '../../kernel/model/model.js';
 
 /**
  * The validity condition. `proposed`: the decision is some process's input. `unanimous`: if all
@@ -65,6 +65,12 @@ export function deadlineWith(
   rounds: number,
 ): number {
   return Math.min(rounds, deadline?.[faulty] ?? rounds);
+}
+
+/** The deadlines that play a part in a model: those for up to f failures, up to the last round. */
+export function deadlineWithin({ f, rounds, problem }: Model): readonly number[] | undefined {
+  const within = problem?.deadline?.filter((round, faulty) => faulty <= f && round <= rounds);
+  return within?.length ? within : undefined;
 }
 
 /** The options or fields that select a problem. */

@@ -14,6 +14,7 @@ import {
   problemName,
   whyForced,
 } from '../../model/problem/describe.js';
+import { deadlineWithin } from '../../model/problem/problem.js';
 import { type ProblemQuestion, statedProblem } from '../../model/problem/question.js';
 import type { SizeRange } from '../../model/size-range.js';
 import type { StatementsSummary } from '../../proof/check/checked-chain.js';
@@ -116,7 +117,7 @@ export function reasoning(proven: ProvenChain): readonly string[] {
 
 /** What a link or a chain implies, up to the words that say where. */
 export function sameDecisionText(model: Model, every = 'Every'): string {
-  const { deadline } = model.problem ?? {};
+  const deadline = deadlineWithin(model);
   const when = deadline ? `, and meets the deadline (${deadlineText(deadline)}),` : '';
   const solves = `solves ${problemName(model)} ${modelPhrase(model)}${when}`;
   return `${every} algorithm that ${solves} decides the same value`;
@@ -180,7 +181,8 @@ function noProofSentence(model: Model): string | undefined {
 
 /** The theorem for one model, or for that model with each of several sizes. */
 export function impossibility(model: Model, sizes?: SizeRange): string {
-  const condition = deadlineClause(model.problem);
+  const deadline = deadlineWithin(model);
+  const condition = deadlineClause(deadline && { deadline });
   return `no algorithm solves ${problemName(model)} ${modelPhrase(model, sizes)}${condition}.`;
 }
 

@@ -2,6 +2,7 @@ import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { deadlineText, namesFor, problemName, whyForced } from '../../model/problem/describe.js';
+import { deadlineWithin } from '../../model/problem/problem.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { DecisionTracker, type ForcedDecision } from '../../similarity/chain/forced-decision.js';
 import { count } from '../../support/text/count.js';
@@ -84,9 +85,10 @@ function contradictionText(model: Model, isSketch = false): string {
 export function supposition(model: Model): string {
   const { problem, rounds } = model;
   const name = problem ? problemName(model) : 'consensus';
-  const deadline = problem?.deadline ? `, and decides ${deadlineText(problem.deadline)}` : '';
+  const deadline = deadlineWithin(model);
+  const when = deadline ? `, and decides ${deadlineText(deadline)}` : '';
   const size = `${count(rounds, 'round')} with ${failuresOf(model).budget(model.f)}`;
-  return `Suppose that an algorithm solves ${name} in ${size}${deadline}.`;
+  return `Suppose that an algorithm solves ${name} in ${size}${when}.`;
 }
 
 function linkRule({ problem }: Model): readonly string[] {

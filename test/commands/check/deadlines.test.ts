@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { sameview } from '../../app/cli/sameview.js';
+
+test.each(['-n 4 -f 2', '-n 4..5 -f 2', '-n 4 -f 2 --why', '-'])(
+  'check %s leaves a deadline after the last round out of its verdict, and warns',
+  async (options) => {
+    const { stdout: stdin } = await sameview('generate -n 4 -f 2');
+    const { exit, stdout, stderr } = await sameview(`check ${options} --deadline 1,2,3`, { stdin });
+    expect(exit).toBe(0);
+    expect(stdout).toContain('by round 1 without failures and by round 2 with 1 failure.');
+    expect(stdout).not.toContain('round 3');
+    expect(stderr).toMatch(/warning: claim.late-deadline: .*-r 3/s);
+  },
+);
+
+test('a verdict has no condition if every deadline is after the last round', async () => {
+  const { stdout } = await sameview('check -n 3 -f 1 --deadline 2 --json');
+  expect(JSON.parse(stdout)).toMatchObject({
+    conclusion: expect.stringContaining('up to 1 crash. '),
+    model: { problem: { deadline: [2] } },
+    warnings: [{ code: 'claim.late-deadline' }],
+  });
+});
+
+test('a deadline for more than f failures is not named, and needs no more rounds', async () => {
+  const { stdout, stderr } = await sameview('check -n 4 -f 2 --deadline 1,2,2,2,5');
+  expect(stdout).toContain('by round 2 with up to 2 failures.');
+  expect(stderr).toBe('');
+});
