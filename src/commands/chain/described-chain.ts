@@ -59,7 +59,7 @@ async function expandProof(
   assertTextbookAnswers(options.question, 'a proof with lemmas');
   const read = await readProof(input);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
-  const model = proofModel(read.model, options, name);
+  const model = await proofModel(context, read.model, options, name);
   assertExpandable(model);
   const result = await checkProof(context, name, read, model);
   if (result.kind !== 'accepted') return result.diagnostic;

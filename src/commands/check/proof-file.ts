@@ -15,7 +15,7 @@ export const check: CheckFile = async (source, options, context) => {
   assertTextbookAnswers(options.question, 'a proof');
   const read = await readProof(input);
   if (read.kind === 'invalid') return faultAnswer({ ...read, file, expected: 'a proof' });
-  const model = proofModel(read.model, options, file);
+  const model = await proofModel(context, read.model, options, file);
   const result = await checkProof(context, file, read, model, options.claim);
   if (result.kind === 'rejected') await saveResult(context, options, model, result.diagnostic);
   if (result.kind !== 'accepted') return faultAnswer(result);

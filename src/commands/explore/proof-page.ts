@@ -86,7 +86,8 @@ async function proofSubject(
   assertApplicable(options, 'proofFile');
   const read = await readProof(input);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
-  const result = await checkProof(context, name, read, proofModel(read.model, options, name));
+  const model = await proofModel(context, read.model, options, name);
+  const result = await checkProof(context, name, read, model);
   if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
   assertExpandable(result.verdict.model);
   const names = figureNames({

@@ -37,19 +37,25 @@ export interface ProofModelOptions {
  * The model given by the options, or else the one that the proof declares.
  * @throws CommandError if there is neither
  */
-export function proofModel(
+export async function proofModel(
+  context: Context,
   written: Model | undefined,
   { processes, faulty, rounds }: ProofModelOptions,
   source: string,
-): Model {
+): Promise<Model> {
   const [n, f] = [processes ?? written?.n, faulty ?? written?.f];
   if (n === undefined || f === undefined) {
     const message = 'the proof does not declare a model';
     const hint = 'pass -n and -f, for example -n 7 -f 5';
     throw new CommandError({ code: 'proof.no-model', at: undefined, message, hint }, source);
   }
-  // Giving n or f replaces the whole declared model, so the rounds then get their default.
-  const isAsWritten = processes === undefined && faulty === undefined;
-  const own = isAsWritten ? written?.rounds : undefined;
-  return modelOf({ processes: n, faulty: f, rounds: rounds ?? own });
+  // As for a chain, -f also asks for f rounds, so that a file cannot choose an easier question.
+  const own = faulty === undefined ? written?.rounds : undefined;
+  const model = modelOf({ processes: n, faulty: f, rounds: rounds ?? own });
+  if (rounds === undefined && written && ![written.f, model.rounds].includes(written.rounds))
+    await context.note(
+      `note: the proof states rounds=${written.rounds}, but -f ${f} selects rounds=${f}\n` +
+        `  hint: add -r ${written.rounds} to keep the proof's rounds\n`,
+    );
+  return model;
 }

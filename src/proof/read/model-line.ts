@@ -13,8 +13,8 @@ import type { ModelGrammar, ModelLine } from '../../support/input/header.js';
 
 /** What the caller knows about a chain's model. It supplies whatever the text lacks. */
 export interface SuppliedModel extends Partial<Model> {
-  /** Whether `n` replaces the one in the text. */
-  readonly overridesN?: boolean | undefined;
+  /** Whether `n` replaces the one in the text. With `if-valid`, only if the model stays valid. */
+  readonly overridesN?: boolean | 'if-valid' | undefined;
   /** The problem of a chain whose model states none. */
   readonly defaultProblem?: AgreementProblem | undefined;
 }
@@ -65,8 +65,12 @@ export function isPartial(line: ModelLine): boolean {
 
 /** A line that has n and f is a whole model, so its other fields then get their own defaults. */
 export function chainModel(line: ModelLine, supplied: SuppliedModel): Model {
-  const model = modelOfLine(line, isPartial(line) ? supplied : {});
-  return { ...model, ...(supplied.overridesN && { n: supplied.n! }), ...problemOfLine(line) };
+  const model = { ...modelOfLine(line, isPartial(line) ? supplied : {}), ...problemOfLine(line) };
+  if (!supplied.overridesN) return model;
+  const resized = { ...model, n: supplied.n! };
+  const keepsOwnN =
+    supplied.overridesN === 'if-valid' && modelFault(withDefaultProblem(resized, supplied));
+  return keepsOwnN ? model : resized;
 }
 
 export function modelOfLine(line: ModelLine, defaults: Partial<Model> = {}): Model {

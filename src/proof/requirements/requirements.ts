@@ -7,7 +7,7 @@ import {
   modelFault,
   type Path,
 } from '../../kernel/model/model.js';
-import type { Explanation } from '../../model/notation/explain-execution.js';
+import { type Explanation, explainModelFault } from '../../model/notation/explain-execution.js';
 import { briefExecution } from '../../model/notation/notation.js';
 import { problemFields } from '../../model/problem/describe.js';
 import { chainProblem } from '../../model/problem/problem.js';
@@ -179,7 +179,13 @@ export function explainRequirement(
         normalizeModel(fault.found),
         requiredOf(fault.found, requirements),
       ].map((it) => (key === 'problem' ? '' : `${key}=`) + withDefaults(it)[key]);
-      return { message: `this chain is for ${found}, but ${wanted} is required` };
+      const required = { ...fault.found, ...requirements.model };
+      const invalid = modelFault(required);
+      const reason = invalid && explainModelFault(invalid, required).message;
+      return {
+        message: `this chain is for ${found}, but ${wanted} is required`,
+        ...(reason && { hint: `require a valid model (${reason})` }),
+      };
     }
     case 'claim.start':
     case 'claim.end': {

@@ -70,7 +70,9 @@ export async function readStatements(
 ): Promise<{ readonly header: ChainHeader; readonly text: StatementText | Unreadable }> {
   const { reading } = input;
   const start = (header: ChainHeader): StatementReader => new StatementReader(header);
-  const grammar = new ChainGrammar<StatementText, StatementReader>(supplied, reading, start);
+  // The header may be valid only for its own n. It then keeps that n, and fails the requirement.
+  const known: SuppliedModel = { ...supplied, overridesN: supplied.overridesN && 'if-valid' };
+  const grammar = new ChainGrammar<StatementText, StatementReader>(known, reading, start);
   const text = await read(input, () => new TextReader(grammar, undefined, reading));
   return { header: grammar.body!.header, text };
 }
