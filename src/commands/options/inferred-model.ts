@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { type Failures, MAX_ROUNDS } from '../../kernel/model/model.js';
+import { type Failures, isWithin, MAX_ROUNDS, MAX_VALUES } from '../../kernel/model/model.js';
 import { failureFields } from '../../model/failures/adversary.js';
 import { FAILURES, failuresOf } from '../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../model/failures/omissions.js';
@@ -10,13 +10,14 @@ export type ExecutionModelOptions = Partial<Omit<AlgorithmModelOptions, 'process
 
 /**
  * Without `-f`, fills in the missing options with the smallest model that contains all the
- * executions. With `-f`, the usual defaults apply.
+ * executions. With `-f`, only the number of values is inferred.
  */
 export function inferredModel(
   executions: readonly Execution[],
   options: ExecutionModelOptions,
 ): Omit<AlgorithmModelOptions, 'processes'> {
-  if (options.faulty !== undefined) return { ...options, faulty: options.faulty };
+  const values = options.values ?? inferredValues(executions);
+  if (options.faulty !== undefined) return { ...options, faulty: options.faulty, values };
   const failures = options.failures ?? weakestFailures(executions);
   const used = executions.flatMap(({ crashes, omissions = [] }) => [...crashes, ...omissions]);
   const lastRound = used.reduce((last, { round }) => Math.max(last, round), 1);
@@ -29,8 +30,16 @@ export function inferredModel(
     faulty,
     failures,
     rounds: options.rounds ?? Math.min(lastRound, MAX_ROUNDS),
-    values: options.values ?? 1 + Math.max(1, ...executions.flatMap((it) => it.inputs)),
+    values,
   };
+}
+
+/** The smallest number of values that allows every input, as far as any model does. */
+export function inferredValues(executions: readonly Execution[]): number {
+  const inputs = executions
+    .flatMap((it) => it.inputs)
+    .filter((it) => isWithin(it, 0, MAX_VALUES - 1));
+  return 1 + Math.max(1, ...inputs);
 }
 
 function weakestFailures(executions: readonly Execution[]): Failures {

@@ -71,7 +71,7 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
   ],
   view: [
     ["'' -f 1", 'format.syntax'],
-    ['012 -f 1', 'execution.input-value'],
+    ['012 -f 1 --values 2', 'execution.input-value'],
     ['000 -f 1 -p 3', 'the processes are p0 to p2'],
     ['000 -f 9', 'model.faulty'],
   ],

@@ -13,6 +13,7 @@ import { needsShell } from '../../../commands/framework/host/host.js';
 import { readAsOneLine, STDIN } from '../../../commands/framework/input/input.js';
 import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import { parseArguments } from '../../../commands/options/execution.js';
+import { inferredValues } from '../../../commands/options/inferred-model.js';
 import {
   algorithmFailuresOption,
   faultyOption,
@@ -58,6 +59,7 @@ import {
 import { algorithmError, performIsolated, settingError } from './run-search.js';
 
 const HELP = `
+Without --values, the model has as many input values as the execution needs.
 The algorithm is not sandboxed: it runs with your permissions.
 
 Exit code: 0 if all properties hold, 1 if any is violated.
@@ -224,6 +226,7 @@ async function replay(
   const setting = {
     execution,
     ...settingFrom(options),
+    values: options.values ?? valuesFor(execution, options),
     ...detailsOf(options, execution),
     ...coins,
   };
@@ -252,6 +255,15 @@ async function replay(
         await context.note(UNUSED_COIN_NOTE);
       return result;
   }
+}
+
+/** The number of values, if the inputs need more than the default and the problem allows that. */
+function valuesFor(
+  execution: Execution,
+  { agreement = 1, question }: RunOptions,
+): number | undefined {
+  const values = inferredValues([execution]);
+  return values > agreement + 1 && question.problem.validity !== 'commit' ? values : undefined;
 }
 
 /** What the report or figure adds to the outcome. */

@@ -5,8 +5,8 @@ import type { TracedMessage, TracedRound } from '../../engine/runtime/simulator/
 
 /**
  * Prepares a trace for display. A message or state that has a more readable text (`shown` or
- * `shownState`) gets that text, with these names for its processes. Any other text is the
- * user's, and is kept as it is.
+ * `shownState`) gets that text, with these names for its processes. A decided value gets its name.
+ * Any other text is the user's, and is kept as it is.
  */
 export function shownTrace(rounds: readonly TracedRound[], names: Names): readonly TracedRound[] {
   const named = (text: Phrase | undefined) =>
@@ -18,11 +18,12 @@ export function shownTrace(rounds: readonly TracedRound[], names: Names): readon
     }));
   return rounds.map(({ round, steps }) => ({
     round,
-    steps: steps.map(({ sends, receives, state, shownState, statePhrase, ...rest }) => ({
+    steps: steps.map(({ sends, receives, state, shownState, statePhrase, decides, ...rest }) => ({
       ...rest,
       sends: messages(sends),
       receives: messages(receives),
       state: named(statePhrase) ?? shownState ?? state,
+      decides: names.values?.find((_, value) => String(value) === decides) ?? decides,
     })),
   }));
 }
