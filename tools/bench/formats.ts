@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -29,6 +29,8 @@ interface Usage {
 }
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+/** The default number of threads. Without --jobs, `check -n` would check lemmas, not every link. */
+const JOBS = String(Math.min(availableParallelism(), 8));
 const SAMEVIEW = [process.execPath, join(ROOT, 'bin/sameview.js')];
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -57,7 +59,10 @@ function compare(name: string): void {
     'generate NDJSON': [...SAMEVIEW, 'generate', ...options, '-o', NDJSON],
     'check text': [...SAMEVIEW, 'check', TEXT],
     'check NDJSON': [...SAMEVIEW, 'check', NDJSON],
-    ...(chain.inC && { 'check -n': [...SAMEVIEW, 'check', ...options], 'check.c': [C, NDJSON] }),
+    ...(chain.inC && {
+      'check -n': [...SAMEVIEW, 'check', ...options, '--jobs', JOBS],
+      'check.c': [C, NDJSON],
+    }),
   };
   const turns = Array.from(
     { length: Number(values.runs) },

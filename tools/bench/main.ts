@@ -16,6 +16,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   recovery: () => import('./recovery.js'),
   refute: () => import('./refute.js'),
   replication: () => import('./replication.js'),
+  sizes: () => import('./sizes.js'),
   sketch: () => import('./sketch.js'),
   trace: () => import('./replication-trace.js'),
 };

@@ -42,8 +42,8 @@ import { readResultFile } from './result-file.js';
  * another. It is saved with its `Origin`, which says what was checked, so that a check can resume.
  */
 
-/** A chain with more links than this takes from minutes to years to check. */
-const MANY_LINKS = 10n ** 9n;
+/** A chain with more links than this takes noticeably longer than its proof with lemmas. */
+export const MANY_LINKS = 10n ** 5n;
 
 /** Generates a chain, or a part of it, and checks every link on the way. */
 export async function checkGeneratedChain(
@@ -57,7 +57,7 @@ export async function checkGeneratedChain(
   const links = stretch.to - stretch.from;
   if (links > MANY_LINKS) {
     const { checkInstead } = await import('./long-chain.js');
-    const answer = await checkInstead(context, links, options);
+    const answer = await checkInstead(context, chain.model, links, options);
     if (answer) return answer;
   }
   const outcome =
