@@ -52,6 +52,8 @@ testMessages(
  * test/app/cli/formats.e2e.test.ts, and for gaps and equations test/commands/sketch.test.ts.
  */
 const ELSEWHERE: readonly Code[] = [
+  'claim.unproven',
+  'claim.late-deadline',
   'chain.not-connected',
   'claim.gap',
   'execution.not-equal',
