@@ -11,7 +11,7 @@ import { CommandError, usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { option, pathArgument } from './framework/declare/option.js';
-import { reportFields } from './framework/declare/result.js';
+import { type ResultOf, reportFields } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
 import { perform } from './framework/host/perform.js';
 import { type InspectOptions, inspectedExecutions, processIn } from './inspect/executions.js';
@@ -23,6 +23,20 @@ import { jsonOption } from './options/output.js';
 const HELP = `
 Without -f, the smallest model that contains the execution is used.
 `;
+
+const RECEIVED = reportFields(
+  'model',
+  ...['process', 'proposes', 'crash', 'omissions'].map((it) => `processes.${it}`),
+  ...['round', 'hears', 'misses', 'knows'].map((it) => `processes.rounds.${it}`),
+);
+
+const LEARNED = reportFields('processes.process', 'processes.rounds.learns');
+
+/** Stored scenarios compare `processes` as a whole, so `learns` is a fact of its own. */
+const RESULT: ResultOf = (answer) => ({
+  ...RECEIVED(answer),
+  learns: LEARNED(answer)?.['processes'],
+});
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Show every view in an execution with two crashes', "view '0100 p0@1-p3 p1@2'"],
@@ -53,11 +67,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
-    .action(
-      toAction(reportFields('model', 'processes'), (argument, name, options) =>
-        view(context, argument, name, options),
-      ),
-    );
+    .action(toAction(RESULT, (argument, name, options) => view(context, argument, name, options)));
 };
 
 interface ViewOptions extends InspectOptions {
