@@ -18,7 +18,7 @@ const MIN_FONT = 11;
  */
 export function recap(drawing: Block, words: Block, height: number): Block {
   const scale = Math.min(1, Math.max(MIN_SCALE, (height - words.height - GAP) / drawing.height));
-  const items = drawing.items.map((it) => scaled(it, scale));
+  const items = scaledItems(drawing.items, scale);
   const copy = { width: scale * drawing.width, height: scale * drawing.height, items };
   return stack([copy, words], GAP, 'centre');
 }
@@ -51,17 +51,21 @@ function textsIn(items: readonly Item[]): readonly TextItem[] {
   });
 }
 
+function scaledItems(items: readonly Item[], scale: number): readonly Item[] {
+  return items
+    .map((it) => scaled(it, scale))
+    .filter((it) => it.kind !== 'text' || it.size >= MIN_FONT);
+}
+
 function scaled(item: Item, scale: number): Item {
   const point = ({ x, y }: Point): Point => ({ x: scale * x, y: scale * y });
   if (item.kind === 'line') return { ...item, from: point(item.from), to: point(item.to) };
   const at = point(item.at);
   switch (item.kind) {
     case 'group':
-      return { ...item, at, items: item.items.map((it) => scaled(it, scale)) };
+      return { ...item, at, items: scaledItems(item.items, scale) };
     case 'text':
-      return scale * item.size >= MIN_FONT
-        ? { ...item, at, size: scale * item.size }
-        : { ...item, at, text: '' };
+      return { ...item, at, size: scale * item.size };
     case 'box': {
       const { width, height, corner } = item;
       return { ...item, at, width: scale * width, height: scale * height, corner: scale * corner };
