@@ -22,7 +22,7 @@ const FILES = [
 /** What an output has if, and only if, the file has that status. A proof has none of these. */
 const MARKS = {
   sketch: /sketch/i,
-  unfinished: /unfinished|not (?:prove )?the lower bound|valid so far/,
+  unfinished: /unfinished|(?<!sketch does )not (?:prove )?the lower bound|valid so far/,
   rejected: /rejected|invalid|no-witness|no witness/,
 };
 
@@ -74,7 +74,7 @@ describe.each(FILES)('a chain with the status %s, %j', (status, body) => {
     const edited = await checkSource({ file: 'a.chain', line: 'check a.chain', text }, signal);
     expect(statusIn(edited.verdict)).toBe(status);
     const found = await diagnose(text, 'chain', signal);
-    expect(statusIn(JSON.stringify(found))).toBe(status === 'unfinished' ? 'proof' : status);
+    expect(statusIn(JSON.stringify(found))).toBe(status);
   });
 });
 

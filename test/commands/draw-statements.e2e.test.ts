@@ -112,10 +112,10 @@ test('a strip marks the line of each witness, unless that is the question', asyn
     const { stdout } = await sameview(`draw alpha_j^1 -n 4 --no-legend --format tikz ${options}`);
     return [...stdout.matchAll(/\\path\[sv witness box.*?\] \(.*?,(.*?)\)/g)].map((it) => it[1]);
   };
-  // The witnesses are p0, p0 and p2, and each band has two halves.
+  // The witnesses are p0, p0 and p2.
   const rows = await bands('');
   const [first, last] = [rows[0], rows.at(-1)];
-  expect(rows).toEqual([first, first, first, first, last, last]);
+  expect(rows).toEqual([first, first, last]);
   expect(last).not.toBe(first);
   expect(await bands('--blank-witnesses')).toEqual([]);
 });

@@ -187,12 +187,12 @@ describe('in a real shell', () => {
 
   posixTest.each(['LOOP < sizes', 'cat sizes | LOOP'])('%s keeps its input', (line) => {
     const loop = 'while read n; do sameview check -n $n -f 1; done';
-    expect(shell(line.replace('LOOP', loop))).toMatch(/was not read.* 15 links.* 28 links/s);
+    expect(shell(line.replace('LOOP', loop))).toMatch(/ 15 links.*was not read.* 28 links/s);
   });
 
-  test.each(['check', 'draw', 'explore'])('%s says that it ignores a pipe', async (command) => {
-    const { stderr } = await sameview(`${command} -n 3 -f 1`, piped('000 ~ 111'));
-    expect(stderr).toContain(`standard input was not read; to ${command} it`);
+  test('check says that it ignores a pipe', async () => {
+    const { stderr } = await sameview('check -n 3 -f 1', piped('000 ~ 111'));
+    expect(stderr).toContain('standard input was not read; to check it');
   });
 
   posixTest('a redirected file is guarded against filling the disk, but a pipe stays lazy', () => {

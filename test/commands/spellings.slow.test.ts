@@ -39,7 +39,7 @@ const run = async (args: readonly string[], stdin = '') => {
   const { exit, stdout, stderr } = await sameview(args, { stdin });
   expect(exit, stderr).toBeLessThan(2);
   // Titles and commands repeat the execution in some spelling, so only the rest is compared.
-  return [exit, stdout.split('\n').filter((it) => !/1000 p|α|│ p0,p1/.test(it))];
+  return [exit, stdout.split('\n').filter((it) => !/^$|1000 p|α|│ p0,p1/.test(it))];
 };
 
 const CHAIN = `n=4 f=1\n1000 ~ 1000 p1@1-p3 ~ ${PLAIN}\n`;

@@ -40,11 +40,13 @@ test('every version that has recordings is listed as a release', () => {
 
 test('the scenarios that each release since 1.4.0 recorded still pass', () => {
   const report = replay('all', SCENARIOS).replace(/^ok .*\n/gm, '');
-  expect(report).toBe(`all as expected: ${SCENARIOS.length} scenarios\n`);
+  expect(report).toBe(`all as expected: ${SCENARIOS.length} scenarios, with 3 warnings\n`);
 });
 
 test('a recording of --all from 1.4.0 fails if one of its lines no longer has an error', () => {
   const scenario = JSON.parse(SCENARIOS.find((it) => it.includes('false-steps.chain --all'))!);
   scenario.expect.result.diagnostics.push({ code: 'link.no-witness', at: { line: 5 } });
-  expect(replay('changed', [JSON.stringify(scenario)])).toContain('/diagnostics/2 is missing');
+  expect(replay('changed', [JSON.stringify(scenario)])).toContain(
+    'item 3 of "diagnostics" is missing',
+  );
 });

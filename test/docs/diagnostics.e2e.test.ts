@@ -102,7 +102,11 @@ describe.each(PAGES)('the diagnostics page %s', (page) => {
       const [example, fixed] = commandsOf(text);
       return fixed ?? (text.includes('```diff') ? example : undefined);
     });
-    const hasCode = ({ text }: Section) => Object.keys(CODES).some((it) => text.includes(`${it}:`));
+    // Most examples are too small to prove the bound, so that warning counts only in its section.
+    const hasCode = ({ code, text }: Section) =>
+      Object.keys(CODES).some(
+        (it) => text.includes(`${it}:`) && (it !== 'claim.unproven' || it === code),
+      );
     expect(outputs.map(({ text }) => text).join('')).toMatch(/\w/);
     expect(outputs.filter(hasCode)).toEqual([]);
   });

@@ -11,6 +11,8 @@ const OUR_BUG = 70;
 const COMMAND = `sameview(?: ${WORD})*`;
 const PIPELINE = new RegExp(`^${COMMAND}(?: \\| ${COMMAND})*(?=$|; | \\| | && | >/dev/null$)`);
 
+const WARNING = /^(?:\S+ )?warning: \w+\.[\w-]+:.*\n(?: .*\n)*/gm;
+
 /**
  * What a line of a shell prints, standard error included. The commands of ours that it begins with
  * run in this process, since most of them take less time than the start of a program. A shell does
@@ -26,9 +28,12 @@ export async function printed(command: string, folder: string): Promise<string> 
   if (start === undefined) return bash(line, folder);
   const { exit, stdout, stderr } = await pipeline(commandsOf(start), folder);
   const rest = line.slice(start.length);
-  if (rest === '' && exit < OUR_BUG) return stderr + stdout;
+  // A terminal shows notes before the output, and warnings after it.
+  const notes = stderr.replace(WARNING, '');
+  const warnings = stderr.match(WARNING)?.join('') ?? '';
+  if (rest === '' && exit < OUR_BUG) return notes + stdout + warnings;
   if (rest === ' >/dev/null' && exit < OUR_BUG) return stderr;
-  return stderr + (await bash(`{ cat; (exit ${exit}); }${rest}`, folder, stdout));
+  return notes + (await bash(`{ cat; (exit ${exit}); }${rest}`, folder, stdout)) + warnings;
 }
 
 async function bash(command: string, cwd: string, input = ''): Promise<string> {

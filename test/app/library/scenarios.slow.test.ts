@@ -90,9 +90,10 @@ test('generate agrees with its command', async () => {
 
 test('check agrees with its command', async () => {
   for await (const { texts, options, result, scenario } of casesOf('check', 1)) {
-    const { file: _file, source: _source, diagnostics, ...report } = result.data!;
+    const { file: _file, source: _source, diagnostics, warnings = [], ...report } = result.data!;
     expect(await library.check(texts[0]!, options), scenario).toMatchObject({
       ...report,
+      warnings: (warnings as Diagnostic[]).map(({ code }) => ({ code })),
       diagnostics: (diagnostics as Diagnostic[]).map(({ code }) => ({ code })),
     });
   }

@@ -13,6 +13,9 @@ const pairs = smallVariant.chain((it) =>
 law([pairs], { numRuns: draws(1600) })(
   'the words for an invalid link never argue that its change stays hidden',
   (pair) => {
-    expect(noticingText(linkReason(compare(...pair)), {})).not.toMatch(/Only|, but/);
+    const reason = linkReason(compare(...pair));
+    const text = noticingText(reason, {});
+    if (reason.informed.length > 0) expect(text).toMatch(/\w\.$/);
+    expect(text).not.toMatch(/Only|, but/);
   },
 );
