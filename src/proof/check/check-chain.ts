@@ -1,11 +1,12 @@
 import { openInput, type TextSource } from '../../support/input/input.js';
+import { LINE_FEED } from '../../support/input/lines.js';
 import { Reading } from '../../support/input/reading.js';
 import { explainFault } from '../faults/explain-fault.js';
 import { faultyChain } from '../faults/faults.js';
-import { type ChainPreview, lookAhead } from '../read/look-ahead.js';
+import { type ChainPreview, lookAhead, MAX_LINES_IN_PIECES } from '../read/look-ahead.js';
 import type { ChainHeader } from '../read/step.js';
 import { RequirementCheck } from '../requirements/requirement-check.js';
-import { settleQuestion, suppliedModel } from '../requirements/requirements.js';
+import { claimOf, settleQuestion, suppliedModel } from '../requirements/requirements.js';
 import type { CheckedChain } from './checked-chain.js';
 import { GapList } from './gaps.js';
 import { KeptSteps } from './kept-steps.js';
@@ -27,11 +28,14 @@ export async function checkChain(
   const asWritten = withOwnSize(asked);
   const preview = await lookAhead(await openInput(source), suppliedModel(asWritten));
   const options = (await canBeResized(preview, asked)) ? asked : asWritten;
+  const { reading } = preview.input;
+  const isInPieces = await isProofInPieces(preview, options);
+  if (isInPieces) reading.note(preview.secondPieceAt!, IN_PIECES);
+  const hasStatements = preview.hasStatements || isInPieces;
 
   // 2. Either kind gives a header and steps, each of which goes through the parts below.
-  const read = await readAndCheck(preview, options, startCheck);
+  const read = await readAndCheck({ ...preview, hasStatements }, options, startCheck);
 
-  const { reading } = preview.input;
   for (const guess of read.check?.parts.gaps.guesses.values() ?? []) reading.guess(guess);
   // 3. The gaps were only collected so far. Each is now found to be true, false or undecided.
   const gaps = await decideGapsOf(read, options);
@@ -73,6 +77,30 @@ async function canBeResized(
   if (read.faults.isEmpty) return true;
   const [fault] = faultyChain(read, model, read.first, false).faults;
   return explainFault(fault, model, requirements, 'few').code !== 'execution.inputs-length';
+}
+
+const IN_PIECES =
+  'this line does not continue the chain, so the file was read as separate statements';
+
+/**
+ * Whether a short plain chain whose pieces do not join proves what was asked if they are read as
+ * statements. Anything less keeps its error, because a mistyped execution also breaks a chain.
+ */
+async function isProofInPieces(
+  preview: ChainPreview,
+  options: ChainCheckOptions,
+): Promise<boolean> {
+  const { hasStatements, secondPieceAt, whole } = preview;
+  if (hasStatements || !secondPieceAt || !whole) return false;
+  const lines = 1 + whole.subarray(0, -1).filter((it) => it === LINE_FEED).length;
+  if (lines > MAX_LINES_IN_PIECES) return false;
+  const input = await openInput(whole, preview.input.reading.withoutNotes());
+  const trial = { ...options, all: false, keep: undefined };
+  const asStatements = { input, whole, hasStatements: true };
+  const { check, faults, verdict } = await readAndCheck(asStatements, trial, startCheck);
+  if (!check || !verdict || !faults.isEmpty || check.parts.gaps.gaps.length > 0) return false;
+  const { from, to } = check.parts.requirements.required;
+  return Boolean(from && to) || claimOf(verdict.model, verdict.start, verdict.end) === 'bound';
 }
 
 /** Whether every step of a text would hold if its processes were numbered from p1. */

@@ -32,7 +32,7 @@ export interface ChainContents {
   readonly gaps: readonly DecidedGap[];
   /** Undefined only if the model is. */
   readonly definitions: Definitions | undefined;
-  /** Set if the text has definitions or variables. */
+  /** Set if the text has definitions or variables, or is a proof in pieces. */
   readonly statements: StatementsSummary | undefined;
 }
 

@@ -1,5 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { GrowingBuffer } from '../../support/input/bytes.js';
+import type { Position } from '../../support/input/diagnostic.js';
 import { Input } from '../../support/input/input.js';
 import { Reading } from '../../support/input/reading.js';
 import type { SuppliedModel } from './model-line.js';
@@ -14,12 +15,17 @@ const MAX_BYTES = 4 << 20;
 /** A text with more syntax errors than this is hardly a chain, and each takes time to explain. */
 const MAX_ERRORS = 20;
 
+/** The maximum number of lines of a plain chain whose pieces are tried as statements. */
+export const MAX_LINES_IN_PIECES = 1000;
+
 /** What the start of a chain shows. */
 export interface ChainPreview {
   /** Replaces the input that was looked into, and starts where that one did. */
   readonly input: Input;
   /** Whether a definition or a variable occurs in the first steps. */
   readonly hasStatements: boolean;
+  /** The first place at which a line does not continue the chain above it. */
+  readonly secondPieceAt?: Position | undefined;
   /** The stated model. It is missing for JSON and plain links, whose size is fixed anyway. */
   readonly model?: Model | undefined;
   /** The text, if it is so short that all of it has been seen. It can be read again. */
@@ -62,6 +68,7 @@ export async function lookAhead(given: Input, supplied: SuppliedModel): Promise<
     input: reopened(),
     model,
     hasStatements: preview.hasStatements,
+    secondPieceAt: preview.secondPieceAt,
     whole: chunk ? undefined : seen.bytes,
   };
 }
@@ -83,11 +90,17 @@ async function readPlainStart(
 class Preview implements StepConsumer {
   readonly labels = 'none';
   hasStatements = false;
+  secondPieceAt: Position | undefined;
   #steps = 0;
+  #pieces = 0;
   #errors = 0;
 
   take(step: ReadStep | Unreadable): boolean {
     if (step.kind === 'step') return step.sign === '=' || ++this.#steps < FIRST_STEPS;
+    if (step.startsPiece) {
+      this.secondPieceAt ??= step.diagnostic.at;
+      if (++this.#pieces <= MAX_LINES_IN_PIECES) return true;
+    }
     this.hasStatements = step.isStatement === true;
     return !this.hasStatements && ++this.#errors <= MAX_ERRORS;
   }

@@ -54,7 +54,8 @@ function* parseTerms(line: TextLine, context: LineContext): Generator<ParsedTerm
     const fault =
       count === context.count &&
       startFault(term, line, { ...context, needsNoSign: needsNoSign(value, isLast, context) });
-    if (fault) return yield fault;
+    const mayStartPiece = count > 0 && value.kind !== 'invalid';
+    if (fault) return yield mayStartPiece ? { ...fault, startsPiece: true } : fault;
     if (value.kind === 'invalid')
       return yield notationFault(value.fault, term, line, { ...context, count });
     const witness = term.witness === undefined ? undefined : new IndexSum(term.witness);

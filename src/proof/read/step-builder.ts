@@ -269,7 +269,7 @@ export class StepBuilder {
       return name === notation ? name : `${name} (${notation})`;
     };
     const { sign } = text.term;
-    return invalid(
+    const error = invalid(
       sign ? 'execution.not-equal' : 'format.syntax',
       text.locate([]),
       `${described(last.execution, last.text)} and ${described(text.execution, text)} ` +
@@ -278,6 +278,7 @@ export class StepBuilder {
         ? 'write ~ for a link, or ≈ for a chain of links'
         : 'start the line with ~ or ≈, or with the execution that the previous line ends with',
     );
+    return sign ? error : { ...error, startsPiece: true };
   }
 
   #notation(execution: Execution): string {

@@ -60,6 +60,8 @@ export interface Unreadable extends Invalid {
   readonly cause?: InvalidExecution;
   /** Set for a definition, a variable or an unknown name in a plain chain. */
   readonly isStatement?: true;
+  /** Set for an execution that starts a line, but does not continue the plain chain above it. */
+  readonly startsPiece?: true;
 }
 
 /** A syntactically correct execution that the parser rejects. The first execution has index 0. */
