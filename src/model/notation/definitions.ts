@@ -181,6 +181,13 @@ export class Definitions implements PatternContext {
     return regionAmong(this.#regions.get(key)!, indicesOf(name));
   }
 
+  /** Whether a name stands for a member that the definition `all[order]` gives. */
+  isGivenBy(order: number, name: NamePattern, values: IndexValues): boolean {
+    const existsAmong = (visible: number): boolean =>
+      this.#member(visible, name, values, 0).kind === 'existing';
+    return existsAmong(order + 1) && !existsAmong(order);
+  }
+
   member(name: NamePattern, values: IndexValues, at: number): PatternInstance {
     return this.#member(this.all.length, name, values, at);
   }

@@ -12,7 +12,7 @@ import {
   type PathChain,
   type PathRequest,
 } from '../statements/find-path.js';
-import { FileGuesses } from '../statements/guesses/guesses.js';
+import { FileGuesses, recordCausesOf } from '../statements/guesses/guesses.js';
 import { breakOffText } from '../statements/missing-link.js';
 import type { StatementText } from '../statements/read-statements.js';
 import { chainInOrder, passChain, type StatedChain } from '../statements/stated-chain.js';
@@ -54,8 +54,10 @@ export function* checkStatements(
   const connector = new Connector(model);
   const trials = new StatementTrials(text.definitions, reading, connector);
   const written = yield* instancesOf(text, trials);
-  if ('kind' in written)
+  if ('kind' in written) {
+    yield* recordCausesOf(written, text, trials);
     return { check, findings: check.finish(written), statements: NONE, connector };
+  }
   const guesses = new FileGuesses(written, trials);
   yield* guesses.recordHiddenClaims();
   const { allowsGaps } = check.parts.gaps;

@@ -10,6 +10,7 @@ import { type FastPath, TextReader } from '../../support/input/text-reader.js';
 import type { ChainReader, LinkSyntax, StepsRequest } from './chain-reader.js';
 import { LabelReader } from './labels.js';
 import { parseLine } from './parse-line.js';
+import { SkippingLists } from './skipping-lists.js';
 import { pass, type ReadResult, type StepConsumer, type Unreadable } from './step.js';
 import { type EllipsisRule, StepBuilder } from './step-builder.js';
 import { locateIn } from './step-text.js';
@@ -58,6 +59,7 @@ class PlainChain<Consumer extends StepConsumer>
   readonly fastPath = this;
   readonly #labels: LabelReader;
   readonly #builder: StepBuilder;
+  readonly #lists: SkippingLists;
   /** Created at the first execution, because it reads only links. */
   #scanner: TextScanner | undefined;
   /** The line that was scanned last, which is in `bytes` only until the next chunk arrives. */
@@ -73,6 +75,7 @@ class PlainChain<Consumer extends StepConsumer>
     this.#labels = new LabelReader(consumer);
     const rule: EllipsisRule = (ellipsis) => ellipsis.obstacle(test()) ?? true;
     this.#builder = new StepBuilder(definitions, reading, this.#labels, rule);
+    this.#lists = new SkippingLists(reading);
   }
 
   get count(): number {
@@ -87,6 +90,7 @@ class PlainChain<Consumer extends StepConsumer>
     if ('kind' in line) return pass(this.#builder.unreadable(line), this.consumer);
     for (const term of line) {
       this.#scanner ??= new TextScanner(this.definitions.model.n, this.definitions.first);
+      this.#lists.add(term);
       for (const step of this.#builder.build(term)) {
         const stop = pass(step, this.consumer);
         if (stop) return stop;
@@ -126,7 +130,7 @@ class PlainChain<Consumer extends StepConsumer>
   }
 
   canTake(line: number): boolean {
-    return line < this.textFrom && !this.#builder.isInEllipsis;
+    return line < this.textFrom && !this.#builder.isInEllipsis && !this.#lists.needsNextTerm;
   }
 
   take(bytes: Uint8Array, end: number, line: number): ReadResult | undefined {

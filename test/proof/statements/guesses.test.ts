@@ -19,6 +19,10 @@ test.each([
   ['α^i ~ α_j^i for j < n\n~ α_{j+1}^i for j < n-1', 2, /line 3 was applied to line 2 too .* j=3/],
   ['α^i ~ α_j^i ~ α_{j+1}^i for 0 ≤ j < n', 2, /names was skipped .* j=3/],
   [`${MESSAGES}\n\nα_j^i ~ β_j^i for all i, j ≥ 1`, 5, /applied to i too .* chain lacks/],
+  ['α_j^i ~p0 β_j^i for all i and j = n-1', 2, /applied to i too .* false for j=3, i=0/],
+  ['α^m ~ α^m p_k@1- for all k and m = 0, …, n', 2, /applied to k too .* would hold/],
+  ['α_3^k ~p_q β_3^k for all k and q ≠ k', 2, /applied to k too .* would hold/],
+  ['A_{i,j} := α_j^i for all i and j ≥ 1\nA_{i,1} ~ α^i', 2, /applied to i too/],
   ['β_{j-1}^0 ~ β_k^0 for j = k, …, 1', 2, /from k to 1 .* counting up/],
   ['A_j := 0^n p0@1-p_j..p_1\nA_j ~ 0^n', 3, /from j to 1 .* counting up .* false for j=3/],
   ['C := 0^n\nC p2@1 = C p2@1:p_1,…,p_0', 3, /read as empty/],
@@ -41,6 +45,9 @@ test.each([
   `${MESSAGES}\nα_j^i ~ β_j^i ∀i, ∀j ≥ 1`,
   'α^i ≈ α_1^i ≈ … ≈ α_{n-1}^i ≈ β_{n-1}^i ≈ … ≈ α^{i+1}',
   'α^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ α^{i+1}',
+  `${PROOF} for all i\nα_j^i ≈ α^i for all i and j = n-1`,
+  `${PROOF}\nA_j = α_j^0 for j ≥ 1\nA_0 = 0000\nA_j ~ A_{j+1}`,
+  `${PROOF}\nA_{k,0} = α^k\nA_{k,1} = α_1^k`,
   `${PROOF}\n0^n p1@1:p0,p2,…,p_j ≈ 0^n`,
 ])('%j is a proof without a guess', async (text) => {
   expect(await guessesIn(text)).toEqual({ status: 'proof', guesses: [] });
@@ -67,6 +74,12 @@ describe('the grade', () => {
     `${BORROWING}\n\nα^i ~ α^{i+1}`,
   ])('of %j is a final 0', async (text) => {
     expect((await gradeOf(text)).status).toBe('wrong');
+  });
+
+  test('stays open for a doubtful list in a plain chain only if its links fail', async () => {
+    const text = 'n=6 f=1\n000000 p0@1:p1,p3,…,p5\n\n~p4 000000 p0@1:p1,p3\n';
+    expect((await gradeOf(text, {})).status).toBe('open');
+    expect((await gradeOf(`${text}~ 111111`, {})).status).toBe('wrong');
   });
 
   test('stays open if an ellipsis between the same inputs was read as a gap', async () => {

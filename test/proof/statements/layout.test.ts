@@ -3,7 +3,15 @@ import { expect, test } from 'vitest';
 import { draws, law } from '../../law.js';
 import { judged } from '../../oracle/statements.js';
 import { gradeOf, guessesIn } from './guessed.js';
-import { forOracle, laidOut, type Meant, meaning, styles } from './layouts.js';
+import {
+  equationBeyondFamily,
+  everySecondProcess,
+  forOracle,
+  laidOut,
+  type Meant,
+  meaning,
+  styles,
+} from './layouts.js';
 
 const SETTING = { n: 4, f: 1, rounds: 1, first: 0, largest: 5 };
 const options = { numRuns: draws(400) };
@@ -56,5 +64,22 @@ law([fc.noBias(meaning).filter(isProof)], options)(
   async (statements) => {
     const text = statements.map(forOracle).join('\n');
     expect(await guessesIn(text), text).toEqual({ status: 'proof', guesses: [] });
+  },
+);
+
+law([everySecondProcess, fc.constantFrom('', '\nX := 0^n')], { numRuns: draws(60) })(
+  'a list of every second process gets one note, with or without statements',
+  async (execution, definition) => {
+    const { guesses } = await guessesIn(`n=8 f=1\n0^n ≈ ${execution}${definition}`);
+    const notes = guesses.filter((it) => it.assumed.includes('steps of one'));
+    expect(notes).toMatchObject([{ at: { line: 2 } }]);
+  },
+);
+
+law([equationBeyondFamily], { numRuns: draws(60) })(
+  'an equation beyond the end of a family gets a note',
+  async (text) => {
+    const expected = { status: 'unfinished', guesses: [{ at: { line: 4 } }] };
+    expect(await guessesIn(text)).toMatchObject(expected);
   },
 );

@@ -57,6 +57,8 @@ const LISTS = [
   'j ≥ A and j < B+1',
   'all i, for all j ≥ A, j ≤ B',
   'j = A, …, B',
+  'all i and j = A, …, B',
+  'all i, j ≥ A, j ≤ B',
   'j = A..B',
   'j = A to B',
   'j ∈ {A, A+1, …, B}',
@@ -110,8 +112,29 @@ function blockText(block: readonly Meant[], { separator, place, list }: Styles[n
   const { range } = block[0]!;
   const chains = block.map((it) => it.chain);
   if (range === undefined) return separator + chains.join('\n');
-  const form = range[0] === range[1] && list.includes('…') ? 'j = A' : list;
+  const form = range[0] === range[1] && list.includes('…') ? list.replace(/j .*/, 'j = A') : list;
   const clause = form.replaceAll('A', range[0]).replaceAll('B', range[1]);
   const lines = chains.join(place.includes('  S') ? '\n  ' : '\n');
   return separator + place.replace('C', clause).replace('S', lines);
 }
+
+/** An execution for n=8 that lists every second process. */
+export const everySecondProcess = fc
+  .tuple(
+    fc.constantFrom('0^n', '00000000', 'α^0'),
+    fc.constantFrom(':', '-'),
+    fc.constantFrom('p1,p3,…,p7', 'p_2,p_4,…,p_{n-2}', 'p1,p3,p5,…,p7', 'p7,p5,…,p1'),
+    fc.constantFrom('…', '...', '\\dots'),
+  )
+  .map(([inputs, sign, list, dots]) => `${inputs} p0@1${sign}${list.replace('…', dots)}`);
+
+/** Three lines, of which the last is an equation about a member that the family lacks. */
+export const equationBeyondFamily = fc
+  .tuple(
+    fc.constantFrom(':=', '='),
+    fc.constantFrom('', ' for j < n', ' for j = 0, …, n-1'),
+    fc.constantFrom('A_{k,n} = α^{k+1}', 'α^{k+1} = A_{k,n}', 'A_{0,4} = 1111', 'A_{n,0} = α^0'),
+  )
+  .map(([sign, clause, equation]) =>
+    [`A_{k,j} ${sign} α_j^k${clause}`, 'A_{k,j-1} ~ A_{k,j} for 1 ≤ j < n', equation].join('\n'),
+  );

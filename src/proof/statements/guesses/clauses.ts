@@ -48,18 +48,25 @@ function reversed(clause: readonly ClauseCondition[]): readonly ClauseCondition[
   );
 }
 
-/** In `for all i, j ≥ 1`, the bound may be meant for j alone. */
+/**
+ * In `for all i, j ≥ 1`, the bound may be meant for j alone. In `for all k and i, j ≥ 1`, it may
+ * also be meant for i and j.
+ */
 export function withoutSharedBound(statement: ChainStatement): readonly AlternativeReading[] {
   const all = [...statement.conditions, ...statement.inherited];
-  const { sharedWith: variable, line } = all.find((it) => it.sharedWith) ?? {};
-  if (variable === undefined) return [];
-  return [
-    {
-      statement: { ...statement, conditions: [], inherited: all.filter((it) => !it.sharedWith) },
-      assumed: `the condition on line ${line} was applied to ${variable} too`,
-      remedy: `leave ${variable} out of the clause if it takes all values`,
-    },
-  ];
+  const shared = all.filter((it) => it.sharedWith);
+  const variables = [...new Set(shared.map((it) => it.sharedWith))];
+  return variables.map((_, i) => {
+    const freed = variables.slice(0, i + 1);
+    const inherited = all.filter((it) => !freed.includes(it.sharedWith));
+    return {
+      statement: { ...statement, conditions: [], inherited },
+      assumed: `the condition on line ${shared[0]!.line} was applied to ${freed.join(' and ')} too`,
+      remedy: 'give each variable its own condition, or leave it out if it takes all values',
+      mayBeFalse: true,
+      mayRescue: true,
+    };
+  });
 }
 
 /**

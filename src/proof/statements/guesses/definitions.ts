@@ -12,11 +12,14 @@ import { narrows, OWN_LINE, withOwnClauses } from '../clause-scope.js';
 import type { StatementText } from '../read-statements.js';
 import { type ChainStatement, firstLineOf, guessAbout } from '../statement.js';
 import { forValues, type StatementTrials } from '../trials.js';
+import { withoutSharedBound } from './clauses.js';
 import { touchingUsers } from './dependents.js';
 
 /* Guesses about what a file defines. */
 
 type Doubt = Pick<ReadingGuess, 'assumed' | 'remedy'>;
+
+const DEFINE_OR_CORRECT = 'write := to define a name, or correct the equation';
 
 /** Checks the definitions and equations of a file, with a single call to `record`. */
 export class DefinitionGuesses {
@@ -55,7 +58,9 @@ export class DefinitionGuesses {
     return (
       this.#cappedOverlap(definition) ??
       (yield* this.#definingEquation(definition, statement)) ??
-      (yield* this.#borrowedClause(statement))
+      (yield* this.#beyondFamily(definition, statement)) ??
+      (yield* this.#borrowedClause(statement)) ??
+      (yield* this.#sharedBound(statement))
     );
   }
 
@@ -97,8 +102,60 @@ export class DefinitionGuesses {
       assumed:
         `the = on line ${line} was read as a definition of ${formatName(name)}, ` +
         `which ${which}`,
-      remedy: 'write := to define a name, or correct the equation',
+      remedy: DEFINE_OR_CORRECT,
     };
+  }
+
+  /**
+   * An = beyond the end of a family adds a member, but may be a claim whose index is off by one:
+   *
+   *     A_j := α_j^0
+   *     A_n = α^1
+   *
+   * If the family has a clause and the file uses the new member, this is a definition by cases.
+   */
+  *#beyondFamily(definition: Definition, { terms }: ChainStatement): Work<Doubt | undefined> {
+    if (terms.some((it) => it.sign === ':=')) return undefined;
+    const { name, line } = definition;
+    const { all } = this.text.definitions;
+    const order = all.indexOf(definition);
+    const general = all.slice(0, order).find((it) => covers(it.name, name));
+    if (general === undefined) return undefined;
+    if (general.conditions.length > 0 && (yield* this.#isUsed(order))) return undefined;
+    return {
+      assumed:
+        `the = on line ${line} was read as a definition and was not checked, because ` +
+        `${formatName(name)} is outside the family that line ${general.line} defines`,
+      remedy: DEFINE_OR_CORRECT,
+    };
+  }
+
+  /** Whether some instance has a member that the definition with this number gives. */
+  *#isUsed(order: number): Work<boolean> {
+    const { definitions, groups } = this.text;
+    const family = familyOf(definitions.all[order]!.name);
+    for (const statement of groups.flat()) {
+      const names = namesIn(statement).filter(
+        (it) => familyOf(it) === family && it !== statement.definition?.name,
+      );
+      if (names.length === 0) continue;
+      const avoidsIt = conditionOn(statement.variables, (values) =>
+        names.every((it) => !definitions.isGivenBy(order, it, values)),
+      );
+      if (yield* narrows([avoidsIt], statement, this.trials)) return true;
+    }
+    return false;
+  }
+
+  /** `A_{i,j} := α_j^i for all i and j ≥ 1` has no members for i=0, so statements skip them. */
+  *#sharedBound(statement: ChainStatement): Work<Doubt | undefined> {
+    const { definition, conditions } = statement;
+    if (definition === undefined) return undefined;
+    for (const other of withoutSharedBound(statement)) {
+      const members = { ...other.statement, patterns: [definition.body] };
+      if (yield* narrows(conditions, members, this.trials)) return other;
+    }
+    return undefined;
   }
 
   /** A definition keeps a clause that may be the heading of the statement below it. */
@@ -154,6 +211,15 @@ export class DefinitionGuesses {
 
 function namesIn({ patterns }: ChainStatement): readonly NamePattern[] {
   return patterns.flatMap((it) => (it?.start.kind === 'name' ? it.start : []));
+}
+
+/** Whether a name has the form of a more general one, as A_{k,n} has that of A_{k,j}. */
+function covers(general: NamePattern, name: NamePattern): boolean {
+  if (familyOf(general) !== familyOf(name)) return false;
+  const indices = indicesOf(name);
+  return indicesOf(general).every(
+    (it, i) => it.variables.length > 0 || it.text === indices[i]!.text,
+  );
 }
 
 /** Whether each index of a name is a variable. */

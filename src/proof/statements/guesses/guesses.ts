@@ -1,9 +1,11 @@
+import type { Invalid } from '../../../support/input/diagnostic.js';
 import type { ReadingGuess } from '../../../support/input/reading.js';
 import type { Work } from '../../../support/work.js';
 import type { ChainRequirements } from '../../requirements/requirements.js';
 import type { FileInstances } from '../file-instances.js';
 import { linksSuffice } from '../find-path.js';
 import type { InstanceList } from '../instances.js';
+import type { StatementText } from '../read-statements.js';
 import { checkInstances } from '../stated-links.js';
 import { type ChainStatement, firstLineOf, guessAbout } from '../statement.js';
 import { forValues, type HoldingStatement, type StatementTrials } from '../trials.js';
@@ -110,9 +112,29 @@ export class FileGuesses {
     );
   }
 
-  #record({ actual, assumed, remedy }: Doubt, otherwise: string): void {
-    this.trials.reading.guess(guessAbout(actual, `${assumed} (otherwise ${otherwise})`, remedy));
+  #record(doubt: Doubt, otherwise: string): void {
+    this.trials.reading.guess(guessFrom(doubt, otherwise));
   }
+}
+
+/** Records the guesses that may leave a statement with no instance, as in `for all k and q ≠ k`. */
+export function* recordCausesOf(
+  error: Invalid,
+  text: StatementText,
+  trials: StatementTrials,
+): Work<void> {
+  if (error.diagnostic.code === 'chain.too-large') return;
+  for (const actual of text.groups.flat())
+    for (const other of withoutSharedBound(actual)) {
+      if ((yield* trials.of(actual)).verdict !== 'no instance') break;
+      if ((yield* trials.of(other.statement)).verdict === 'holds')
+        trials.reading.guess(guessFrom({ ...other, actual }, 'the statement would hold'));
+    }
+  yield* new DefinitionGuesses(text, trials).record();
+}
+
+function guessFrom({ actual, assumed, remedy }: Doubt, otherwise: string): ReadingGuess {
+  return guessAbout(actual, `${assumed} (otherwise ${otherwise})`, remedy);
 }
 
 function capGuesses({ statement, capped }: InstanceList): readonly ReadingGuess[] {

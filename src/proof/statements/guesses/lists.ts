@@ -1,20 +1,16 @@
 import { amongRanges, conditionOn } from '../../../model/notation/clause.js';
 import { Definitions } from '../../../model/notation/definitions.js';
 import { modelValues, variablesOf } from '../../../model/notation/index-expression.js';
-import type {
-  ExecutionPattern,
-  FailureTemplate,
-  IndexRange,
-} from '../../../model/notation/pattern.js';
+import type { ExecutionPattern, IndexRange } from '../../../model/notation/pattern.js';
 import {
   ascending,
-  constantDifference,
   intersection,
   isEmpty,
   plus,
   substituted,
 } from '../../../model/notation/region.js';
 import type { ReadingGuess } from '../../../support/input/reading.js';
+import { hasSkippingList, stepsOfOne } from '../../read/skipping-lists.js';
 import type { StatementText } from '../read-statements.js';
 import { mayBeEmpty, withReversed } from '../reversed-lists.js';
 import { type ChainStatement, firstLineOf, guessAbout, withPatterns } from '../statement.js';
@@ -104,31 +100,12 @@ function doubtfulRanges(
   ]);
 }
 
-/**
- * A list of processes goes in steps of one. That is a guess in the first of these lines, but not in
- * the second, which only skips the sender:
- *
- *     0^n p0@1:p1,p3,…,p_j
- *     0^n p2@1:p1,p3,…,p_j
- */
+/** The guesses for lists such as `p1,p3,…,p_j`, which are read in steps of one. */
 export function* stepGuesses(text: StatementText): Generator<ReadingGuess> {
   for (const statement of text.groups.flat()) {
-    const pattern = statement.patterns.find((it) => it?.failures.some(skipsProcess));
+    const pattern = statement.patterns.find(hasSkippingList);
     if (pattern === undefined) continue;
-    const assumed =
-      `a list on line ${firstLineOf(statement)} starts by skipping a process, but its ellipsis ` +
-      'was read in steps of one';
-    const guess = guessAbout(statement, assumed, 'write .. for such a range, or list each process');
-    yield touchingUsers(guess, (it) => it === pattern, text);
+    const { assumed, remedy } = stepsOfOne(firstLineOf(statement));
+    yield touchingUsers(guessAbout(statement, assumed, remedy), (it) => it === pattern, text);
   }
-}
-
-function skipsProcess({ process, listed }: FailureTemplate): boolean {
-  return listed.some(({ from, to, isReversed, skipsFrom }) => {
-    if (skipsFrom === undefined) return false;
-    const [before, after] = [skipsFrom, isReversed ? to! : from].map(
-      (it) => constantDifference(it.sum, process.sum) ?? 0,
-    );
-    return before! * after! !== -1;
-  });
 }
