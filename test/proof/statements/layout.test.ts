@@ -35,6 +35,13 @@ test('a proof stays open if its clause is misplaced and also counts down', async
   expect((await gradeOf(text)).status).toBe('open');
 });
 
+test.each([
+  'α_{j-1}^i ~ α_j^i\nfor all i, j ≥ n-1\n  α_j^i ≈ β_j^i\nβ_{j-1}^i ~ β_j^i',
+  'α_{j-1}^i ~ α_j^i\nβ_{j-1}^i ~ β_j^i for all i, j ≥ 1\n\nfor j = n-1\n\nα_j^i ≈ β_j^i',
+])('%j stays open for its misplaced clause and its shared bound', async (text) => {
+  expect((await gradeOf(text)).status).toBe('open');
+});
+
 test.each(['0, …, 1', '0, 1'])('the list %s of a neighbour excuses nothing', async (list) => {
   const text = `α_{j-2}^i ~ β_j^i\nα_j^i ~ α_{j+1}^i for j = ${list}`;
   expect((await gradeOf(text)).status).toBe('wrong');

@@ -133,7 +133,7 @@ export const equationBeyondFamily = fc
   .tuple(
     fc.constantFrom(':=', '='),
     fc.constantFrom('', ' for j < n', ' for j = 0, …, n-1'),
-    fc.constantFrom('A_{k,n} = α^{k+1}', 'α^{k+1} = A_{k,n}', 'A_{0,4} = 1111', 'A_{n,0} = α^0'),
+    fc.constantFrom('A_{k,n} = α^{k+1}', 'α^{k+1} = A_{k,n}', 'A_{0,4} = 1111', 'A_{5,0} = α^0'),
   )
   .map(([sign, clause, equation]) =>
     [`A_{k,j} ${sign} α_j^k${clause}`, 'A_{k,j-1} ~ A_{k,j} for 1 ≤ j < n', equation].join('\n'),

@@ -25,8 +25,7 @@ export function withNeighboursClause(
   return layout.neighboursOf(statement).flatMap((conditions) => {
     const added = applicable(conditions, statement).filter((it) => !own.includes(it));
     if (added.length === 0) return [];
-    const clauses = added.some((it) => it.lists.length > 0) ? [added, reversed(added)] : [added];
-    return clauses.map((clause) => ({
+    return readingsOf(added).map((clause) => ({
       statement: { ...statement, conditions: [], inherited: [...own, ...clause] },
       assumed:
         `the clause on line ${added[0]!.line} was not applied to ` +
@@ -35,6 +34,14 @@ export function withNeighboursClause(
       mayRescue: true,
     }));
   });
+}
+
+/** A misplaced clause may also have a doubtful shared bound, or a doubtful direction. */
+function readingsOf(clause: readonly ClauseCondition[]): readonly (readonly ClauseCondition[])[] {
+  const unshared = clause.filter((it) => !it.sharedWith);
+  const readings = unshared.length < clause.length ? [clause, unshared] : [clause];
+  const hasList = clause.some((it) => it.lists.length > 0);
+  return hasList ? [...readings, ...readings.map(reversed)] : readings;
 }
 
 /** A clause whose lists count down, as `for j = 1, …, 0` is probably meant to. */
@@ -67,6 +74,16 @@ export function withoutSharedBound(statement: ChainStatement): readonly Alternat
       mayRescue: true,
     };
   });
+}
+
+/** The same for a statement's own clauses, if it has also borrowed one. */
+export function withoutSharedOrBorrowed(
+  statement: ChainStatement,
+  layout: ClauseLayout,
+): readonly AlternativeReading[] {
+  const alone = withOwnClauses(statement, layout);
+  const count = statement.conditions.length + statement.inherited.length;
+  return alone.conditions.length < count ? withoutSharedBound(alone) : [];
 }
 
 /**

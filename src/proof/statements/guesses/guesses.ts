@@ -14,6 +14,7 @@ import {
   rowByRow,
   withNeighboursClause,
   withoutSharedBound,
+  withoutSharedOrBorrowed,
   withSkippedValues,
 } from './clauses.js';
 import { DefinitionGuesses } from './definitions.js';
@@ -72,9 +73,12 @@ export class FileGuesses {
   /** Records those that may be the reason why the file is no proof. */
   *recordObstacles(requirements: ChainRequirements): Work<void> {
     const { file, trials } = this;
-    const narrower = this.#doubtsFrom((it) => withNeighboursClause(it.statement, file.text.layout));
+    const misplaced = this.#doubtsFrom(({ statement }) => [
+      ...withNeighboursClause(statement, file.text.layout),
+      ...withoutSharedOrBorrowed(statement, file.text.layout),
+    ]);
     const more: MoreLinks[] = [];
-    for (const doubt of [...this.#doubts, ...narrower]) {
+    for (const doubt of [...this.#doubts, ...misplaced]) {
       const links = yield* (doubt.trials ?? trials).of(doubt.statement);
       if (links.verdict === 'unknown' && doubt.mayRescue)
         this.#record(doubt, 'it might hold, but it is too large to try that');
