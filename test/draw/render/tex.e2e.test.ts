@@ -19,7 +19,10 @@ import { tool } from '../../tool.js';
 import { OUTLINES, PICTURES } from '../examples.js';
 
 /** The ratio of a slide and its width. */
-const SHAPES = [['43', 409] as const, ...largest(['169', 530])];
+const SHAPES = [
+  ['43', 409],
+  ['169', 530],
+] as const;
 
 const folder = sharedFolder();
 
@@ -30,7 +33,7 @@ const figures = [
 
 test('TeX compiles a standalone figure to a single page as wide as the figure', (context) => {
   const pdflatex = tool('LaTeX', context);
-  for (const [name, figure] of sampled(figures)) {
+  for (const [name, figure] of figures) {
     const log = logOf(pdflatex, ['\\pdfobjcompresslevel=0', tikz(figure, { standalone: true })]);
     expect(log, name).toContain('(1 page');
     expect(log, name).not.toMatch(/Overfull|Missing character|undefined/);
@@ -46,7 +49,7 @@ test('every picture fits on letter pages, and a sample at half and double size',
   const pictures = [
     ...Object.values(PICTURES).map((it) => render(it, { format: 'tikz' })),
     ...[0.5, 2].flatMap((scale) =>
-      sampled(Object.values(PICTURES)).map((it) => render(it, { format: 'tikz', scale })),
+      Object.values(PICTURES).map((it) => render(it, { format: 'tikz', scale })),
     ),
     ...['80mm', '\\textwidth', '0.4\\textwidth'].map((text) =>
       render(PICTURES.strip, { format: 'tikz', width: parseWidth(text) }),

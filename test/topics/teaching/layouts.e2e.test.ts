@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sampled } from '../../law.js';
 import { graded, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 const LINE = `grade 7 in ${SHEET}`;
@@ -52,7 +51,7 @@ const classes = UPLOADS.flatMap((a) => UPLOADS.flatMap((b) => UPLOADS.map((c) =>
 test.each(Object.keys(LAYOUTS))(
   'in the folder layout %s, nobody gets another’s work, and no correct answer gets a final 0',
   async (layout) => {
-    for (const it of sampled(classes)) await expectFairGrades(layout, it);
+    for (const it of classes) await expectFairGrades(layout, it);
   },
 );
 
