@@ -15,6 +15,7 @@ import type { Fate } from './runner.js';
 /** The tests that have to notice changes in a folder. Those of formats are in test/rejects, too. */
 const TESTS: Readonly<Record<string, readonly string[]>> = {
   'src/kernel': ['test/kernel', 'test/rejects'],
+  'src/model/view.ts': ['test/model/view.test.ts'],
   'src/support/input': ['test/support/input'],
   'src/proof/read': ['test/proof/read', 'test/proof/check/check-chain.test.ts', 'test/rejects'],
   'src/proof/lemmas/format': ['test/proof/lemmas/format', 'test/kernel/proof/rejects'],
@@ -61,6 +62,7 @@ console.table(Object.fromEntries(rows));
 process.exitCode = fates.some((fate) => fate !== 'killed') ? 1 : 0;
 
 function sourcesIn(folder: string): readonly string[] {
+  if (folder.endsWith('.ts')) return [folder];
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
     .map((file) => join(folder, file));
