@@ -72,39 +72,53 @@ const EARLY = ['a.run', 'a! []', '[] a!'] as const;
 type Change = readonly [file: string, from: string | RegExp, to: string, shown: string | RegExp];
 
 const ROWS: readonly (readonly [line: string, change?: Change | 'forbidden'])[] = [
-  ['check a.chain --reporter github', ['a.chain', ...CUT, '/claim is "similar", expected "bound"']],
+  ['check a.chain --reporter github', ['a.chain', ...CUT, 'the lower bound is not proven']],
   [
     'check HERE/sketch.chain a.chain --allow-gaps',
-    ['sketch.chain', '^n', '^2', '/end is "110", expected "111"'],
+    ['sketch.chain', '^n', '^2', '"end" is "110", expected "111"'],
   ],
-  ['generate -n 3 -f 1 -o a.chain', [MANIFEST, '-n 3', '-n 4', '/links is 28, expected 15']],
-  ['expand sketch.chain', ['sketch.chain', '^n', '^1', '/end is "100", expected "111"']],
+  ['generate -n 3 -f 1 -o a.chain', [MANIFEST, '-n 3', '-n 4', '"links" is 28, expected 15']],
+  ['expand sketch.chain', ['sketch.chain', '^n', '^1', '"end" is "100", expected "111"']],
   ['merge result.json', ['result.json', '"111"', '"110"', '"invalid", expected "accepted"']],
   ['draw a.chain -o out.svg', ['a.chain', '~p2 000', '~p1 000', '"≁p1 000 p0@1", expected "~p2']],
   ['explore a.chain', ['a.chain', '~p2 000', '~p1 000', '"rejected", expected "accepted"']],
-  ['view 010', [MANIFEST, '010', '110', '/proposes is 1, expected 0']],
-  ["similar 000 '000 p0@1-p2'", [MANIFEST, '-p2', '-p1', '/witnesses/0 is 2, expected 1']],
+  ['view 010', [MANIFEST, '010', '110', '"proposes" of item 1 of "processes" is 1, expected 0']],
+  ["similar 000 '000 p0@1-p2'", [MANIFEST, '-p2', '-p1', 'item 1 of "witnesses" is 2, expected 1']],
   ['graph -n 3 -f 1 -r 1', [MANIFEST, '-r 1', '-r 2', '"disconnected", expected "connected"']],
-  ['solve -n 3 -f 1 --problem broadcast', [MANIFEST, '-f 1', '-f 0', '/rounds is 1, expected 2']],
-  ['refute a.mjs -n 3 -f 1', ['a.mjs', 'f + 1', 'f + 2', '/model/rounds is 3, expected 2']],
-  ['run a.mjs 011 -f 1 -o out.svg', [...MAX, '/decisions/0/value is 1, expected 0']],
-  ['valence a.mjs -n 3 -f 1 -o out.svg', [...MAX, '/bivalentInputs/0 is "001", expected "011"']],
+  ['solve -n 3 -f 1 --problem broadcast', [MANIFEST, '-f 1', '-f 0', '"rounds" is 1, expected 2']],
+  ['refute a.mjs -n 3 -f 1', ['a.mjs', 'f + 1', 'f + 2', '"rounds" of "model" is 3, expected 2']],
+  ['run a.mjs 011 -f 1 -o out.svg', [...MAX, '"value" of item 1 of "decisions" is 1, expected 0']],
+  [
+    'valence a.mjs -n 3 -f 1 -o out.svg',
+    [...MAX, 'item 1 of "bivalentInputs" is "001", expected "011"'],
+  ],
   [
     'worksheet --seed 7 --roster roster.csv -o out.md',
     ['roster.csv', 'Ada', 'Ann', '"Ann", expected "Ada"'],
   ],
   [
     'grade hw.json class --feedback out -o out.csv',
-    ['class/ada/proof.chain', '~p2 000', '~p1 000', '/points/ada/proof is 0, expected 4'],
+    [
+      'class/ada/proof.chain',
+      '~p2 000',
+      '~p1 000',
+      '"proof" of "ada" of "points" is 0, expected 4',
+    ],
   ],
-  ['recover line a.run -o out.svg', [...EARLY, /line\/1\/eventsKept is \d, expected \d/]],
-  ['recover cut a.run p0.2 p1.1', [...EARLY, '/inTransit/0 is missing, expected "a"']],
+  [
+    'recover line a.run -o out.svg',
+    [...EARLY, /"eventsKept" of item 2 of "line" is \d, expected \d/],
+  ],
+  ['recover cut a.run p0.2 p1.1', [...EARLY, 'item 1 of "inTransit" is missing, expected "a"']],
   ['recover zigzag a.run p0.1 p1.2', ['a.run', / a(?=[!?])/g, ' b', '"b", expected "a"']],
   [
     'recover simulate --messages 50',
-    [MANIFEST, 'messages 50', 'messages 200', /checkpoints is \d+, expected \d+/],
+    [MANIFEST, 'messages 50', 'messages 200', /"checkpoints" of .* is \d+, expected \d+/],
   ],
-  ['replicate story story.json --slots', ['story.json', 'x=1', 'x=2', '/store/x is 2, expected 1']],
+  [
+    'replicate story story.json --slots',
+    ['story.json', 'x=1', 'x=2', '"x" of "store" of item 1 of "after" is 2, expected 1'],
+  ],
   ['replicate trace trace.ndjson', ['trace.ndjson', ':3', ':1', '"rejected", expected "accepted"']],
   [
     'replicate explore --slots 1 --crashes 0',
@@ -120,7 +134,7 @@ const ROWS: readonly (readonly [line: string, change?: Change | 'forbidden'])[] 
   ],
   [
     'replicate schedules --count 9',
-    [MANIFEST, '--count', '--break skip-phase-1 --count', /schedules is \d, expected 9/],
+    [MANIFEST, '--count', '--break skip-phase-1 --count', /"schedules" is \d, expected 9/],
   ],
   ['replicate duel'],
   ['lesson'],

@@ -66,11 +66,11 @@ test.each([
   ['check mine.chain', true],
   ['check', false],
   ['view 000', true],
-])('a pipeline that ends in "%s" gets a note: %s', async (command, isNoted) => {
+])('a pipeline that ends in "%s" gets a warning: %s', async (command, isNoted) => {
   write('mine.chain', 'n=3 f=1\n000 ~ 000 p0@1-p2\n');
   write('scenario.json', { run: `generate -n 3 -f 1 | ${command}`, expect: {} });
   const { exit, stderr } = await sameview(['scenarios', folder]);
-  expect([exit, stderr.includes('does not read its input')]).toEqual([0, isNoted]);
+  expect([exit, stderr.includes('does not read the output')]).toEqual([0, isNoted]);
 });
 
 test('check points to scenarios if it is given their folder', async () => {

@@ -43,11 +43,11 @@ test('a recorded scenario passes, and has no wording or statistics', async () =>
 
 test.each([
   ['is truncated', (it: string) => it.split('\n').slice(0, 9).join('\n'), 'not the lower bound'],
-  ['has another f', (it: string) => it.replace('f=1', 'f=2'), '/model/f is 2'],
+  ['has another f', (it: string) => it.replace('f=1', 'f=2'), '"f" of "model" is 2'],
   [
     'allows more failures',
     (it: string) => it.replace('chain 1', 'chain 2').replace('f=1', 'f=1 failures=send-omission'),
-    '/model/failures is "send-omission"',
+    '"failures" of "model" is "send-omission"',
   ],
 ])('a scenario fails if its proof %s', async (_, change, words) => {
   const { run, edit } = await repository();

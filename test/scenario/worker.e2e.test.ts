@@ -28,14 +28,14 @@ async function expectWorkerToAnswer(): Promise<void> {
 
 test('a timeout costs only its own scenario', async () => {
   const { differences } = await outcomeOf('graph -n 7 -f 4', { seconds: 1 });
-  expect(differences).toEqual(['timed out after 1 s']);
+  expect(differences).toMatchObject([{ message: 'timed out after 1 s' }]);
   await expectWorkerToAnswer();
 });
 
 test('a lost worker costs only its own scenario', async () => {
   write('kill.mjs', "process.kill(process.ppid, 'SIGKILL');");
   const { differences } = await outcomeOf('run ./kill.mjs 000 -f 1');
-  expect(differences).toEqual(["the command's process ended unexpectedly (SIGKILL)"]);
+  expect(differences).toMatchObject([{ message: "the command's process ended unexpectedly (SIGKILL)" }]);
   await expectWorkerToAnswer();
 });
 

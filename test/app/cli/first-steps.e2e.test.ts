@@ -40,8 +40,8 @@ test.each([
 
 test.each([
   ['draw a.chain --from 1 --to 5', 'sameview draw a.chain --strip 1..5'],
-  ['view a.chain --step 2', 'sameview draw a.chain --at INDEX'],
-  ['similar a.chain 2 3', 'sameview draw a.chain --link INDEX'],
+  ['view a.chain --step 2', 'sameview view a.chain NAME'],
+  ['similar a.chain 2 3', 'sameview similar a.chain NAME NAME'],
   ['grade a.chain -n 3 -f 1', 'sameview check a.chain'],
   ['check a.chain --junit results.xml', 'sameview check a.chain --reporter junit > results.xml'],
 ])('the hint for "%s" is "%s"', async (line, hint) => {
@@ -81,6 +81,6 @@ test('a list of executions keeps the signs of its links, and claims no others', 
   const slide = await sameview("draw 'α^i' -n 3");
   expect(slide.stdout.match(/α\^\d/g)).toEqual(['α^0', 'α^1', 'α^2', 'α^3']);
   const mixed = await sameview('draw α^0 α_1^0 α^3 -n 3 --format svg');
-  expect(mixed.stdout).toContain('p has the same view');
+  expect(mixed.stdout).toContain('preserves the decision');
   expect(JSON.stringify([slide, mixed])).not.toMatch(/≁|invalid/);
 });

@@ -108,11 +108,11 @@ test.each(['refute floodset -n 3 -f 1', 'run floodset 011 -f 1', 'valence floods
 );
 
 test.each([
-  ['view alpha_1^1 -n 4', "view '1000 p1@1-p3'"],
-  ['view α^n -n 2', 'view 11'],
+  ['view alpha_1^1 -n 4 --json', "view '1000 p1@1-p3' --json"],
+  ['view α^n -n 2 --json', 'view 11 --json'],
   ['view 011 -n 3', 'view 011'],
-  ['view alpha_1^0 -n 3 --first 1', "view '000 p1@1-p3' --first 1"],
-  ['similar 1000 beta_1^0', "similar 1000 '1000 p0@1-p3'"],
+  ['view alpha_1^0 -n 3 --first 1 --json', "view '000 p1@1-p3' --first 1 --json"],
+  ['similar 1000 beta_1^0 --json', "similar 1000 '1000 p0@1-p3' --json"],
   ['run floodset alpha^1 -n 3 -f 1', 'run floodset 100 -f 1'],
   ['valence floodset alpha^2 -n 3 -f 1', 'valence floodset 110 -f 1'],
   ['draw alpha^1 -n 4', 'draw alpha^1 -n 4 -f 1'],

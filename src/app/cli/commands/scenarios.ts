@@ -10,7 +10,6 @@ import { withCompletions } from '../../../commands/options/completions.js';
 import { numberBetween } from '../../../commands/options/number.js';
 import { type Reporter, reporterOption } from '../../../commands/reporters/report.js';
 import type { Answer } from '../../../report/answer.js';
-import { withWarnings } from '../../../report/answer.js';
 import type { Warning } from '../../../report/warning.js';
 import {
   brokenText,
@@ -123,7 +122,7 @@ async function answerTo(
   // A list in a format for CI could be taken for a report of success.
   if (list && reporter !== 'human' && reporter !== 'json')
     throw usageError(`--list cannot be used with --reporter ${reporter}`);
-  if (list) return withWarnings(listAnswer(found, broken), skipped);
+  if (list) return { ...listAnswer(found, broken), warnings: skipped };
   const ownFolders =
     found.length > 0 && found.every((it) => it.group) ? await projectFolders() : [];
   const liveOutput = reporter === 'human' ? stdout : undefined;

@@ -66,6 +66,9 @@ const MAY_BE_OTHER_FILE = [
   'commander.missingMandatoryOptionValue',
 ];
 
+/** Too short for the inputs of an execution, so it is meant as a position in a chain. */
+const INDEX = /^\d{1,2}$/;
+
 /** The error that names the command for the first argument, if that is a file of another kind. */
 async function otherFileError(
   command: CommandUnknownOpts,
@@ -75,7 +78,7 @@ async function otherFileError(
   const isAboutOption = code === 'usage' || code === 'commander.unknownOption';
   const names = NAMES_AFTER_CHAIN[command.name()];
   const mayBeOther = names
-    ? command.args.length <= names.length
+    ? command.args.length <= names.length || (isAboutOption && INDEX.test(command.args.at(-1)!))
     : isAboutOption || MAY_BE_OTHER_FILE.includes(code);
   if (!mayBeOther) return undefined;
   const [path = ''] = command.args;
