@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { ChainGrammar } from '../../src/proof/read/text.js';
 import { textLine } from '../../src/support/input/lines.js';
 import { Reading } from '../../src/support/input/reading.js';
+import { sameview } from '../app/cli/sameview.js';
 import { ROOT } from '../folder.js';
 import { draws, law } from '../law.js';
 import { guessesIn } from '../proof/statements/guessed.js';
@@ -15,11 +16,12 @@ const filesIn = (folder: string, extension: string) =>
     .map((it) => `${folder}/${it}`);
 
 const [, grammar] = /```text\n(line .*?)```/s.exec(read('docs/reference/statements.md'))!;
-const line = languageOf(grammar!, 'line', {
+const ALPHABETS = {
   digit: '0123456789',
   variable: 'abcdeghijklmoqstuvwxyz',
   letter: 'ABCDEFGHIJKLMNOQRSTUVWXYZαβγδεζηθικλμνξπρστυφχψωΓΔΘΛΞΠΣΦΨΩ',
-});
+};
+const line = languageOf(grammar!, 'line', ALPHABETS);
 
 /** The syntax error in a line, apart from what its names and numbers mean. */
 function syntaxErrorIn(text: string): string | undefined {
@@ -46,6 +48,32 @@ test.each(['A ~', 'P_k := 00', 'A p_k@1..2 ~ A', 'A_{2k} ~ A', 'A ~ B for k <'])
     expect([isLine(text), syntaxErrorIn(text)]).toEqual([false, expect.any(String)]);
   },
 );
+
+/** Left sides are checked after a line is parsed, so `syntaxErrorIn` does not see their errors. */
+async function canDefine(left: string): Promise<boolean> {
+  const stdin = `${left} := 0000\n0000 ~ 0000 p0@1-p3`;
+  const { stdout, stderr } = await sameview('check - -n 4 -f 1', { stdin });
+  return !(stdout + stderr).includes('format.syntax');
+}
+
+test.each([
+  ...['A', "γ''", 'A_j^i', 'A_{k,j}^m', 'A_{j,j}', 'A_0', 'A_{j,n-1}', 'A^{f+r-1}'].map(
+    (left) => [left, true] as const,
+  ),
+  ...['A_{j+1}', 'A_{j+0}', 'A^{n-j}', 'A_{k,i+j}', 'A p0@1', '0000', '1^n'].map(
+    (left) => [left, false] as const,
+  ),
+])('the grammar and the reader agree on whether %s can be defined', async (left, expected) => {
+  expect([isLine(`${left} := 0000`), await canDefine(left)]).toEqual([expected, expected]);
+});
+
+for (const rule of ['head', 'name'])
+  law([languageOf(grammar!, rule, ALPHABETS).text], { numRuns: draws(100) })(
+    `the reader takes a ${rule} before := exactly if the grammar does`,
+    async (left) => {
+      expect(await canDefine(left)).toBe(isLine(`${left} := 0000`));
+    },
+  );
 
 const inPages = ['README.md', ...filesIn('docs/tutorials', '.md')].flatMap((page) =>
   [...read(page).matchAll(/^```\w+ \S+\.chain\n(sameview.*?)```/gms)].map(([, text]) => text!),
