@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../../../src/app/cli/index.js';
-import { formatExecution, textbook } from '../../../src/index.js';
+import { formatExecution, generate, textbook } from '../../../src/index.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { shareOf } from '../../../src/topics/teaching/points.js';
 
@@ -102,6 +102,18 @@ test('a jump to the end earns no more than the links before it', async () => {
   const answers = [start, [...start, '111'], [...start, '… ~ 111']];
   expect(await pointsFor({ model }, answers)).toEqual([33.33, 33.33, 33.33]);
 });
+
+test.each(['commit', 'broadcast'] as const)(
+  'a proof for %s that lacks one link is measured between the ends that its problem allows',
+  async (problem) => {
+    const model = SIZES[1]!;
+    const proof = [...generate({ ...model, problem })].map((it) => formatExecution(it.execution));
+    const part = { model, problem, validity: undefined };
+    const [points] = await pointsFor(part, [proof.slice(0, -1)]);
+    expect(points).toBeGreaterThan(80);
+    expect(points).toBeLessThan(100);
+  },
+);
 
 test('the grade stays open if the task has no ends, or the answer too many stretches', async () => {
   const model = SIZES[0]!;

@@ -31,28 +31,30 @@ interface PartialRoute {
 }
 
 /**
- * The share of the way between the ends that a wrong answer covers, in its better direction. It is
+ * The share of the way that a wrong answer covers, for its best ends and direction. It is
  * less than 1, and undefined if it cannot be measured.
  */
 export function coveredShare(
   steps: readonly AnswerStep[],
   model: Model,
-  ends: TaskEnds | undefined,
+  possibleEnds: readonly TaskEnds[],
 ): number | undefined {
   const forwards = stretchesOf(steps, model);
   if (forwards.length === 0) return 0;
-  if (!ends || forwards.length > MAX_STRETCHES) return undefined;
-  const distances = new Distances(model);
-  const whole = distances.between(ends.from, ends.to);
-  if (whole === 0 || !Number.isFinite(whole)) return undefined;
+  if (forwards.length > MAX_STRETCHES) return undefined;
   const backwards = forwards.map((it) => ({ ...it, from: it.to, to: it.from })).reverse();
-  const shares = [forwards, backwards].map((stretches) => {
-    const route = bestRoute(stretches, ends, distances);
-    const lacking = Math.max(1, route.lacking);
-    // A constructed chain is not the shortest, so one lucky link can seem to cover much of it.
-    return Math.min(1 - lacking / whole, route.written / (route.written + lacking));
+  const distances = new Distances(model);
+  const shares = possibleEnds.flatMap((ends) => {
+    const whole = distances.between(ends.from, ends.to);
+    if (whole === 0 || !Number.isFinite(whole)) return [];
+    return [forwards, backwards].map((stretches) => {
+      const route = bestRoute(stretches, ends, distances);
+      const lacking = Math.max(1, route.lacking);
+      // A constructed chain is not the shortest, so one lucky link can seem to cover much of it.
+      return Math.min(1 - lacking / whole, route.written / (route.written + lacking));
+    });
   });
-  return distances.areKnown ? Math.max(0, ...shares) : undefined;
+  return shares.length > 0 && distances.areKnown ? Math.max(0, ...shares) : undefined;
 }
 
 function stretchesOf(steps: readonly AnswerStep[], model: Model): readonly LinkedStretch[] {
