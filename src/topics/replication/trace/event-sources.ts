@@ -49,10 +49,13 @@ export class EventSources {
 
 /**
  * The only server whose name is a whole word of the file's name, as in `n1.log` or `raft-n1.txt`.
+ * A number must be the whole name, because in `raft.1.log` it may count rotated files.
  */
 function serverIn(path: string, servers: readonly string[]): string | undefined {
   const wordsOf = (text: string): string => ` ${text.replace(/[^\p{L}\p{N}]+/gu, ' ')} `;
   const name = wordsOf(path.replace(/^.*[\\/]/, '').replace(/\.[^.]*$/, ''));
-  const [server, other] = servers.filter((it) => name.includes(wordsOf(it)));
+  const [server, other] = servers.filter((it) =>
+    /^\d+$/.test(it) ? name === wordsOf(it) : name.includes(wordsOf(it)),
+  );
   return other === undefined ? server : undefined;
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../../../../src/app/cli/index.js';
+import { EventSources } from '../../../../src/topics/replication/trace/event-sources.js';
 
 const HEADER = {
   format: 'sameview/replication-trace',
@@ -33,4 +34,12 @@ describe.each([undefined, { event: 'event' }])('with the mapping %j', (mapping) 
   test.each(['n22.log', 'n2-n3.log'])('the file name %s gives no server', async (name) => {
     expect((await trace({ 'n1.log': LEAD, [name]: VOTE })).exit).toBe(2);
   });
+});
+
+test.each([
+  ['logs/2.log', '2'],
+  ['raft.2.log', undefined],
+  ['node1-part-2.log', undefined],
+])('the file name %s gives the numbered server %s', (name, server) => {
+  expect(new EventSources([name]).serverAt(1, ['1', '2', '3'])).toBe(server);
 });
