@@ -51,6 +51,8 @@ export function optionWords(settings: Omit<ModelSettings, 'values'>): readonly s
     const name = key.replace(/[A-Z]/g, (it) => `-${it.toLowerCase()}`);
     if (value === undefined || value === NEGATED.includes(key)) return [];
     if (typeof value === 'boolean') return value ? `--${name}` : `--no-${name}`;
+    if (Array.isArray(value) && value.some((it) => String(it).includes(',')))
+      throw usageError(`an item of ${key} cannot contain a comma`);
     const isExecution = typeof value === 'object' && !Array.isArray(value);
     return `--${name}=${isExecution ? textOf(value as Execution, settings.first ?? 0) : value}`;
   });
@@ -58,9 +60,10 @@ export function optionWords(settings: Omit<ModelSettings, 'values'>): readonly s
 
 function renamed<S extends ModelSettings>({ n, f, problem, ...others }: S): Renamed<S> {
   const stated = typeof problem === 'object' ? problem : { problem };
+  const given = Object.entries(others).filter(([, value]) => value !== undefined);
   return {
     ...stated,
-    ...others,
+    ...(Object.fromEntries(given) as typeof others),
     ...(n !== undefined && { processes: n }),
     ...(f !== undefined && { faulty: f }),
   };

@@ -1,4 +1,4 @@
-import { CommandError } from '../../commands/framework/command-error.js';
+import { CommandError, usageError } from '../../commands/framework/command-error.js';
 import { textOf } from '../../commands/options/execution.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { isExecution } from '../../model/notation/parse.js';
@@ -80,6 +80,7 @@ function drawExecutions(
   executions: readonly (string | Execution)[],
   options: DrawSettings,
 ): ReturnType<typeof runCommand> {
+  if (executions.length === 0) throw usageError('the list of executions is empty');
   const texts = executions.map((it) => textOf(it, options.first ?? 0));
   return runCommand(['draw', ...optionWords(options), '--', ...texts]);
 }

@@ -13,10 +13,14 @@ import type { ModelSettings } from './settings.js';
 /** The strategies of the chains that `generate` has constructed. */
 const STRATEGY_OF = new WeakMap<Chain, string>();
 
-/** Remembers that a command can build this chain itself, so that it need not be written out. */
+/**
+ * Remembers that a command can build this chain itself, so that it need not be written out. It is
+ * frozen, because the command would not see a change.
+ */
 export function asConstructed<C extends Chain>(chain: C, strategy = 'textbook'): C {
   STRATEGY_OF.set(chain, strategy);
-  return chain;
+  Object.freeze(chain.model);
+  return Object.freeze(chain);
 }
 
 /** Runs a command that sees no files. */

@@ -87,11 +87,12 @@ type ReadArgument = ReturnType<typeof readExecution>;
 /** Only the library passes an execution as a value. @throws CommandError if it is something else */
 export function textOf(given: string | Execution, first: number): string {
   if (typeof given === 'string') return given;
-  if (Array.isArray(given?.inputs) && Array.isArray(given.crashes))
+  const hasLists = Array.isArray(given?.inputs) && Array.isArray(given.crashes);
+  if (hasLists && given.crashes.every((it) => Array.isArray(it?.reaches)))
     return formatNumbered(given, first);
   throw usageError(
     'expected an execution',
-    'pass a string such as "0000 p0@1-p3", or an object with inputs and crashes',
+    'pass a string such as "0000 p0@1-p3", or { inputs, crashes: [{ process, round, reaches }] }',
   );
 }
 

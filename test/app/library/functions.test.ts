@@ -100,3 +100,24 @@ test.each<[string, () => unknown]>([
   expect(error).toBeInstanceOf(CommandError);
   expect(error).toMatchObject({ diagnostic: { code } });
 });
+
+test('a generated chain cannot be changed, because check would build the original again', () => {
+  const chain = generate({ n: 3, f: 1 });
+  expect(() => Object.assign(chain, { start: alpha(chain.model, { i: 1 }) })).toThrow(TypeError);
+});
+
+test('an undefined option does not override a field of the problem', () => {
+  const options = { n: 3, f: 1, problem: { validity: 'weak', uniform: true } } as const;
+  expect(generate({ ...options, uniform: undefined }).model).toEqual(generate(options).model);
+});
+
+test.each([
+  [
+    'a crash without receivers',
+    () => draw({ inputs: [0, 0], crashes: [{ process: 0, round: 1 } as never] }),
+  ],
+  ['an empty list', () => draw([], { n: 3, f: 1 })],
+  ['a name with a comma', () => draw('000', { processNames: ['a,b', 'c', 'd'] })],
+])('draw refuses %s', async (_, call) => {
+  await expect(call()).rejects.toThrow(CommandError);
+});
