@@ -12,10 +12,14 @@ type Expectation = Scenario['expect'];
  * the texts of an `earlier` expectation, and its JSON fields with their new values.
  */
 export function expectationOf(result: PipelineResult, earlier?: Expectation): Expectation {
-  const { facts: declared, otherFacts = {} } = result.reports.at(-1) ?? {};
+  const { facts: declared, otherFacts = {}, warnings = [] } = result.reports.at(-1) ?? {};
+  // A late deadline belongs to the question that is being recorded, so its warning is expected.
+  const expectsWarnings = earlier
+    ? earlier.result?.['warnings'] !== undefined
+    : warnings.some(({ code }) => code === 'claim.late-deadline');
   const facts = {
     ...declared,
-    ...(earlier?.result?.['warnings'] !== undefined && { warnings: otherFacts['warnings'] }),
+    ...(expectsWarnings && { warnings: otherFacts['warnings'] }),
   };
   const report = earlier?.json === undefined ? undefined : jsonIn(result.stdout);
   // An expected error code is no text that a person wrote, and the facts have the new one.

@@ -129,3 +129,15 @@ test.each(['', '-n 3..4', '../../whole.chain'])(
     expect((await replay('update/b')).stdout).toContain('[expects a rejection]');
   },
 );
+
+test('a fresh recording expects the warning about its own late deadline', async () => {
+  await sameview(`new scenario ${folder}/late -- check -n 4 -f 2 --deadline 1,2,3`);
+  expect((await replay('late', '--strict')).exit).toBe(0);
+});
+
+test('a required start asks for less only if no proof can start there', async () => {
+  const text = 'n=3 f=1\n111 ~ 111 p0@1-p2\n';
+  expect((await check(text, { from: '111' })).warnings).toEqual([]);
+  const { warnings } = await check(text, { from: '111', problem: 'consensus' });
+  expect(warnings).toMatchObject([{ code: 'claim.unproven' }]);
+});

@@ -1,5 +1,5 @@
-import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Accepted } from '../../kernel/chain/verdict.js';
+import { allPropose } from '../../model/failures/omissions.js';
 import { describeModel } from '../../model/variant.js';
 import { claimOf } from '../../proof/requirements/requirements.js';
 import type { Warning } from '../../report/warning.js';
@@ -22,11 +22,11 @@ export function unprovenWarnings(
 ): readonly Warning[] {
   // A chain in quotes is the question itself.
   const isQuoted = path === '-' && name !== STDIN;
-  const asksForPart =
-    claim === 'similar' ||
-    shard !== undefined ||
-    (from !== undefined && forcedValue(model, start) !== 0) ||
-    (to !== undefined && forcedValue(model, end) !== 1);
+  const unanimous = [0, 1].map((value) => allPropose(model.n, value));
+  const endsAllowProof = (from === undefined ? unanimous : [start]).some((first) =>
+    (to === undefined ? unanimous : [end]).some((last) => claimOf(model, first, last) === 'bound'),
+  );
+  const asksForPart = claim === 'similar' || shard !== undefined || !endsAllowProof;
   const gap = allowGaps ? undefined : gaps[0];
   const isEnough = !gap && (asksForPart || claimOf(model, start, end) === 'bound');
   if (isQuoted || isEnough) return lateDeadlineWarnings(name, model);

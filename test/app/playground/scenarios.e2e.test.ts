@@ -39,7 +39,9 @@ test.each(found.map((it) => [it.name, it] as const))(
     const commands = commandsOf(scenario.run);
     const input = { commands, folder: join('/scenarios', relative(ROOT, folder)) };
     const here = await pipeline(commands, folder);
-    expect(differences({ ...here, reports: [] }, scenario.expect)).toEqual([]);
+    // Only a replay collects the facts in `result`, and `.ci/run` replays all of these scenarios.
+    const { result: _facts, ...printed } = scenario.expect;
+    expect(differences({ ...here, reports: [] }, printed)).toEqual([]);
     // A page does not suggest the command that fills a gap.
     const stdout = here.stdout.replace(/\. To find links to paste here[^"\n]*/, '');
     const expected = { ...here, stdout: withPlaygroundEditor(withPlaygroundWorker(stdout)) };
