@@ -29,7 +29,7 @@ export async function checkChain(
   const preview = await lookAhead(await openInput(source), suppliedModel(asWritten));
   const options = (await canBeResized(preview, asked)) ? asked : asWritten;
   const { reading } = preview.input;
-  const isInPieces = await isProofInPieces(preview, options);
+  const isInPieces = !reading.isStrict && (await isProofInPieces(preview, options));
   if (isInPieces) reading.note(preview.secondPieceAt!, IN_PIECES);
   const hasStatements = preview.hasStatements || isInPieces;
 

@@ -63,3 +63,8 @@ test.each(['check', 'expand', 'draw'])('%s reads a chain and its conclusion', as
   const { exit, stderr } = await sameview(`${command} -`, { stdin });
   expect([exit, stderr]).toEqual([0, expect.stringContaining('separate statements')]);
 });
+
+test('strict reading does not try pieces as statements', async () => {
+  const stdin = `${(await sameview('generate -n 3 -f 1')).stdout}000 ≈ 111\n`;
+  expect((await sameview('check - --strict', { stdin })).exit).toBe(2);
+});
