@@ -4,6 +4,7 @@ import { whySeparate } from '../../similarity/connect/explain.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
+import { keepsView } from './explain-rejection.js';
 import type { ChainFault } from './faults.js';
 
 /**
@@ -23,7 +24,15 @@ export function deadEndHint(
   if (cause.code === 'claim.start' || cause.code === 'claim.end') return noProof;
   if (cause.code === 'execution.too-many-crashes') return noProof;
   if (!('standings' in cause) || cause.standings.some((it) => it.witness)) return undefined;
-  if (!isConstructive(model) || !before || !execution) return noProof;
+  if (!before || !execution) return noProof;
+  // The usual hint explains why a faulty process with the same view is no witness.
+  if (
+    cause.code === 'link.witness-faulty' &&
+    keepsView(cause.witness, cause.standings, [before, execution])
+  )
+    return undefined;
+  if (!isConstructive(model))
+    return noProof && `more links may join these executions, but ${noProof}`;
   const reason = separation(model, before, execution);
   if (reason === undefined)
     return noProof && `more links can join these executions, but ${noProof}`;

@@ -137,10 +137,7 @@ export function explainLinkFault(
     case 'link.witness-range':
       return { message: `there is no ${witness}: ${range('process', first, first + model.n - 1)}` };
     case 'link.witness-faulty': {
-      // A crashed process has no view to compare, but one that only omits messages does.
-      const hasSameView =
-        fault.standings[fault.witness]?.difference === undefined &&
-        executions?.every(({ crashes }) => crashes.every((it) => it.process !== fault.witness));
+      const hasSameView = executions && keepsView(fault.witness, fault.standings, executions);
       const onlyFaulty =
         `${witness} has the same view in both, but only uniform consensus constrains a faulty ` +
         'process; add executions so that every link has a correct witness';
@@ -220,4 +217,16 @@ function reasons(comparisons: readonly ProcessComparison[], first: number): stri
     .map((compared) => `p${compared.process + first} ${comparisonText(compared, first)}`);
   const more = comparisons.length - MAX_SHOWN;
   return [...shown, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
+}
+
+/** A crashed process has no view to compare, but one that only omits messages does. */
+export function keepsView(
+  process: number,
+  standings: readonly ProcessComparison[],
+  executions: readonly Execution[],
+): boolean {
+  return (
+    standings[process]?.difference === undefined &&
+    executions.every(({ crashes }) => crashes.every((it) => it.process !== process))
+  );
 }

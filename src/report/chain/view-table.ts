@@ -77,8 +77,7 @@ function rowsAround(rows: readonly Cell[][], at: number): readonly Cell[][] {
 
 /** `told` means that a message arrives in both executions, but its sender's views differ. */
 function remarkOn({ cause }: FirstDifference, first: number): Cell {
-  const contentNote =
-    cause.kind === 'told' ? `: the content of p${cause.sender + first}'s message` : '';
+  const contentNote = cause.kind === 'told' ? `: in p${cause.sender + first}'s message` : '';
   return { words: `← first difference${contentNote}`, meaning: 'warning' };
 }
 

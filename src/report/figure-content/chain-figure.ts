@@ -41,8 +41,7 @@ const HEADINGS: Readonly<Record<LinkPhase, string>> = {
   restore: 'messages restored',
 };
 
-const OTHER_MESSAGES =
-  'messages from the senders that a row leaves out all arrive, except at a crashed process';
+const OTHER_MESSAGES = 'a row leaves out the other senders, none of whose messages are lost';
 
 /** An execution that two rows share has other arrows in each, so it could be taken for two. */
 const SAME = 'repeated from above';

@@ -62,7 +62,10 @@ test('a guess is shown in the output, the JSON and the editor', async () => {
   const json = JSON.parse((await sameview('check - --reporter json', { stdin })).stdout);
   expect(json.notes).toMatchObject([{ at: { line: 3 }, guess: { assumed } }]);
   const found = await diagnose(stdin, 'chain', new AbortController().signal);
-  expect(found).toMatchObject([{ code: 'guess', at: { line: 3 }, message: assumed }]);
+  expect(found).toMatchObject([
+    { code: 'claim.unproven' },
+    { code: 'guess', at: { line: 3 }, message: assumed },
+  ]);
 });
 
 describe('the grade', () => {
