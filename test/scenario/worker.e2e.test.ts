@@ -35,7 +35,9 @@ test('a timeout costs only its own scenario', async () => {
 test('a lost worker costs only its own scenario', async () => {
   write('kill.mjs', "process.kill(process.ppid, 'SIGKILL');");
   const { differences } = await outcomeOf('run ./kill.mjs 000 -f 1');
-  expect(differences).toMatchObject([{ message: "the command's process ended unexpectedly (SIGKILL)" }]);
+  expect(differences).toMatchObject([
+    { message: "the command's process ended unexpectedly (SIGKILL)" },
+  ]);
   await expectWorkerToAnswer();
 });
 

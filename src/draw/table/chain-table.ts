@@ -26,7 +26,7 @@ export interface TableWords {
 }
 
 /** What the links between the columns `from` and `to` do, in every row. */
-export interface TableHeading extends TableWords {
+interface TableHeading extends TableWords {
   readonly from: number;
   readonly to: number;
 }

@@ -1,3 +1,4 @@
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { isConstructive, separation } from '../../similarity/connect/critical-round.js';
 import { whySeparate } from '../../similarity/connect/explain.js';
@@ -31,6 +32,16 @@ export function deadEndHint(
     keepsView(cause.witness, cause.standings, [before, execution])
   )
     return undefined;
+  return linkHint(model, [before, execution], noProof, first);
+}
+
+/** For a link without a witness: whether more links can replace it, and why they cannot help. */
+function linkHint(
+  model: Model,
+  [before, execution]: readonly [Execution, Execution],
+  noProof: string | undefined,
+  first: number,
+): string | undefined {
   if (!isConstructive(model))
     return noProof && `more links may join these executions, but ${noProof}`;
   const reason = separation(model, before, execution);

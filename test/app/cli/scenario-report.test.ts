@@ -55,7 +55,7 @@ test('an error in a statement is recorded with the values of its variables', asy
 test('the same error at another link of the line is a difference', async () => {
   const chain = (witness: string) => `n=3 f=1\n000 ~${witness} 000 p0@1-p2 ~p1 000 p0@1\n`;
   expect(await changes('check FILE', chain('p1'), chain('p2'))).toEqual([
-    '/errors/0/link is "000 ~p2 000 p0@1-p2", expected "000 p0@1-p2 ~p1 000 p0@1"',
+    '"link" of item 1 of "errors" is "000 ~p2 000 p0@1-p2", expected "000 p0@1-p2 ~p1 000 p0@1"',
   ]);
 });
 
@@ -65,7 +65,9 @@ test('an error in a log is identified by its event, and not only by the field', 
   const log = (...ballots: number[]) => `${[header, ...ballots.map(promise)].join('\n')}\n`;
   const line = 'replicate trace FILE';
   expect(await changes(line, log(3, 1), log(3, 1).replaceAll('\n', '\n\n'))).toEqual([]);
-  expect((await changes(line, log(3, 1), log(3, 4, 2))).join()).toContain('/errors/0/statement');
+  expect((await changes(line, log(3, 1), log(3, 4, 2))).join()).toContain(
+    '"statement" of item 1 of "errors"',
+  );
 });
 
 test('a stored scenario that expects an error’s line still requires that line', async () => {
@@ -77,7 +79,7 @@ test('a stored scenario that expects an error’s line still requires that line'
   ] as const) {
     expect(await differencesFrom(result, line, WRONG)).toEqual([]);
     const [moved] = await differencesFrom(result, line, `\n${WRONG}`);
-    expect(moved).toContain('/diagnostics/0/at/line is 4, expected 3');
+    expect(moved).toContain('"line" of "at" of item 1 of "diagnostics" is 4, expected 3');
   }
 });
 
@@ -96,5 +98,7 @@ test.each([
 ])('a recording of levels holds each %s', async (_, chain, from, to) => {
   const text = `n=4 f=1\n${chain}\n`;
   const [first] = await changes('draw FILE --levels', text, text.replace(from, to));
-  expect(first).toMatch(new RegExp(`^/rows/0/\\d is ".*${to}.*", expected ".*${from}`));
+  expect(first).toMatch(
+    new RegExp(`^item \\d of item 1 of "rows" is ".*${to}.*", expected ".*${from}`),
+  );
 });

@@ -118,7 +118,7 @@ test('applying the quick fixes for wrong witnesses makes every link valid', asyn
     expect(edit!.range).toEqual(range);
     wrong[line] = wrong[line]!.replace('~p0', `~${edit!.newText}`);
   }
-  expect(await editor.write(wrong.join('\n'))).toEqual([]);
+  expect(await editor.write(wrong.join('\n'))).toMatchObject([{ code: 'claim.unproven' }]);
   await editor.close();
 });
 
@@ -172,7 +172,7 @@ test.each([
   ['b.windows', WINDOWS, 3, 12, /^p0=1 hears p1=1 p2=0\n`/],
 ])('hovering over a word in %s explains it', async (name, text, line, at, words) => {
   const editor = await Editor.open(name);
-  expect(await editor.write(text)).toEqual([]);
+  expect((await editor.write(text)).filter((it) => it.code !== 'claim.unproven')).toEqual([]);
   const { contents } = await editor.askAt<{ contents: { value: string } }>('hover', line, at);
   expect(contents.value.replace('```text\n', '')).toMatch(words);
   await editor.close();

@@ -28,8 +28,9 @@ test('a panel is tied to the one above if it continues a message', () => {
 const picturesOf = async (line: string): Promise<number> =>
   (await sameview(`${line} --format tikz`)).stdout.match(/begin\{tikzpicture/g)!.length;
 
-test('a tall figure has a picture for each row, even if it fits on one page', async () => {
-  expect(await picturesOf('draw examples/slides/general.chain')).toBe(3);
+test('a figure has several pictures only if it does not fit on one page', async () => {
+  expect(await picturesOf('draw examples/slides/general.chain')).toBe(1);
+  expect(await picturesOf('draw -n 4 -f 2 --strip 0..30')).toBeGreaterThan(1);
   expect(await picturesOf('draw examples/slides/general.chain --standalone')).toBe(1);
 });
 

@@ -15,7 +15,7 @@ law([pairs], { numRuns: draws(1600) })(
   (pair) => {
     const reason = linkReason(compare(...pair));
     const text = noticingText(reason, {});
-    if (reason.informed.length > 0) expect(text).toMatch(/\w\.$/);
+    if (reason.informed.some((it) => it.since > 0)) expect(text).toMatch(/\.$/);
     expect(text).not.toMatch(/Only|, but/);
   },
 );

@@ -14,11 +14,11 @@ async function hintFor(text: string, model: Model): Promise<string | undefined> 
 }
 
 test.each([
-  [{ n: 4, f: 3, rounds: 3 }, '3 rounds because n < f+2; use at least 5 processes'],
-  [{ n: 2, f: 1, rounds: 1 }, '1 round because n < f+2; use at least 3 processes'],
-  [{ n: 4, f: 3, rounds: 4 }, '4 rounds because n < f+2; use at most 2 rounds'],
-])('the hint says that %j has too few processes', async (model, rest) => {
-  expect(await hintFor(TEXTBOOK, model)).toBe(`there are too few processes for ${rest}`);
+  [{ n: 4, f: 3, rounds: 3 }, 'n−1 = 3 rounds are enough'],
+  [{ n: 2, f: 1, rounds: 1 }, 'n−1 = 1 round is enough'],
+  [{ n: 4, f: 3, rounds: 4 }, 'FloodSet does it in f+1'],
+])('the hint says why %j has no proof', async (model, reason) => {
+  expect(await hintFor(TEXTBOOK, model)).toContain(reason);
 });
 
 test('a wrong proof keeps its hint if there are enough processes for its rounds', async () => {

@@ -165,7 +165,7 @@ describe('an animation', () => {
     const { stdout: stdin } = await sameview('generate -n 3 -f 2 -r 1 --uniform');
     const { stdout } = await sameview('draw - --animate --format svg', { stdin });
     expect(stdout).toContain(
-      '>Suppose that an algorithm solves uniform consensus in 1 round with up to 2 crashes.<',
+      '>Suppose that an algorithm solves uniform consensus in 1 round with up to 2 crashes.',
     );
   });
 

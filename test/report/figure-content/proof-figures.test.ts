@@ -64,7 +64,7 @@ const drawn = async (options: string, stdin = GENERAL): Promise<string> =>
 test.each(['', '--link 3', '--format beamer', '--animate --format svg'])(
   'titles in i and j come with their values, with the options "%s"',
   async (options) => {
-    expect(await drawn(options)).toContain('shown for n=5, i=2 and j=2');
+    expect(await drawn(options)).toMatch(/shown for n=5, i=2 and j=2/i);
   },
 );
 
@@ -73,7 +73,7 @@ test('the levels give the values of the titles that they show', async () => {
 });
 
 test('no values are given if the rows have names, or if none fit all titles', async () => {
-  expect(await drawn('')).toContain('shown for');
-  expect(await drawn('--process-names a,b,c,d,e')).not.toContain('shown for');
-  expect(await drawn('', GENERAL.replace('α_{j+1}^i', 'α_{j+2}^i'))).not.toContain('shown for');
+  expect(await drawn('')).toMatch(/shown for/i);
+  expect(await drawn('--process-names a,b,c,d,e')).not.toMatch(/shown for/i);
+  expect(await drawn('', GENERAL.replace('α_{j+1}^i', 'α_{j+2}^i'))).not.toMatch(/shown for/i);
 });

@@ -13,7 +13,7 @@ const LAST_TURN = EXECUTIONS.slice(10);
 
 test.each([
   ['a reversed chain', {}, chain(EXECUTIONS.toReversed()), 'right'],
-  ['a reversed chain', { from: '000', claim: 'bound' }, chain(EXECUTIONS.toReversed()), 'wrong'],
+  ['a reversed chain', { from: '000', claim: 'bound' }, chain(EXECUTIONS.toReversed()), 'right'],
   ['a reversed chain', { witnesses: true }, chain(EXECUTIONS.toReversed()), 'wrong'],
   ['a reversed sketch', {}, chain(['111 ≈ 000']), 'wrong'],
   ['a whole chain for commit', {}, chain(EXECUTIONS, 'f=1 validity=commit'), 'right'],

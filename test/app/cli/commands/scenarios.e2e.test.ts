@@ -52,7 +52,7 @@ test('prints one line per scenario, the differences of failed ones, and a total'
     'ok    ',
     'FAIL  ',
     'exit 0, expected 1',
-    '/links is 15, expected 16',
+    '"links" in the JSON is 15, expected 16',
     '1 of 2 scenarios failed',
   ]) {
     expect(stdout).toContain(part);

@@ -15,7 +15,7 @@ const NONE = 'p0 promises\n';
 
 describe('replicate trace', () => {
   test.each([
-    [GOOD, 0, 'accepted: 1 event from 3 servers in 1 ballot follows the Multi-Paxos rules.\n'],
+    [GOOD, 0, 'accepted: 1 event from 1 of 3 servers in 1 ballot follows the Multi-Paxos rules.\n'],
     [HEADER, 3, 'incomplete: nothing was checked.\n'],
     [BAD, 1, 'rejected: a rule is violated after 1 valid event.\n'],
     [
