@@ -41,7 +41,7 @@ const HEADINGS: Readonly<Record<LinkPhase, string>> = {
   restore: 'messages restored',
 };
 
-const OTHER_MESSAGES = 'a row leaves out the other senders, none of whose messages are lost';
+const OTHER_MESSAGES = 'a row shows the messages of one sender, and no others are lost';
 
 /** An execution that two rows share has other arrows in each, so it could be taken for two. */
 const SAME = 'repeated from above';

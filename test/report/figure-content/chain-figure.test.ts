@@ -107,7 +107,7 @@ law([excerpts])('a table’s diagrams, labels and note determine every execution
   expect(cells.map((it) => readDiagram(it.diagram))).toEqual(
     excerpt.steps.map((it) => factsOf(it.execution)),
   );
-  expect(notes.join()).toContain('none of whose messages are lost');
+  expect(notes.join()).toContain('no others are lost');
   for (const { label, cells } of rows) {
     const sender = Number(/p(\d)/.exec(label.shown)![1]);
     for (const { diagram } of cells)
