@@ -44,6 +44,9 @@ async function measured(line: string) {
   return { pictures, smallest: smallestText(stdout), stderr };
 }
 
+/** A label or, in a reduced copy without labels, a process's line or a tree's node. */
+const DRAWING = /\\node\[sv (?!note|caption)|\[sv (?:process line|lemma box)/;
+
 const TEXT_NODE = /\\node\[sv (?!relation).*?scale=([\d.]+)\] .*?\{(.+)\};/g;
 
 /** The size in points of the smallest text other than a relation's index. */
@@ -74,7 +77,7 @@ test.each(Object.values(COMMANDS).flat())(
       expect(smallestText(show)).toBeGreaterThanOrEqual(8);
       expect(smallestText(show)).toBeLessThan(12);
       const slides = show.split('\\only<').slice(1);
-      expect(slides.findIndex((it) => !/\\node\[sv (?!note|caption)/.test(it))).toBe(-1);
+      expect(slides.findIndex((it) => !DRAWING.test(it))).toBe(-1);
     }
   },
 );

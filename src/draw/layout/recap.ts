@@ -9,16 +9,15 @@ const GAP = 4;
 /** A smaller copy of a drawing would not be recognisable. */
 const MIN_SCALE = 0.25;
 
-/** Smaller text would have less than 8 points, so the copy leaves it out. */
-const MIN_FONT = 11;
-
 /**
  * A slide for words that do not fit below their drawing. They keep their size, and the drawing
  * shrinks, because the neighbouring slide shows it in full.
  */
 export function recap(drawing: Block, words: Block, height: number): Block {
   const scale = Math.min(1, Math.max(MIN_SCALE, (height - words.height - GAP) / drawing.height));
-  const items = scaledItems(drawing.items, scale);
+  // A label that is smaller than the words may not be legible, so the copy leaves it out.
+  const minFont = Math.min(...textsIn(words.items).map((it) => it.size));
+  const items = scaledItems(drawing.items, scale, minFont);
   const copy = { width: scale * drawing.width, height: scale * drawing.height, items };
   return stack([copy, words], GAP, 'centre');
 }
@@ -51,19 +50,19 @@ function textsIn(items: readonly Item[]): readonly TextItem[] {
   });
 }
 
-function scaledItems(items: readonly Item[], scale: number): readonly Item[] {
+function scaledItems(items: readonly Item[], scale: number, minFont: number): readonly Item[] {
   return items
-    .map((it) => scaled(it, scale))
-    .filter((it) => it.kind !== 'text' || it.size >= MIN_FONT);
+    .map((it) => scaled(it, scale, minFont))
+    .filter((it) => it.kind !== 'text' || it.size >= minFont);
 }
 
-function scaled(item: Item, scale: number): Item {
+function scaled(item: Item, scale: number, minFont: number): Item {
   const point = ({ x, y }: Point): Point => ({ x: scale * x, y: scale * y });
   if (item.kind === 'line') return { ...item, from: point(item.from), to: point(item.to) };
   const at = point(item.at);
   switch (item.kind) {
     case 'group':
-      return { ...item, at, items: scaledItems(item.items, scale) };
+      return { ...item, at, items: scaledItems(item.items, scale, minFont) };
     case 'text':
       return { ...item, at, size: scale * item.size };
     case 'box': {

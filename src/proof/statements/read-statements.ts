@@ -63,7 +63,7 @@ export interface StatementText {
   readonly end: Position;
 }
 
-/** Reads a text in which `lookAhead` has found statements or pieces, and therefore a valid header. */
+/** Reads a text in which `lookAhead` has found statements or pieces, and so a valid header. */
 export async function readStatements(
   input: Input,
   supplied: SuppliedModel,
