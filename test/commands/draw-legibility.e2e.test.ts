@@ -44,8 +44,8 @@ async function measured(line: string) {
   return { pictures, smallest: smallestText(stdout), stderr };
 }
 
-/** A label or, in a reduced copy without labels, a process's line or a tree's node. */
-const DRAWING = /\\node\[sv (?!note|caption)|\[sv (?:process line|lemma box)/;
+/** A label or, in a reduced copy without labels, a process's line, an edge or a tree's node. */
+const DRAWING = /\\node\[sv (?!note|caption)|\[sv (?:process line|edge line|lemma box)/;
 
 const TEXT_NODE = /\\node\[sv (?!relation).*?scale=([\d.]+)\] .*?\{(.+)\};/g;
 
