@@ -16,6 +16,8 @@ import type { Fate } from './runner.js';
 const TESTS: Readonly<Record<string, readonly string[]>> = {
   'src/kernel': ['test/kernel', 'test/rejects'],
   'src/model/view.ts': ['test/model/view.test.ts'],
+  'src/commands/proof': ['test/commands/proof/', 'test/app/cli/redirection.test.ts'],
+  'src/scenario': ['test/scenario', 'test/app/cli/scenario-report.test.ts'],
   'src/support/input': ['test/support/input'],
   'src/proof/read': ['test/proof/read', 'test/proof/check/check-chain.test.ts', 'test/rejects'],
   'src/proof/lemmas/format': ['test/proof/lemmas/format', 'test/kernel/proof/rejects'],
@@ -26,8 +28,9 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
   'src/topics/rollback-recovery': ['test/topics/rollback-recovery'],
 };
 
-/** These write gigabytes, or wait for a SAT solver. */
+/** These write gigabytes, or wait for a SAT solver or for child processes, which have no mutants. */
 const SLOW = [
+  'test/scenario/*.e2e.test.ts',
   'test/rejects/generated.e2e.test.ts',
   'test/kernel/set-agreement/decisions.slow.test.ts',
 ];
@@ -44,22 +47,20 @@ const { code, mutants } = await mutated(files);
 const tried = mutants.filter((mutant) => !isExplained(mutant));
 console.log(`${mutants.length} mutants of ${path}, ${tried.length} to try`);
 
-const fates: Fate[] = [];
-while (fates.length < tried.length) {
-  fates.push(...(await fatesOf(tried.slice(fates.length))));
-  // The next one took all memory, and with it the process of the tests. So it was noticed.
-  if (fates.length < tried.length) fates.push('killed');
-}
+const fates = new Map<string, Fate>();
+while (fates.size < tried.length)
+  for (const [id, fate] of await fatesOf(tried.filter((it) => !fates.has(it.id))))
+    if (fate !== '') fates.set(id, fate);
 
 const rows = new Map<string, Record<Fate | 'explained', number>>();
 for (const mutant of mutants) {
   const name = dirname(mutant.file);
   const row = rows.get(name) ?? { killed: 0, explained: 0, unreached: 0, survived: 0 };
   rows.set(name, row);
-  row[fates[tried.indexOf(mutant)] ?? 'explained']++;
+  row[fates.get(mutant.id) ?? 'explained']++;
 }
 console.table(Object.fromEntries(rows));
-process.exitCode = fates.some((fate) => fate !== 'killed') ? 1 : 0;
+process.exitCode = [...fates.values()].some((fate) => fate !== 'killed') ? 1 : 0;
 
 function sourcesIn(folder: string): readonly string[] {
   if (folder.endsWith('.ts')) return [folder];
@@ -69,10 +70,10 @@ function sourcesIn(folder: string): readonly string[] {
 }
 
 /**
- * Runs the tests with Vitest, which loads the code with the mutants in place of the files. There
- * are fewer fates than mutants if the process of the tests dies.
+ * Runs the tests with Vitest, which loads the code with the mutants in place of the files. Some
+ * fates are missing or empty if the process of the tests dies.
  */
-async function fatesOf(mutants: readonly Mutant[]): Promise<readonly Fate[]> {
+async function fatesOf(mutants: readonly Mutant[]): Promise<ReadonlyMap<string, Fate | ''>> {
   const folder = mkdtempSync(join(tmpdir(), 'sameview-'));
   const journal = join(folder, 'fates');
   const options = {
@@ -99,7 +100,8 @@ async function fatesOf(mutants: readonly Mutant[]): Promise<readonly Fate[]> {
   try {
     await vitest.start([...tests!]);
     await vitest.close();
-    return readFileSync(journal, 'utf8').split('\n').slice(0, -1) as Fate[];
+    const lines = readFileSync(journal, 'utf8').split('\n').slice(0, -1);
+    return new Map(lines.map((line) => line.split(' ') as [string, Fate | '']));
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -25,7 +25,7 @@ declare module 'vitest' {
     readonly mutants: readonly Mutant[];
     /** How many files of tests there are. */
     readonly files: number;
-    /** Where the fate of each mutant is written, a line each, as soon as it is known. */
+    /** A file with lines of the form `ID FATE`. The last line about a mutant counts. */
     readonly journal: string;
   }
 }
@@ -118,12 +118,11 @@ export default class MutationRunner extends TestRunner {
     await this.#leaveOutFailing();
     this.#tests.sort((a, b) => a.milliseconds - b.milliseconds);
     writeFileSync(inject('journal'), '');
-    for (const [i, { id, file, line, code, changed }] of inject('mutants').entries()) {
-      const fate = await this.#fateOf(id);
-      appendFileSync(inject('journal'), `${fate}\n`);
-      if (fate !== 'killed') console.log(`${file}:${line}\n  - ${code}\n  + ${changed}`);
-      if (i % 100 === 99) console.log('100 more mutants were tried');
-    }
+    const open = await tryAll(inject('mutants'), (id) => this.#fateOf(id));
+    // These come last, because after a reload, the dynamic imports of the recorded tests would mix
+    // old and new modules, and those tests would fail with any mutant.
+    if (open.length > 0) await this.#leaveOutFailingAfterReload();
+    await tryAll(open, (id) => this.#fateAfterReload(id));
   }
 
   /** A test that cannot run once more would seem to notice everything. */
@@ -135,7 +134,20 @@ export default class MutationRunner extends TestRunner {
     }
   }
 
-  async #fateOf(id: string): Promise<Fate> {
+  async #leaveOutFailingAfterReload(): Promise<void> {
+    for (const file of new Set(this.#tests.map((test) => test.file))) {
+      const reloaded = await this.#loadAnew(file);
+      for (const test of this.#tests.filter((it) => it.file === file)) {
+        const run = reloaded.get(test.name);
+        if (run && (await passes({ ...test, run }, 'none'))) continue;
+        console.log(`cannot run after a reload: ${test.name}`);
+        this.#tests.splice(this.#tests.indexOf(test), 1);
+      }
+    }
+  }
+
+  /** Undefined if the mutant's code runs only once, so that it has to be loaded anew. */
+  async #fateOf(id: string): Promise<Fate | undefined> {
     const able = this.#tests.filter((test) => test.reached.has(id));
     isSwitchedOn = false;
     for (const test of able) {
@@ -145,7 +157,10 @@ export default class MutationRunner extends TestRunner {
       return 'killed';
     }
     if (isSwitchedOn) return 'survived';
-    if (able.length === 0 && !this.#loaded.has(id)) return 'unreached';
+    return able.length === 0 && !this.#loaded.has(id) ? 'unreached' : undefined;
+  }
+
+  async #fateAfterReload(id: string): Promise<Fate> {
     for (const file of new Set(this.#tests.map((test) => test.file))) {
       const noticing = await this.#noticing(id, file);
       if (noticing === undefined) continue;
@@ -183,6 +198,25 @@ export default class MutationRunner extends TestRunner {
       note(task.type === 'collector' ? await task.collect(file) : task);
     return found;
   }
+}
+
+/** Writes the mutants' fates to the journal, and returns those whose fate is still open. */
+async function tryAll(
+  mutants: readonly Mutant[],
+  fateOf: (id: string) => Promise<Fate | undefined>,
+): Promise<readonly Mutant[]> {
+  const open: Mutant[] = [];
+  for (const [i, mutant] of mutants.entries()) {
+    const { id, file, line, code, changed } = mutant;
+    // A mutant that takes all memory, and with it this process, has been noticed.
+    appendFileSync(inject('journal'), `${id} killed\n`);
+    const fate = await fateOf(id);
+    appendFileSync(inject('journal'), `${id} ${fate ?? ''}\n`);
+    if (fate === undefined) open.push(mutant);
+    else if (fate !== 'killed') console.log(`${file}:${line}\n  - ${code}\n  + ${changed}`);
+    if (i % 100 === 99) console.log('100 more mutants were tried');
+  }
+  return open;
 }
 
 /** Vitest compares with files only while it runs a test itself. */
