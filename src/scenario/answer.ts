@@ -35,7 +35,7 @@ export function scenariosAnswer(
 ): Answer {
   const { broken, warnings, isUpdating, isStrict } = summary;
   const bundled = replayed.filter(({ found }) => found.group).length;
-  const isRefused = isStrict && warnings.length > 0;
+  const failsStrictly = isStrict && warnings.length > 0;
   const all = replayed.length + broken.length;
   const differing = replayed.filter(({ outcome }) => isFailure(outcome));
   const updated = replayed.filter(({ outcome }) => outcome.update).length;
@@ -45,7 +45,7 @@ export function scenariosAnswer(
     differing.some(({ outcome: { result } }) => result && !isMishap(result));
   const failed = differing.length + broken.length;
   return {
-    outcome: replayed.length === 0 ? 'invalid' : failed === 0 && !isRefused ? 'holds' : 'fails',
+    outcome: replayed.length === 0 ? 'invalid' : failed === 0 && !failsStrictly ? 'holds' : 'fails',
     text: ({ style }) =>
       totalText({ found: all, failed, updated, mayUpdate, bundled }, summary, style),
     warnings,
@@ -68,13 +68,13 @@ export function scenariosAnswer(
     findings: [
       ...broken.map(({ manifest, diagnostic }) => ({ source: manifest, diagnostic })),
       ...replayed.map(findingOf),
-      ...(isRefused ? [refusal(warnings)] : []),
+      ...(failsStrictly ? [strictFailure(warnings)] : []),
     ],
   };
 }
 
 /** A report must have a failure too, because some CI systems never look at the exit code. */
-function refusal(warnings: readonly Warning[]): Finding {
+function strictFailure(warnings: readonly Warning[]): Finding {
   const { source, code } = warnings[0]!;
   const message = `--strict fails because of ${count(warnings.length, 'warning')}`;
   return { source, name: '--strict', diagnostic: { code, at: undefined, message } };

@@ -89,6 +89,19 @@ test.each(['text', 'svg', 'tikz', 'beamer', 'mermaid'])(
   },
 );
 
+const FLIP = '0000 p0@1 ~WITNESS 1000 p0@1';
+
+test.each([
+  ['a chain', FLIP],
+  ['a sketch', `0000 ≈ ${FLIP} ≈ 1111`],
+  ['statements', `α_j^i ~ α_{j+1}^i\nβ_j^i ~ β_{j+1}^i\n${FLIP}\nα_3^i ~ β_3^i for i > 0`],
+])('the levels of %s show the witness that the author chose', async (_, text) => {
+  for (const witness of ['p1', 'p2', 'p3']) {
+    const drawn = await levels('-', `n=4 f=1\n${text.replace('WITNESS', witness)}\n`);
+    expect(drawn.match(/~p\d(?= 1000 p0@1(?: |$))/m)?.[0]).toBe(`~${witness}`);
+  }
+});
+
 test('only the first row shows the forced decisions', async () => {
   const rows = (await levels('-n 4 -f 2 --format mermaid')).split('subgraph').slice(1);
   expect(rows.map((it) => it.match(/decides 0/g)?.length ?? 0)).toEqual([5, 0, 0, 0, 0]);

@@ -4,27 +4,6 @@ import { sameview } from '../app/cli/sameview.js';
 
 const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;
 
-describe('the rounds of a proof with lemmas', () => {
-  test.each([
-    { stated: 3, options: '-n 4', rounds: 3, verdict: 'rejected', isNoted: false },
-    { stated: 1, options: '-n 6', rounds: 1, verdict: 'accepted', isNoted: false },
-    { stated: 2, options: '-f 3', rounds: 3, verdict: 'accepted', isNoted: false },
-    { stated: 1, options: '-f 2', rounds: 2, verdict: 'accepted', isNoted: true },
-    { stated: 3, options: '-f 3 -r 1', rounds: 1, verdict: 'accepted', isNoted: false },
-  ])('f=2 rounds=$stated with $options is $verdict for $rounds rounds', async (row) => {
-    const proof = await generated('-n 5 -f 2 --format proof');
-    const stdin = proof.replace('rounds=2', `rounds=${row.stated}`);
-    const { stdout, stderr } = await sameview(`check - ${row.options} --claim bound --json`, {
-      stdin,
-    });
-    expect(JSON.parse(stdout)).toMatchObject({
-      verdict: row.verdict,
-      model: { rounds: row.rounds },
-    });
-    expect(stderr.includes(`-r ${row.stated}`)).toBe(row.isNoted);
-  });
-});
-
 /*
  * The chains are short and stop early, so that the largest models are cheap too. Each has the model
  * n=4 f=2 rounds=1, as far as it states one.

@@ -5,14 +5,14 @@ import { similarity } from '../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { FAILURES } from '../../src/model/failures/failure-kinds.js';
-import { viewOf } from '../../src/model/view.js';
+import { type RoundOfView, viewOf } from '../../src/model/view.js';
 import { processView, renderProcessView } from '../../src/report/chain/process-view.js';
 import { isSimilarFor } from '../../src/similarity/similar.js';
 import { pairs, smallModel } from '../arbitraries.js';
 import { law, premise, slowTest } from '../law.js';
 import { everyExecution } from '../oracle/enumerate.js';
 import { everyLoss } from '../oracle/every-loss.js';
-import { Names, viewsOf } from '../oracle/views.js';
+import { isUp, Names, sendersTo, viewsOf } from '../oracle/views.js';
 
 /** The oracle's number for the last view that a process has. */
 const definedView = (model: Model, execution: Execution, p: number, names: Names) =>
@@ -25,6 +25,27 @@ function formsOf(model: Model, execution: Execution, p: number) {
   const view = viewOf(model, execution, p);
   const report = processView(view, { inputs: execution.inputs, crashes: [] });
   return [view, renderProcessView(report, model), JSON.stringify(report)];
+}
+
+/** The facts in p's view after a round: its own, and those in the views that it has received. */
+function knownFacts(execution: Execution, p: number, round: number): string[] {
+  if (round === 0) return [`p${p} has input ${execution.inputs[p]}`];
+  const heard = [p, ...sendersTo(execution, p, round)];
+  const missed = [...execution.inputs.keys()].filter((q) => !heard.includes(q));
+  return [
+    ...new Set(heard.flatMap((q) => knownFacts(execution, q, round - 1))),
+    ...(missed.length > 0 ? [`p${p} missed ${missed} in round ${round}`] : []),
+  ];
+}
+
+function listedFacts(p: number, { round, misses, inputs, learns }: RoundOfView): string[] {
+  const own = misses.length > 0 ? [{ round, processes: [p], missed: misses }] : [];
+  return [
+    ...inputs.map(({ process, input }) => `p${process} has input ${input}`),
+    ...[...own, ...learns].flatMap(({ round, processes, missed }) =>
+      processes.map((q) => `p${q} missed ${missed} in round ${round}`),
+    ),
+  ];
 }
 
 describe.each(FAILURES.filter((it) => it !== 'message-loss'))('with %s failures', (failures) => {
@@ -46,6 +67,20 @@ describe.each(FAILURES.filter((it) => it !== 'message-loss'))('with %s failures'
       }
     },
   );
+
+  law([pairs(models)])('a view lists each fact once, when it first arrives', ({ model, a }) => {
+    const all = Array.from({ length: model.rounds }, (_, i) => i + 1);
+    for (const p of a.inputs.keys()) {
+      const { rounds } = viewOf(model, a, p);
+      expect(rounds.map((it) => it.round)).toEqual(all.filter((round) => isUp(a, p, round)));
+      for (const listed of rounds) {
+        const earlier = knownFacts(a, p, listed.round - 1);
+        const news = knownFacts(a, p, listed.round).filter((it) => !earlier.includes(it));
+        expect(listedFacts(p, listed).sort()).toEqual(news.sort());
+        expect(listed.hears).toEqual(sendersTo(a, p, listed.round));
+      }
+    }
+  });
 
   law([pairs(models)])('the definition of ~ gives the kernel’s witnesses', ({ model, a, b }) => {
     const witnesses = [...a.inputs.keys()].filter((p) => isSimilarFor(model, a, b, p));

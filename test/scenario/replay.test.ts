@@ -1,49 +1,72 @@
 import { expect, test } from 'vitest';
-import { differenceLines } from '../../src/scenario/difference-text.js';
-import { differences } from '../../src/scenario/differences.js';
+import {
+  DISCARD_VARIABLE,
+  ELLIPSES_VARIABLE,
+  permissionsIn,
+} from '../../src/scenario/permissions.js';
+import {
+  type Pipeline,
+  type PipelineResult,
+  PipelineStopped,
+} from '../../src/scenario/pipeline.js';
+import { replay } from '../../src/scenario/replay.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
+import { ScenarioWorker } from '../../src/scenario/worker.js';
+import { PROOF, REJECTED, resultOf, SKETCH, UNFINISHED } from './results.js';
 
-const found = (result: Partial<Parameters<typeof differences>[0]>) => ({
-  exit: 0,
-  stdout: '',
-  stderr: '',
-  reports: [],
-  ...result,
-});
+const folder = import.meta.dirname;
 
-test('a scenario passes if the exit code, JSON fields and output match its expectations', () => {
-  const stdout = '{"links":15,"diagnostics":[],"more":1}';
-  const expected = { exit: 0, json: { links: 15, diagnostics: [] }, stdout: ['"links"'] };
-  expect(differences(found({ stdout }), expected)).toEqual([]);
+/** Replays a scenario with a function in place of the child process. */
+function replayWith(
+  run: (pipeline: Pipeline) => PipelineResult,
+  fields: Partial<Scenario> = {},
+  { isTrusted = false, signal = new AbortController().signal } = {},
+) {
+  const worker = Object.assign(new ScenarioWorker(), { run });
+  const scenario = { title: '', run: 'check a', expect: { exit: 0 }, ...fields };
+  return replay(scenario, { folder, isTrusted }, { worker, seconds: 1, signal });
+}
+
+test.each([
+  [SKETCH, SKETCH, SKETCH, 'passes'],
+  [SKETCH, PROOF, SKETCH, 'passes under the old rule'],
+  [SKETCH, PROOF, PROOF, 'fails'],
+  [SKETCH, REJECTED, SKETCH, 'fails'],
+  [PROOF, UNFINISHED, PROOF, 'fails'],
+])(
+  'a recording of %j that gives %j, and %j if ellipses are gaps, %s',
+  async (result, now, withGaps, fate) => {
+    const run = ({ environment }: Pipeline) => {
+      const facts = environment[ELLIPSES_VARIABLE] ? withGaps : now;
+      return resultOf({ facts, exit: facts === REJECTED ? 1 : 0 });
+    };
+    const outcome = await replayWith(run, { expect: { exit: 0, result } });
+    expect(outcome.differences.length > 0).toBe(fate === 'fails');
+    expect(outcome.needsOldEllipses).toBe(fate === 'passes under the old rule');
+  },
+);
+
+test('a scenario that is stopped or interrupted does not pass', async () => {
+  const stopped = await replayWith(() => {
+    throw new PipelineStopped('timed out');
+  });
+  expect(stopped.differences).toEqual([{ kind: 'other', message: 'timed out' }]);
+  const interrupted = await replayWith(() => resultOf({}), {}, { signal: AbortSignal.abort() });
+  expect(interrupted.differences).toEqual([{ kind: 'other', message: 'interrupted' }]);
 });
 
 test.each([
-  [{ exit: 2, stderr: 'sameview: usage: no\nhint' }, {}, 'exit 2, expected 0: sameview: usage: no'],
-  [{ exit: 1 }, {}, 'exit 1, expected 0'],
-  [{ stdout: 'a' }, { stdout: ['a', 'b'] }, 'standard output does not contain "b"'],
-  [{ stderr: 'a' }, { stderr: ['b'] }, 'standard error does not contain "b"'],
-  [{ stdout: 'a' }, { json: 1 }, 'standard output is not JSON'],
-  [{ stdout: '2' }, { json: 1 }, 'the JSON is 2, expected 1'],
-  [
-    { stdout: '{"a":{}}' },
-    { json: { a: { b: 1 } } },
-    '"b" of "a" in the JSON is missing, expected 1',
-  ],
-  [
-    { stdout: '{"a":[1,2]}' },
-    { json: { a: [1] } },
-    'item 2 of "a" in the JSON is 2, which was not expected',
-  ],
-  [{ stdout: '{"a":[]}' }, { json: { a: {} } }, '"a" in the JSON is [], expected {}'],
-])('the result %j with the expectation %j is reported as: %s', (result, expected, difference) => {
-  const all = differences(found(result), { exit: 0, ...expected });
-  expect(differenceLines(all)).toEqual([difference]);
-});
-
-test('a failed scenario shows its standard output only if that output is what differs', () => {
-  const expected = { exit: 1, stdout: ['a'], stderr: ['b'], json: 1 };
-  const all = differences(found({}), expected);
-  expect(differenceLines(all.filter((it) => it.kind === 'output'))).toEqual([
-    'standard output does not contain "a"',
-    'standard output is not JSON',
-  ]);
+  [false, {}],
+  [true, { directory: '..' }],
+])('with trust=%s and %j, the commands get those permissions', async (isTrusted, fields) => {
+  const pipelines: Pipeline[] = [];
+  const run = (pipeline: Pipeline) => {
+    pipelines.push(pipeline);
+    return resultOf({});
+  };
+  await replayWith(run, fields, { isTrusted });
+  const { environment, directory } = pipelines[0]!;
+  expect(permissionsIn(environment)).toEqual({ folder, isTrusted });
+  expect(directory).toMatch('directory' in fields ? /test$/ : /scenario$/);
+  expect(Boolean(environment[DISCARD_VARIABLE])).toBe('directory' in fields);
 });

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { diagnose } from '../../src/app/language-server/diagnose.js';
 import { check } from '../../src/index.js';
 import type { Warning } from '../../src/report/warning.js';
-import { scenarioWarnings } from '../../src/scenario/warnings.js';
 import { sameview } from '../app/cli/sameview.js';
 import { ROOT, sharedFolder, writerIn } from '../folder.js';
 import { shareScenarioWorker } from './shared-worker.js';
@@ -99,17 +98,6 @@ test.each([
   const { warnings = [] } = JSON.parse(stdout);
   expect([exit, warnings.map((it: Warning) => it.code)]).toEqual([0, codes]);
   expect((await replay('one', '--strict')).exit).toBe(codes.length);
-});
-
-test('a failed command warns even if the next one reads its output and succeeds', () => {
-  const result = { exit: 0, stdout: '', stderr: '', reports: [{ exit: 3 }, { exit: 0 }] };
-  const found = {
-    manifest: 'a',
-    scenario: { title: '', run: 'expand a | check -', expect: { exit: 0 } },
-  };
-  expect(scenarioWarnings(found, { result, differences: [] })).toMatchObject([
-    { code: 'scenario.pipeline' },
-  ]);
 });
 
 test.each(['', '-n 3..4', '../../whole.chain'])(

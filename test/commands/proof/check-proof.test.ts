@@ -1,0 +1,35 @@
+import { describe, expect, test } from 'vitest';
+import { sameview } from '../../app/cli/sameview.js';
+
+const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;
+
+describe('the rounds of a proof with lemmas', () => {
+  test.each([
+    { stated: 3, options: '-n 4', rounds: 3, verdict: 'rejected', isNoted: false },
+    { stated: 1, options: '-n 6', rounds: 1, verdict: 'accepted', isNoted: false },
+    { stated: 2, options: '-f 3', rounds: 3, verdict: 'accepted', isNoted: false },
+    { stated: 1, options: '-f 2', rounds: 2, verdict: 'accepted', isNoted: true },
+    { stated: 3, options: '-f 3 -r 1', rounds: 1, verdict: 'accepted', isNoted: false },
+  ])('f=2 rounds=$stated with $options is $verdict for $rounds rounds', async (row) => {
+    const proof = await generated('-n 5 -f 2 --format proof');
+    const stdin = proof.replace('rounds=2', `rounds=${row.stated}`);
+    const { stdout, stderr } = await sameview(`check - ${row.options} --claim bound --json`, {
+      stdin,
+    });
+    expect(JSON.parse(stdout)).toMatchObject({
+      verdict: row.verdict,
+      model: { rounds: row.rounds },
+    });
+    expect(stderr.includes(`-r ${row.stated}`)).toBe(row.isNoted);
+  });
+});
+
+test.each([
+  ['-n 5', 2],
+  ['-f 2', 2],
+  ['-n 5 -f 2', 0],
+])('a proof without a model, checked with %s, exits with %i', async (options, expected) => {
+  const stdin = (await generated('-n 4 -f 1 --format proof')).replace(/^n=.*\n/m, '');
+  const { exit, stderr } = await sameview(`check - ${options}`, { stdin });
+  expect([exit, stderr.includes('proof.no-model')]).toEqual([expected, expected === 2]);
+});

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { PLAIN } from '../../src/report/style.js';
+import { scenariosAnswer, scenarioText } from '../../src/scenario/answer.js';
+import { resultOf } from './results.js';
+
+const scenario = { title: 'T', run: 'check a', expect: { exit: 0 } };
+const found = { name: 'a', folder: 'a', manifest: 'a/scenario.json', isTrusted: false, scenario };
+const diagnostic = { code: 'claim.unproven', at: undefined, message: '' } as const;
+
+const passed = { differences: [], printed: '', result: resultOf({}), seconds: 0 };
+const failed = { ...passed, differences: [{ kind: 'other', message: 'changed' }] } as const;
+const updated = { ...failed, update: { exit: 1 } };
+const broken = [{ manifest: 'b/scenario.json', diagnostic }];
+const warnings = [{ source: 'a', ...diagnostic }];
+
+test.each([
+  ['all as expected: 1 scenario', 'holds', [passed], { isStrict: true }],
+  ['1 of 2 scenarios failed', 'fails', [passed, failed], {}],
+  ['2 of 3 scenarios failed', 'fails', [passed, failed], { broken }],
+  ['1 of 2 scenarios failed', 'fails', [passed], { broken }],
+  ['1 of 1 scenario failed', 'invalid', [], { broken }],
+  ['updated: 1 of 2 scenarios', 'holds', [passed, updated], { isUpdating: true }],
+  ['1 of 2 scenarios failed', 'fails', [failed, updated], { isUpdating: true }],
+  ['all as expected: 1 scenario, with 1 warning', 'holds', [passed], { warnings }],
+  [
+    'failed because of --strict: 1 scenario, with 1 warning',
+    'fails',
+    [passed],
+    { warnings, isStrict: true },
+  ],
+])('the last line "%s", the outcome "%s" and the report agree', (line, outcome, outcomes, rest) => {
+  const answer = scenariosAnswer(
+    outcomes.map((it) => ({ found, outcome: it })),
+    { broken: [], warnings: [], isUpdating: false, isStrict: false, ownFolders: [], ...rest },
+  );
+  expect(answer.outcome).toBe(outcome);
+  expect(
+    String(answer.text!({ style: PLAIN }))
+      .split('\n')
+      .at(-2),
+  ).toBe(line);
+  expect(answer.findings!.some((it) => 'diagnostic' in it)).toBe(outcome !== 'holds');
+});
+
+test.each([
+  ['ok    a  T (0.0 s)\n', passed],
+  ['FAIL  a  T (0.0 s)\n      changed\n', failed],
+  ['new   a  T [expects a rejection] (0.0 s)\n      changed\n', updated],
+])('a scenario’s own lines are %j', (text, outcome) => {
+  expect(scenarioText(found, outcome, 1, PLAIN)).toBe(text);
+});
