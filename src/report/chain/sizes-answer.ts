@@ -1,6 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { ProblemQuestion } from '../../model/problem/question.js';
 import type { SizeRange } from '../../model/size-range.js';
+import { groupBy } from '../../support/collections/groups.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { abbreviated, count } from '../../support/text/count.js';
 import { type Answer, combineAnswers, type Screen } from '../answer.js';
@@ -28,7 +29,7 @@ export function sizesAnswer(
 ): Answer {
   const named = answers.map((answer, i) => withSizeNamed(answer, sizes.from + i));
   const [head, ...others] = named as [Answer, ...Answer[]];
-  const combined = withOneWarning(combineAnswers([head, ...others]));
+  const combined = withWarningsMerged(combineAnswers([head, ...others]));
   const reports = answers.map((it) => it.data as SizeReport);
   const [first] = reports as [SizeReport];
   // A proof with windows has no links, and its verdict covers any number of rounds.
@@ -56,10 +57,13 @@ export function sizesAnswer(
   return { ...combined, text };
 }
 
-/** The warning for the smallest size stands for those of the larger ones. */
-function withOneWarning(answer: Answer): Answer {
-  const [first, ...others] = answer.warnings ?? [];
-  if (first === undefined || others.length === 0) return answer;
-  const message = `${first.message}, nor for ${count(others.length, 'larger size')}`;
-  return { ...answer, warnings: [{ ...first, message }] };
+/** A warning for the smallest size stands for those with the same code for the larger ones. */
+function withWarningsMerged(answer: Answer): Answer {
+  if (answer.warnings === undefined) return answer;
+  const kinds = [...groupBy(answer.warnings, (it) => it.code).values()];
+  const warnings = kinds.map(([first, ...others]) => {
+    const more = others.length > 0 ? `, nor for ${count(others.length, 'larger size')}` : '';
+    return { ...first!, message: first!.message + more };
+  });
+  return { ...answer, warnings };
 }

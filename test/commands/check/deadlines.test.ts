@@ -27,3 +27,12 @@ test('a deadline for more than f failures is not named, and needs no more rounds
   expect(stdout).toContain('by round 2 with up to 2 failures.');
   expect(stderr).toBe('');
 });
+
+test('a range of sizes has every kind of warning that one of its sizes has', async () => {
+  const stdin = 'f=1\nα_0^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i for i ≤ 2\n';
+  const { stdout } = await sameview('check - -n 3..5 --deadline 1,2 --json', { stdin });
+  expect(JSON.parse(stdout).warnings).toMatchObject([
+    { code: 'claim.late-deadline' },
+    { code: 'claim.unproven', message: expect.stringMatching(/n=4.*1 larger size/) },
+  ]);
+});
