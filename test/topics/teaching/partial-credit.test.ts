@@ -84,6 +84,20 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
     expect(points.map((it) => it === 100)).toEqual(allOrNothing.map((it) => it === 100));
   });
 
+  test('a chain that runs past the required ends has one mistake', async () => {
+    const part = { model, from: proof[links / model.n], to: proof[(2 * links) / model.n] };
+    for (const points of await pointsFor(part, [proof, proof.toReversed()]))
+      expect(points).toBeCloseTo(100 * (1 - model.n / links), 1);
+  });
+
+  test('a chain with half of the required number of links earns at most half', async () => {
+    const part = { model, from: proof[0], to: proof.at(-1), links: 2 * links };
+    const [points] = await pointsFor(part, [proof]);
+    // With several rounds, the textbook's chain has a few loops, which earn nothing.
+    expect(points).toBeGreaterThan(45);
+    expect(points).toBeLessThanOrEqual(50);
+  });
+
   test('a chain between required ends is right in either direction', async () => {
     for (const chain of [starts[0]!, proof]) {
       const [from, to] = [chain[0], chain.at(-1)];

@@ -18,6 +18,12 @@ export interface TaskEnds {
   readonly to: Execution;
 }
 
+/** An execution of an answer. Its key is the same however it is written. */
+interface Visit {
+  readonly execution: Execution;
+  readonly key: string;
+}
+
 /** Consecutive valid links of an answer, without loops. */
 interface LinkedStretch extends TaskEnds {
   readonly links: number;
@@ -33,48 +39,66 @@ interface PartialRoute {
 /**
  * The share of the way that a wrong answer covers, for its best ends and direction. It is
  * less than 1, and undefined if it cannot be measured.
+ * @param minLinks the number of links that the task requires
  */
 export function coveredShare(
   steps: readonly AnswerStep[],
   model: Model,
   possibleEnds: readonly TaskEnds[],
+  minLinks = 0,
 ): number | undefined {
-  const forwards = stretchesOf(steps, model);
+  const forwards = walksOf(steps, model);
   if (forwards.length === 0) return 0;
   if (forwards.length > MAX_STRETCHES) return undefined;
-  const backwards = forwards.map((it) => ({ ...it, from: it.to, to: it.from })).reverse();
+  const backwards = forwards.map((walk) => walk.toReversed()).reverse();
   const distances = new Distances(model);
   const shares = possibleEnds.flatMap((ends) => {
     const whole = distances.between(ends.from, ends.to);
     if (whole === 0 || !Number.isFinite(whole)) return [];
-    return [forwards, backwards].map((stretches) => {
-      const route = bestRoute(stretches, ends, distances);
+    return [forwards, backwards].map((walks) => {
+      const stretches = walks.map((walk) => stretchOf(walk, ends, model));
+      const route = bestRoute(
+        stretches.filter(({ links }) => links > 0),
+        ends,
+        distances,
+      );
       const lacking = Math.max(1, route.lacking);
       // A constructed chain is not the shortest, so one lucky link can seem to cover much of it.
-      return Math.min(1 - lacking / whole, route.written / (route.written + lacking));
+      const needed = Math.max(route.written + lacking, minLinks);
+      return Math.min(1 - lacking / whole, route.written / needed);
     });
   });
   return shares.length > 0 && distances.areKnown ? Math.max(0, ...shares) : undefined;
 }
 
-function stretchesOf(steps: readonly AnswerStep[], model: Model): readonly LinkedStretch[] {
-  const walks: Execution[][] = [];
+/** Splits an answer at its invalid links, and leaves out the parts that are only a loop. */
+function walksOf(steps: readonly AnswerStep[], model: Model): readonly (readonly Visit[])[] {
+  const walks: Visit[][] = [];
   for (const { execution, isLinked } of steps) {
     if (!isLinked) walks.push([]);
-    if (execution) walks.at(-1)!.push(execution);
+    if (execution) walks.at(-1)!.push({ execution, key: keyOf(execution, model) });
   }
-  return walks
-    .filter((walk) => walk.length > 1)
-    .map((walk) => ({ from: walk[0]!, to: walk.at(-1)!, links: linksWithoutLoops(walk, model) }))
-    .filter(({ links }) => links > 0);
+  return walks.filter((walk) => linksWithoutLoops(walk) > 0);
+}
+
+function keyOf(execution: Execution, { rounds }: Model): string {
+  return formatExecution(canonical(execution, rounds));
+}
+
+/** A walk without whatever comes after the task's end, or before its start. */
+function stretchOf(walk: readonly Visit[], { from, to }: TaskEnds, model: Model): LinkedStretch {
+  const keys = walk.map((it) => it.key);
+  const start = Math.max(0, keys.indexOf(keyOf(from, model)));
+  const end = keys.indexOf(keyOf(to, model), start);
+  const part = walk.slice(start, end < 0 ? undefined : end + 1);
+  return { from: part[0]!.execution, to: part.at(-1)!.execution, links: linksWithoutLoops(part) };
 }
 
 /** Leaves each execution by the link after its last visit. */
-function linksWithoutLoops(walk: readonly Execution[], { rounds }: Model): number {
-  const keys = walk.map((it) => formatExecution(canonical(it, rounds)));
-  const lastVisits = new Map(keys.map((key, i) => [key, i]));
+function linksWithoutLoops(walk: readonly Visit[]): number {
+  const lastVisits = new Map(walk.map(({ key }, i) => [key, i]));
   let executions = 0;
-  for (let i = 0; i < keys.length; i = lastVisits.get(keys[i]!)! + 1) executions++;
+  for (let i = 0; i < walk.length; i = lastVisits.get(walk[i]!.key)! + 1) executions++;
   return executions - 1;
 }
 

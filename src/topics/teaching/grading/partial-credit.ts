@@ -30,7 +30,8 @@ export function partialCredit(
   const fitsForm = formLinks !== undefined && steps.length - 1 <= formLinks;
   if (fitsForm || requirements.mostLinks !== undefined)
     return creditForLines(steps, model, requirements);
-  const share = coveredShare(steps, model, possibleEnds(requirements, model, steps));
+  const ends = possibleEnds(requirements, model, steps);
+  const share = coveredShare(steps, model, ends, requirements.links);
   return share === undefined ? { status: 'open', review: NOT_MEASURABLE } : { share };
 }
 
