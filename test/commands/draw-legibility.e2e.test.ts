@@ -47,7 +47,7 @@ async function measured(line: string) {
 /** A label or, in a reduced copy without labels, a process's line, an edge or a tree's node. */
 const DRAWING = /\\node\[sv (?!note|caption)|\[sv (?:process line|edge line|lemma box)/;
 
-const TEXT_NODE = /\\node\[sv (?!relation).*?scale=([\d.]+)\] .*?\{(.+)\};/g;
+const TEXT_NODE = /\\node\[sv (?!relation).*?scale=([\d.]+)\] .*?\{.+\};/g;
 
 /** The size in points of the smallest text other than a relation's index. */
 function smallestText(tikz: string): number {

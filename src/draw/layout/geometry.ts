@@ -347,10 +347,13 @@ function nameWidthOf({ rows, labels }: Diagram, { font, pill }: Metrics): number
   return labels ? Math.max(...rows.map((row) => measure(rowName(row), font))) + 0.7 * pill : 0;
 }
 
-function valueWidthOf({ rows }: Diagram, { small, pill }: Metrics): number {
+export function valueWidthOf(
+  { rows }: Diagram,
+  { small, pill, valueMin = 2 * pill }: Metrics,
+): number {
   const values = rows.flatMap(({ value }) => (value === undefined ? [] : [value]));
   if (values.length === 0) return 0;
-  return Math.max(2 * pill, Math.max(...values.map((value) => measure(value, small))) + pill);
+  return Math.max(valueMin, Math.max(...values.map((value) => measure(value, small))) + pill);
 }
 
 /** The space that a diagram may take, in units. */

@@ -13,6 +13,8 @@ export interface Metrics {
   readonly crowdedRow: number;
   /** The radius of the disc around an input or a decision. */
   readonly pill: number;
+  /** The minimum width of the disc around an input, if it is not a circle. */
+  readonly valueMin?: number;
   /** The height of the header with the round numbers. */
   readonly header: number;
   /** The padding around the diagram and at the end of a column. */

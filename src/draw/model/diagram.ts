@@ -161,6 +161,8 @@ export interface DiagramOptions {
   readonly blank?: boolean | undefined;
   /** What to mark as changed. */
   readonly changes?: Changes | undefined;
+  /** Draw only the messages of these processes. */
+  readonly senders?: ReadonlySet<number> | undefined;
   /** Draw every round and every message, however many there are. */
   readonly isComplete?: boolean | undefined;
 }
@@ -175,7 +177,9 @@ const MAX_WRAPPED_LENGTH = 160;
 /** The diagram of a run, synchronous or not. */
 export function diagram(run: Run, options: DiagramOptions = {}): Diagram {
   const builder = new DiagramBuilder(run, options);
-  const arrows = options.blank ? [] : builder.arrows();
+  const arrows = (options.blank ? [] : builder.arrows()).filter(
+    (it) => options.senders?.has(run.messages[it.message]!.from) ?? true,
+  );
   const drawn = builder.interesting(arrows);
   const rows = run.events.map((log, process) => builder.row(log, process));
   const marks = options.blank ? [] : builder.marks();

@@ -6,7 +6,7 @@ import { changes } from './changes.js';
 import { describe, processText } from './describe.js';
 import { type Diagram, type DiagramOptions, diagram, type Row } from './diagram.js';
 import { namedDiagram } from './named-diagram.js';
-import { SILENCED_NOTE, sentBy, silencedIn } from './silenced.js';
+import { SILENCED_NOTE, silencedIn } from './silenced.js';
 
 /** A run to draw, with its name. */
 export interface DrawnRun {
@@ -62,7 +62,11 @@ export interface PictureOptions
 /** A picture of a single run. */
 export function single(shown: DrawnRun, options: PictureOptions = {}): Picture {
   const { run, name, blank, isSigned } = shown;
-  const drawn = withChosenMessages(diagram(run, { ...options, blank }), [run], options);
+  const drawn = diagram(run, {
+    ...options,
+    blank,
+    senders: chosenSenders(run, undefined, options),
+  });
   const cell = { diagram: isSigned ? { ...drawn, isSigned } : drawn, name, relation: undefined };
   const description = describe(run, { isSigned, names: options.names });
   return picture(name ?? 'A run', description, [cell], undefined, options);
@@ -91,13 +95,13 @@ export function link(
   };
   const draw = ({ run, blank }: DrawnRun, other: DrawnRun): Diagram => {
     const changed = options.marks === false ? undefined : changes(run, other.run);
-    const unfiltered = diagram(run, {
+    const drawn = diagram(run, {
       highlight: relation.witness,
       ...options,
       blank,
       changes: changed,
+      senders: chosenSenders(run, other, options),
     });
-    const drawn = withChosenMessages(unfiltered, [run, other.run], options);
     if (blank || changed === undefined) return drawn;
     return { ...drawn, rows: drawn.rows.map((row) => ({ ...row, sign: signAt(row.process) })) };
   };
@@ -113,17 +117,18 @@ export function link(
   return picture(caption, `First: ${one} Second: ${two}`, cells, caption, options);
 }
 
-/** Keeps only the messages of the processes silenced in `runs`, if the options ask for that. */
-function withChosenMessages(
-  drawn: Diagram,
-  runs: readonly Run[],
+/**
+ * The processes that are silenced in a run or in its neighbour, if the options ask only for their
+ * messages. A blank neighbour does not count, because the arrows would say who fails in it.
+ */
+function chosenSenders(
+  run: Run,
+  neighbour: DrawnRun | undefined,
   { messages }: PictureOptions,
-): Diagram {
-  if (messages !== 'silenced') return drawn;
-  return sentBy(
-    drawn,
-    runs.flatMap((run) => silencedIn(diagram(run))),
-  );
+): ReadonlySet<number> | undefined {
+  if (messages !== 'silenced') return undefined;
+  const runs = neighbour && !neighbour.blank ? [run, neighbour.run] : [run];
+  return new Set(runs.flatMap((it) => silencedIn(diagram(it))));
 }
 
 function describeRelation(
@@ -171,8 +176,8 @@ export function stripCell(
 ): PictureCell {
   const isMarked = options.marks !== false && !blank && !before?.blank;
   const changed = isMarked && before ? changes(run, before.run) : undefined;
-  const unfiltered = diagram(run, { ...options, blank, changes: changed });
-  const drawn = withChosenMessages(unfiltered, [run, (before ?? after)?.run ?? run], options);
+  const senders = chosenSenders(run, before ?? after, options);
+  const drawn = diagram(run, { ...options, blank, changes: changed, senders });
   return { diagram: decision ? { ...drawn, decision } : drawn, name, relation };
 }
 

@@ -1,7 +1,7 @@
 import { padded, stack } from '../layout/arrange.js';
 import type { Block, Figure, Item, TextRole } from '../layout/figure.js';
 import { box, group, line, text } from '../layout/items.js';
-import type { SheetOptions } from '../layout/lay-out-picture.js';
+import { layOutPicture, type SheetOptions } from '../layout/lay-out-picture.js';
 import type { ItemCache } from '../layout/layout.js';
 import {
   CHAIN_WORDS,
@@ -36,6 +36,7 @@ export function tableFigure(table: ChainTable, { width, legend }: SheetOptions):
   const { zoom, margin } = width === undefined ? SCREEN : PRINT;
   const limit = (width ?? SCREEN.width) - 2 * margin;
   const grid = tableGrid(table, limit, zoom);
+  if (grid === undefined) return layOutPicture(table.strip, { width, legend });
   const font = grid.metrics.small;
   const cache: ItemCache = new Map();
   const parts = table.rows.flatMap((row, i) =>

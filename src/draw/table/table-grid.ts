@@ -1,6 +1,6 @@
 import { proseBlock } from '../layout/arrange.js';
 import { type SignSizes, slotWidth } from '../layout/cells.js';
-import { Geometry } from '../layout/geometry.js';
+import { Geometry, valueWidthOf } from '../layout/geometry.js';
 import { METRICS, type Metrics } from '../layout/metrics.js';
 import { type Diagram, rowName } from '../model/diagram.js';
 import { measure } from '../model/label.js';
@@ -34,14 +34,18 @@ const MIN = { row: 14, pill: 5.7, gap: 12, round: 26 };
 /** Spare width goes to the gaps and the rounds, whose rows grow with them, up to these amounts. */
 const MAX_EXTRA = { gap: 12, round: 22, row: 3 };
 
-/** Chooses the sizes for a table of at most `width`, with everything enlarged by `zoom`. */
-export function tableGrid(table: ChainTable, width: number, zoom: number): TableGrid {
+/**
+ * Chooses the sizes for a table of at most `width`, with everything enlarged by `zoom`. Returns
+ * undefined if two cells do not fit side by side.
+ */
+export function tableGrid(table: ChainTable, width: number, zoom: number): TableGrid | undefined {
   const cells = table.rows.flatMap((row) => row.cells.map((it) => it.solution ?? it));
   const { rows } = cells[0]!.diagram;
-  const smallest = smallestMetrics(cells[0]!.diagram, zoom);
   const hasOwnNames = cells.some((it) => it.diagram.rows.some((row) => row.omits?.kinds.length));
   const widest = (widthOf: (cell: PictureCell) => number): number =>
     cells.reduce((most, it) => Math.max(most, widthOf(it)), 0);
+  const natural = smallestMetrics(cells[0]!.diagram, zoom);
+  const smallest = { ...natural, valueMin: widest((it) => valueWidthOf(it.diagram, natural)) };
   const cell = widest(
     ({ diagram }) =>
       new Geometry({ ...diagram, labels: diagram.labels && hasOwnNames }, smallest).width,
@@ -68,7 +72,8 @@ export function tableGrid(table: ChainTable, width: number, zoom: number): Table
           names + 3 + MIN.gap * zoom,
           (pitch - cell + sign) / 2 + (MAX_EXTRA.gap * zoom) / 2,
         );
-  const capacity = Math.max(2, fitting(left));
+  const capacity = fitting(left);
+  if (capacity < 2) return undefined;
   const lines = table.rows.flatMap((row) => linesOfRow(row, capacity));
   const used = Math.max(...lines.map((it) => it.column + it.cells.length));
   const spare = Math.max(0, width - left - cell - overhang - (used - 1) * pitch) / used;

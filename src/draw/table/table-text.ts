@@ -4,7 +4,7 @@ import { type Diagram, rowName } from '../model/diagram.js';
 import { type PictureCell, symbolOf } from '../model/picture.js';
 import { Canvas } from '../render/canvas.js';
 import { ASCII, type Glyphs, UNICODE } from '../render/glyphs.js';
-import { type TextOptions, wordsOf, wrapped } from '../render/text.js';
+import { type TextOptions, text, wordsOf, wrapped } from '../render/text.js';
 import { TextDiagram } from '../render/text-diagram.js';
 import { textLegend } from '../render/text-legend.js';
 import {
@@ -32,13 +32,12 @@ interface TextGrid {
   readonly capacity: number;
 }
 
-/** Renders a chain's table as plain text. */
-export function chainTableText(
-  table: ChainTable,
-  { width = 80, ascii, legend }: TextOptions,
-): string {
+/** Renders a chain's table as plain text, or its strip if two cells do not fit side by side. */
+export function chainTableText(table: ChainTable, options: TextOptions): string {
+  const { width = 80, ascii, legend } = options;
   const glyphs = ascii ? ASCII : UNICODE;
   const grid = textGrid(table, glyphs, width);
+  if (grid.capacity < 2) return text(table.strip, options);
   const prose = (words = ''): readonly string[] => paragraph(words, glyphs, width);
   const rows = table.rows.flatMap((row, i) =>
     linesOfRow(row, grid.capacity).map((it, line) => [
@@ -89,7 +88,7 @@ function textGrid(table: ChainTable, glyphs: Glyphs, width: number): TextGrid {
   }
   // A line that continues a row starts with a link.
   const left = names + pitch - cell;
-  return { ...sizes, left, pitch, capacity: Math.max(2, 1 + Math.floor(spare(left, 1) / pitch)) };
+  return { ...sizes, left, pitch, capacity: 1 + Math.floor(spare(left, 1) / pitch) };
 }
 
 function paragraph(words: string, glyphs: Glyphs, width: number): readonly string[] {

@@ -1,4 +1,5 @@
 import { decisionPhrases } from '../../draw/model/decision.js';
+import { MAX_MESSAGES } from '../../draw/model/diagram.js';
 import { type Picture, type PictureCell, stagesOf } from '../../draw/model/picture.js';
 import { sentBy } from '../../draw/model/silenced.js';
 import type { ChainRow, ChainTable, TableCell } from '../../draw/table/chain-table.js';
@@ -26,13 +27,20 @@ export function* chainFigure(
   const strip = yield* chainPicture(excerpt, arrangement, options);
   const { model, steps, isSketch } = excerpt;
   const mayBeTable = model.rounds === 1 && steps.length > 2 && !isSketch && !options.blank;
-  const shapes = mayBeTable && rowShapes(excerpt);
+  // A table marks a witness's whole line, but one that decides at once may have different views.
+  const shapes = mayBeTable && model.problem?.deadline?.[0] !== 0 && rowShapes(excerpt);
   if (!shapes || brokenLink(excerpt) !== undefined) return strip;
+  const isPartial = options.messages === 'silenced' || model.n * (model.n - 1) > MAX_MESSAGES;
   const complete =
-    options.messages === 'silenced'
-      ? yield* chainPicture(excerpt, arrangement, { ...options, messages: 'all' })
+    isPartial && messagesOf(options) === 'silenced'
+      ? yield* chainPicture(excerpt, arrangement, { ...options, messages: 'all', isComplete: true })
       : strip;
   return { ...tableOf(complete, shapes, excerpt, options), strip };
+}
+
+/** A highlighted view consists of the messages from all senders. */
+function messagesOf({ messages, highlight }: ChainPictureOptions): 'all' | 'silenced' {
+  return messages ?? (highlight === undefined ? 'silenced' : 'all');
 }
 
 const HEADINGS: Readonly<Record<LinkPhase, string>> = {
@@ -53,9 +61,8 @@ function tableOf(
   excerpt: Excerpt,
   options: ChainPictureOptions,
 ): Omit<ChainTable, 'strip'> {
-  const { names = DEFAULT_NAMES, blankIndices, highlight } = options;
-  // A view consists of the messages from all senders.
-  const { messages = highlight === undefined ? 'silenced' : 'all' } = options;
+  const { names = DEFAULT_NAMES, blankIndices } = options;
+  const messages = messagesOf(options);
   const decided = chainDecisions(excerpt, options);
   const titles = rowNames(excerpt);
   const isBlank = (at: number): boolean => blankIndices?.has(excerpt.steps[at]!.index) ?? false;

@@ -44,7 +44,7 @@ test('TeX compiles a standalone figure to a single page as wide as the figure', 
   }
 });
 
-test('every picture fits on letter pages, and a sample at half and double size', (context) => {
+test('every picture fits on letter pages, also at half and double size', (context) => {
   const pdflatex = tool('LaTeX', context);
   const pictures = [
     ...Object.values(PICTURES).map((it) => render(it, { format: 'tikz' })),

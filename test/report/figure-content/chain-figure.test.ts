@@ -18,6 +18,7 @@ import { fitFigure } from '../../../src/report/figure-content/fit.js';
 import type { Excerpt } from '../../../src/similarity/chain/excerpt.js';
 import { excerpt as excerptOf } from '../../../src/similarity/chain/excerpt.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { DEFAULT_NAMES } from '../../../src/support/text/names.js';
 import { runToEnd } from '../../../src/support/work.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { anExecution } from '../../arbitraries.js';
@@ -220,6 +221,8 @@ law([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, max:
   const isBlank = ({ diagram }: PictureCell) => diagram.rows[0]!.value === '';
   for (const [i, { cells, label }] of question.rows.entries()) {
     if (i > 0) expect(isBlank(cells[0]!)).toBe(isBlank(question.rows[i - 1]!.cells.at(-1)!));
+    if (cells.every((it) => isBlank(it) || it.diagram.rows.every((row) => !row.crash)))
+      expect(cells.flatMap((it) => it.diagram.arrows)).toEqual([]);
     if (cells.some(isBlank)) expect(label.shown).not.toContain('input');
     expect(
       cells.filter(
@@ -309,4 +312,51 @@ test('the smallest proof takes at most 32 lines of 80 columns', async () => {
 
 test('a caption goes on after its supposition', async () => {
   expect((await sameview('draw α^i -n 3')).stdout).toMatch(/Suppose that[^.]*\.\sValidity/);
+});
+
+test('the limit on messages applies after the senders have been chosen', () => {
+  const excerpt = excerptOf(textbook({ n: 40, f: 1 }), 0n, 2n);
+  const { rows, notes } = tableOf(excerpt);
+  const { strip } = tableOf(excerpt, { messages: 'silenced' });
+  for (const { diagram } of [...rows[0]!.cells, ...strip.cells])
+    expect(diagram.arrows).toHaveLength(39);
+  expect([...notes, ...strip.notes].join()).not.toContain('not shown');
+});
+
+law([anExecution(MODEL), anExecution(MODEL)])(
+  'the messages that are chosen next to a blank do not depend on the blank',
+  (shown, blank) => {
+    const arrowsNextTo = (other: Execution) => {
+      const options = { blankIndices: new Set([0n, 2n]), messages: 'silenced' } as const;
+      const figure = figureOf(anyExcerpt([other, shown, other]), options);
+      return (figure.kind === 'diagrams' ? figure : figure.strip).cells[1]!.diagram.arrows;
+    };
+    expect(arrowsNextTo(blank)).toEqual(arrowsNextTo(shown));
+  },
+);
+
+law([fc.integer({ min: 3, max: 14 }), fc.integer({ min: 40, max: 100 })], { numRuns: draws(200) })(
+  'a table with all messages keeps to its width',
+  (n, width) => {
+    const table = tableOf(excerptOf(textbook({ n, f: 1 }), 0n, 3n), { messages: 'all' });
+    const lines = chainTableText(table, { width }).split('\n');
+    expect(lines.filter((it) => it.length > width)).toEqual([]);
+    expect(tableFigure(table, { width: 6 * width }).width).toBeLessThan(6 * width + 0.01);
+  },
+);
+
+test('no table marks whole views as equal if a witness may decide before the round', () => {
+  const excerpt = excerptOf(textbook({ n: 3, f: 1 }), 0n, 2n);
+  const problem = { validity: 'weak', deadline: [0, 1] } as const;
+  expect(figureOf({ ...excerpt, model: { ...excerpt.model, problem } }).kind).toBe('diagrams');
+});
+
+test('all lines of a table start at the same place, whatever the inputs are called', () => {
+  const names = { ...DEFAULT_NAMES, values: ['no', 'certainly'] };
+  const options = { names, blankIndices: new Set([0n]) };
+  const table = tableOf(excerptOf(textbook({ n: 3, f: 1 }), 0n, 5n), options);
+  const starts = placed(tableFigure(table, { legend: false }).items).flatMap((it) =>
+    it.kind === 'line' && it.role === 'process' ? it.from.x : [],
+  );
+  expect(new Set(starts).size).toBe(1);
 });
