@@ -20,7 +20,7 @@ const MAX_SCALE = 1.3;
 /** How far a diagram shrinks before it is cut into panels. Process names then have 7 points. */
 const MIN_SCALE = 0.9;
 
-/** With more processes, lines that are spread out for drawing would make the arrows too steep. */
+/** With more processes, lines that are spread out make the arrows steep, so only blanks get them. */
 const MAX_SPREAD_PROCESSES = 5;
 
 /** Wider than any diagram on a worksheet. */
@@ -65,6 +65,7 @@ function layOut(picture: Picture, width: number, legend: SheetOptions['legend'])
   const { rows, columns } = picture.cells[0]!.diagram;
   const size = columns.some(({ kind }) => kind === 'event') ? 'full' : 'compact';
   const scale = METRICS.compact.font / METRICS[size].font;
-  const spread = { ...picture, hasRoomToDraw: rows.length <= MAX_SPREAD_PROCESSES };
+  const hasBlank = picture.cells.some(({ diagram }) => diagram.arrows.length === 0);
+  const spread = { ...picture, hasRoomToDraw: hasBlank || rows.length <= MAX_SPREAD_PROCESSES };
   return { figure: layOutPicture(spread, { width: width / scale, size, legend }), scale };
 }

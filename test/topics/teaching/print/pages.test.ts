@@ -53,6 +53,16 @@ test('the default worksheet has process lines 7.5 mm apart, and room for answers
   for (const { room } of sections.slice(1)) expect(room).toBeGreaterThan(1);
 });
 
+test.each([6, 8])('with n=%i, a blank has its lines at least 6 mm apart', (n) => {
+  const sheet = worksheet(textbook({ n, f: 1, rounds: 1 }), 7, { names: ['missing', 'continue'] });
+  const figures = pagesOf(sheet, ASKED).flatMap((page) => page.flatMap((it) => it.figure ?? []));
+  expect(figures.length).toBeGreaterThan(1);
+  for (const drawn of figures) {
+    const [first, second] = textsIn(drawn, 'process');
+    expect((second!.at.y - first!.at.y) * drawn.scale).toBeGreaterThan(0.6 * CENTIMETRE);
+  }
+});
+
 test.each([3, 4])('with n=%i, four executions of one round fill one row', (n) => {
   const sheet = worksheet(textbook({ n, f: 1, rounds: 1 }), 7, { names: ['witness'] });
   const { figure, scale } = pagesOf(sheet, ASKED)[0]![0]!.figure!;
