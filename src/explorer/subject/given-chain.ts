@@ -4,6 +4,7 @@ import { formatExecution } from '../../model/notation/notation.js';
 import { checkChain } from '../../proof/check/check-chain.js';
 import {
   type ChainContents,
+  type CheckedChain,
   diagnosticsOf,
   type RejectedChain,
 } from '../../proof/check/checked-chain.js';
@@ -66,8 +67,6 @@ export async function givenChainSubject(
   const executions = shown.map((it) => it.text);
   const witnesses = shown.map((it) => it.witness ?? null);
   const model = checked.model!;
-  const ownNames = ownNamesOf(kept.steps);
-  const named = Object.keys(ownNames).length > 0 && { ownNames };
   const end = kept.lasts.at(-1)?.execution;
   const written = end && { model, steps: kept.steps, end, numberOf: numbering(checked) };
   const statements =
@@ -83,9 +82,20 @@ export async function givenChainSubject(
       executions,
       witnesses,
       names,
-      ...named,
+      ...namingOf(checked, kept.steps),
       ...stated,
     },
+  };
+}
+
+function namingOf(
+  { definitions }: CheckedChain,
+  steps: readonly KeptStep[],
+): Pick<GivenChain, 'ownNames' | 'definesAlpha'> {
+  const ownNames = ownNamesOf(steps);
+  return {
+    ...(Object.keys(ownNames).length > 0 && { ownNames }),
+    ...(definitions?.namesWith('α')[0] && { definesAlpha: true }),
   };
 }
 

@@ -67,6 +67,8 @@ export interface GivenChain {
   readonly witnesses: readonly (number | null)[];
   /** The author's names for executions, by their notation. */
   readonly ownNames?: Readonly<Record<string, string>>;
+  /** Set if the file gives α its own meaning. */
+  readonly definesAlpha?: true;
   /** The positions of the executions that follow a gap, which the page fills on demand. */
   readonly gaps?: readonly number[];
   /** The numbers of the executions at both ends of each gap, once all gaps are filled. */

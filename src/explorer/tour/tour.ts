@@ -20,8 +20,11 @@ export function tourOf(
   names: Names,
   moves = movesOf(subject, whole, names),
 ): readonly TourStop[] {
-  if (subject.kind === 'given')
-    return [goalStop(whole, names, false), ...fileStops(subject, whole, names)];
+  if (subject.kind === 'given') {
+    const goal = goalStop(whole, names, false);
+    const first = subject.definesAlpha ? { ...goal, definitions: [] } : goal;
+    return [first, ...fileStops(subject, whole, names)];
+  }
   return [
     goalStop(whole, names, moves !== undefined),
     ...(moves?.stops ?? [linkStop(whole, names), ...levelStops(whole, names)]),

@@ -138,3 +138,11 @@ test.each([4, 5])('with n=%d, something changes in each shown instance of a seri
     expect(text![0]![1].split('skips')[1]!.match(/=/g)).toHaveLength(n - row!.size);
   }
 });
+
+test.each([
+  ['', true],
+  ['α^i := 0^{n-i} 1^i', false],
+])('with the definition "%s", the goal gives the textbook’s α^i: %s', async (line, isGiven) => {
+  const [goal] = stopsOf(await written(`n=3 f=1\n${line}\nα^i ≈ α^{i+1}\n`));
+  expect(goal!.definitions!.join().includes('the first i inputs')).toBe(isGiven);
+});
