@@ -127,7 +127,10 @@ function withoutProcess(
   return { text: text.replace(suffix, ''), process };
 }
 
-/** Maximum number of process names in the output: two rounds with a thousand processes. */
+/**
+ * Maximum number of process names in the rounds' own lines: two rounds with a thousand processes.
+ * The lines about what other processes have missed come on top, and are written view by view.
+ */
 const MAX_NAMES = 4_000_000;
 
 /** In every round, a view lists the processes that were heard, missed and known about. */

@@ -52,17 +52,21 @@ export function viewOf(
   const { inputs } = execution;
   const others = [...inputs.keys()].filter((q) => q !== p);
   const arrivals = arrivalsAt(p, missed);
-  const news = arrivals.map((arrival) => groupBy(others, (q) => arrival[q]));
+  const states = arrivals.flatMap((arrival, after) =>
+    [...groupBy(others, (q) => arrival[q])].map(([arrives, of]) => ({ of, after, arrives })),
+  );
+  const news = groupBy(states, (it) => it.arrives);
   const rounds = arrivals.slice(1).map((_, i): RoundOfView => {
     const round = i + 1;
     const misses = missed[round]![p]!;
-    const newStates = news.slice(0, round).map((it) => it.get(round) ?? []);
+    const newStates = news.get(round) ?? [];
+    const heardOf = newStates.find((it) => it.after === 0)?.of ?? [];
     return {
       round,
       hears: others.filter((q) => !misses.has(q)),
       misses: [...misses],
-      inputs: newStates[0]!.map((q) => ({ process: q, input: inputs[q]! })),
-      learns: newStates.flatMap((processes, k) => missesOf(processes, k, missed)),
+      inputs: heardOf.map((q) => ({ process: q, input: inputs[q]! })),
+      learns: newStates.flatMap(({ of, after }) => missesOf(of, after, missed)),
     };
   });
   return { process: p, input: inputs[p]!, rounds };
@@ -92,7 +96,6 @@ function missesOf(
   round: number,
   missed: MissedSenders,
 ): readonly MissedMessages[] {
-  if (processes.length === 0) return [];
   return [...groupBy(processes, (q) => missed[round]![q]!)]
     .filter(([senders]) => senders.size > 0)
     .map(([senders, alike]) => ({ round, processes: alike, missed: [...senders] }));

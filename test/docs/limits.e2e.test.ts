@@ -158,7 +158,7 @@ const LIMITS: readonly Limit[] = [
     within: { line: 'graph -n 4 -f 1 --format svg' },
   },
   {
-    what: 'Process names in views',
+    what: 'Names heard or known in views',
     maximum: '4,000,000',
     past: { line: `view ${zeros(200)} -f 198` },
     within: { line: `view ${zeros(200)} -f 198 --process p0` },
