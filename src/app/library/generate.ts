@@ -38,6 +38,6 @@ export function generate(options: GenerateSettings): IterableChain {
   const model = withRequiredProblem(modelOf({ ...parsed, processes: n, faulty: f }), parsed);
   if (between) return iterable(runToEnd(betweenChain(model, between, { strategy, first })).chain);
   const constructed = chainWithoutSearch(model, parsed);
-  if (constructed) return asConstructed(iterable(constructed), strategy);
+  if (constructed) return asConstructed(iterable(constructed), options);
   return iterable(runToEnd(model.problem ? problemChain(model, strategy) : shortestChain(model)));
 }

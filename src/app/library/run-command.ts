@@ -10,15 +10,25 @@ import type { ModelSettings } from './settings.js';
 
 /* `check` and `draw` run their commands in memory. The program is loaded on first use. */
 
-/** The strategies of the chains that `generate` has constructed. */
-const STRATEGY_OF = new WeakMap<Chain, string>();
+interface Construction {
+  readonly strategy: string;
+  /** The options with which the chain was generated. */
+  readonly words: readonly string[];
+}
+
+const CONSTRUCTION_OF = new WeakMap<Chain, Construction>();
 
 /**
  * Remembers that a command can build this chain itself, so that it need not be written out. It is
  * frozen, because the command would not see a change.
  */
-export function asConstructed<C extends Chain>(chain: C, strategy = 'textbook'): C {
-  STRATEGY_OF.set(chain, strategy);
+export function asConstructed<C extends Chain>(
+  chain: C,
+  options: ModelSettings & { readonly strategy?: string | undefined },
+): C {
+  const { strategy = 'textbook', values, problem, validity, uniform, deadline } = options;
+  const used = { strategy, values, problem, validity, uniform, deadline };
+  CONSTRUCTION_OF.set(chain, { strategy, words: optionWords(used) });
   Object.freeze(chain.model);
   return Object.freeze(chain);
 }
@@ -44,10 +54,10 @@ export function runOnProof(
   const words = optionWords(options);
   if (typeof proof === 'string') return runCommand([command, '-', ...words], proof);
   if (proof?.derivation === undefined) throw usageError('expected a proof, as text or as a Chain');
-  const strategy = STRATEGY_OF.get(proof);
+  const { strategy, words: used = [] } = CONSTRUCTION_OF.get(proof) ?? {};
   const own = optionWords({ failures: 'crash', ...proof.model });
   const { f, rounds = f } = options;
-  const fits = (it: string): boolean => own.includes(it) || !REQUIREMENT.test(it);
+  const fits = (it: string): boolean => [...own, ...used].includes(it) || !REQUIREMENT.test(it);
   if (strategy && optionWords({ ...options, rounds }).every(fits))
     return runCommand([command, ...own, `--strategy=${strategy}`, ...words]);
   const links = length(proof.derivation);

@@ -8,7 +8,7 @@ export interface ModelSettings {
   readonly f?: number | undefined;
   /** The default is f. */
   readonly rounds?: number | undefined;
-  /** The default is `crash`. */
+  /** The default is `crash`. Only `check` and `draw` take `byzantine`. */
   readonly failures?: Failures | 'clean-crash' | 'byzantine' | undefined;
   /** The number of possible inputs. The default is 2. */
   readonly values?: number | undefined;

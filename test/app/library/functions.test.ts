@@ -121,3 +121,11 @@ test.each([
 ])('draw refuses %s', async (_, call) => {
   await expect(call()).rejects.toThrow(CommandError);
 });
+
+test.each([{ problem: 'consensus' }, { values: 2 }, { strategy: 'textbook' }] as const)(
+  'a long chain can be checked with the options %j that generated it',
+  async (more) => {
+    const options = { n: 30, f: 5, ...more };
+    expect(await check(generate(options), options)).toMatchObject({ provesBound: true });
+  },
+);
