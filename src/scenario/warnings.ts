@@ -55,10 +55,17 @@ function unexpectedWarnings(
   return reports.flatMap(({ warnings = [] }, i) =>
     warnings.flatMap(({ source, code, message, hint }) => {
       const isKnown = codes.includes(code) || (code === 'claim.unproven' && expectsLess);
-      if (isKnown && i === reports.length - 1) return [];
-      return diagnosticOf(code, undefined, `${source}: ${message}`, hint);
+      const isLast = i === reports.length - 1;
+      if (isKnown && isLast) return [];
+      const advice = isLast && code !== 'claim.unproven' ? withWayToAccept(hint, code) : hint;
+      return diagnosticOf(code, undefined, `${source}: ${message}`, advice);
     }),
   );
+}
+
+/** For a warning that no option turns off. */
+function withWayToAccept(hint: string | undefined, code: string): string {
+  return `${hint}. To accept this warning, add "warnings": ["${code}"] to the scenario's "result"`;
 }
 
 function isUnfinished({ claim, verdict }: Facts = {}): boolean {

@@ -83,3 +83,20 @@ test('a missing link joins the stated parts, and avoids a detour through a crash
   const { stdout } = await sameview('check - -n 4 -f 2 -r 1', { stdin });
   expect(stdout).toContain('no statement gives S_{0,3} ~ S_{1,3}');
 });
+
+test('a function in a clause is not taken for a name with indices', async () => {
+  const stdin = 'n=3 f=1\nα^k ~ α_1^k for k ≤ min(n,2)';
+  const { exit, stdout } = await sameview('check -', { stdin });
+  expect([exit, stdout.includes('subscripts')]).toEqual([2, false]);
+});
+
+test('a link gets its repair where no proof exists, if none was asked for', async () => {
+  const { stdout } = await sameview("check '000 ~ 000 p0@2' -n 3 -f 1 -r 2 --claim similar");
+  expect(stdout).toContain('--between');
+});
+
+test('a vote of 2 gets no hint to allow more values', async () => {
+  const { stderr } = await sameview('run floodset 012 -f 1 --problem commit');
+  expect(stderr).toContain('execution.input-value');
+  expect(stderr).not.toContain('--values');
+});

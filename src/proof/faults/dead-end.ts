@@ -15,11 +15,11 @@ import type { ChainFault } from './faults.js';
 export function deadEndHint(
   fault: ChainFault,
   model: Model,
-  { from, to }: ChainRequirements,
+  { claim, from, to }: ChainRequirements,
   first: number,
 ): string | undefined {
-  // A chain between two given ends need not prove the bound.
-  const noProof = from && to ? undefined : whyNoProof(model);
+  const asksForLess = claim === 'similar' || (from && to);
+  const noProof = asksForLess ? undefined : whyNoProof(model);
   if (fault.kind !== 'rejected') return undefined;
   const { fault: cause, before, execution } = fault.rejected;
   if (cause.code === 'claim.start' || cause.code === 'claim.end') return noProof;

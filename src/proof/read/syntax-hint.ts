@@ -100,7 +100,7 @@ export function unexpectedInPattern(
 
 /** For indices that are written as in a program, such as `X(k)` or `X[i, j]`. */
 function subscriptHint(text: string, offset: number): string | undefined {
-  const indices = /(?<!\p{L})(\p{L}+'*)[([]([\w ,+-]{1,40})[)\]]/gu;
+  const indices = /(?<!\p{L})((?:\p{L}|alpha|beta)'*)[([]([\w ,+-]{1,40})[)\]]/gu;
   if (text.length > MAX_CORRECTION_LENGTH) return undefined;
   if (![...text.matchAll(indices)].some((it) => touches(it, offset))) return undefined;
   return `write indices as subscripts: ${quote(text.trim().replace(indices, '$1_{$2}'))}`;

@@ -40,8 +40,10 @@ test.each([
 
 test.each([
   ['draw a.chain --from 1 --to 5', 'sameview draw a.chain --strip 1..5'],
-  ['view a.chain --step 2', 'sameview view a.chain NAME'],
-  ['similar a.chain 2 3', 'sameview similar a.chain NAME NAME'],
+  ['view a.chain --step 2', 'sameview draw a.chain --at INDEX'],
+  ['view a.chain α^1 --proces 1', '--process'],
+  ['similar a.chain', 'sameview similar a.chain NAME NAME'],
+  ['similar a.chain 2 3', 'sameview draw a.chain --link INDEX'],
   ['grade a.chain -n 3 -f 1', 'sameview check a.chain'],
   ['check a.chain --junit results.xml', 'sameview check a.chain --reporter junit > results.xml'],
 ])('the hint for "%s" is "%s"', async (line, hint) => {

@@ -69,6 +69,18 @@ const MAY_BE_OTHER_FILE = [
 /** Too short for the inputs of an execution, so it is meant as a position in a chain. */
 const INDEX = /^\d{1,2}$/;
 
+/** `view` and `similar` take names after a chain file, and only `draw` takes positions. */
+function indexHint(command: CommandUnknownOpts, file: string): { readonly hint?: string } {
+  if (!hasIndex(command)) return {};
+  const part = command.name() === 'view' ? '--at' : '--link';
+  return { hint: `to select by position, use: sameview draw ${file} ${part} INDEX` };
+}
+
+function hasIndex(command: CommandUnknownOpts): boolean {
+  const word = command.args.slice(1).find((it) => !it.startsWith('-')) ?? '';
+  return command.name() in NAMES_AFTER_CHAIN && INDEX.test(word);
+}
+
 /** The error that names the command for the first argument, if that is a file of another kind. */
 async function otherFileError(
   command: CommandUnknownOpts,
@@ -77,11 +89,11 @@ async function otherFileError(
 ): Promise<CommandError | undefined> {
   const isAboutOption = code === 'usage' || code === 'commander.unknownOption';
   const names = NAMES_AFTER_CHAIN[command.name()];
+  const [path = '', ...rest] = command.args;
   const mayBeOther = names
-    ? command.args.length <= names.length || (isAboutOption && INDEX.test(command.args.at(-1)!))
+    ? rest.length < names.length || (isAboutOption && hasIndex(command))
     : isAboutOption || MAY_BE_OTHER_FILE.includes(code);
   if (!mayBeOther) return undefined;
-  const [path = ''] = command.args;
   const status = await context.files.status(path).catch(() => undefined);
   if (status?.kind !== 'file' || command.parent?.parent) return undefined;
   try {
@@ -90,7 +102,8 @@ async function otherFileError(
     // An option such as --log can make a command read another format, but never a chain.
     if (isAboutOption && file.input.format?.name !== 'chain') return undefined;
     const diagnostic = otherCommand(file, command.name());
-    return diagnostic && new CommandError(diagnostic, file.name);
+    const hint = isAboutOption && indexHint(command, file.quoted);
+    return diagnostic && new CommandError({ ...diagnostic, ...hint }, file.name);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     return undefined;

@@ -12,6 +12,7 @@ import type { Context } from '../../../commands/framework/host/context.js';
 import { needsShell } from '../../../commands/framework/host/host.js';
 import { readAsOneLine, STDIN } from '../../../commands/framework/input/input.js';
 import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
+import type { ExecutionArgument } from '../../../commands/options/execution.js';
 import { parseArguments } from '../../../commands/options/execution.js';
 import { inferredValues } from '../../../commands/options/inferred-model.js';
 import {
@@ -226,7 +227,7 @@ async function replay(
   const setting = {
     execution,
     ...settingFrom(options),
-    values: options.values ?? valuesFor(execution, options),
+    values: options.values ?? valuesFor({ execution, locate }, options),
     ...detailsOf(options, execution),
     ...coins,
   };
@@ -257,13 +258,20 @@ async function replay(
   }
 }
 
-/** The number of values, if the inputs need more than the default and the problem allows that. */
+/**
+ * The number of values, if the inputs need more than the default.
+ * @throws CommandError if the problem does not allow that
+ */
 function valuesFor(
-  execution: Execution,
+  { execution, locate }: Pick<ExecutionArgument, 'execution' | 'locate'>,
   { agreement = 1, question }: RunOptions,
 ): number | undefined {
   const values = inferredValues([execution]);
-  return values > agreement + 1 && question.problem.validity !== 'commit' ? values : undefined;
+  if (values <= agreement + 1) return undefined;
+  if (question.problem.validity !== 'commit') return values;
+  const message = 'in atomic commit, each input is a vote, and must be 0 or 1';
+  const path = ['inputs', execution.inputs.findIndex((it) => it > 1)];
+  throw locate({ code: 'execution.input-value', at: undefined, message }, path);
 }
 
 /** What the report or figure adds to the outcome. */

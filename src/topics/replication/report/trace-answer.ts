@@ -24,7 +24,8 @@ export function traceAnswer(file: string, verdict: TraceVerdict): Answer {
 
 export function traceWarnings(verdict: TraceVerdict): readonly Warning[] {
   const message = 'no event was read from this log, so nothing in it was checked';
-  const hint = "unless the log is empty, compare its lines with the header's mapping";
+  const hint =
+    "compare its lines with the header's mapping; if it is only a header, pass it with --header";
   const silentLogs = (verdict.kind === 'accepted' && verdict.silentLogs) || [];
   return silentLogs.map((source) => ({
     source,
