@@ -1,6 +1,11 @@
-import { posix, win32 } from 'node:path';
+import { mkdtempSync, realpathSync, symlinkSync } from 'node:fs';
+import { join, posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
-import { isWithin } from '../../src/scenario/permissions.js';
+import { isWithin, permissionsIn, realPathOf } from '../../src/scenario/permissions.js';
+import { sharedFolder } from '../folder.js';
+import { posixTest } from '../law.js';
+
+const folder = sharedFolder();
 
 test.each([
   ['C:\\course\\a', true],
@@ -21,4 +26,14 @@ test.each([
   ['/course/ab', false],
 ])('on Unix, isWithin tells whether %s is inside /course/a', (path, isInside) => {
   expect(isWithin('/course/a', path, posix)).toBe(isInside);
+});
+
+test('a command that no scenario runs has no restrictions', () => {
+  expect(permissionsIn({})).toBeUndefined();
+});
+
+posixTest('a new file behind a symbolic link is where the link points', async () => {
+  const own = mkdtempSync(join(folder, 'scenario-'));
+  symlinkSync('..', join(own, 'link'));
+  expect(await realPathOf(join(own, 'link/new/a'))).toBe(join(realpathSync(folder), 'new/a'));
 });

@@ -1,4 +1,7 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
+import { ProofChecker } from '../../../src/kernel/proof/checker.js';
+import { readProof } from '../../../src/proof/lemmas/format/read.js';
+import type { ReadProof } from '../../../src/proof/lemmas/format/result.js';
 import { sameview } from '../../app/cli/sameview.js';
 
 const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;
@@ -32,4 +35,15 @@ test.each([
   const stdin = (await generated('-n 4 -f 1 --format proof')).replace(/^n=.*\n/m, '');
   const { exit, stderr } = await sameview(`check - ${options}`, { stdin });
   expect([exit, stderr.includes('proof.no-model')]).toEqual([expected, expected === 2]);
+});
+
+test('a proof that exceeds the step limit is neither accepted nor rejected', async () => {
+  const stdin = await generated('-n 3 -f 1 --format proof');
+  const { proof } = (await readProof([Buffer.from(stdin)])) as ReadProof;
+  // Reaching the real limit would take far too long.
+  const tooLong = new ProofChecker(proof, { n: 3, f: 1, rounds: 1 }, 'bound', 1).advance();
+  const advance = vi.spyOn(ProofChecker.prototype, 'advance').mockReturnValue(tooLong);
+  const checking = sameview('check - --json', { stdin });
+  const { exit, stdout } = await checking.finally(() => advance.mockRestore());
+  expect([exit, JSON.parse(stdout).verdict]).toEqual([3, 'incomplete']);
 });

@@ -16,6 +16,7 @@ test.each([
   ['A_0 B_1', '', 'does not define'],
   ['A_0 A_4', '', 'there is no execution'],
   ["A_0 'A_0 p1@1'", '', 'crash'],
+  ["A_0 '1^2 0^n'", '', '3 inputs'],
   ['A_0 A_1 -f 2', '', 'claim.model'],
   ['A_0 A_1', 'A_0 ~ ?\n', 'format.syntax'],
 ])('"similar FILE %s" with the last line %j gives no verdict', async (names, line, reason) => {

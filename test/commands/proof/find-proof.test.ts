@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sameview as withFiles } from '../../../src/app/cli/index.js';
 import { sameview } from '../../app/cli/sameview.js';
 import type { World } from '../../io.js';
 
@@ -48,7 +49,7 @@ test.each(['check', 'check -n 4', 'check -f 1', 'expand -n 4 -f 1'])(
 
 test.each([
   ['lemmas with a sign in a comment', `${headerless(LEMMAS)}# α^0 ≈ α^n\n`],
-  ['a chain with a lemma', `${headerless(CHAIN)}lemma 1: 0000 ≈ 1111\n`],
+  ['a chain with a lemma', 'n=3 f=1\nlemma 1: 000 ≈ 111\n'],
   ['an execution with a comment', 'n=3 f=1\n000 # lemma\n'],
 ])('without a header, the format of %s is recognised', async (_, stdin) => {
   expect((await sameview('check -', { stdin })).exit).toBe(0);
@@ -60,6 +61,7 @@ test.each([
   ['a chain with omissions', 'check', await generated('-n 4 -f 1 --failures send-omission'), 1],
   ['a chain without a header', 'check -r 1', headerless(CHAIN), 0],
   ['a chain without a header', 'expand', headerless(CHAIN), 0],
+  ['a chain without a header or rounds', 'check', headerless(CHAIN), 2],
   ['lemmas', 'check', LEMMAS, 0],
   ['lemmas for too many rounds', 'check -r 2', LEMMAS, 1],
   ['windows without a header', 'check', headerless(WINDOWS), 0],
@@ -69,6 +71,7 @@ test.each([
 
 test('a generated proof is for the failures that were asked about', async () => {
   expect((await sameview('check -n 3 -f 1 --failures byzantine')).stdout).toContain('Byzantine');
+  expect((await sameview('check -n 3 -f 1')).stdout).toContain('15 links');
 });
 
 test('a file is read with the numbering of the options', async () => {
@@ -89,8 +92,19 @@ test.each([
   ['α^0\n~α_1^0', 0],
   ['n=3 f=1\nα^0~α_1^0', 0],
   ['A := α^0\nA  ~p1  α_1^0', 0],
+  ['α_j^0 ~ α_{j+1}^0 for j < 2', 0],
   ['000', 2],
   ['000~', 2],
 ])('check exits as it should for the argument %j', async (chain, exit) => {
   expect((await sameview(['check', chain, '-n', '3', '-f', '1'])).exit).toBe(exit);
+});
+
+test('a file is checked even if its name is a valid chain', async () => {
+  const files = { '000~000': 'n=3 f=1\n000 ~ 111\n' };
+  expect((await withFiles('check 000~000 -n 3 -f 1', { files })).exit).toBe(1);
+});
+
+test.each(['00x ~ 0y', '00x  ~p1  0y'])('%j is a mistyped chain, and not a file', async (chain) => {
+  const { stdout } = await sameview(['check', chain, '-n', '3', '-f', '1']);
+  expect(stdout).toMatch(/^the chain:1:\d+: format.syntax/);
 });
