@@ -1,4 +1,4 @@
-(** * Why a proof in lemmas checks each lemma only once (docs/explanation/lemmas.md)
+(** * Why a proof in lemmas checks each lemma only once (src/kernel/proof/README.md)
 
     A lemma is about rounds after some round [k]. There the views after round [k] can be replaced by
     opaque tokens, one for each process: whoever has the same view of tokens has the same view. *)

@@ -3,7 +3,7 @@ import { evaluate, holds, ROUND, ROUNDS } from './proof.js';
 
 /**
  * Returns a key shared by all cases of a lemma that differ only in their round (see
- * docs/explanation/lemmas.md). Returns undefined if the round matters, which it does if the case
+ * this folder's README). Returns undefined if the round matters, which it does if the case
  * mentions the last round or a round that is not a fixed offset from its own. A case is a lemma
  * with a particular round, number of live processes and numeric arguments.
  * @param numbers the values of all numbers in this case

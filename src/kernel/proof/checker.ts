@@ -57,7 +57,7 @@ type Verdict = ProofVerdict | undefined;
  * Checks a proof in one model without walking its chain. Each lemma is checked once per combination
  * of round, number of live processes and numeric arguments, which is called a case. Earlier rounds
  * and process names cannot affect the result, and usually the round cannot either (see
- * docs/explanation/lemmas.md). Call `advance` until it returns a verdict.
+ * this folder's README). Call `advance` until it returns a verdict.
  * @lemma L3
  */
 export class ProofChecker {

@@ -24,7 +24,7 @@ const LIMITS = { processes: 31, links: 40_000, orders: 1e10, simplices: 3_000_00
  * A simplex is an execution with k + 1 of its correct processes. Take a consensus chain with N
  * links and at most `rounds` failures. Each integer point N ≥ x_1 ≥ … ≥ x_k ≥ 0 stands for the
  * execution that merges the chain's executions x_1, …, x_k. Kuhn's triangulation of these points is
- * subdivided at the witnesses' views, and duplicates cancel (see docs/explanation/k-set.md).
+ * subdivided at the witnesses' views, and duplicates cancel (see this folder's README).
  * @throws LimitReached if the proof would be too large
  */
 export function* subdivision(model: SetAgreementModel): Work<readonly Simplex[]> {
@@ -214,7 +214,7 @@ class Triangulation {
  * Merges binary executions into one. A message is lost if any of them loses it, and a process's
  * input is the number of them in which its input is 1. A witness for two executions is still a
  * witness after both are merged with the same others, because it only hears less (see
- * docs/explanation/k-set.md).
+ * this folder's README).
  */
 function merge(executions: readonly Execution[]): Execution {
   const [first] = executions;

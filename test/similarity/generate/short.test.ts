@@ -69,7 +69,7 @@ test.each(sizes(9).filter(({ f, rounds }) => rounds > 0 && f > 0))(
   },
 );
 
-/** The formula of docs/explanation/short.md, spelled out naively. */
+/** The formula in src/similarity/generate/short/README.md, spelled out naively. */
 function formula(n: number, sizes: readonly number[]): bigint {
   const rounds = sizes.length;
   const F = (k: number): number => sizes.slice(0, k).reduce((sum, size) => sum + size, 0);

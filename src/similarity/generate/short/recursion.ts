@@ -10,7 +10,7 @@ import type { Split } from './split.js';
 import { noCrashes, TurnCrashes, type When } from './turn-crashes.js';
 
 /**
- * Builds the short chain as a tree of lemmas. docs/explanation/short.md explains it with a diagram.
+ * Builds the short chain as a tree of lemmas. This folder's README explains it with a diagram.
  *
  * A change can only go unnoticed while the processes that know of it are silent. A *turn* of round
  * k is a part of the chain in which one set of processes is silent from round k on, and its *act*

@@ -1,7 +1,7 @@
 /**
  * How the short chain distributes its crashes. In round k, `sizes[k−1]` processes are silenced at a
  * time, in addition to those silenced in earlier rounds. The lengths are derived in
- * docs/explanation/short.md. An act is the change that a silent group hides: its inputs flip, or it
+ * this folder's README. An act is the change that a silent group hides: its inputs flip, or it
  * loses or regains messages of the previous round. The chain leads from α^0 to α^n, the
  * failure-free executions with all inputs 0 and 1.
  */
