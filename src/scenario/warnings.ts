@@ -65,7 +65,8 @@ function unexpectedWarnings(
 
 /** For a warning that no option turns off. */
 function withWayToAccept(hint: string | undefined, code: string): string {
-  return `${hint}. To accept this warning, add "warnings": ["${code}"] to the scenario's "result"`;
+  const way = `to accept this warning, add "warnings": ["${code}"] to the scenario's "result"`;
+  return hint === undefined ? way : `${hint}; ${way}`;
 }
 
 function isUnfinished({ claim, verdict }: Facts = {}): boolean {

@@ -75,3 +75,14 @@ test('the warning about old ellipses ends with an update', () => {
   expect(codesOf('check a', {}, outcome)).toEqual(['scenario.old-ellipses']);
   expect(codesOf('check a', {}, { ...outcome, update: { exit: 0 } })).toEqual([]);
 });
+
+test('the field that a hint suggests accepts its warning', () => {
+  const outcome = {
+    result: resultOf({ warnings: [warning('trace.silent-log')] }),
+    differences: [],
+  };
+  const scenario = { title: '', run: 'replicate trace a', expect: { exit: 0 } };
+  const { hint } = scenarioWarnings({ manifest: 'a', scenario }, outcome)[0]!;
+  const [, field] = /^to accept this warning, add (.*\])/.exec(hint!)!;
+  expect(codesOf(scenario.run, { result: JSON.parse(`{${field}}`) }, outcome)).toEqual([]);
+});

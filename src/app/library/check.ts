@@ -28,7 +28,7 @@ export interface CheckSettings extends ModelSettings {
 
 /** The verdict on a proof. Apart from `provesBound`, these are the fields of `check --json`. */
 export interface CheckResult {
-  /** Whether the lower bound for `model` was proven. With the claim `similar`, it is not checked. */
+  /** Whether this proves the lower bound for `model`. Always false with the claim `similar`. */
   readonly provesBound: boolean;
   /**
    * - `accepted`: every link is valid, although the ends may not prove the bound.

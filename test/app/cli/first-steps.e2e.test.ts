@@ -42,6 +42,7 @@ test.each([
   ['draw a.chain --from 1 --to 5', 'sameview draw a.chain --strip 1..5'],
   ['view a.chain --step 2', 'sameview draw a.chain --at INDEX'],
   ['view a.chain α^1 --proces 1', '--process'],
+  ['view a.chain --proces 1 α^1', '--process'],
   ['similar a.chain', 'sameview similar a.chain NAME NAME'],
   ['similar a.chain 2 3', 'sameview draw a.chain --link INDEX'],
   ['grade a.chain -n 3 -f 1', 'sameview check a.chain'],

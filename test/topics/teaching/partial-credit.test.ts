@@ -86,7 +86,8 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
 
   test('a chain that runs past the required ends has one mistake', async () => {
     const part = { model, from: proof[links / model.n], to: proof[(2 * links) / model.n] };
-    for (const points of await pointsFor(part, [proof, proof.toReversed()]))
+    const back = proof.toReversed();
+    for (const points of await pointsFor(part, [proof, back, [...proof, ...back.slice(1)]]))
       expect(points).toBeCloseTo(100 * (1 - model.n / links), 1);
   });
 

@@ -77,8 +77,10 @@ function indexHint(command: CommandUnknownOpts, file: string): { readonly hint?:
 }
 
 function hasIndex(command: CommandUnknownOpts): boolean {
-  const word = command.args.slice(1).find((it) => !it.startsWith('-')) ?? '';
-  return command.name() in NAMES_AFTER_CHAIN && INDEX.test(word);
+  const words = command.args.slice(1).filter((it) => !it.startsWith('-'));
+  return (
+    command.name() in NAMES_AFTER_CHAIN && words.length > 0 && words.every((it) => INDEX.test(it))
+  );
 }
 
 /** The error that names the command for the first argument, if that is a file of another kind. */

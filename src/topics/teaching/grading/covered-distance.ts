@@ -71,14 +71,14 @@ export function coveredShare(
   return shares.length > 0 && distances.areKnown ? Math.max(0, ...shares) : undefined;
 }
 
-/** Splits an answer at its invalid links, and leaves out the parts that are only a loop. */
+/** Splits an answer at its invalid links. */
 function walksOf(steps: readonly AnswerStep[], model: Model): readonly (readonly Visit[])[] {
   const walks: Visit[][] = [];
   for (const { execution, isLinked } of steps) {
     if (!isLinked) walks.push([]);
     if (execution) walks.at(-1)!.push({ execution, key: keyOf(execution, model) });
   }
-  return walks.filter((walk) => linksWithoutLoops(walk) > 0);
+  return walks.filter((walk) => walk.length > 1);
 }
 
 function keyOf(execution: Execution, { rounds }: Model): string {
