@@ -6,7 +6,7 @@ const USUAL = 100;
 
 /*
  * There are three suites: `quick`, `ci` and `thorough`. `vitest.config.ts` chooses one. `draws`,
- * `sampled`, `slowTest` and `largest` say how much of a test each of them runs.
+ * `sampled`, `slowTest`, `thoroughTest` and `largest` say how much of a test each of them runs.
  */
 export const IS_QUICK = process.env['SUITE'] === 'quick';
 export const IS_THOROUGH = process.env['SUITE'] === 'thorough';
@@ -35,9 +35,13 @@ export function sampled<Case>(cases: readonly Case[]): readonly Case[] {
 }
 
 const ignore = (): void => undefined;
+const leftOut: SlowTest = Object.assign(ignore, { each: () => ignore });
 
 /** A test that takes about a quarter of a second or more, which the quick suite leaves out. */
-export const slowTest: SlowTest = IS_QUICK ? Object.assign(ignore, { each: () => ignore }) : test;
+export const slowTest: SlowTest = IS_QUICK ? leftOut : test;
+
+/** A test of a rare case in a topic or the playground that takes several seconds. */
+export const thoroughTest: SlowTest = IS_THOROUGH ? test : leftOut;
 
 interface SlowTest extends Pick<typeof test, 'each'> {
   (title: string, run: TestFunction): void;

@@ -28,7 +28,7 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
   'src/topics/rollback-recovery': ['test/topics/rollback-recovery'],
 };
 
-/** These write gigabytes, or wait for a SAT solver or for child processes, which have no mutants. */
+/** These write gigabytes, or wait for a SAT solver or for child processes without mutants. */
 const SLOW = [
   'test/scenario/*.e2e.test.ts',
   'test/rejects/generated.e2e.test.ts',

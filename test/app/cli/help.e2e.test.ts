@@ -39,7 +39,7 @@ async function expectToRun(example: string): Promise<void> {
   }
 }
 
-// Each bundled scenario has its own test, and the language server needs an editor.
+// `.ci/run` replays the bundled scenarios, and the language server needs an editor.
 const names = COMMANDS.map(({ name }) => name).filter(
   (name) => !['scenarios', 'lsp'].includes(name),
 );

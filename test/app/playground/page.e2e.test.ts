@@ -10,7 +10,7 @@ import {
   hasStatus,
   PHONE,
 } from '../../explorer/browser/tapping.js';
-import { largest } from '../../law.js';
+import { largest, thoroughTest } from '../../law.js';
 
 const PAGE = fileURLToPath(new URL('../../../dist/playground.html', import.meta.url));
 
@@ -247,16 +247,21 @@ test('opens a file in the tab for its kind, whatever tab is shown', async () => 
   await visit.page.locator('.picture svg').waitFor();
 });
 
-test('tests an opened file, even if the command line was about a bundled algorithm', async () => {
-  const visit = await open({ ...mine(MINE), line: 'refute floodset -n 3 -f 1' });
-  expect(await verdict(visit)).toBe('Proven');
-  const file = { name: 'king.js', mimeType: 'text/plain', buffer: Buffer.from(MINE) };
-  await visit.page.locator('[type=file]').setInputFiles(file);
-  await expect.poll(() => visit.page.getByLabel('Command line').inputValue()).toContain('king.js');
-  await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
-});
+thoroughTest(
+  'tests an opened file, even if the command line was about a bundled algorithm',
+  async () => {
+    const visit = await open({ ...mine(MINE), line: 'refute floodset -n 3 -f 1' });
+    expect(await verdict(visit)).toBe('Proven');
+    const file = { name: 'king.js', mimeType: 'text/plain', buffer: Buffer.from(MINE) };
+    await visit.page.locator('[type=file]').setInputFiles(file);
+    await expect
+      .poll(() => visit.page.getByLabel('Command line').inputValue())
+      .toContain('king.js');
+    await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
+  },
+);
 
-test('the editor autocompletes words, and survives a tab switch while typing', async () => {
+thoroughTest('the editor autocompletes words, and survives a tab switch while typing', async () => {
   const visit = await open(mine(`${MINE}\n`));
   const { page } = visit;
   await page.locator('.cm-content').focus();
@@ -302,7 +307,7 @@ test('choosing a problem in the menus updates the command, verdict and diagram',
   expect(await line()).toMatch(/--failures byzantine --signatures$/);
 });
 
-test('a long search shows its progress, and can be stopped', async () => {
+thoroughTest('a long search shows its progress, and can be stopped', async () => {
   const visit = await open();
   const line = 'refute floodset -n 9 -f 4 --random --limit 1000000000';
   await visit.page.getByLabel('Command line').fill(line);
@@ -356,56 +361,62 @@ test('two windows stay in step, so that neither can erase the other’s work', a
   await second.page.close();
 });
 
-test('a cell of the table of bounds gives an algorithm that the Algorithm tab proves', async () => {
-  const visit = await open();
-  await visit.click('Bounds');
-  await visit.page
-    .getByRole('row', { name: /^Crashes/ })
-    .getByRole('button')
-    .last()
-    .click();
-  await visit.sees('solved: atomic commit needs exactly 2 rounds');
-  expect(await visit.text('.algorithm')).toContain('Atomic commit with crashes');
-  expect(await visit.violations()).toEqual([]);
-  await visit.click('Open in the Algorithm tab');
-  await visit.sees('proven: commit bit satisfies');
-  expect(await visit.text('.report')).toContain('The problem is atomic commit');
-});
+thoroughTest(
+  'a cell of the table of bounds gives an algorithm that the Algorithm tab proves',
+  async () => {
+    const visit = await open();
+    await visit.click('Bounds');
+    await visit.page
+      .getByRole('row', { name: /^Crashes/ })
+      .getByRole('button')
+      .last()
+      .click();
+    await visit.sees('solved: atomic commit needs exactly 2 rounds');
+    expect(await visit.text('.algorithm')).toContain('Atomic commit with crashes');
+    expect(await visit.violations()).toEqual([]);
+    await visit.click('Open in the Algorithm tab');
+    await visit.sees('proven: commit bit satisfies');
+    expect(await visit.text('.report')).toContain('The problem is atomic commit');
+  },
+);
 
-test.for([
-  { width: 1280, height: 800 },
-  { width: 390, height: 760 },
-])('at $width pixels, the table of bounds stays still and its figure is legible', async (size) => {
-  const visit = await open(undefined, { viewport: size });
-  const { page } = visit;
-  await page.evaluate(() => location.assign('#bounds'));
-  const table = page.locator('.questions table');
-  const before = await table.boundingBox();
-  await table.getByRole('button').nth(1).click();
-  await visit.sees('solved: uniform consensus');
-  await page.locator('.result:not([aria-busy]) .picture svg').waitFor();
-  const fontSizes = await page
-    .locator('.picture text')
-    .evaluateAll((all: SVGTextElement[]) =>
-      all.map((it) => Number(it.getAttribute('font-size')) * it.getScreenCTM()!.a),
-    );
-  expect.soft(Math.min(...fontSizes)).toBeGreaterThanOrEqual(11);
-  if (!(await table.isVisible())) await visit.click('Input');
-  expect(await table.boundingBox()).toEqual(before);
-  expect(await page.getByRole('button', { name: 'Undo' }).isVisible()).toBe(true);
-});
+test.for([{ width: 390, height: 760 }, ...largest({ width: 1280, height: 800 })])(
+  'at $width pixels, the table of bounds stays still and its figure is legible',
+  async (size) => {
+    const visit = await open(undefined, { viewport: size });
+    const { page } = visit;
+    await page.evaluate(() => location.assign('#bounds'));
+    const table = page.locator('.questions table');
+    const before = await table.boundingBox();
+    await table.getByRole('button').nth(1).click();
+    await visit.sees('solved: uniform consensus');
+    await page.locator('.result:not([aria-busy]) .picture svg').waitFor();
+    const fontSizes = await page
+      .locator('.picture text')
+      .evaluateAll((all: SVGTextElement[]) =>
+        all.map((it) => Number(it.getAttribute('font-size')) * it.getScreenCTM()!.a),
+      );
+    expect.soft(Math.min(...fontSizes)).toBeGreaterThanOrEqual(11);
+    if (!(await table.isVisible())) await visit.click('Input');
+    expect(await table.boundingBox()).toEqual(before);
+    expect(await page.getByRole('button', { name: 'Undo' }).isVisible()).toBe(true);
+  },
+);
 
-test('on a phone, the result is a pane of its own, in which carets stay aligned', async () => {
-  const text = MINE.replace('send: (own) => own', `send: (own) => ${'own + '.repeat(8)}own own`);
-  const { page } = await open(mine(text), { viewport: { width: 390, height: 760 } });
-  expect((await page.locator('.editor').boundingBox())!.y).toBeLessThan(160);
-  await page.getByRole('button', { name: 'Result' }).click();
-  expect(await page.locator('.editor').isVisible()).toBe(false);
-  const quoted = page.locator('.aligned');
-  const lines = (await quoted.textContent())!.trimEnd().split('\n');
-  expect(lines.at(-1)).toContain('^');
-  expect((await quoted.boundingBox())!.height).toBeLessThan(lines.length * 20);
-});
+thoroughTest(
+  'on a phone, the result is a pane of its own, in which carets stay aligned',
+  async () => {
+    const text = MINE.replace('send: (own) => own', `send: (own) => ${'own + '.repeat(8)}own own`);
+    const { page } = await open(mine(text), { viewport: { width: 390, height: 760 } });
+    expect((await page.locator('.editor').boundingBox())!.y).toBeLessThan(160);
+    await page.getByRole('button', { name: 'Result' }).click();
+    expect(await page.locator('.editor').isVisible()).toBe(false);
+    const quoted = page.locator('.aligned');
+    const lines = (await quoted.textContent())!.trimEnd().split('\n');
+    expect(lines.at(-1)).toContain('^');
+    expect((await quoted.boundingBox())!.height).toBeLessThan(lines.length * 20);
+  },
+);
 
 test('on a phone, the verdict is in view below a long text', async () => {
   const files = { 'mine.chain': `sameview/chain 1\nn=3 f=1 rounds=1\n${'\n'.repeat(400)}000\n` };

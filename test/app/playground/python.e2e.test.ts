@@ -6,6 +6,7 @@ import { servedSite } from '../../docs/served-site.js';
 import { printed } from '../../docs/shell.js';
 import { Chromium, type Visit } from '../../explorer/browser/chromium.js';
 import { sharedFolder } from '../../folder.js';
+import { thoroughTest } from '../../law.js';
 import { tool } from '../../tool.js';
 
 const site = servedSite();
@@ -130,7 +131,7 @@ describe('Python on the site', () => {
     expect(new Set(downloads(visit)).size).toBe(downloads(visit).length);
   });
 
-  test('a student’s code is never lost during a full homework session', async () => {
+  thoroughTest('a student’s code is never lost during a full homework session', async () => {
     const visit = await open({
       line: 'refute mine.py -n 3 -f 1 --timeout 600',
       files: { 'mine.py': '' },
@@ -220,7 +221,7 @@ describe('Python on the site', () => {
     expect(await output(visit)).toMatch(/^proven: mine satisfies [a-z, ]+\n/);
   });
 
-  test('"sameview run" gives each process its own os.environ', async () => {
+  thoroughTest('"sameview run" gives each process its own os.environ', async () => {
     const code = `
     def __init__(self, p, n, f, value): self.seen, os.environ["V"] = set(), str(value)
     def decide(self): return int(os.environ["V"])
@@ -229,7 +230,7 @@ import os`;
     expect(await output(visit)).toContain('p0 decides 0 and p1 decides 1');
   });
 
-  test('runs share neither their built-in modules nor their random numbers', async () => {
+  thoroughTest('runs share neither their built-in modules nor their random numbers', async () => {
     const drawing = (code: string) => `import builtins, math, random\n${code}
 print(random.random(), hasattr(math, "mine"))\n${floodSet(' pass')}`;
     const spoiling = 'math.mine = 1; builtins.min = builtins.max';
@@ -252,26 +253,29 @@ print(random.random(), hasattr(math, "mine"))\n${floodSet(' pass')}`;
     expect(new Set(printed).size).toBe(3);
   });
 
-  test('Python runs after a failed download, and if snapshots cannot be restored', async () => {
-    const visit = await open();
-    // The page receives each snapshot on a channel, and passes it to the next worker.
-    await visit.page.evaluate(() => {
-      const { set } = Map.prototype;
-      Map.prototype.set = function (key, value) {
-        return set.call(this, key, value instanceof Blob ? new Blob(['damaged']) : value);
-      };
-    });
-    await visit.page.route('**/*.wasm', (route) => route.fulfill({ status: 404 }), { times: 1 });
-    await visit.click('Algorithm');
-    expect(await output(visit)).toContain('Cannot download Python');
-    await paste(visit, floodSet('\n    def decide(self): return 0'));
-    expect(await output(visit)).toMatch(/^refuted/);
-    await paste(visit, floodSet(' pass'));
-    expect(await output(visit)).toMatch(/^proven/);
-  });
+  thoroughTest(
+    'Python runs after a failed download, and if snapshots cannot be restored',
+    async () => {
+      const visit = await open();
+      // The page receives each snapshot on a channel, and passes it to the next worker.
+      await visit.page.evaluate(() => {
+        const { set } = Map.prototype;
+        Map.prototype.set = function (key, value) {
+          return set.call(this, key, value instanceof Blob ? new Blob(['damaged']) : value);
+        };
+      });
+      await visit.page.route('**/*.wasm', (route) => route.fulfill({ status: 404 }), { times: 1 });
+      await visit.click('Algorithm');
+      expect(await output(visit)).toContain('Cannot download Python');
+      await paste(visit, floodSet('\n    def decide(self): return 0'));
+      expect(await output(visit)).toMatch(/^refuted/);
+      await paste(visit, floodSet(' pass'));
+      expect(await output(visit)).toMatch(/^proven/);
+    },
+  );
 
   // This comes last, because the page then prepares seven interpreters for its next run.
-  test('a verdict that depends on the hash seed says so', async () => {
+  thoroughTest('a verdict that depends on the hash seed says so', async () => {
     const visit = await testing(`
     def __init__(self, p, n, f, value): self.seen = {("abort", "commit")[value]}
     def decide(self): return int(next(iter(self.seen)) == "commit")

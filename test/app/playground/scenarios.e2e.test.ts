@@ -13,6 +13,7 @@ import { commandsOf } from '../../../src/scenario/command-line.js';
 import { differences } from '../../../src/scenario/differences.js';
 import { launchBrowser } from '../../browser.js';
 import { testIo } from '../../io.js';
+import { sampled } from '../../law.js';
 import { searchInTestProcess } from '../../topics/algorithms/isolation/in-test-process.js';
 import { MODULE_CASES } from '../../topics/algorithms/isolation/module-cases.js';
 import { pipeline } from '../cli/pipeline.js';
@@ -33,13 +34,14 @@ afterAll(() => browser?.close());
 
 const { found } = await findScenarios(contextOf(await shellHost(testIo())), []);
 
-test.each(found.map((it) => [it.name, it] as const))(
+// `.ci/run` replays all of these on the command line, so only their browser variants are sampled.
+test.each(sampled(found).map((it) => [it.name, it] as const))(
   'the scenario %s passes, and a browser prints what the command line prints',
   async (_name, { folder, scenario }) => {
     const commands = commandsOf(scenario.run);
     const input = { commands, folder: join('/scenarios', relative(ROOT, folder)) };
     const here = await pipeline(commands, folder);
-    // Only a replay collects the facts in `result`, and `.ci/run` replays all of these scenarios.
+    // Only a replay collects the facts in `result`.
     const { result: _facts, ...printed } = scenario.expect;
     expect(differences({ ...here, reports: [] }, printed)).toEqual([]);
     // A page does not suggest the command that fills a gap.

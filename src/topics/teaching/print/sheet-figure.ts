@@ -20,7 +20,7 @@ const MAX_SCALE = 1.3;
 /** How far a diagram shrinks before it is cut into panels. Process names then have 7 points. */
 const MIN_SCALE = 0.9;
 
-/** With more processes, lines that are spread out make the arrows steep, so only blanks get them. */
+/** With more processes, widely spaced lines make the arrows steep, so only blanks get them. */
 const MAX_SPREAD_PROCESSES = 5;
 
 /** Wider than any diagram on a worksheet. */

@@ -6,6 +6,7 @@ import { run } from '../../../../src/app/cli/run.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { sharedFolder } from '../../../folder.js';
 import { testIo } from '../../../io.js';
+import { thoroughTest } from '../../../law.js';
 import { WAIT } from '../../../wait.js';
 import { algorithmFile } from './algorithm-files.js';
 
@@ -229,14 +230,17 @@ test('a mutated global variable is reported, unless --assume-stateless is set', 
   });
 });
 
-test('a search that runs out of memory does not blame a call of the algorithm', async () => {
-  const { exit, stderr } = await sameview('refute eig -n 7 -f 3 --exhaustive --memory 32');
-  expect(stderr).toMatch(
-    /algorithm.memory: the search exceeded the memory limit in round \d of 4, after/,
-  );
-  expect(stderr).toContain('use a smaller n or f');
-  expect(exit).toBe(2);
-});
+thoroughTest(
+  'a search that runs out of memory does not blame a call of the algorithm',
+  async () => {
+    const { exit, stderr } = await sameview('refute eig -n 7 -f 3 --exhaustive --memory 32');
+    expect(stderr).toMatch(
+      /algorithm.memory: the search exceeded the memory limit in round \d of 4, after/,
+    );
+    expect(stderr).toContain('use a smaller n or f');
+    expect(exit).toBe(2);
+  },
+);
 
 test('--json includes the model and problem, and says where a search stopped', async () => {
   const { exit, stdout } = await sameview(

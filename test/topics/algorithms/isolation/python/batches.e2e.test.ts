@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../../../app/cli/sameview.js';
+import { thoroughTest } from '../../../../law.js';
 import { needsPython, pythonFolder } from './python.js';
 
 /* A search sends its steps to Python in batches, which must not blur where something went wrong. */
@@ -74,7 +75,7 @@ test.each(['send', 'receive', 'decide'] as const)(
   },
 );
 
-test('the time limit applies to each call, and not to a batch of them', async () => {
+thoroughTest('the time limit applies to each call, and not to a batch of them', async () => {
   const file = source(`
 import time
 class Process(FloodSet):

@@ -20,6 +20,7 @@ import { problemFor } from '../../../../../../src/topics/algorithms/engine/adver
 import { shrink } from '../../../../../../src/topics/algorithms/engine/counterexample/shrink.js';
 import { guarded } from '../../../../../../src/topics/algorithms/engine/runtime/guarded.js';
 import { Simulator } from '../../../../../../src/topics/algorithms/engine/runtime/simulator/simulator.js';
+import { thoroughTest } from '../../../../../law.js';
 import { exhausting } from '../../search/by-tables.js';
 
 const BYZANTINE = { n: 4, f: 1, failures: 'byzantine', properties: ['agreement'] } as const;
@@ -98,7 +99,7 @@ test('with too many forgeries to search, reusing a sender’s real messages find
   expect(searched(gossip, setting, 2e6).kind).toBe('violated');
 });
 
-test('Dolev–Strong needs three rounds for two Byzantine processes', () => {
+thoroughTest('Dolev–Strong needs three rounds for two Byzantine processes', () => {
   const twoRounds = { ...dolevStrong, rounds: () => 2 };
   const signed = { ...BYZANTINE, f: 2, signatures: true };
   expect(searched(twoRounds, signed, 2e6).kind).toBe('violated');
