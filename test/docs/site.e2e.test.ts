@@ -79,7 +79,7 @@ test('an old link to a removed page opens its new place', async (context) => {
 test('subscripts and superscripts are typeset, but identifiers keep their underscores', () => {
   const page = (name: string) => readFileSync(`${DIST}docs/explanation/${name}.html`, 'utf8');
   expect(page('failures')).toContain('n(2n−1)<sup>r</sup>');
-  expect(page('short')).toContain('T<sub>k+1</sub>');
+  expect(page('../tutorials/first-statements')).toContain('C<sub>k-1</sub>');
   expect(page('coq')).toContain('>n_minus_one<');
 });
 
