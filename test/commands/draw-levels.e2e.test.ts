@@ -136,3 +136,9 @@ test.each([
 test('the ASCII form needs no escapes', async () => {
   expect(await levels('-n 4 -f 2 --format ascii')).toMatch(/^(?!.*<U\+).*change p1's input/s);
 });
+
+test.each(['p2', 'p3'])('a statement’s own row shows its witness %s', async (witness) => {
+  const flips = `α_3^i ~${witness} β_3^i for i < 2\nα_3^i ~ β_3^i for i ≥ 2`;
+  const drawn = await levels('-', `n=4 f=1\n${flips}\nα_j^i ~ α_{j+1}^i\nβ_j^i ~ β_{j+1}^i\n`);
+  expect(/^Statement 1\b.*?^ {2}~(p\d) /ms.exec(drawn)?.[1]).toBe(witness);
+});

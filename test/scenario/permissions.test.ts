@@ -32,7 +32,7 @@ test('a command that no scenario runs has no restrictions', () => {
   expect(permissionsIn({})).toBeUndefined();
 });
 
-posixTest('a new file behind a symbolic link is where the link points', async () => {
+posixTest('a new file under a symbolic link is where the link points', async () => {
   const own = mkdtempSync(join(folder, 'scenario-'));
   symlinkSync('..', join(own, 'link'));
   expect(await realPathOf(join(own, 'link/new/a'))).toBe(join(realpathSync(folder), 'new/a'));

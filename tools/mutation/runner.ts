@@ -146,7 +146,7 @@ export default class MutationRunner extends TestRunner {
     }
   }
 
-  /** Undefined if the mutant's code runs only once, so that it has to be loaded anew. */
+  /** Undefined if the mutant's code runs only once, so that it has to be loaded again. */
   async #fateOf(id: string): Promise<Fate | undefined> {
     const able = this.#tests.filter((test) => test.reached.has(id));
     isSwitchedOn = false;
