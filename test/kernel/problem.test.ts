@@ -150,6 +150,14 @@ test.each(FAILURES)('a problem without a deadline is valid with %s failures', (f
   expect(modelFault({ n: 3, f: 1, rounds: 1, failures, problem })).toBeUndefined();
 });
 
+test.each(FAILURES)(
+  'with %s failures, a problem allows f=n only if f counts messages',
+  (failures) => {
+    const fault = modelFault({ n: 3, f: 3, rounds: 1, failures, problem: { validity: 'commit' } });
+    expect(fault?.path).toEqual(failures === 'message-loss' ? undefined : ['f']);
+  },
+);
+
 test('a lower-bound chain is rejected at once if validity forces no decision at its start', () => {
   const checker = new Checker({ n: 3, f: 1, rounds: 1, problem: { validity: 'weak' } }, 'bound');
   expect(checker.push(x('010'))?.fault.code).toBe('claim.start');

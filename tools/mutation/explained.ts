@@ -98,6 +98,9 @@ export const EXPLAINED: readonly Explained[] = [
         ],
         'if (this.#reached[i] !== other.#reached[i]) return false;': ['if (true) return false;'],
         'return true;': ['return false;'],
+        'return limit === undefined ? undefined : this.#roundTaken(crashes, limit);': [
+          'return false ? undefined : this.#roundTaken(crashes, limit);',
+        ],
         'if (omissions.length === 0 && this.#copiedOmissions.length === 0) return undefin': [
           'if (false) return undefined;',
         ],
