@@ -12,6 +12,7 @@ const failed = { ...passed, differences: [{ kind: 'other', message: 'changed' }]
 const updated = { ...failed, update: { exit: 1 } };
 const broken = [{ manifest: 'b/scenario.json', diagnostic }];
 const warnings = [{ source: 'a', ...diagnostic }];
+const summary = { broken: [], warnings: [], isUpdating: false, isStrict: false, ownFolders: [] };
 
 test.each([
   ['all as expected: 1 scenario', 'holds', [passed], { isStrict: true }],
@@ -31,7 +32,7 @@ test.each([
 ])('the last line "%s", the outcome "%s" and the report agree', (line, outcome, outcomes, rest) => {
   const answer = scenariosAnswer(
     outcomes.map((it) => ({ found, outcome: it })),
-    { broken: [], warnings: [], isUpdating: false, isStrict: false, ownFolders: [], ...rest },
+    { ...summary, ...rest },
   );
   expect(answer.outcome).toBe(outcome);
   expect(
@@ -40,6 +41,24 @@ test.each([
       .at(-2),
   ).toBe(line);
   expect(answer.findings!.some((it) => 'diagnostic' in it)).toBe(outcome !== 'holds');
+});
+
+test('the JSON and the report give each scenario its own verdict', () => {
+  const replayed = [passed, failed, updated].map((outcome) => ({ found, outcome }));
+  const { data, findings } = scenariosAnswer(replayed, { ...summary, warnings, isStrict: true });
+  expect(data).toMatchObject({
+    scenarios: [
+      { differences: [], updated: undefined },
+      { differences: ['changed'], updated: undefined },
+      { differences: ['changed'], updated: true },
+    ],
+  });
+  expect(findings).toMatchObject([
+    { verdict: 'as expected' },
+    { source: 'a/scenario.json', diagnostic: { code: 'scenario.differs' } },
+    { verdict: 'as expected' },
+    { name: '--strict', diagnostic: { code: 'claim.unproven' } },
+  ]);
 });
 
 test.each([

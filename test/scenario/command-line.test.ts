@@ -23,6 +23,18 @@ test.each(['sameview', 'npx sameview', 'npx -y sameview'])('"%s" may start a com
   ]);
 });
 
+test.each([`view '0; 1'`, 'view "0; 1"'])('the quoted sign in %s is not shell syntax', (line) => {
+  expect(commandLineFault(line)).toBeUndefined();
+  expect(commandLineFault(`${line}; view 0`)).toContain('unsupported shell syntax ;');
+});
+
+test.each([
+  ['view "0', 'unclosed quote "'],
+  ['view 0 |', 'missing command'],
+])('%s is refused with a reason', (line, reason) => {
+  expect(commandLineFault(line)).toContain(reason);
+});
+
 const word = fc.string({ unit: fc.constantFrom(...`a '"|<;&`), maxLength: 4 });
 
 law([fc.array(fc.array(word, { minLength: 1 }), { minLength: 1, maxLength: 3 })])(

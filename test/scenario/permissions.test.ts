@@ -1,11 +1,9 @@
-import { mkdtempSync, realpathSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
 import { isWithin, permissionsIn, realPathOf } from '../../src/scenario/permissions.js';
-import { sharedFolder } from '../folder.js';
 import { posixTest } from '../law.js';
-
-const folder = sharedFolder();
 
 test.each([
   ['C:\\course\\a', true],
@@ -33,7 +31,13 @@ test('a command that no scenario runs has no restrictions', () => {
 });
 
 posixTest('a new file under a symbolic link is where the link points', async () => {
-  const own = mkdtempSync(join(folder, 'scenario-'));
-  symlinkSync('..', join(own, 'link'));
-  expect(await realPathOf(join(own, 'link/new/a'))).toBe(join(realpathSync(folder), 'new/a'));
+  // The mutation runner repeats a test after its file's shared folder has been removed.
+  const folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
+  try {
+    symlinkSync('..', join(folder, 'link'));
+    const path = await realPathOf(join(folder, 'link/new/a'));
+    expect(path).toBe(join(realpathSync(tmpdir()), 'new/a'));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 });
