@@ -12,8 +12,7 @@ import type { Context } from '../../../commands/framework/host/context.js';
 import { needsShell } from '../../../commands/framework/host/host.js';
 import { readAsOneLine, STDIN } from '../../../commands/framework/input/input.js';
 import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
-import type { ExecutionArgument } from '../../../commands/options/execution.js';
-import { parseArguments } from '../../../commands/options/execution.js';
+import { type ExecutionArgument, parseArguments } from '../../../commands/options/execution.js';
 import { inferredValues } from '../../../commands/options/inferred-model.js';
 import {
   algorithmFailuresOption,
