@@ -98,7 +98,7 @@ test.each([
 ])('the levels of %s show the witness that the author chose', async (_, text) => {
   for (const witness of ['p1', 'p2', 'p3']) {
     const drawn = await levels('-', `n=4 f=1\n${text.replace('WITNESS', witness)}\n`);
-    expect(drawn.match(/~p\d(?= 1000 p0@1(?: |$))/m)?.[0]).toBe(`~${witness}`);
+    expect(/^ {2}~(p\d) 1000 p0@1(?: |$)/m.exec(drawn)?.[1]).toBe(witness);
   }
 });
 
