@@ -3,6 +3,7 @@ import { type Arrow, type Diagram, type Mark, rowName } from '../model/diagram.j
 import { measure } from '../model/label.js';
 import type { CentredBox, Point } from './figure.js';
 import type { Column, Spot } from './grid.js';
+import { type BarPlace, barPlace } from './loss-bar.js';
 import type { Metrics } from './metrics.js';
 import { type ColumnRange, panels } from './panels.js';
 import { along, distance, moved } from './plane.js';
@@ -184,27 +185,19 @@ export class Geometry {
     if (this.diagram.isTimed) return this.x(to);
     if (to.side === 'middle')
       return this.edges[to.column]! + 0.65 * this.#spaceBeforeEvent(to.column);
-    const end = this.x(to);
-    return end - this.#lossShare * (end - this.x({ ...to, side: 'start' }));
+    return this.x(to) - (this.diagram.hasOneSender ? 0 : this.#barPlace(to).offset);
   }
 
-  /**
-   * The share of a round that lies after its bars. With n rows, no arrow crosses a line in the last
-   * 1/(n−1) of a round, so at 1/n from the end, every arrow is at least 1/n of a row from a line.
-   * A diagram with many rows has no gap that is wide enough, but its other arrows are faint.
-   */
-  get #lossShare(): number {
-    const { rows, hasOneSender } = this.diagram;
-    if (hasOneSender) return 0;
-    return rows.length > MAX_FULL_HEIGHT_ROWS ? 0.22 : 1 / Math.max(4, rows.length);
+  #barPlace(to: Spot): BarPlace {
+    const width = this.x(to) - this.x({ ...to, side: 'start' });
+    return barPlace(this.diagram.rows.length, this.rowHeight, width);
   }
 
   /** Half the length of the bar at which a lost message ends. */
   barRadius(to: Spot): number {
     const usual = 1.15 * this.metrics.cross;
-    const { rows, hasOneSender } = this.diagram;
-    const isFree = hasOneSender || to.side === 'middle' || rows.length > MAX_FULL_HEIGHT_ROWS;
-    return isFree ? usual : Math.min(usual, 0.62 * this.#lossShare * this.rowHeight);
+    const isFree = this.diagram.hasOneSender || to.side === 'middle';
+    return isFree ? usual : Math.min(usual, 0.62 * this.#barPlace(to).clearance);
   }
 
   /** The space before a column's events, for a box or for the ends of lost messages. */

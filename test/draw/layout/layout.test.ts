@@ -8,6 +8,7 @@ import { Geometry, stretched } from '../../../src/draw/layout/geometry.js';
 import { layOut, layOutPanel, panelsOf } from '../../../src/draw/layout/layout.js';
 import { METRICS } from '../../../src/draw/layout/metrics.js';
 import { arrowHead, distance } from '../../../src/draw/layout/plane.js';
+import { changes } from '../../../src/draw/model/changes.js';
 import { diagram } from '../../../src/draw/model/diagram.js';
 import { strip } from '../../../src/draw/model/picture.js';
 import { UNICODE } from '../../../src/draw/render/glyphs.js';
@@ -63,6 +64,22 @@ law([anyDiagram, fc.constantFrom(METRICS.full, METRICS.compact), room, fc.boolea
     const column = [any.columns[0]?.kind === 'event' ? 12 : 60, 220] as const;
     const metrics = isStretched ? stretched(any, base, space, { row: [16, 72], column }) : base;
     for (const panel of panelsOf(any, metrics, space.width)) expectLossesAtReceivers(panel);
+  },
+);
+
+test.each([3, 4, 5, 6, 7, 8, 12])(
+  'with n=%i, a bar is clear of a changed message’s thick head',
+  (n) => {
+    // The flattest arrow comes from the next row: p1 hears p2 again, and still misses p0.
+    const after = run(`${'0'.repeat(n)} p0!1-p1`, 1);
+    const before = run(`${'0'.repeat(n)} p0!1-p1 p2!1-p1`, 1);
+    const drawn = diagram(after, { changes: changes(after, before) });
+    for (const base of [METRICS.full, METRICS.compact])
+      for (const row of [16, 17, 19, 21, 24, 26, 30])
+        for (let round = 60; round <= 110; round += 2) {
+          const metrics = { ...base, row, crowdedRow: row, roundMin: round, roundMax: round };
+          expectLossesAtReceivers(new Geometry(drawn, metrics));
+        }
   },
 );
 
