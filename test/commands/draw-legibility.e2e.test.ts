@@ -44,8 +44,9 @@ async function measured(line: string) {
   return { pictures, smallest: smallestText(stdout), stderr };
 }
 
-/** A label or, in a reduced copy without labels, a process's line, an edge or a tree's node. */
-const DRAWING = /\\node\[sv (?!note|caption)|\[sv (?:process line|edge line|lemma box)/;
+/** A process's line, an edge or a tree's node. */
+const DRAWING = /\[sv (?:process line|process muted line|edge line|lemma box)/;
+const LABEL = /\\node\[sv (?!note|caption)/;
 
 const TEXT_NODE = /\\node\[sv (?!relation).*?scale=([\d.]+)\] .*?\{.+\};/g;
 
@@ -70,21 +71,21 @@ test.each(Object.values(COMMANDS).flat())(
 );
 
 test.each(Object.values(COMMANDS).flat())(
-  '%s has a drawing on every slide, and shows each text in 8 pt',
+  '%s has no slide with an unlabelled drawing, and shows each text in 8 pt',
   async (line) => {
     const { stdout } = await sameview(`${line} --format beamer`);
     for (const show of stdout.split('\\else % 16:9')) {
       expect(smallestText(show)).toBeGreaterThanOrEqual(8);
       expect(smallestText(show)).toBeLessThan(12);
       const slides = show.split('\\only<').slice(1);
-      expect(slides.findIndex((it) => !DRAWING.test(it))).toBe(-1);
+      expect(slides.findIndex((it) => DRAWING.test(it) && !LABEL.test(it))).toBe(-1);
     }
   },
 );
 
 test.each([3, 4, 5])('a counterexample with %i processes is one slide', async (n) => {
   const { stdout } = await sameview(`refute floodset -n ${n} -f 1 -r 1 --format beamer`);
-  expect(new Set(stdout.match(/only<\d+>/g))).toEqual(new Set(['only<1>']));
+  expect(new Set(stdout.match(/only<\d+/g))).toEqual(new Set(['only<1']));
 });
 
 test.each(['alpha^0 alpha_1^0 -n 4', '-n 4 -f 2 --link 20'])(

@@ -10,7 +10,6 @@ import { group, text } from './items.js';
 import { footerBlocks, type SheetOptions } from './lay-out-picture.js';
 import { layOutPanel, panelsOf } from './layout.js';
 import { METRICS, type Metrics } from './metrics.js';
-import { recap } from './recap.js';
 import { SlidesTooLarge } from './slides-too-large.js';
 
 /** No text is smaller than 11 units (8.25 points). */
@@ -48,7 +47,7 @@ export function pictureSlides(
  * The figures for each step. A step has one or two cells, each drawn as a heading, a diagram and
  * the forced decision. Two cells are side by side if every diagram fits in half the width;
  * otherwise each panel gets its own figure. The caption goes below. If the rows would then get too
- * little height, it follows in another figure, below a smaller copy of the diagram.
+ * little height, it follows in a figure of its own.
  * @param isSingle whether the steps show one growing diagram, of which only the latest panel is
  *   drawn
  */
@@ -107,12 +106,17 @@ export function stepSlides(
       ? [
           ...pages,
           ...(captions[i]!.height > 0 && (!isGrowing || i === steps.length - 1)
-            ? [recap(pages.at(-1)!, captions[i]!, room.height)]
+            ? [centredOnSlide(captions[i]!, room)]
             : []),
         ]
       : pages.map((it) => stack([it, captions[i]!], GAP, 'centre'));
     return blocks.map((it) => ({ ...it, title: step.title, description: '', stroke: 0.9 }));
   });
+}
+
+/** Words that have a slide to themselves. */
+export function centredOnSlide(words: Block, { height }: Room): Block {
+  return stack([space(0), words], Math.max(0, height - words.height) / 2, 'left');
 }
 
 /**

@@ -70,8 +70,10 @@ function frames(title: string, all: readonly string[]): string {
     .join('\n');
 }
 
+/** A handout ignores plain overlay numbers, and would put all overlays on one page. */
 function numbered(all: readonly string[]): string {
-  return all.map((overlay, i) => `\\only<${i + 1}>{${overlay}}%`).join('\n');
+  const inEveryMode = (page: number): string => `${page}|handout:${page}|trans:${page}`;
+  return all.map((overlay, i) => `\\only<${inEveryMode(i + 1)}>{${overlay}}%`).join('\n');
 }
 
 function sizeOf(all: readonly string[]): number {

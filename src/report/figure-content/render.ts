@@ -3,7 +3,6 @@ import type { Figure } from '../../draw/layout/figure.js';
 import type { Room } from '../../draw/layout/geometry.js';
 import type { SheetOptions } from '../../draw/layout/lay-out-picture.js';
 import { pagesOf, unbrokenParts } from '../../draw/layout/pages.js';
-import { withRecaps } from '../../draw/layout/recap.js';
 import { titled } from '../../draw/layout/title.js';
 import { codePoint } from '../../draw/model/label.js';
 import { beamer } from '../../draw/render/beamer.js';
@@ -114,11 +113,7 @@ function renderFramed(drawn: Drawable, rendering: Rendering): string {
       return (title ? mermaidTitle(title) : '') + kind.mermaid!(drawn) + below;
     }
     case 'beamer': {
-      const layOut = (room: Room) => {
-        const figures = kind.slides(drawn, room, style);
-        // Space-time diagrams make their own recaps, and may have no labels to recognise them by.
-        return drawn.kind === 'diagrams' ? figures : withRecaps(figures, room);
-      };
+      const layOut = (room: Room) => kind.slides(drawn, room, style);
       return slides(
         drawn.title,
         caption ? (room) => captionedSlides(layOut, caption, room) : layOut,

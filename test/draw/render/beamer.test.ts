@@ -25,7 +25,7 @@ test('a long slide show is split into small frames that keep every overlay in or
   expect(frames.filter((it) => !it.startsWith('[noframenumbering]'))).toHaveLength(1);
   for (const frame of frames) {
     expect(frame.length).toBeLessThan(51_000);
-    expect(frame).toContain('\\only<1>');
+    expect(frame).toContain('\\only<1|');
   }
 });
 

@@ -134,6 +134,17 @@ test.for(SHAPES)(
   },
 );
 
+test.for(['handout', 'trans'])('in beamer’s %s mode, each overlay is a page', (mode, context) => {
+  const log = logOf(tool('LaTeX', context), [
+    `\\documentclass[${mode}]{beamer}\\usepackage{tikz}\\begin{document}`,
+    render(PICTURES.strip, { format: 'beamer' }),
+    '\\end{document}',
+  ]);
+  const slides = pictureSlides(PICTURES.strip, { width: 409, height: 273 });
+  expect(log).toContain(`(${slides.length} pages`);
+  expect(log).not.toContain('Overfull');
+});
+
 /** What TeX says about a document. */
 function logOf(pdflatex: string, lines: readonly string[]): string {
   rmSync(join(folder, 'a.aux'), { force: true });
