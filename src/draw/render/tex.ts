@@ -11,7 +11,16 @@ export function tex(label: string): string {
 
 /** The characters that `tex` could only write as code points, in the TeX source that it wrote. */
 export function missingCharacters(source: string): readonly string[] {
-  const codes = [...source.matchAll(/\\texttt\{U\+([0-9A-F]+)\}/g)].map(([, code]) => code!);
+  return charactersIn(source, /\\texttt\{U\+([0-9A-F]+)\}/g);
+}
+
+/** The characters that `tex` wrote without one of their accents, in the source that it wrote. */
+export function missingAccents(source: string): readonly string[] {
+  return charactersIn(source, /\\iffalse accent of ([0-9A-F]+)\\fi/g);
+}
+
+function charactersIn(source: string, pattern: RegExp): readonly string[] {
+  const codes = [...source.matchAll(pattern)].map(([, code]) => code!);
   return [...new Set(codes)].map((code) => String.fromCodePoint(Number.parseInt(code, 16)));
 }
 
@@ -58,10 +67,6 @@ const SPECIAL: Readonly<Record<string, string>> = {
   '‚': ',',
   '«': '$\\ll$',
   '»': '$\\gg$',
-  Đ: 'D',
-  đ: 'd',
-  Ð: 'D',
-  ð: 'd',
   Þ: 'Th',
   þ: 'th',
   '‹': '$\\langle$',
@@ -101,11 +106,34 @@ function substitute(character: string): string {
   if (denominator) return `$\\frac{${numerator}}{${denominator}}$`;
   const [base = '', ...marks] = character.normalize('NFD');
   if (marks.includes(NEGATION) && (MATH[base] || /[<>]/.test(base))) return `$\\not${math(base)}$`;
-  if (/\p{M}/u.test(character) && character !== NEGATION) return '';
-  if (MATH[base] !== undefined) return `$${MATH[base]}$`;
-  if (/[A-Za-z]/.test(base)) return withOneAccent(base, marks);
+  if (/\p{M}/u.test(character) && character !== NEGATION) return lostAccent(character);
+  if (STROKED[character]) return STROKED[character] + lostAccent(character);
+  if (MATH[base] !== undefined) return accentedMath(character, MATH[base], marks);
+  if (/[A-Za-z]/.test(base))
+    return withOneAccent(base, marks) + (marks.length > 0 ? lostAccent(character) : '');
   const simpler = simplified(character);
   return simpler === character ? `\\texttt{${codePoint(character)}}` : escapeTex(simpler);
+}
+
+const STROKED: Readonly<Record<string, string>> = { Đ: 'D', đ: 'd', Ð: 'D', ð: 'd' };
+
+/** LaTeX has Greek letters only in math mode, which has its own commands for their accents. */
+const MATH_ACCENTS: Readonly<Record<string, string>> = {
+  ...ACCENTS,
+  '\u0300': '\\grave',
+  '\u0301': '\\acute',
+  '\u0308': '\\ddot',
+};
+
+function accentedMath(character: string, base: string, marks: readonly string[]): string {
+  const commands = marks.flatMap((mark) => MATH_ACCENTS[mark] ?? []);
+  const accented = commands.reduce((inner, command) => `${command}{${inner}}`, base);
+  return `$${accented}$${commands.length < marks.length ? lostAccent(character) : ''}`;
+}
+
+/** A remark that TeX skips, and that `missingAccents` finds. */
+function lostAccent(character: string): string {
+  return `{\\iffalse accent of ${codePoint(character).slice(2)}\\fi}`;
 }
 
 /** The usual form of a variant, such as that of an italic letter or a thin space. */

@@ -4,16 +4,12 @@ import type { Room } from '../../draw/layout/geometry.js';
 import type { SheetOptions } from '../../draw/layout/lay-out-picture.js';
 import { pagesOf, unbrokenParts } from '../../draw/layout/pages.js';
 import { titled } from '../../draw/layout/title.js';
-import { codePoint } from '../../draw/model/label.js';
 import { beamer } from '../../draw/render/beamer.js';
 import { flowchartCaption, mermaidTitle } from '../../draw/render/mermaid.js';
 import { svg } from '../../draw/render/svg.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
-import { missingCharacters } from '../../draw/render/tex.js';
 import { type TextOptions, textTitle } from '../../draw/render/text.js';
 import { tikz, tikzColumn, tikzPages, UNIT } from '../../draw/render/tikz.js';
-import { plural } from '../../support/text/count.js';
-import { list } from '../../support/text/list.js';
 import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
 import {
   type FigureRoom,
@@ -23,7 +19,8 @@ import {
   isAtLeast,
   LEGIBLE_TEXT,
 } from './fit.js';
-import { type PictureWidth, pixels, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
+import { characterNotes, shrinkNote, shrinkWarning } from './tex-notes.js';
+import { type PictureWidth, pixels, shareOf, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
 
 /** The formats of every command that draws. */
 export const FIGURE_FORMATS = ['svg', 'tikz', 'beamer', 'png', 'pdf'] as const;
@@ -63,22 +60,8 @@ export type { Drawable };
 export function render(drawn: Drawable, rendering: Rendering): string {
   const output = renderWithWords(drawn, rendering);
   const isTex = rendering.format === 'tikz' || rendering.format === 'beamer';
-  const missing = isTex ? missingCharacters(output) : [];
-  if (missing.length > 0) rendering.note?.(missingCharactersNote(missing));
+  for (const note of isTex ? characterNotes(output) : []) rendering.note?.(note);
   return output;
-}
-
-/** A note lists at most this many characters. */
-const MAX_LISTED = 5;
-
-function missingCharactersNote(missing: readonly string[]): string {
-  const listed = missing.slice(0, MAX_LISTED).map((it) => `${it} (${codePoint(it)})`);
-  const more = missing.length > MAX_LISTED ? [`${missing.length - MAX_LISTED} more`] : [];
-  return (
-    `cannot typeset ${list([...listed, ...more])} in LaTeX, so the figure shows ` +
-    `${plural(missing.length, 'its code point', 'their code points')}; ` +
-    'use other characters, or --format pdf'
-  );
 }
 
 /** Decides whether the title and the caption are the figure's own, or the user's. */
@@ -166,9 +149,12 @@ function renderFigure(layOut: LayOut, rendering: Rendering): string {
     : fitFigure(layOut, room);
   if (!isAtLeast(found.textSize, LEGIBLE_TEXT) && (!isForScreen || found.scale < scale))
     note?.(smallTextNote(found, room, layOut));
-  return height === undefined
-    ? svg(found.figure, { scale: found.scale, theme })
-    : pagedTikz(found, height / found.scale, rendering);
+  if (height === undefined) return svg(found.figure, { scale: found.scale, theme });
+  const source = pagedTikz(found, height / found.scale, rendering);
+  if (width?.kind !== 'tex' || rendering.standalone) return source;
+  const shrinks = shrinkNote(found, width.length);
+  if (shrinks) note?.(shrinks);
+  return source + shrinkWarning(found, width.length);
 }
 
 /** In a document, LaTeX chooses between which rows of a tall figure its pages end. */
@@ -232,6 +218,5 @@ function maxWidthOf({ width, format }: Rendering): number {
   if (width?.kind === 'length')
     return format === 'tikz' ? width.points / UNIT : pixels(width.points);
   // Only TeX knows `0.8\textwidth`, but it is probably that share of the usual column.
-  const share = Number.parseFloat(width?.length ?? '') || 1;
-  return (share * TEXT_COLUMN) / UNIT;
+  return (shareOf(width?.length ?? '') * TEXT_COLUMN) / UNIT;
 }

@@ -30,6 +30,11 @@ export function parseWidth(text: string): PictureWidth | undefined {
     : { kind: 'length', points: value * POINTS[unit]! };
 }
 
+/** The factor of a length such as `0.8\textwidth`. */
+export function shareOf(length: string): number {
+  return Number.parseFloat(length) || 1;
+}
+
 /** TeX points as pixels at 96 dpi. */
 export function pixels(points: number): number {
   return (points / INCH) * 96;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { missingCharacters, tex } from '../../../src/draw/render/tex.js';
+import { missingAccents, missingCharacters, tex } from '../../../src/draw/render/tex.js';
 import { NAME_LETTER } from '../../../src/model/notation/letters.js';
 import { SUBSCRIPTS, SUPERSCRIPTS } from '../../../src/model/notation/math-alphabets.js';
 import { CLAUSE_SPELLINGS, SPELLINGS } from '../../../src/model/notation/signs.js';
@@ -80,3 +80,31 @@ test.each(['tikz', 'beamer'])(
     expect(await noteFor('a ⇒ b')).toBe('');
   },
 );
+
+test('an accent is either typeset or reported', () => {
+  const accented = Array.from({ length: 0x2000 }, (_, code) => String.fromCodePoint(code)).filter(
+    (it) => /^\p{L}\p{M}+$/u.test(it.normalize('NFD')),
+  );
+  expect(accented.length).toBeGreaterThan(700);
+  const silent = [...accented, 'q\u0301'].filter((letter) => {
+    const source = tex(`x${letter}`);
+    const kept = source.normalize('NFD').match(/\p{M}|\\(?:acute|grave|ddot|hat|bar|tilde)/gu);
+    const isReported = [...missingAccents(source), ...missingCharacters(source)].length > 0;
+    return !isReported && kept?.length !== letter.normalize('NFD').length - 1;
+  });
+  expect(silent).toEqual([]);
+});
+
+test.each([
+  ['Μία εκτέλεση', /^$/],
+  ['Wałęsa', /cannot typeset ę \(U\+0119\) in LaTeX, so the figure leaves out an accent/],
+])('the title %s gets a note only if it loses an accent', async (title, note) => {
+  expect((await sameview(['draw', '000', '--format', 'tikz', '--title', title])).stderr).toMatch(note);
+});
+
+test('a figure for \\columnwidth suggests a width at which it is legible', async () => {
+  const notesFor = async (width: string) =>
+    (await sameview(['draw', 'α_j^1', '-n', '4', '--format', 'tikz', '--width', width])).stderr;
+  const [, width] = /below 7 pt.*--width (\d+pt)/s.exec(await notesFor('\\columnwidth'))!;
+  expect(await notesFor(width!)).toBe('');
+});
