@@ -1,4 +1,5 @@
 import stringWidth from 'fast-string-width';
+import { unspacedLines } from '../../support/text/unspaced.js';
 import { type LabelPart, labelParts, splitLabel } from './label-parts.js';
 
 export { labelParts };
@@ -48,13 +49,18 @@ export function lines(label: string, width: number, size: number): readonly stri
 }
 
 /** Joins words or phrases with spaces, as many to a line as fit in `width`. */
-export function packed(words: readonly string[], width: number, size: number): readonly string[] {
+export function packed(
+  words: readonly string[],
+  width: number,
+  size: number,
+  widthOf = measure,
+): readonly string[] {
+  const fits = (line: string): boolean => widthOf(line, size) <= width;
   const broken: string[] = [];
   for (const word of words) {
-    const last = broken.at(-1);
-    const longer = last === undefined ? word : `${last} ${word}`;
-    if (last === undefined || measure(longer, size) > width) broken.push(word);
-    else broken[broken.length - 1] = longer;
+    const longer = `${broken.at(-1)} ${word}`;
+    if (broken.length > 0 && fits(longer)) broken[broken.length - 1] = longer;
+    else broken.push(...unspacedLines(word, fits));
   }
   return broken;
 }

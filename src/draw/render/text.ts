@@ -1,5 +1,6 @@
 import stringWidth from 'fast-string-width';
 import { abbreviated } from '../../support/text/count.js';
+import { unspacedLines } from '../../support/text/unspaced.js';
 import { evenFlow, flow } from '../layout/arrange.js';
 import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
 import { decisionPhrases } from '../model/decision.js';
@@ -135,7 +136,9 @@ export function textParagraph(content: string, width: number): readonly string[]
 
 /** Wraps words into lines of at most `width`. A longer word gets a line of its own. */
 export function wrapped(words: readonly string[], space: string, width: number): readonly string[] {
-  const sized = words.map((word) => ({ word, width: stringWidth(word) }));
+  const sized = words
+    .flatMap((word) => unspacedLines(word, (line) => stringWidth(line) <= width))
+    .map((word) => ({ word, width: stringWidth(word) }));
   return flow(sized, width, space.length).map((line) => line.map((it) => it.word).join(space));
 }
 

@@ -145,14 +145,17 @@ test.for(['handout', 'trans'])('in beamer’s %s mode, each overlay is a page', 
   expect(log).not.toContain('Overfull');
 });
 
-test.for(['onecolumn', 'twocolumn'])('with %s, TeX warns only of small text', (columns, context) => {
-  const log = logOf(tool('LaTeX', context), [
-    `\\documentclass[${columns}]{article}\\usepackage{tikz}\\begin{document}`,
-    render(PICTURES.strip, { format: 'tikz', width: parseWidth('\\linewidth') }),
-    '\\end{document}',
-  ]);
-  expect(log.includes('sameview Warning')).toBe(columns === 'twocolumn');
-});
+test.for(['onecolumn', 'twocolumn'])(
+  'with %s, TeX warns only of small text',
+  (columns, context) => {
+    const log = logOf(tool('LaTeX', context), [
+      `\\documentclass[${columns}]{article}\\usepackage{tikz}\\begin{document}`,
+      render(PICTURES.strip, { format: 'tikz', width: parseWidth('\\linewidth') }),
+      '\\end{document}',
+    ]);
+    expect(log.includes('sameview Warning')).toBe(columns === 'twocolumn');
+  },
+);
 
 /** What TeX says about a document. */
 function logOf(pdflatex: string, lines: readonly string[]): string {

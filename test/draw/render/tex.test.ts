@@ -99,7 +99,9 @@ test.each([
   ['Μία εκτέλεση', /^$/],
   ['Wałęsa', /cannot typeset ę \(U\+0119\) in LaTeX, so the figure leaves out an accent/],
 ])('the title %s gets a note only if it loses an accent', async (title, note) => {
-  expect((await sameview(['draw', '000', '--format', 'tikz', '--title', title])).stderr).toMatch(note);
+  expect((await sameview(['draw', '000', '--format', 'tikz', '--title', title])).stderr).toMatch(
+    note,
+  );
 });
 
 test('a figure for \\columnwidth suggests a width at which it is legible', async () => {

@@ -1,0 +1,29 @@
+/** A letter of a script that puts no spaces between its words. */
+const UNSPACED = /[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}\p{sc=Thai}\p{sc=Laoo}\p{sc=Khmr}\p{sc=Mymr}]/u;
+
+const OPENING = /[\p{Ps}\p{Pi}]$/u;
+
+/**
+ * Wraps text in a script without spaces, such as Chinese, between its words. No line starts with
+ * closing punctuation or a formula. Text in any other script stays on one line.
+ */
+export function unspacedLines(text: string, fits: (line: string) => boolean): readonly string[] {
+  if (!UNSPACED.test(text) || fits(text)) return [text];
+  const lines: string[] = [];
+  for (const word of wordsIn(text)) {
+    const isAdded = lines.length > 0 && fits(lines.at(-1) + word);
+    lines.push(isAdded ? lines.pop() + word : word);
+  }
+  return lines;
+}
+
+/** Each word with the punctuation around it. */
+function wordsIn(text: string): readonly string[] {
+  const words: string[] = [];
+  for (const { segment } of new Intl.Segmenter('en', { granularity: 'word' }).segment(text)) {
+    const mayStart = UNSPACED.test(segment) || OPENING.test(segment);
+    const starts = words.length === 0 || (mayStart && !OPENING.test(words.at(-1)!));
+    words.push(starts ? segment : words.pop() + segment);
+  }
+  return words;
+}
