@@ -30,6 +30,7 @@ import { parseBigInt } from './options/number.js';
 import { withExecutionStyle, withPicture } from './options/picture.js';
 import { withQuestion } from './options/problem.js';
 import { strategyOption } from './options/strategy.js';
+import { withoutProcess } from './options/view-suffix.js';
 import { isChain } from './proof/chain-argument.js';
 
 const EXAMPLES: readonly HelpExample[] = [
@@ -43,6 +44,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
   ['Draw the proof that Byzantine agreement needs n > 3f', 'draw -n 3 -f 1 --failures byzantine'],
+  ['Draw the proof for two crashes on one page', 'draw -n 4 -f 2 -o argument.svg'],
   ['Draw the whole recursion', 'draw -n 4 -f 2 --levels -o levels.svg'],
   ['Animate a short chain', 'draw -n 3 -f 1 --animate -o proof.svg'],
   ['Draw one link of a long chain', 'draw -n 6 -f 4 --link 20000'],
@@ -52,7 +54,7 @@ export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Draws space-time diagrams of one execution, several side by side, or a chain. ' +
-        'A long chain is drawn as an outline of its lemmas.',
+        'For a long generated chain, it draws the argument behind it, or an outline of its lemmas.',
     )
     .addArgument(
       pathArgument(
@@ -109,6 +111,12 @@ export const declare: Declare = (command, context, toAction) => {
       ).conflicts(['at', 'strip', 'ends', 'animate']),
     )
     .addOption(
+      option('--outline', 'draw the lemmas of a chain with their numbers of links', {
+        group: 'chain',
+        notFor: ['executions', 'windows'],
+      }).conflicts(['at', 'link', 'strip', 'levels', 'ends', 'animate']),
+    )
+    .addOption(
       option('--ends', 'draw only the first and last executions, joined by ≈', {
         group: 'chain',
       }).conflicts(['at', 'link']),
@@ -144,7 +152,8 @@ export const declare: Declare = (command, context, toAction) => {
     .action(
       toAction(OWN_FACTS, async (what, options) => {
         if (options.animate) assertAnimatable(options);
-        const drawn = await draw(context, what, options);
+        const { texts, highlight } = await withoutViews(context, what, options.highlight);
+        const drawn = await draw(context, texts, { ...options, highlight });
         const { facts, note = '' } = drawn;
         const answer = { outcome: 'holds', facts, error: () => note } as const;
         if ('animation' in drawn)
@@ -159,6 +168,23 @@ export const declare: Declare = (command, context, toAction) => {
       }),
     );
 };
+
+/** The slides write a view as `α|p1`, which means α with `--highlight p1`. */
+async function withoutViews(
+  context: Context,
+  what: readonly string[],
+  given: number | undefined,
+): Promise<{ readonly texts: readonly string[]; readonly highlight: number | undefined }> {
+  const texts: string[] = [];
+  let highlight = given;
+  for (const text of what) {
+    const isPlain = text.includes('#') || isChain(text) || (await exists(context.files, text));
+    const view = isPlain ? undefined : withoutProcess(text, highlight, '--highlight');
+    texts.push(view?.text ?? text);
+    highlight ??= view?.process;
+  }
+  return { texts, highlight };
+}
 
 /**
  * Chooses what to draw: the executions on the command line, or a proof in any form.

@@ -7,7 +7,7 @@ import type { Answer } from '../report/answer.js';
 import { type ProcessView, processView, renderProcessView } from '../report/chain/process-view.js';
 import { grouped, groupedCount } from '../support/text/count.js';
 import { jsonPieces } from '../support/text/json.js';
-import { CommandError, usageError } from './framework/command-error.js';
+import { CommandError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { option, pathArgument } from './framework/declare/option.js';
@@ -19,6 +19,7 @@ import { withExecutionModel } from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { processNumber } from './options/number.js';
 import { jsonOption } from './options/output.js';
+import { withoutProcess } from './options/view-suffix.js';
 
 const HELP = `
 Without -f, the smallest model that contains the execution is used.
@@ -112,19 +113,6 @@ async function view(
       }),
     },
   };
-}
-
-/** Splits the slides' `α|p2`, which may be typed as in TeX, into its execution and its process. */
-function withoutProcess(
-  text: string,
-  option: number | undefined,
-): { readonly text: string; readonly process: number | undefined } {
-  const [suffix, digits] = /(?:[|∣]|\\mid)[ _{]*p[_{]*([\d₀-₉]+)\}*(?=[ $]*$)/i.exec(text) ?? [];
-  if (suffix === undefined) return { text, process: option };
-  const process = Number(digits!.normalize('NFKC'));
-  if (process !== (option ?? process))
-    throw usageError(`--process p${option} contradicts |p${process}`, 'remove one of them');
-  return { text: text.replace(suffix, ''), process };
 }
 
 /**

@@ -38,12 +38,12 @@ test('an excerpt that is selected by name keeps the decision of the earlier link
   );
 });
 
-test('an unnamed execution is titled by its change, unless that reveals a blank', async () => {
+test('a heading says what its links change, unless that reveals a blank', async () => {
   const line = '-n 4 -f 2 --strip 1..3';
-  expect(await drawn(line)).toContain('3: p0→p1 lost in round 2');
+  expect(await drawn(line)).toContain('lose p0’s messages');
   const asked = await drawn(`${line} --blank-executions 2`);
-  expect(asked).toMatch(/2: \? +3$/m);
-  expect(asked).not.toMatch(/3: .* lost/);
+  expect(asked).toMatch(/2: \? +~p2 +3$/m);
+  expect(asked).not.toMatch(/lose/);
 });
 
 async function layoutOf(line: string) {
@@ -99,10 +99,10 @@ test('a figure does not depend on the executions and witnesses that are blank', 
   }
 });
 
-test('an invalid link has a band, and the caption begins with it', async () => {
+test('an invalid link has a frame, and the caption begins with it', async () => {
   const file = fileOf('broken.chain', 'n=3 f=1\n000\n~p1 000 p0@1-p2\n~p1 000 p0@1');
   const bands = async (line: string) =>
-    (await layoutOf(line)).svg.match(/<rect class="sv change"/g)?.length ?? 0;
+    (await layoutOf(line)).svg.match(/<rect class="sv marker"/g)?.length ?? 0;
   expect(await bands(file)).toBe((await bands(`${BY_HAND} --strip 0..2`)) + 1);
   expect(await drawn(file)).toMatch(/^The .*link.* is invalid, because p1 can distinguish/m);
 });
@@ -115,7 +115,8 @@ test.each([
   ['alpha_j^1 -n 4 --blank-executions 4', 'the indices 0 to 3'],
   ['alpha_j^1 -n 4 --blank-executions 2.5', 'is not an index, a name or a range'],
   ['alpha_j^1 -n 4 --blank-executions two', 'has no execution two'],
-  ['-n 4 -f 2 --blank-witnesses', 'select part of a chain with --strip'],
+  ['-n 12 -f 2 --blank-witnesses', 'select part of a chain with --strip'],
+  ['-n 4 -f 2 --blank-executions 4', 'the indices 0 (α^0), 1, 2, 3, 5, 6, 8 (α_1^0), 18'],
 ])('draw %s is rejected with the reason', async (line, words) => {
   expect((await sameview(`draw ${line}`)).stderr).toContain(words);
 });
@@ -134,10 +135,10 @@ test('a generated comment is dropped if it reveals a blank or has other names', 
   }
 });
 
-test('a row does not mix textbook names with numbers, and its title has no change', async () => {
+test('an execution has its textbook name, even if its neighbours have none', async () => {
   const file = fileOf('mixed.chain', 'n=3 f=1\n000\n~ 000 p0@1-p1\n~ 000 p0@1');
-  expect(namesIn(await drawn(file))).toBeUndefined();
-  expect(await drawn(`${file} --format beamer`)).toContain('\\frametitle{3 executions}');
+  expect(namesIn(await drawn(file))).toBe('α^0 α_2^0');
+  expect(await drawn(`${file} --format beamer`)).toContain('\\frametitle{3 executions from ');
 });
 
 test.each(['--format svg', '--format svg --animate', '--blank-witnesses'])(

@@ -23,7 +23,8 @@ const COMMANDS: Record<keyof typeof FIGURE_KINDS, readonly string[]> = {
     `replicate ${STORY} --messages all`,
   ],
   'chain-table': ['draw -n 5 -f 1 --strip 3..14'],
-  outline: ['draw -n 4 -f 2', 'draw -n 6 -f 4'],
+  outline: ['draw -n 4 -f 2 --outline', 'draw -n 6 -f 4 --outline'],
+  argument: ['draw -n 4 -f 2', 'draw -n 5 -f 3', 'draw -n 6 -f 4', 'draw -n 10 -f 5'],
   ring: ['draw -n 3 -f 1 --failures byzantine', 'draw -n 6 -f 2 --failures byzantine'],
   tree: ['valence floodset -n 3 -f 1', 'valence floodset -n 4 -f 2'],
   graph: ['graph -n 3 -f 1'],
@@ -65,7 +66,8 @@ test.each(Object.values(COMMANDS).flat())(
     expect(Math.max(...pictures.map((it) => it.width))).toBeLessThanOrEqual(345.1);
     expect(Math.max(...pictures.map((it) => it.height))).toBeLessThanOrEqual(550.1);
     const height = pictures.reduce((sum, it) => sum + it.height, 0);
-    expect(stderr.includes('continues over')).toBe(height > 550.1);
+    expect(stderr.includes('continues over')).toBe(height > 598.1);
+    expect(stderr.includes('outside a figure')).toBe(height > 550.1);
     expect(pictures.length > 1).toBe(height > 550.1);
   },
 );
@@ -80,6 +82,23 @@ test.each(Object.values(COMMANDS).flat())(
       const slides = show.split('\\only<').slice(1);
       expect(slides.findIndex((it) => DRAWING.test(it) && !LABEL.test(it))).toBe(-1);
     }
+  },
+);
+
+test.each([
+  [4, 2],
+  [5, 2],
+  [5, 3],
+  [7, 1],
+])(
+  'the argument for n=%i and f=%i fits an A4 article’s page, or one slide per row',
+  async (n, f) => {
+    const { pictures, smallest } = await measured(`draw -n ${n} -f ${f}`);
+    expect(smallest).toBeGreaterThanOrEqual(7);
+    expect(pictures.reduce((sum, it) => sum + it.height, 0)).toBeLessThanOrEqual(598);
+    const { stdout } = await sameview(`draw -n ${n} -f ${f} --format beamer`);
+    for (const show of stdout.split('\\else % 16:9'))
+      expect(show.split('\\only<').filter((it) => DRAWING.test(it))).toHaveLength(2 * f);
   },
 );
 

@@ -10,7 +10,7 @@ test.each(['-n 4 -f 2', '-n 5 -f 3', '-n 7 -f 2 --link 400', '-n 5 -f 2 --strate
     const rows = (await levels(line))
       .split('\n\n')
       .filter((it) => it.startsWith('Level'))
-      .map((it) => it.match(/^ {2}.*/gm)!);
+      .map((it) => it.match(/^ {2}.{3} \d{4}.*/gm)!);
     const execution = (text: string) => text.slice(6).replace(/#.*/, '').trim();
     expect(rows.length).toBeGreaterThan(1);
     for (const [i, row] of rows.entries()) {
@@ -109,13 +109,13 @@ test('only the first row shows the forced decisions', async () => {
   expect(await levels('-n 4 -f 2 --format svg --no-decisions')).not.toContain('decides 0');
 });
 
-test('by default, fewer messages are drawn, and the legend says so', async () => {
+test('by default, fewer messages are drawn, and a note says so', async () => {
   const arrowheads = (tikz: string) => tikz.match(/-- cycle/g)!.length;
   const chosen = await levels('-n 4 -f 2 --format tikz');
   const all = await levels('-n 4 -f 2 --format tikz --messages all');
   expect(arrowheads(chosen)).toBeLessThan(arrowheads(all) / 2);
-  expect(chosen).toContain('all other messages');
-  expect(all).not.toContain('all other messages');
+  expect(chosen).toContain('Undrawn');
+  expect(all).not.toContain('Undrawn');
 });
 
 test.each([

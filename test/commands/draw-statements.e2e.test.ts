@@ -16,7 +16,7 @@ async function rowsOf(stdin: string) {
   const rows = stdout.split('\n\n').filter((it) => /^ {2}\S/m.test(it));
   return rows.map((row) => {
     const lines = row.trimEnd().split('\n');
-    const steps = lines.filter((it) => it.startsWith('  '));
+    const steps = lines.filter((it) => /^ {2}.{3} \d{4}/.test(it));
     return { words: lines.filter((it) => !steps.includes(it)).join('\n'), steps };
   });
 }

@@ -31,10 +31,10 @@ test.each([
   expect(stdout).not.toContain('@');
 });
 
-test('the titles of a sketch are prose after its gaps too', async () => {
+test('the headings of a sketch are prose above its gaps too', async () => {
   const file = write('a.chain', 'sameview/chain 1\nn=4 f=2\n0000\n≈ 0000 p0@2\n≈ 0000 p0@1\n');
   const { stdout } = await sameview(`draw '${file}' --width 300`);
-  expect(stdout).toContain('1: p0');
+  expect(stdout).toContain('gap: lose');
   expect(stdout).not.toContain('@');
 });
 

@@ -62,10 +62,12 @@ describe('draw shows', () => {
   });
 
   test('an outline of the lemmas if the chain is too long to list', async () => {
-    expect(await drawn('-n', '6', '-f', '4')).toMatch(
+    expect(await drawn('-n', '6', '-f', '4', '--outline')).toMatch(
       /^α\^0 to α\^n +26,166 links\n├─ α\^0 to α\^1 +4,361\n/,
     );
-    expect(await drawn('-n', '100', '-f', '98')).toContain('4.38 · 10^191 links');
+    const { stdout, stderr } = await sameview('draw -n 100 -f 98');
+    expect(stdout).toContain('4.38 · 10^191 links');
+    expect(stderr).toContain('to see executions, add an option such as --strip 0..1');
   });
 
   test.each(['chain', 'json', 'ndjson'])(

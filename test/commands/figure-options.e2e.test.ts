@@ -7,9 +7,10 @@ searchInTestProcess();
 
 const STORY = 'scenarios/replicate-slides/slides.json';
 const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {
-  diagrams: 'draw -n 4 -f 2 --strip 0..3',
+  diagrams: 'draw -n 4 -f 2 --strip 0..1',
   'chain-table': 'draw -n 3 -f 1 --strip 0..3',
-  outline: 'draw -n 4 -f 2',
+  outline: 'draw -n 4 -f 2 --outline',
+  argument: 'draw -n 4 -f 2',
   ring: 'draw -n 3 -f 1 --failures byzantine',
   tree: 'valence floodset -n 3 -f 1',
   graph: 'graph -n 3 -f 1',
@@ -17,6 +18,7 @@ const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {
   phases: `replicate ${STORY}`,
   levels: 'draw -n 3 -f 1 --levels',
 };
+const TABLES = [COMMANDS['chain-table'], COMMANDS.argument, COMMANDS.levels];
 const ARGUMENTS: Record<string, string> = {
   '--title': 'Mine',
   '--caption': 'Mine',
@@ -37,7 +39,7 @@ describe.each(Object.values(COMMANDS))('%s', (command) => {
     const plain = await sameview(`${command} --format svg`);
     expect(plain.stdout).toContain('<svg');
     for (const flag of FLAGS) {
-      const isDefault = flag === '--messages' && command === COMMANDS['chain-table'];
+      const isDefault = flag === '--messages' && TABLES.includes(command);
       const { exit, stdout, stderr } = await sameview(
         `${command} --format svg ${flag} ${isDefault ? 'all' : (ARGUMENTS[flag] ?? '')}`,
       );

@@ -15,7 +15,7 @@ const GALLERY = Array.from(
 );
 
 test('the gallery has the figures of the lecture', () => {
-  expect(GALLERY).toHaveLength(10);
+  expect(GALLERY).toHaveLength(11);
 });
 
 test.each([

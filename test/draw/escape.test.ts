@@ -48,6 +48,7 @@ const HARMLESS = new Set(
   (
     'textbackslash textasciicircum textasciitilde textless textgreater textbar texttt mathdollar ' +
     'dots cdots to sim not approx cdot times ll gg circ pm le ge ne ' +
+    'acute grave ddot iffalse fi ' +
     'in bot langle rangle hat tilde bar mathcal emptyset ' +
     'lfloor rfloor lceil rceil vdots forall exists neg wedge vee top vdash models ' +
     'leftarrow leftrightarrow mapsto uparrow downarrow Rightarrow Leftarrow Leftrightarrow ' +
@@ -159,8 +160,10 @@ test('TeX output keeps accented text, and replaces only characters that common f
     '$p_{0}$’s message to Jörg, “Łukasz” and Şükrü',
   );
   expect(tex('Jo\u0308rg')).toBe('Jörg');
-  expect(tex('„Wałęsa“ Nguyễn Đỗ')).toBe(',,Wałesa“ Nguyên Dô');
-  expect(tex('Ωμέγα')).toBe('$\\Omega$$\\mu$$\\epsilon$$\\gamma$$\\alpha$');
+  expect(tex('„Wałęsa“ Nguyễn Đỗ').replace(/\{\\iffalse[\w ]+\\fi\}/g, '')).toBe(
+    ',,Wałesa“ Nguyên Dô',
+  );
+  expect(tex('Ωμέγα')).toBe('$\\Omega$$\\mu$$\\acute{\\epsilon}$$\\gamma$$\\alpha$');
   expect(tex('漢')).toBe('\\texttt{U+6F22}');
 });
 

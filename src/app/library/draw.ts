@@ -20,6 +20,8 @@ export interface DrawSettings extends Omit<ModelSettings, 'values'> {
   readonly strip?: string | undefined;
   /** Draws a row for each statement, or for each level of the recursion. */
   readonly levels?: boolean | undefined;
+  /** Draws the outline of the chain's lemmas, with their numbers of links. */
+  readonly outline?: boolean | undefined;
   /** Draws only the first and last executions. */
   readonly ends?: boolean | undefined;
   /** Makes an SVG that shows the chain link by link. */

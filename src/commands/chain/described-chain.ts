@@ -31,6 +31,7 @@ export interface DescribedChain {
   /** The number of the first process in the file. */
   readonly first?: number | undefined;
   readonly statements?: ValidChain['statements'];
+  readonly definitions?: ValidChain['definitions'];
   readonly gaps?: ValidChain['gaps'];
 }
 

@@ -11,12 +11,14 @@ import {
 } from '../../report/figure-content/chain-picture.js';
 import type { Drawable } from '../../report/figure-content/drawable.js';
 import { excerptFacts } from '../../report/figure-content/facts.js';
+import { asClaimed, withHighlightedWitness } from '../../report/figure-content/shown-links.js';
 import {
   MAX_LABEL_LENGTH,
   omittedLabels,
   withLabels,
   withoutStaleLabels,
 } from '../../report/figure-content/step-titles.js';
+import { isWordless, withWordlessTitles } from '../../report/figure-content/wordless.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
@@ -53,7 +55,10 @@ export async function drawGiven(
     );
   const { output, format = 'text', blankExecutions, blankWitnesses } = options;
   const isOnScreen = output === '-' && (format === 'text' || format === 'ascii');
-  const isEvident = isOnScreen && (blankExecutions ?? blankWitnesses) === undefined;
+  const isEvident =
+    isOnScreen &&
+    !hidesMistakes(excerpt, options) &&
+    (blankExecutions ?? blankWitnesses) === undefined;
   const broken = isEvident || isMereList(excerpt) ? undefined : brokenLink(excerpt);
   if (broken !== undefined) {
     const reason = whyBroken(excerpt, broken, { first: options.first });
@@ -70,13 +75,18 @@ export async function drawExcerpt(
   context: Context,
   given: Excerpt,
   arrangement: Arrangement,
-  options: Omit<DrawOptions, 'failures'>,
+  options: Omit<DrawOptions, 'failures'> & { readonly isGenerated?: boolean },
 ): Promise<Drawn> {
   const facts = (): Facts => excerptFacts(given, options);
   const names = drawnNames(given.model, options);
-  const excerpt = withoutStaleLabels(withAskedNames(given, options), names, options.first);
+  const titled = withoutStaleLabels(withAskedNames(given, options), names, options.first);
   const style = { ...options, names, highlight: highlightedProcess(options, given.model.n) };
-  const broken = options.ends && brokenLink(excerpt);
+  const signed = withHighlightedWitness(
+    isWordless(options) ? withWordlessTitles(titled) : titled,
+    style,
+  );
+  const excerpt = hidesMistakes(given, options) ? asClaimed(signed) : signed;
+  const broken = options.ends && brokenLink(given);
   if (broken !== undefined)
     throw usageError(`--ends: link ${broken} is invalid`, 'draw it without --ends to see why');
   if (options.animate) return { animation: animationOf(excerpt, style), facts };
@@ -88,4 +98,9 @@ export async function drawExcerpt(
   const picture = await perform(context, task, work);
   const isQuestion = asksSimilarity(excerpt, { ...options, blankIndices });
   return { picture, takesBlanks: arrangement === 'strip' || isQuestion, facts };
+}
+
+/** Executions that are only listed claim no link, so their signs stay true even without marks. */
+function hidesMistakes({ isList }: Excerpt, { marks }: Pick<DrawOptions, 'marks'>): boolean {
+  return marks === false && !isList;
 }

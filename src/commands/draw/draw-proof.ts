@@ -1,18 +1,14 @@
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { isAboutEnd } from '../../proof/check/read-excerpt.js';
-import { placeOf, statusNote } from '../../report/chain/status.js';
+import { figureStatusNote, placeOf, statusNote } from '../../report/chain/status.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
-import {
-  brokenLink,
-  lemmasOf,
-  MAX_STRIP_LINKS,
-} from '../../report/figure-content/chain-picture.js';
+import { chainDecisions } from '../../report/figure-content/chain-decisions.js';
+import { brokenLink, MAX_STRIP_LINKS } from '../../report/figure-content/chain-picture.js';
 import { ringFacts } from '../../report/figure-content/facts.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { inNames } from '../../similarity/chain/name.js';
-import { exactNumber } from '../../support/text/json.js';
 import { generatedChain } from '../chain/generated-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
@@ -25,6 +21,7 @@ import { type Drawn, drawExcerpt, drawGiven } from './draw-excerpt.js';
 import { fileExcerpt, generatedExcerpt } from './excerpt.js';
 import { assertNames, rangeIn } from './named.js';
 import { type DrawOptions, drawnNames, selectionOf } from './options.js';
+import { drawOutline } from './outline.js';
 
 /**
  * Draws a proof in any form.
@@ -49,7 +46,7 @@ export async function drawProof(
   if (found.kind === 'windows') return drawByzantineProof(context, given, found.file);
   if (found.kind === 'generated') {
     const chain = await generatedChain(context, { ...found.options, values: given.valueCount });
-    return drawChain(context, chain, found.options);
+    return drawChain(context, chain, { ...found.options, isGenerated: true });
   }
   const { file, options } = found;
   if (names.length > 0) {
@@ -57,7 +54,8 @@ export async function drawProof(
     const { excerpt, checked } = await familyExcerpt(context, file, names, options);
     return drawGiven(context, excerpt, { ...options, first: checked.first });
   }
-  if (options.levels) return (await import('./levels.js')).drawFileLevels(context, found, options);
+  if (options.levels || options.outline)
+    return (await import('./levels.js')).drawFileStructure(context, found, options);
   return found.kind === 'lemmas'
     ? drawLemmas(context, found, options)
     : drawChainFile(context, file, options);
@@ -85,20 +83,37 @@ async function drawByzantineProof(
   return { picture, facts: () => ringFacts(picture, fault === undefined) };
 }
 
+/** The argument is drawn up to these sizes. */
+const MAX_ARGUMENT = { n: 10, rounds: 5 };
+
 /** Draws a valid chain whose executions are computed on demand, so that it may have any length. */
-async function drawChain(context: Context, chain: Chain, options: DrawOptions): Promise<Drawn> {
-  if (options.levels) return (await import('./levels.js')).drawLevels(chain, options);
+async function drawChain(
+  context: Context,
+  chain: Chain,
+  options: DrawOptions & { readonly isGenerated?: boolean },
+): Promise<Drawn> {
   const { model } = chain;
+  const { isGenerated = false, strategy = 'textbook' } = options;
+  const isTextbook =
+    isGenerated &&
+    strategy === 'textbook' &&
+    !model.problem &&
+    (model.failures ?? 'crash') === 'crash';
+  if (options.outline) return drawOutline(chain, options);
+  if (options.levels)
+    return (await import('./levels.js')).drawLevels(chain, options, { isTextbook });
   const selection = selectionOf(options);
   const names = drawnNames(model, options);
   const last = length(chain.derivation);
   const [from, to] = selection ? rangeIn(chain, selection, options.first) : [0n, last];
   if (options.animate) assertShort(to - from);
-  if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS)
-    return {
-      picture: lemmasOf(chain.derivation, names),
-      facts: () => ({ model, links: exactNumber(last) }),
-    };
+  if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS) {
+    const hasArgument =
+      isTextbook && model.n <= MAX_ARGUMENT.n && model.rounds <= MAX_ARGUMENT.rounds;
+    return hasArgument
+      ? (await import('./levels.js')).drawArgument(chain, options)
+      : drawOutline(chain, options);
+  }
   const excerpt = generatedExcerpt(inNames(chain, names), from, to);
   return drawExcerpt(context, excerpt, selection?.arrangement ?? 'strip', options);
 }
@@ -117,7 +132,8 @@ async function drawLemmas(
   if (!('chain' in described)) throw new CommandError(described, found.file.name);
   const { chain, status, first } = described;
   const drawn = await drawChain(context, chain, { ...options, first });
-  return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note: statusNote(status) };
+  const note = statusNote(status) + (drawn.note ?? '');
+  return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note };
 }
 
 /** Draws a chain as it is written, even if a link is invalid. */
@@ -131,11 +147,14 @@ async function drawChainFile(
   const { status, first } = checked;
   // The decision before the excerpt would appear out of nowhere in a single execution or link.
   const shown = arrangement === 'strip' ? excerpt : { ...excerpt, forced: undefined };
-  const style = { ...options, first, ...(hasWrongEnd(checked) && { decisions: false }) };
+  const hidesDecisions = hasWrongEnd(checked) && options.marks !== false;
+  const style = { ...options, first, ...(hidesDecisions && { decisions: false }) };
   const drawn = await drawGiven(context, shown, style, arrangement);
   const isEvident = status === 'rejected' && !options.blank && brokenLink(excerpt) !== undefined;
+  const hasContradiction = chainDecisions(excerpt, {}).contradiction !== undefined;
   const note =
-    (isEvident ? '' : statusNote(status, placeOf(checked))) + lengthNote(excerpt, options);
+    (isEvident ? '' : figureStatusNote(status, { hasContradiction, at: placeOf(checked) })) +
+    lengthNote(excerpt, options);
   return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note };
 }
 

@@ -1,24 +1,32 @@
-import type { ProofLevels } from '../../draw/levels/proof-levels.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import type { KeptStep } from '../../proof/check/kept-steps.js';
 import { groupSteps } from '../../proof/levels/group-steps.js';
 import { ProofLevel } from '../../proof/levels/level.js';
-import type { Facts } from '../../report/answer.js';
-import { statusNote } from '../../report/chain/status.js';
+import { contradictionAt } from '../../proof/levels/level-words.js';
+import { figureStatusNote } from '../../report/chain/status.js';
 import { levelRowFacts } from '../../report/figure-content/facts.js';
-import { levelsPicture, mostLabelled } from '../../report/figure-content/levels-picture.js';
 import { fileStatements } from '../../report/figure-content/statement-rows.js';
-import {
-  type DrawnStatements,
-  statementsPicture,
-} from '../../report/figure-content/statements-picture.js';
 import {
   isGeneratedComment,
   isStaleLabel,
   ownNamesOf,
 } from '../../report/figure-content/step-titles.js';
+import { argumentPicture } from '../../report/figure-content/table/argument-picture.js';
+import {
+  type LevelsOptions,
+  levelsPicture,
+  mostLabelled,
+} from '../../report/figure-content/table/levels-picture.js';
+import type { ProofTableOptions } from '../../report/figure-content/table/proof-table.js';
+import {
+  type DrawnStatements,
+  statementsPicture,
+} from '../../report/figure-content/table/statements-picture.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { children } from '../../similarity/chain/derivation.js';
+import { once } from '../../support/collections/lazy.js';
 import { groupedCount } from '../../support/text/count.js';
 import { exactNumber } from '../../support/text/json.js';
 import { type DescribedChain, describedChain } from '../chain/described-chain.js';
@@ -27,31 +35,26 @@ import type { Context } from '../framework/host/context.js';
 import { assertChainDrawable } from '../framework/output/drawable.js';
 import { highlightedProcess } from '../options/picture.js';
 import type { ProofFile } from '../proof/find-proof.js';
+import type { Drawn } from './draw-excerpt.js';
+import { blankIndicesIn } from './named.js';
 import { type DrawOptions, drawnNames } from './options.js';
+import { drawOutline } from './outline.js';
 
 /** Beyond these, the diagrams are too small to read on any page. */
 const [MAX_PROCESSES, MAX_ROUNDS] = [12, 10];
 
-interface DrawnLevels {
-  readonly picture: ProofLevels;
-  readonly facts: () => Facts;
-  readonly note?: string;
-}
-
-/** What a file says beyond its chain. */
-interface LevelsSource {
-  readonly isSketch?: boolean;
-  readonly ownLabels?: ReadonlyMap<string, string>;
+/** What is known about a chain beyond its links. */
+interface LevelsSource
+  extends Pick<
+    LevelsOptions,
+    'isSketch' | 'isTextbook' | 'ownLabels' | 'definitions' | 'hasOwnWitness'
+  > {
   /** Set if the figure shows the file's statements, and not the levels of its chain. */
   readonly statements?: DrawnStatements | undefined;
 }
 
 /** The figure of `draw --levels`, for a valid chain. */
-export function drawLevels(
-  chain: Chain,
-  options: DrawOptions,
-  source: LevelsSource = {},
-): DrawnLevels {
+export function drawLevels(chain: Chain, options: DrawOptions, source: LevelsSource = {}): Drawn {
   const { model } = chain;
   if (model.n > MAX_PROCESSES || model.rounds > MAX_ROUNDS)
     throw new CommandError({
@@ -67,18 +70,14 @@ export function drawLevels(
       `there is no link ${link}, because the chain has ${groupedCount(whole.links, 'link')}`,
     );
   const opened = options.link === undefined ? whole.deepest : whole.link(link);
-  const style = {
-    names: drawnNames(model, options),
-    highlight: highlightedProcess(options, model.n),
-  };
+  const style = { ...proofOptions(model, options), ...source };
   const { statements, ownLabels } = source;
   const drawn = ownLabels && options.link === undefined ? mostLabelled(whole, ownLabels) : opened;
   const examples = statements ? [statements.theorem ?? [], statements.others].flat() : [];
   assertChainDrawable(model, examples.flatMap((it) => it.steps).length);
   return {
-    picture: statements
-      ? statementsPicture(whole, statements, { ...options, ...style })
-      : levelsPicture(drawn, { ...options, ...style, ...source }),
+    picture: statements ? statementsPicture(whole, statements, style) : levelsPicture(drawn, style),
+    takesBlanks: true,
     facts: () => ({
       model,
       links: exactNumber(whole.links),
@@ -89,12 +88,31 @@ export function drawLevels(
   };
 }
 
-/** @throws CommandError if the chain, sketch or proof in the file is invalid */
-export async function drawFileLevels(
+/** The argument behind the textbook chain. A scenario records the same as for its outline. */
+export function drawArgument(chain: Chain, options: DrawOptions): Drawn {
+  const picture = argumentPicture(new ProofLevel(chain), proofOptions(chain.model, options));
+  return { picture, takesBlanks: true, facts: drawOutline(chain, options).facts };
+}
+
+function proofOptions(model: Model, options: DrawOptions): ProofTableOptions {
+  const listed = options.blankExecutions;
+  return {
+    ...options,
+    names: drawnNames(model, options),
+    highlight: highlightedProcess(options, model.n),
+    chooseBlanks: listed === undefined ? undefined : (drawn) => blankIndicesIn(drawn, listed),
+  };
+}
+
+/**
+ * Draws the levels or the outline of a file.
+ * @throws CommandError if the chain, sketch or proof in the file is invalid
+ */
+export async function drawFileStructure(
   context: Context,
   found: ProofFile,
   options: DrawOptions,
-): Promise<DrawnLevels> {
+): Promise<Drawn> {
   const described = await describedChain(context, found, {
     ...options,
     values: options.valueCount,
@@ -107,16 +125,31 @@ export async function drawFileLevels(
     found.kind === 'lemmas'
       ? chain.derivation
       : groupSteps(chain.start, children(chain.derivation));
-  const drawn = drawLevels(
+  const draw = options.outline ? drawOutline : drawLevels;
+  const drawn = draw(
     { ...chain, derivation, ownNames: ownNamesOf(steps) },
     { ...options, first },
     {
       isSketch: status === 'sketch',
       ownLabels: ownLabelsOf(steps),
+      definitions: described.definitions,
+      hasOwnWitness: found.kind === 'lemmas' ? () => true : ownWitnessTest(described.steps),
       statements: options.link === undefined ? statementsOf(described) : undefined,
     },
   );
-  return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note: statusNote(status) };
+  const hasContradiction = contradictionAt(new ProofLevel(chain), names) !== undefined;
+  const note = figureStatusNote(status, { hasContradiction });
+  return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note };
+}
+
+function ownWitnessTest(steps: readonly KeptStep[]): (execution: Execution) => boolean {
+  const named = once(
+    () =>
+      new Set(
+        steps.flatMap((it) => (it.witness === undefined ? [] : formatExecution(it.execution))),
+      ),
+  );
+  return (execution) => named().has(formatExecution(execution));
 }
 
 function statementsOf(described: DescribedChain): DrawnStatements | undefined {

@@ -19,6 +19,7 @@ import { findMilestone } from '../../similarity/chain/find-milestone.js';
 import { Reading } from '../../support/input/reading.js';
 import { visible } from '../../support/text/escape.js';
 import { quote } from '../../support/text/json.js';
+import { list } from '../../support/text/list.js';
 import { usageError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
@@ -220,7 +221,18 @@ function positionIn({ model, steps, definitions }: Excerpt, place: ChainPlace): 
   if (position >= 0) return position;
   throw usageError(
     `the figure has no execution ${placeName(place)}`,
-    `its executions have the indices ${steps[0]!.index} to ${steps.at(-1)!.index}`,
+    `its executions have the indices ${indicesText(steps)}`,
+  );
+}
+
+/** A range, or else each index with the name of its execution. */
+function indicesText(steps: readonly NumberedStep[]): string {
+  const names = new Map(steps.map((it) => [it.index, it.name]));
+  const first = steps[0]!.index;
+  const last = steps.at(-1)!.index;
+  if (last - first < names.size) return `${first} to ${last}`;
+  return list(
+    [...names].map(([index, name]) => (name ? `${index} (${visible(name)})` : `${index}`)),
   );
 }
 

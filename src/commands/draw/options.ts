@@ -23,6 +23,7 @@ export interface DrawOptions
     PictureSize {
   readonly animate?: true | undefined;
   readonly levels?: true | undefined;
+  readonly outline?: true | undefined;
   readonly ends?: true | undefined;
   readonly blankExecutions?: string | undefined;
   /** `--values`, whose usual name belongs to `--no-values` here. */

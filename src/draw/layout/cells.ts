@@ -8,7 +8,7 @@ import {
   stagesOf,
   symbolOf,
 } from '../model/picture.js';
-import { evenFlow, flow, proseBlock, row, space, stack } from './arrange.js';
+import { flow, proseBlock, row, space, stack } from './arrange.js';
 import type { Block } from './figure.js';
 import { box, group, line, text } from './items.js';
 import { type ItemCache, layOut } from './layout.js';
@@ -28,24 +28,12 @@ const SIZES = {
   compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 26, gap: 12 },
 } as const;
 
-/** The diagrams of a chain are close together. */
-const IN_CHAIN: Metrics = { ...METRICS.compact, row: 17, edge: 1, pad: 4 };
-
-/** Ever narrower rounds, tried in turn to fit a pair, or more of a chain, into one row. */
-const SQUEEZED: Readonly<Record<Size, readonly Metrics[]>> = {
-  full: [108, 96, 86, 76].map((round) => ({ ...METRICS.full, roundMin: round, roundMax: round })),
-  compact: [48, 44, 40, 36].map((round) => ({
-    ...IN_CHAIN,
-    roundMin: round,
-    roundMax: round,
-  })),
-};
-
-/** A chain that wraps is squeezed only to get this many executions into a row. */
-const MIN_PER_ROW = 4;
-
-/** The number of executions with which each amount of squeezing is tried. */
-const SAMPLED_CELLS = 12;
+/** Ever narrower rounds, tried in turn to fit a pair into one row. */
+const SQUEEZED: readonly Metrics[] = [108, 96, 86, 76].map((round) => ({
+  ...METRICS.full,
+  roundMin: round,
+  roundMax: round,
+}));
 
 /** Compact diagrams whose lines are far enough apart, at 8 mm, to draw arrows between by hand. */
 const TO_DRAW_IN: Metrics = {
@@ -60,7 +48,7 @@ const TO_DRAW_IN: Metrics = {
 /** The maximum ratio of a squeezed round's height to its width. */
 const MAX_SLOPE = 1.6;
 
-/** How far a chain's relation symbols and decisions may extend over their neighbours. */
+/** How far a decision may extend over its neighbours. */
 const OVERHANG = 6;
 
 /** Lays out a picture's diagrams in rows of at most `limit`. Each stage starts a new row. */
@@ -68,48 +56,33 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
   const { cells, isChain = false } = picture;
   const stages = stagesOf(cells);
   const solved = cells.map((cell) => cell.solution ?? cell);
-  const isCompactChain = isChain && size === 'compact';
   const shape = {
     size,
     limit,
     isChain,
-    isCompactChain,
     isAlone: cells.length === 1,
-    slot: slotWidth(solved, size) + (isCompactChain ? 2 : 0),
+    slot: slotWidth(solved, size),
   };
   const isEnlarged = picture.hasRoomToDraw === true && size === 'compact';
   const { rows = [], columns = [] } = cells[0]?.diagram ?? {};
   // An ellipsis between two inputs needs as much room as an input.
   const spaced = (it: Metrics): Metrics =>
     rows.some(({ dots }) => dots) ? { ...it, row: Math.max(it.row, 4 * it.pill) } : it;
-  const usual = isCompactChain ? IN_CHAIN : METRICS[size];
-  const natural = new RowLayout(shape, spaced(isEnlarged ? TO_DRAW_IN : usual));
-  const tight = isCompactChain ? { ...shape, slot: shape.slot - 2 * OVERHANG } : shape;
+  const natural = new RowLayout(shape, spaced(isEnlarged ? TO_DRAW_IN : METRICS[size]));
   const isPair = size === 'full' && cells.length === 2 && columns[0]?.kind === 'round';
-  const squeezed = SQUEEZED[size]
+  const squeezed = (isPair ? SQUEEZED : [])
     .filter((it) => (rows.length - 1) * it.row <= MAX_SLOPE * it.roundMin)
-    .filter(() => isPair || (isCompactChain && !isEnlarged))
-    .map((it) => new RowLayout(tight, spaced(it)));
-  const unwrapped = [natural, ...(isPair || columns.length === 1 ? squeezed : [])].find((layout) =>
+    .map((it) => new RowLayout(shape, spaced(it)));
+  const unwrapped = [natural, ...squeezed].find((layout) =>
     stages.every((stage) => layout.capacity(stage) === stage.length),
   );
-  if (unwrapped) return stages.map((stage) => unwrapped.row(stage));
-  const sample = stages.reduce((a, b) => (b.length > a.length ? b : a)).slice(0, SAMPLED_CELLS);
-  const layouts = [natural, ...squeezed];
-  const enough = Math.ceil(sample.length / MIN_PER_ROW);
-  const rowCounts = layouts.map((it) =>
-    squeezed.length > 0 ? Math.max(enough, it.wrapped(sample).length) : 0,
-  );
-  const best = layouts[rowCounts.indexOf(Math.min(...rowCounts))]!;
-  return stages.flatMap((stage) => (isPair ? natural : best).wrapped(stage));
+  return stages.flatMap((stage) => (unwrapped ? unwrapped.row(stage) : natural.wrapped(stage)));
 }
 
 interface Shape {
   readonly size: Size;
   readonly limit: number;
   readonly isChain: boolean;
-  /** If so, the relation symbols are between the names, so that a row reads as a formula. */
-  readonly isCompactChain: boolean;
   /** If there is only one diagram, a page may end between its panels. */
   readonly isAlone: boolean;
   /** The space for a relation symbol between two diagrams. */
@@ -131,45 +104,29 @@ class RowLayout {
     readonly shape: Shape,
     readonly metrics: Metrics,
   ) {
-    this.#gap = shape.isCompactChain ? 0 : SIZES[shape.size].gap / 2;
+    this.#gap = SIZES[shape.size].gap / 2;
   }
 
   /** How many of these cells, from the first one on, fit in a row. */
   capacity(cells: readonly PictureCell[]): number {
     let width = -this.#gap;
-    const beyond = cells.findIndex((cell, i) => {
-      width += this.#gap + this.#cell(cell, i === 0).width;
+    const beyond = cells.findIndex((cell) => {
+      width += this.#gap + this.#cell(cell).width;
       return width > this.shape.limit;
     });
     return beyond < 0 ? cells.length : beyond;
   }
 
   row(cells: readonly PictureCell[]): Block {
-    return this.#joined(cells.map((cell, i) => this.#cell(cell, i === 0)));
+    return this.#joined(cells.map((cell) => this.#cell(cell)));
   }
 
   /** Later rows start with a relation symbol, so the first row is indented by the same amount. */
   wrapped(stage: readonly PictureCell[]): readonly Block[] {
-    const { limit, slot, isCompactChain } = this.shape;
+    const { limit, slot } = this.shape;
     const indent = stage.some((cell) => cell.relation) ? slot : 0;
-    // A chain's cells are equally wide, so that the rows line up whatever their titles are.
-    const column = isCompactChain
-      ? stage.reduce((most, cell) => Math.max(most, this.#cell(cell, false, indent).width), 0)
-      : 0;
-    const blocks = stage.map((cell, i) => ({
-      cell,
-      ...this.#cell(cell, false, i ? 0 : indent, column),
-    }));
-    // The first cell of a row may be wider, because only it shows the process names.
-    const labelsWidth = (isCompactChain ? blocks : []).reduce(
-      (most, { cell, width }) =>
-        Math.max(most, this.#cell(cell, true, indent, column).width - width),
-      0,
-    );
-    const rows = (isCompactChain ? evenFlow : flow)(blocks, limit - labelsWidth, this.#gap);
-    return rows.map(([first, ...others], i) =>
-      this.#joined([this.#cell(first!.cell, true, i ? 0 : indent, column), ...others]),
-    );
+    const blocks = stage.map((cell, i) => this.#cell(cell, i === 0 ? indent : 0));
+    return flow(blocks, limit, this.#gap).map((it) => this.#joined(it));
   }
 
   #joined(cells: readonly CellBlock[]): Block {
@@ -184,15 +141,13 @@ class RowLayout {
    * The body is the relation symbol, followed by the diagram under its name. The foot is the ⇒
    * under the symbol, followed by the decision, which is centred under the diagram.
    */
-  #cell(cell: PictureCell, startsRow: boolean, indent = 0, minWidth = 0): CellBlock {
-    const { size, limit, slot, isCompactChain, isAlone } = this.shape;
+  #cell(cell: PictureCell, indent = 0): CellBlock {
+    const { size, limit, slot, isAlone } = this.shape;
     const { name, relation } = cell;
     const sizes = SIZES[size];
     const symbolWidth = relation ? slot : indent;
-    const omitsLabels = isCompactChain && !startsRow && hasOnlyPlainNames(cell.solution ?? cell);
     const panels = sizedBySolution(cell, ({ diagram }) => {
-      const drawn = omitsLabels ? { ...diagram, labels: false } : diagram;
-      const parts = layOut(drawn, this.metrics, limit - symbolWidth, this.#cache);
+      const parts = layOut(diagram, this.metrics, limit - symbolWidth, this.#cache);
       const isTied = (i: number): boolean => parts[i]!.continuesArrows;
       return stack(isAlone ? asRows(parts, isTied) : parts, sizes.gap, 'left');
     });
@@ -204,11 +159,7 @@ class RowLayout {
     );
     // A wide name or decision widens the cell, but the decision may first stick out on both sides.
     const overhang = Math.min(symbolWidth, OVERHANG, (foot.width - panels.width) / 2);
-    const widest = Math.max(
-      minWidth - symbolWidth,
-      foot.width - 2 * overhang,
-      ...heading.map(({ width }) => width + (isCompactChain ? 2 * OVERHANG : 0)),
-    );
+    const widest = foot.width - 2 * overhang;
     const named = stack([stack([...heading, panels], 3, 'centre'), space(widest)], 0, 'centre');
     const sign = relation ? this.#relationSymbol(relation, panels.height) : space(symbolWidth);
     const footOffset = symbolWidth + (named.width - foot.width) / 2;
@@ -225,14 +176,13 @@ class RowLayout {
 
   /** The relation symbol next to a diagram of this height. */
   #relationSymbol(relation: DrawnRelation, height: number): Block {
-    const { size, slot, isChain, isCompactChain } = this.shape;
-    const sign = relationBlock(relation, size, slot, isCompactChain ? SIZES[size].name : height);
-    const whole = isCompactChain ? sign.height + 4 + height : height;
-    if (!isChain || relation.kind !== 'different') return { ...sign, height: whole };
+    const { size, slot, isChain } = this.shape;
+    const sign = relationBlock(relation, size, slot, height);
+    if (!isChain || relation.kind !== 'different') return sign;
     const width = Math.max(slot, relationWidths(relation, size).whole);
     const at = { x: slot / 2 - 1, y: sign.height / 2 };
     const band = box(at, width + 2, 1.3 * SIZES[size].relation, 3, 'change');
-    return { ...sign, height: whole, items: [band, ...sign.items] };
+    return { ...sign, items: [band, ...sign.items] };
   }
 }
 
@@ -243,11 +193,6 @@ function sizedBySolution(cell: PictureCell, partOf: (cell: PictureCell) => Block
   const { width, height } = partOf(cell.solution);
   const at = { x: (width - part.width) / 2, y: height - part.height };
   return { width, height, items: [group(part.items, at)] };
-}
-
-/** Whether a diagram's labels are just the process names, which a row needs only once. */
-function hasOnlyPlainNames({ diagram: { columns, rows } }: PictureCell): boolean {
-  return columns.length === 1 && rows.every(({ omits }) => omits === undefined);
 }
 
 /** The font sizes of a relation symbol and of its witness, and their minimum width together. */

@@ -210,7 +210,7 @@ export class Geometry {
   crash(at: Spot): Point {
     if (this.diagram.isTimed) return moved(this.point(at), -this.#spaceBeforeEvent(at.column) / 2);
     const width = this.endOf(at.column) - this.edges[at.column]!;
-    if (this.diagram.hasOneSender) return moved(this.point(at), 0.65 * width);
+    if (this.diagram.isSparse) return moved(this.point(at), 0.65 * width);
     return moved(this.point(at), this.metrics.pad + (at.side === 'start' ? width / 10 : 0));
   }
 
@@ -327,9 +327,9 @@ function lossesOf({ columns, arrows }: Diagram): readonly ReadonlySet<number>[] 
 }
 
 /** A small diagram with a single round needs no round number. */
-function hasHeader({ columns, labels }: Diagram, { isRoomy }: Metrics): boolean {
+function hasHeader({ columns, labels }: Diagram, { isRoomy, header }: Metrics): boolean {
   const isInRounds = columns.some((column) => column.kind !== 'event');
-  return labels && isInRounds && (columns.length > 1 || isRoomy);
+  return labels && header > 0 && isInRounds && (columns.length > 1 || isRoomy);
 }
 
 function hasNamesAbove({ marks }: Diagram): boolean {

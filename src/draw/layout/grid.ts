@@ -34,7 +34,7 @@ export interface Grid {
 }
 
 /** If there are more rounds than this, uneventful ones are left out. */
-const MAX_ROUNDS = 16;
+export const MAX_ROUNDS = 16;
 
 /**
  * The columns are rounds if all messages and computations have a round, and single events if all

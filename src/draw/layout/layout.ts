@@ -21,7 +21,17 @@ import { slice, withLetters } from './panels.js';
 import { along, moved } from './plane.js';
 import { recoveryLine, rollbackArrows } from './rollback-marks.js';
 import { isBoxed, maxBoxHeight, stepBox } from './step-box.js';
-import { arrow, bar, contradiction, cross, disc, dot, equality, halo } from './symbols.js';
+import {
+  arrow,
+  bar,
+  contradiction,
+  cross,
+  disc,
+  dot,
+  equality,
+  halo,
+  wavyArrow,
+} from './symbols.js';
 import { hasValueHeadings, valueHeadings } from './value-headings.js';
 
 /*
@@ -195,7 +205,7 @@ export function drawnPart(diagram: Diagram): Diagram {
       : it;
   return {
     ...diagram,
-    arrows: isFaded && !diagram.hasOneSender ? arrows.map(faded) : arrows,
+    arrows: isFaded && !diagram.isSparse ? arrows.map(faded) : arrows,
     marks: diagram.marks.filter((it) => !isImplicit(it)),
   };
 }
@@ -243,7 +253,7 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
   const barsByColumn = [...groupBy(onePerBar(lost), ({ to }) => to.column).values()];
   const [name, draw] = isCrowded(diagram) ? ['crowd', messageInCrowd] : ['arrows', message];
   const items = [
-    group(rows.flatMap((row, y) => [...band(geometry, row, y), ...witnessBand(geometry, row, y)])),
+    group(rows.flatMap((row, y) => band(geometry, row, y))),
     layer('columns', columns, heading),
     ...valueHeadings(geometry),
     ...sent.map((arrows) => layer(name, arrows.sort(prominentLast), draw, arrowKey)),
@@ -274,9 +284,9 @@ export function roleOf({ fate, control, tampered }: Arrow): Role {
 }
 
 function arrowKey(arrow: Arrow): string {
-  const { from, to, fate, tampered, control, cut, reach } = arrow;
+  const { from, to, fate, tampered, control, cut, reach, tells } = arrow;
   const ends = `${from.row}${from.side}${from.column} ${to.row}${to.side}${to.column}`;
-  return ends + fate + tampered + control + shownEmphasis(arrow) + cut + reach;
+  return ends + fate + tampered + control + shownEmphasis(arrow) + cut + reach + tells;
 }
 
 function prominentLast(a: Arrow, b: Arrow): number {
@@ -286,35 +296,17 @@ function prominentLast(a: Arrow, b: Arrow): number {
 }
 
 /**
- * The band that highlights a Byzantine process, or the process whose view is shown unless it
- * notices a difference.
+ * The band that highlights a Byzantine process, a witness, or the process whose view is shown
+ * unless it notices a difference.
  */
 function band(geometry: Geometry, row: Row, y: number): readonly Item[] {
-  const { emphasis, sign, notices, isByzantine } = row;
-  if (!isByzantine && (emphasis !== 'lit' || sign === '≠' || notices)) return [];
+  const { emphasis, sign, notices, isByzantine, isWitness } = row;
+  if (!isByzantine && !isWitness?.includes(true) && (emphasis !== 'lit' || sign === '≠' || notices))
+    return [];
   const role = isByzantine ? 'tint5' : 'witness';
   const { width, metrics, rowHeight } = geometry;
   const height = Math.min(0.92 * rowHeight, 3.1 * metrics.pill);
   return [box({ x: width / 2, y: geometry.y(y) }, width, height, height / 4, role)];
-}
-
-/**
- * The two halves of the band that joins a witness's lines across its link. The band stays outside
- * the rounds, because a diagram marks what the link on its left changes, and that change may well
- * reach the witness of the link on its right.
- */
-function witnessBand(geometry: Geometry, { isWitness }: Row, y: number): readonly Item[] {
-  if (isWitness === undefined) return [];
-  const { edges, width, rowHeight, metrics } = geometry;
-  const height = Math.min(0.92 * rowHeight, 2.4 * metrics.pill);
-  const between = (left: number, right: number): Item =>
-    box({ x: (left + right) / 2, y: geometry.y(y) }, right - left, height, 0, 'witness');
-  const [toLeft, toRight] = isWitness;
-  // On the left is the space below the link's symbol, but on the right the row may end.
-  return [
-    ...(toLeft ? [between(-1.8 * metrics.font, edges[0]!)] : []),
-    ...(toRight ? [between(edges.at(-1)!, width + metrics.font)] : []),
-  ];
 }
 
 /** `round 3`, or only the number if there is no room, and the line between two rounds. */
@@ -345,6 +337,9 @@ export function shownEmphasis(it: Arrow): Emphasis {
 
 function message(geometry: Geometry, it: Arrow): readonly Item[] {
   const [from, tip] = [geometry.point(it.from), geometry.tip(it)];
+  // In a table, a thick arrow is a restored message.
+  if (it.tells && !it.changed && geometry.diagram.isSparse)
+    return wavyArrow(from, tip, geometry.metrics.cross / 3);
   const [role, emphasis] = [roleOf(it), shownEmphasis(it)];
   // A lost message may follow its intended path for the fraction `reach` before turning to its bar.
   const turn = role === 'lost' && it.reach ? [along(from, geometry.point(it.to), it.reach)] : [];
@@ -358,8 +353,10 @@ function message(geometry: Geometry, it: Arrow): readonly Item[] {
 }
 
 /** Whether the rounds have so many messages that they would hide the lost ones. */
-export function isCrowded({ rows, columns, arrows }: Diagram): boolean {
-  return rows.length > 7 && columns[0]?.kind !== 'event' && arrows.length > 3 * rows.length;
+export function isCrowded({ rows, columns, arrows, isSparse }: Diagram): boolean {
+  return (
+    !isSparse && rows.length > 7 && columns[0]?.kind !== 'event' && arrows.length > 3 * rows.length
+  );
 }
 
 function messageInCrowd(geometry: Geometry, it: Arrow): readonly Item[] {
@@ -398,7 +395,7 @@ function lifeline(geometry: Geometry, row: Row, index: number): readonly Item[] 
     lit === undefined ? start : lit === 'end' ? aliveUntil : Math.min(aliveUntil, geometry.x(lit));
   const noticesFrom =
     notices === undefined ? aliveUntil : notices === 'before' ? start : geometry.x(notices);
-  const isFaint = lit || row.emphasis === 'muted' || geometry.diagram.hasOneSender;
+  const isFaint = lit || row.emphasis === 'muted' || geometry.diagram.isSparse;
   // Each entry is [from x, to x, role, emphasis]. Later entries are drawn over earlier ones.
   const stretches = [
     [aliveUntil, end, 'dead', 'plain'],

@@ -222,12 +222,17 @@ function isOrphan({ cut }: Diagram, { from, emphasis }: Arrow): boolean {
 }
 
 /** A legend in centred lines of at most `width`. */
-export function legendBlock(entries: readonly LegendEntry[], width: number, size: number): Block {
+export function legendBlock(
+  entries: readonly LegendEntry[],
+  width: number,
+  size: number,
+  widthOf = measure,
+): Block {
   const blocks = entries.map(({ items, words }): Block => {
     const x = items.length === 0 ? 0 : KEY_SIZE.width + 3;
     const label = text({ x, y: MIDDLE.y }, 'start', words, size, 'note');
     return {
-      width: x + measure(words, size),
+      width: x + widthOf(words, size),
       height: KEY_SIZE.height,
       items: [group(items), label],
     };

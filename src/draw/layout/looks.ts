@@ -36,6 +36,7 @@ export interface ItemLook {
   readonly pen?: ColourName | undefined;
   readonly fill?: ColourName | undefined;
   readonly width?: number;
+  readonly isBold?: boolean;
   readonly dash?: readonly [on: number, off: number] | undefined;
 }
 
@@ -98,7 +99,9 @@ const EMPHASES = {
 } as const;
 
 export function lookOf(item: SimpleItem): ItemLook {
-  return item.kind === 'text' ? { fill: textColour(item) } : shapeLook(item);
+  if (item.kind !== 'text') return shapeLook(item);
+  const isHeading = item.role === 'name' && item.emphasis === 'lit';
+  return { fill: textColour(item), isBold: isHeading || item.role === 'bold' };
 }
 
 function shapeLook(item: Exclude<SimpleItem, TextItem>): ItemLook {

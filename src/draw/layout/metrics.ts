@@ -15,7 +15,7 @@ export interface Metrics {
   readonly pill: number;
   /** The minimum width of the disc around an input, if it is not a circle. */
   readonly valueMin?: number;
-  /** The height of the header with the round numbers. */
+  /** The height of the header with the round numbers, or 0 for none. */
   readonly header: number;
   /** The padding around the diagram and at the end of a column. */
   readonly edge: number;

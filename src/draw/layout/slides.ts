@@ -1,7 +1,7 @@
 import { grouped } from '../../support/text/count.js';
 import type { Diagram } from '../model/diagram.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
-import { type Picture, type PictureCell, symbolOf } from '../model/picture.js';
+import { type Picture, type PictureCell, signOf } from '../model/picture.js';
 import { row, space, stack, textBlock } from './arrange.js';
 import { carryBlock, decisionBlock, relationBlock, slotWidth } from './cells.js';
 import type { Block, Figure } from './figure.js';
@@ -160,8 +160,7 @@ function captionBlock(picture: Picture, width: number, legend: SheetOptions['leg
 
 /** If an execution is not next to the previous one, its heading shows the relation. */
 function heading({ name, relation }: PictureCell, width: number, isSideBySide: boolean): Block {
-  const { sign = '', witness = '' } = relation && !isSideBySide ? symbolOf(relation) : {};
-  const words = `${sign}${witness} ${name ?? ''}`.trim();
+  const words = `${isSideBySide ? '' : signOf({ relation })} ${name ?? ''}`.trim();
   return words ? textBlock(words, width, FONT + 1, 'name') : stack([], 0, 'left');
 }
 
@@ -280,8 +279,8 @@ export function withoutChanges(diagram: Diagram): Diagram {
   const unchanged = <T>(it: T) => ({ ...it, changed: false });
   return {
     ...diagram,
-    rows: diagram.rows.map(unchanged),
-    arrows: diagram.arrows.map(unchanged),
+    rows: diagram.rows.map((it) => ({ ...unchanged(it), omits: it.omits && unchanged(it.omits) })),
+    arrows: diagram.arrows.map((it) => ({ ...unchanged(it), tells: false })),
     marks: diagram.marks.map(unchanged),
   };
 }

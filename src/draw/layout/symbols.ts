@@ -2,13 +2,32 @@ import type { Emphasis } from '../model/diagram.js';
 import type { CentredBox, Item, Point, Role } from './figure.js';
 import { box, line, text } from './items.js';
 import type { Metrics } from './metrics.js';
-import { moved } from './plane.js';
+import { along, distance, moved } from './plane.js';
 
 /* The symbols that make up every diagram and its legend. */
 
 /** A message that arrives. */
 export function arrow(from: Point, to: Point, emphasis?: Emphasis, role: Role = 'message'): Item {
   return { ...line(from, to, role, emphasis), head: true };
+}
+
+/** The purple pen, which a diagram with rounds uses for nothing else. */
+const NEWS: Role = 'ballot2';
+
+/** A message that passes on the news of a change. It swings by `amplitude` to either side. */
+export function wavyArrow(from: Point, to: Point, amplitude: number): readonly Item[] {
+  const length = distance(from, to);
+  const step = (2.2 * amplitude) / length;
+  // The last three steps are straight, to leave room for the head.
+  const bends = Math.max(1, Math.floor(1 / step) - 3);
+  const points = Array.from({ length: bends + 1 }, (_, i) => {
+    const swing = i === 0 || i === bends ? 0 : ((-1) ** i * amplitude) / length;
+    return moved(along(from, to, i * step), swing * (from.y - to.y), swing * (to.x - from.x));
+  });
+  return [
+    ...points.slice(1).map((it, i) => line(points[i]!, it, NEWS)),
+    arrow(points.at(-1)!, to, 'plain', NEWS),
+  ];
 }
 
 /** The bar across a process's line at which a lost message stops. */

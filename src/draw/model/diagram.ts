@@ -113,7 +113,12 @@ export interface Diagram {
   readonly marks: readonly Mark[];
   readonly labels: boolean;
   /**
-   * Set if the arrows are one process's messages in a single round, so that they never cross.
+   * Set if only the messages of a few senders are drawn, as in the cell of a table.
+   * @internal
+   */
+  readonly isSparse?: boolean | undefined;
+  /**
+   * Set if the arrows in each round are one process's messages, so that they never cross.
    * @internal
    */
   readonly hasOneSender?: boolean | undefined;
@@ -192,6 +197,22 @@ export function diagram(run: Run, options: DiagramOptions = {}): Diagram {
   const labels = options.labels ?? true;
   const cut = builder.cut();
   return { columns, rows, arrows: drawn, marks, labels, cut, notes, ...(isTimed && { isTimed }) };
+}
+
+/** Removes the labels, inputs and lost messages that the options hide. */
+export function withoutHidden(
+  diagram: Diagram,
+  { labels = true, values, lost }: DiagramOptions,
+): Diagram {
+  return {
+    ...diagram,
+    labels,
+    rows:
+      values === false
+        ? diagram.rows.map((row) => ({ ...row, value: undefined, changed: false }))
+        : diagram.rows,
+    arrows: diagram.arrows.filter(({ fate }) => lost !== 'hide' || fate === 'received'),
+  };
 }
 
 /** Read `fullTexts` last, because `arrows`, `row` and `marks` add to it. */

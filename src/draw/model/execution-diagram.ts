@@ -32,6 +32,8 @@ export interface ExecutionDrawing {
   /** The processes to draw, and the rounds `from` to `to` (inclusive). */
   readonly viewport: Viewport;
   readonly decisions?: DecisionMarks | undefined;
+  /** Whether to draw a process's messages in a round. By default, all are drawn. */
+  readonly isDrawn?: ((sender: number, round: number) => boolean) | undefined;
 }
 
 /**
@@ -108,11 +110,11 @@ class DiagramBuilder {
 
   /** The messages from a process to the other processes in the viewport. */
   arrows(process: number): readonly Arrow[] {
-    const { viewport, shown } = this.drawing;
+    const { viewport, shown, isDrawn } = this.drawing;
     const last = Math.min(viewport.to, shown.crashOf(process)?.round ?? viewport.to);
     const arrows: Arrow[] = [];
     for (let round = viewport.from; round <= last; round++)
-      for (const to of viewport.processes)
+      for (const to of isDrawn?.(process, round) === false ? [] : viewport.processes)
         if (to !== process) arrows.push(this.#arrow(process, to, round));
     return arrows;
   }

@@ -12,7 +12,8 @@ export function measure(label: string, size: number): number {
   return size * labelParts(label).reduce((sum, part) => sum + partWidth(part), 0);
 }
 
-function partWidth(part: LabelPart): number {
+/** The same bound for one part of a label, at font size 1. */
+export function partWidth(part: LabelPart): number {
   if (part.kind === 'plain') return plainWidth(part.text);
   const { base, below, above } = part;
   return plainWidth(base) + Math.max(scriptWidth(below), scriptWidth(above)) + 0.05;

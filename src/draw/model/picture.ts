@@ -38,7 +38,7 @@ export interface Picture {
   readonly notes: readonly string[];
   /** Whether the title is shown above the diagrams. Otherwise it only names the file or slide. */
   readonly showsTitle?: boolean | undefined;
-  /** Whether to lay out the cells as a chain, in rows of equal length that name processes once. */
+  /** Whether the cells form a chain, whose invalid links are framed and whose legend is shorter. */
   readonly isChain?: boolean | undefined;
   /** Whether small diagrams are enlarged, so that a student can draw in the blank ones. */
   readonly hasRoomToDraw?: boolean | undefined;
@@ -187,11 +187,16 @@ export function stripOf(
   cells: readonly PictureCell[],
   options: PictureOptions,
 ): Picture {
-  const [first, last] = [steps[0], steps.at(-1)];
-  const ends = first?.name && last?.name ? ` from ${first.name} to ${last.name}` : '';
-  const title = `${count(steps.length, 'execution')}${ends}`;
+  const [first] = steps;
+  const title = stripTitle(steps.map((it) => it.name));
   const description = `${title}. First: ${first ? describe(first.run, options) : ''}`;
   return picture(title, description, cells, undefined, options);
+}
+
+/** The title of consecutive executions that have these names. */
+export function stripTitle(names: readonly (string | undefined)[]): string {
+  const ends = names[0] && names.at(-1) ? ` from ${names[0]} to ${names.at(-1)}` : '';
+  return count(names.length, 'execution') + ends;
 }
 
 /** Splits a chain before each cell that has no relation. Other pictures have a single stage. */
@@ -278,4 +283,10 @@ export function symbolOf(relation: DrawnRelation): {
     sign: SYMBOLS[relation.kind],
     witness: relation.witness === undefined ? '' : (relation.name ?? `p${relation.witness}`),
   };
+}
+
+/** The symbol that leads to a cell, with its witness, such as `~p1`. */
+export function signOf({ relation }: Pick<PictureCell, 'relation'>): string {
+  const { sign = '', witness = '' } = relation ? symbolOf(relation) : {};
+  return sign + witness;
 }

@@ -13,7 +13,7 @@ export type Palette = PictureTheme | 'page';
  * still picture may depend on one.
  */
 export function styleAttributes(item: SimpleItem, stroke: number, palette: Palette): string {
-  const { pen, fill, width = 1, dash } = lookOf(item);
+  const { pen, fill, width = 1, dash, isBold } = lookOf(item);
   return Object.entries({
     class: lookName(item),
     fill: fill ? colour(fill, palette) : 'none',
@@ -21,7 +21,7 @@ export function styleAttributes(item: SimpleItem, stroke: number, palette: Palet
     'stroke-width': pen && decimal(width * stroke),
     'stroke-dasharray': dash?.map((it) => decimal(it * stroke)).join(),
     'stroke-linecap': dash?.[0] === 0 && 'round',
-    'font-weight': item.role === 'bold' && 'bold',
+    'font-weight': isBold && 'bold',
   })
     .flatMap(([name, value]) => (value ? [`${name}="${value}"`] : []))
     .join(' ');

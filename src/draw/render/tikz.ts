@@ -172,11 +172,12 @@ class Writer {
   }
 
   /** Text is scaled from ten points, so its size does not depend on the document. */
-  #text({ at, anchor, text, size, role }: TextItem, style: string): string {
+  #text(item: TextItem, style: string): string {
+    const { at, anchor, text, size } = item;
     const side = { start: 'mid west', middle: 'mid', end: 'mid east' }[anchor];
     const scale = Number(((size * UNIT * this.scale) / 10).toFixed(3));
     const middle = point({ x: at.x, y: at.y + 0.1 * size });
-    const content = role === 'bold' ? `\\textbf{${tex(text)}}` : tex(text);
+    const content = lookOf(item).isBold ? `\\textbf{${tex(text)}}` : tex(text);
     return `\\node[${style},anchor=${side},scale=${scale}] at ${middle} {${content}};`;
   }
 

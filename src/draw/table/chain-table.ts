@@ -2,21 +2,40 @@ import { capitalize } from '../../support/text/capitalize.js';
 import { type Picture, type PictureCell, withCaption } from '../model/picture.js';
 
 /**
- * A chain of one round as a table. Each row leads from one failure-free execution to the next, and
- * draws the messages of the one process that loses any.
+ * Executions in rows of equal cells. A chain, the levels of a proof and the argument for any f are
+ * three choices of rows for this one layout.
  */
-export interface ChainTable {
-  readonly kind: 'chain-table';
+export interface Table {
   readonly title: string;
   readonly description: string;
-  /** The supposition, which goes above the table. */
-  readonly lead: string | undefined;
-  readonly headings: readonly TableHeading[];
-  readonly rows: readonly ChainRow[];
-  readonly caption: string | undefined;
+  /** What the table proves. It comes first, in bold. */
+  readonly claim?: string | undefined;
+  /** The paragraphs above the rows. */
+  readonly lead: readonly string[];
+  /** What the diagrams leave out. The notes continue the lead. */
   readonly notes: readonly string[];
-  /** The same chain for slides and Mermaid, which show it link by link. */
-  readonly strip: Picture;
+  /** The author's definitions, each of which gets a line below the lead. */
+  readonly definitions?: readonly string[];
+  readonly rows: readonly TableRow[];
+  /** Follows the rows, in a frame. */
+  readonly contradiction?: string | undefined;
+  readonly caption: string | undefined;
+}
+
+/** Consecutive executions of a chain. Each row starts with the last execution of the row above. */
+export interface ChainTable extends Table {
+  readonly kind: 'chain-table';
+  /** Rows of at most `capacity` cells, if the chain may be cut anywhere. */
+  readonly rowsWithin?: ((capacity: number) => readonly TableRow[]) | undefined;
+  /** The same chain for slides and Mermaid, and for executions that are too wide for a table. */
+  readonly strip: () => Picture;
+}
+
+/** Selected steps of a proof, with a heading and an explanation for each row. */
+export interface ProofTable extends Table {
+  readonly kind: 'levels' | 'argument';
+  /** Says that the proof is a sketch, if it is one. The lead also starts with it. */
+  readonly sketchNote?: string | undefined;
 }
 
 /** Words that may give away a blank. The solution's words always determine the room they get. */
@@ -25,70 +44,85 @@ export interface TableWords {
   readonly shown: string;
 }
 
-/** What the links between the columns `from` and `to` do, in every row. */
-interface TableHeading extends TableWords {
-  readonly from: number;
-  readonly to: number;
-}
-
-export interface ChainRow {
-  readonly label: TableWords;
+export interface TableRow {
+  /**
+   * A `stage` continues the chain in the row above, and a `step` stands on its own. An `aside` is a
+   * step whose words go next to its cells.
+   */
+  readonly role: 'stage' | 'step' | 'aside';
+  readonly label?: TableWords | undefined;
+  /** How many failures the row uses, also inside its ≈. */
+  readonly cost?: TableWords | undefined;
+  /** The sentences above the cells, and those below them. */
+  readonly explanation?: TableWords | undefined;
+  readonly remark?: TableWords | undefined;
   /** The column of the first cell. It is 0 unless a strip starts in the middle of this row. */
   readonly column: number;
   readonly cells: readonly TableCell[];
-  /** The position in `cells` of the execution that has the new input, if an input changes. */
-  readonly newInput: number | undefined;
+  /** Set if the layout must add no words of its own. */
+  readonly isWordless?: boolean;
 }
 
+/** An execution, and the step that leads to it from the previous cell. */
 export interface TableCell extends PictureCell {
-  /** What the execution decides, if the argument needs that here, or that it is a repetition. */
-  readonly outcome: (TableWords & { readonly isContradiction: boolean }) | undefined;
+  readonly notation: string;
+  /** The execution in words, for readers who cannot see it. Undefined if it is blank. */
+  readonly summary: string | undefined;
+  /** A few words by which to recognise an execution without a name in other rows. */
+  readonly origin?: string | undefined;
+  /** What the step changes. Consecutive steps with the same words share one heading. */
+  readonly step?: TableWords | undefined;
+  /** The witness, if a band marks its line in both executions. */
+  readonly band?: number | undefined;
+  /** The processes that are marked because they can distinguish the two executions. */
+  readonly differ?: readonly number[] | undefined;
+  /** Whether the next row opens the step. */
+  readonly isOpened?: boolean | undefined;
+  /** Whether the step is a ≈ for which the author states no links. */
+  readonly isGap?: boolean | undefined;
+  /** What the execution decides, if the argument needs that here. */
+  readonly outcome?: (TableWords & { readonly isContradiction: boolean }) | undefined;
 }
 
-/** The cells of a row that are side by side. */
-export type TableLine = Pick<ChainRow, 'column' | 'cells'>;
-
-/** What a reader needs to know first: the supposition, and what the table leaves out. */
-export function openingOf({ lead, notes }: ChainTable): string {
-  const sentences = notes.map((it) => `${it.replace(/^[a-z]+(?= )/, capitalize)}.`);
-  return [...(lead ? [lead] : []), ...sentences].join(' ');
+export function tableWords(solution: string, shown = solution): TableWords {
+  return { solution, shown };
 }
 
-export function columnCount({ rows }: Pick<ChainTable, 'rows'>): number {
-  return Math.max(...rows.map(({ column, cells }) => column + cells.length));
-}
-
-/**
- * Wraps a row into lines of at most `capacity` cells, which must be at least 2. A line ends right
- * after the change of input, so that this link is never separated from either of its executions.
- */
-export function linesOfRow(row: ChainRow, capacity: number): readonly TableLine[] {
-  const { column, cells, newInput = cells.length } = row;
-  if (column + cells.length <= capacity) return [row];
-  const phases =
-    cells.length <= capacity ? [cells] : [cells.slice(0, newInput + 1), cells.slice(newInput + 1)];
-  return phases.flatMap((phase) => {
-    const length = Math.ceil(phase.length / capacity);
-    const start = (line: number): number => Math.floor((line * phase.length) / length);
-    return Array.from({ length }, (_, i) => ({
-      column: 0,
-      cells: phase.slice(start(i), start(i + 1)),
-    }));
-  });
-}
-
-/** The witness of the link that leads to a cell, if the cell marks it. */
-export function markedWitness({ diagram }: PictureCell): number | undefined {
-  return diagram.rows.find((it) => it.isWitness?.[0])?.process;
+/** The paragraphs that a reader needs first. */
+export function openingOf({
+  lead,
+  notes,
+  definitions = [],
+}: Pick<Table, 'lead' | 'notes' | 'definitions'>): readonly string[] {
+  const sentences = notes.map((it) => `${it.replace(/^[a-z]+(?=,? )/, capitalize)}.`);
+  const last = [...lead.slice(-1), ...sentences].join(' ');
+  return [...lead.slice(0, -1), last, ...definitions].filter(Boolean);
 }
 
 /** Replaces the argument around a table. `false` removes the notes as well. */
-export function withTableCaption(table: ChainTable, caption: string | false): ChainTable {
+export function withTableCaption<T extends ChainTable | ProofTable>(
+  table: T,
+  caption: string | false,
+): T {
   return {
     ...table,
-    lead: undefined,
+    claim: undefined,
+    lead: [],
+    definitions: [],
+    contradiction: undefined,
     caption: caption || undefined,
     notes: caption === false ? [] : table.notes,
-    strip: withCaption(table.strip, caption),
+    ...(table.kind === 'chain-table' && { strip: () => withCaption(table.strip(), caption) }),
   };
+}
+
+/** A row with only its diagrams, names, signs and decisions. */
+export function wordlessRow({ role, column, cells }: TableRow): TableRow {
+  const bare = cells.map((it) => ({ ...it, step: undefined, origin: undefined }));
+  return { role, column, cells: bare, isWordless: true };
+}
+
+/** A row's label and its cost, as one line. */
+export function headingOf({ label, cost }: TableRow): string {
+  return (label?.shown ?? '') + (cost?.shown ? ` (${cost.shown})` : '');
 }

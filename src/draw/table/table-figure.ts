@@ -1,183 +1,123 @@
 import { padded, stack } from '../layout/arrange.js';
-import type { Block, Figure, Item, TextRole } from '../layout/figure.js';
-import { box, group, line, text } from '../layout/items.js';
+import type { Block, Figure } from '../layout/figure.js';
 import { layOutPicture, type SheetOptions } from '../layout/lay-out-picture.js';
 import type { ItemCache } from '../layout/layout.js';
+import { asRows, rowsOf } from '../layout/pages.js';
+import { type ChainTable, openingOf, type ProofTable, type Table } from './chain-table.js';
 import {
-  CHAIN_WORDS,
-  type LegendEntry,
-  type LegendWords,
-  legendBlock,
-  legendOf,
-  MIDDLE,
-} from '../layout/legend.js';
-import { asRows } from '../layout/pages.js';
-import { equality } from '../layout/symbols.js';
-import { lines, measure } from '../model/label.js';
-import {
-  type ChainTable,
-  columnCount,
-  linesOfRow,
-  markedWitness,
-  openingOf,
-  type TableCell,
-  type TableLine,
-  type TableWords,
-} from './chain-table.js';
-import { leftOf, type TableGrid, tableGrid } from './table-grid.js';
-import { lineBlock } from './table-line.js';
+  type TableGrid,
+  type TableSpacing,
+  type TableStyle,
+  TIGHT,
+  tableGrid,
+  USUAL,
+} from './table-grid.js';
+import { legendBlocks } from './table-legend.js';
+import { framedParagraph, paragraph } from './table-prose.js';
+import { rowBlocks } from './table-row.js';
+import { columnCount, rowsFor, wrapRows } from './wrap-rows.js';
+
+/** The text block of an article at 7 points, and its height on letter and on A4 paper. */
+const ARTICLE = { width: 460, heights: [733, 797] };
+
+/** The text block of an A4 page with margins of 2 cm. */
+const FULL_PAGE = { width: 640, heights: [967] };
 
 /** Without a width, a table is for a screen, where it is larger than in print. */
 const SCREEN = { width: 900, zoom: 1.4, margin: 10 };
-const PRINT = { zoom: 1, margin: 2 };
 
-/** Lays out a chain's table between its supposition and its legend. */
+const PRINT_MARGIN = 2;
+
+/** Lays out a chain's table, or its strip if two cells do not fit side by side. */
 export function tableFigure(table: ChainTable, { width, legend }: SheetOptions): Figure {
-  const { zoom, margin } = width === undefined ? SCREEN : PRINT;
-  const limit = (width ?? SCREEN.width) - 2 * margin;
-  const grid = tableGrid(table, limit, zoom);
-  if (grid === undefined) return layOutPicture(table.strip, { width, legend });
-  const font = grid.metrics.small;
+  const { zoom, margin } = width === undefined ? SCREEN : { zoom: 1, margin: PRINT_MARGIN };
+  const style = { width: (width ?? SCREEN.width) - 2 * margin, zoom, spacing: USUAL };
+  const rows = rowsFor(table, tableGrid(table.rows, style).capacity);
+  const grid = tableGrid(rows, style);
+  if (grid.capacity < 2) return layOutPicture(table.strip(), { width, legend });
+  const body = bodyBlock({ ...table, rows }, grid);
+  const narrowest = Math.min(grid.width, ARTICLE.width * zoom);
+  const prose = { ...grid, width: Math.max(body.width, narrowest) };
+  const blocks = [
+    ...openingBlocks(table, prose),
+    body,
+    ...closingBlocks(table, prose),
+    ...legendBlocks(rows, prose, legend),
+  ];
+  return figureOf(table, padded(stack(blocks, USUAL.air * zoom, 'left'), margin), zoom);
+}
+
+/** From the roomiest to the tightest. */
+const SPACINGS: readonly TableSpacing[] = [
+  { ...USUAL, air: 10 },
+  { ...USUAL, extraRow: 0, air: 8, leading: 1.22 },
+  { ...TIGHT, row: 12.5, air: 6, leading: 1.2 },
+  TIGHT,
+];
+
+/**
+ * Lays out the steps of a proof, as tightly as it takes to keep them on one page. The legend comes
+ * first, because the last row may still be on another page.
+ */
+export function proofFigure(table: ProofTable, options: SheetOptions): Figure {
+  const isEnlarged = options.width === undefined && table.kind === 'argument';
+  const zoom = isEnlarged ? SCREEN.zoom : 1;
+  const width = options.width ?? naturalWidth(table);
+  const figures = SPACINGS.map((spacing): Figure => {
+    const grid = tableGrid(table.rows, { width: zoom * (width - 2 * PRINT_MARGIN), zoom, spacing });
+    const gap = spacing.air * zoom;
+    const opening = [
+      ...openingBlocks(table, grid),
+      ...legendBlocks(table.rows, grid, options.legend),
+    ];
+    const above = opening.length > 0 ? [stack(asRows(opening), gap / 2, 'left')] : [];
+    const blocks = [...asRows([...above, bodyBlock(table, grid)]), ...closingBlocks(table, grid)];
+    return figureOf(table, padded(stack(blocks, gap, 'left'), zoom * PRINT_MARGIN), zoom);
+  });
+  const { heights } = width < FULL_PAGE.width ? ARTICLE : FULL_PAGE;
+  const fitting = heights.flatMap((height) => figures.filter((it) => it.height <= zoom * height));
+  // On several pages, a tighter spacing only pays if fewer rows wrap.
+  const fewest = rowsOf(figures.at(-1)!).length;
+  return fitting[0] ?? figures.find((it) => rowsOf(it).length === fewest)!;
+}
+
+/** An argument is as wide as an article, unless its rows would then wrap. */
+function naturalWidth({ kind, rows }: ProofTable): number {
+  if (kind === 'levels') return FULL_PAGE.width;
+  const narrowest: TableStyle = { width: 0, zoom: 1, spacing: USUAL };
+  const { left, pitch } = tableGrid(rows, narrowest);
+  const fits =
+    tableGrid(rows, { ...narrowest, width: ARTICLE.width - 2 * PRINT_MARGIN }).capacity >=
+    columnCount(rows);
+  return fits ? ARTICLE.width : Math.max(FULL_PAGE.width, left + columnCount(rows) * pitch);
+}
+
+function bodyBlock({ rows }: Table, grid: TableGrid): Block {
   const cache: ItemCache = new Map();
-  const parts = table.rows.flatMap((row, i) =>
-    linesOfRow(row, grid.capacity).map((it, line) => {
-      const above = [
-        ...(line === 0 ? [wordsBlock(row.label, limit, font, 'name')] : []),
-        ...(i === 0 && columnCount(table) <= grid.capacity ? [headingsBlock(table, grid)] : []),
-      ];
-      const cells = lineBlock(it, grid, cache);
-      return stack([...above, cells, outcomesBlock(it, grid, cells.width, limit)], zoom, 'left');
+  const lines = wrapRows(rows, Math.max(2, grid.capacity)).flatMap((row, i) =>
+    rowBlocks(row, {
+      grid,
+      cache,
+      hasRoundNumbers: i === 0 || (row.role !== 'stage' && grid.spacing !== TIGHT),
     }),
   );
-  const body = stack(asRows(parts), 5 * zoom, 'left');
-  const textWidth = Math.max(body.width, Math.min(limit, 456 * zoom));
-  const prose = (words: string | undefined, role: TextRole): readonly Block[] =>
-    words ? [wordsBlock({ solution: words, shown: words }, textWidth, font, role)] : [];
-  const entries = legend === false ? [] : legendEntries(table, legend === true ? {} : legend);
-  const blocks = [
-    ...prose(openingOf(table), 'caption'),
-    body,
-    ...prose(table.caption, 'caption'),
-    ...(entries.length > 0 ? [legendBlock(entries, textWidth, font)] : []),
-  ];
-  const { title, description } = table;
-  return {
-    title,
-    description,
-    stroke: 0.62 * zoom,
-    ...padded(stack(blocks, 6 * zoom, 'left'), margin),
-  };
+  return stack(asRows(lines), grid.spacing.air * grid.zoom, 'left');
 }
 
-function legendEntries(
-  { rows }: ChainTable,
-  words: LegendWords | undefined,
-): readonly LegendEntry[] {
-  const cells = rows.flatMap((it) => it.cells).filter((it) => it.diagram.labels);
-  const entries = legendOf(
-    cells.map((it) => it.diagram),
-    { ...CHAIN_WORDS, ...words, witness: '' },
-  );
-  if (cells.every((it) => markedWitness(it) === undefined)) return entries;
+export function openingBlocks(table: Table, grid: TableGrid): readonly Block[] {
   return [
-    ...entries,
-    {
-      items: [box(MIDDLE, 24, 12, 3, 'witness'), ...equality(MIDDLE, '=', 3.5)],
-      words: 'same view',
-    },
+    ...paragraph(table.claim, grid, 'heading'),
+    ...openingOf(table).flatMap((it) => paragraph(it, grid)),
   ];
 }
 
-const LEADING = 1.3;
-
-/** Left-aligned text, in the room that its solution needs. */
-function wordsBlock(
-  { solution, shown }: TableWords,
-  width: number,
-  font: number,
-  role: TextRole,
-): Block {
-  const whole = solution ? lines(solution, width, font) : [];
-  return {
-    width: Math.max(0, ...whole.map((it) => measure(it, font))),
-    height: whole.length * LEADING * font,
-    items: (shown ? lines(shown, width, font) : []).map((it, i) =>
-      text({ x: 0, y: (i + 0.5) * LEADING * font }, 'start', it, font, role),
-    ),
-  };
-}
-
-/**
- * Each heading is above a bracket, which leads from the middle of one column to that of another.
- */
-function headingsBlock({ headings }: ChainTable, grid: TableGrid): Block {
-  const font = grid.metrics.small;
-  const broken = headings.map((it) => lines(it.solution, (it.to - it.from) * grid.pitch, font));
-  const y = Math.max(0, ...broken.map((it) => it.length)) * 1.15 * font + 2;
-  const items = headings.flatMap(({ from, to, shown }, i): readonly Item[] => {
-    if (shown === '') return [];
-    const left = leftOf(grid, from) + grid.cell / 2 + 2;
-    const right = leftOf(grid, to) + grid.cell / 2 - 2;
-    return [
-      ...broken[i]!.map((words, k, all) =>
-        text(
-          { x: (left + right) / 2, y: y - 2 - (all.length - k - 0.5) * 1.15 * font },
-          'middle',
-          words,
-          font,
-          'note',
-        ),
-      ),
-      line({ x: left, y }, { x: right, y }, 'message'),
-      ...[left, right].map((x) => line({ x, y }, { x, y: y + 3 }, 'message')),
-    ];
-  });
-  return { width: 0, height: headings.length > 0 ? y + 3 : 0, items };
-}
-
-/** The decisions below a line. Each is below its cell, or further down if there is no room. */
-function outcomesBlock(
-  { column, cells }: TableLine,
+export function closingBlocks(
+  { contradiction, caption }: Table,
   grid: TableGrid,
-  width: number,
-  limit: number,
-): Block {
-  const font = grid.metrics.small;
-  const items: Item[] = [];
-  let end = { x: 0, y: 0, height: 0 };
-  let widest = width;
-  for (const [i, { outcome }] of cells.entries()) {
-    if (outcome === undefined) continue;
-    const block = outcomeBlock(outcome, limit, font, i === 0 ? 'start' : 'end');
-    const own = block.width;
-    const start = leftOf(grid, column + i);
-    const x = Math.max(0, Math.min(limit - own, i === 0 ? start : start + grid.cell - own));
-    const y = x < end.x ? end.height : end.y;
-    end = { x: x + own + font, y, height: Math.max(end.height, y + block.height) };
-    widest = Math.max(widest, x + own);
-    if (outcome.shown) items.push(group(block.items, { x, y }));
-  }
-  return { width: widest, height: Math.max(end.height, font / 2), items };
+): readonly Block[] {
+  return [...framedParagraph(contradiction, grid), ...paragraph(caption, grid)];
 }
 
-/**
- * A contradiction is centred in a frame. Any other decision is aligned with one side of its cell.
- */
-function outcomeBlock(
-  { solution, isContradiction }: NonNullable<TableCell['outcome']>,
-  limit: number,
-  font: number,
-  side: 'start' | 'end',
-): Block {
-  const inset = isContradiction ? 3 : 0.5;
-  const words = lines(solution, limit - 2 * inset, font);
-  const width = Math.max(...words.map((it) => measure(it, font))) + 2 * inset;
-  const height = words.length * LEADING * font + 2 * inset;
-  const anchor = isContradiction ? 'middle' : side;
-  const x = { start: 0, middle: width / 2, end: width }[anchor];
-  const texts = words.map((it, i) =>
-    text({ x, y: 2 * inset + (i + 0.5) * LEADING * font }, anchor, it, font, 'name'),
-  );
-  const frame = box({ x, y: inset + height / 2 }, width, height, 3, 'change');
-  return { width, height: inset + height, items: isContradiction ? [frame, ...texts] : texts };
+export function figureOf({ title, description }: Table, block: Block, zoom: number): Figure {
+  return { ...block, title, description, stroke: 0.62 * zoom };
 }

@@ -1,16 +1,19 @@
 import { proseBlock } from '../layout/arrange.js';
 import { type SignSizes, slotWidth } from '../layout/cells.js';
+import type { Block } from '../layout/figure.js';
 import { Geometry, valueWidthOf } from '../layout/geometry.js';
 import { METRICS, type Metrics } from '../layout/metrics.js';
 import { type Diagram, rowName } from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import type { PictureCell } from '../model/picture.js';
-import { type ChainTable, columnCount, linesOfRow } from './chain-table.js';
+import type { TableRow } from './chain-table.js';
+import { proseLines, proseWidth } from './prose-width.js';
+import { columnCount, wrapRows } from './wrap-rows.js';
 
 /** The sizes that all cells of a table share. They never depend on what is blank. */
-export interface TableGrid {
+export interface TableGrid extends TableStyle {
   readonly metrics: Metrics;
-  /** The font size of an execution's name, and the width at which it wraps. */
+  /** The font size of an execution's name, and the width of the widest one. */
   readonly titleFont: number;
   readonly titleWidth: number;
   readonly signs: SignSizes;
@@ -22,65 +25,75 @@ export interface TableGrid {
   readonly cell: number;
   /** The distance from one column to the next. */
   readonly pitch: number;
-  /** The number of cells that fit side by side. */
+  /** The number of cells that fit side by side. If that is less than 2, the table is too wide. */
   readonly capacity: number;
 }
 
-/**
- * The smallest sizes, at which the text has 7 points and eight cells fit a column of 345 points.
- */
-const MIN = { row: 14, pill: 5.7, gap: 12, round: 26 };
+/** The room that a table has, and how it uses that room. */
+export interface TableStyle {
+  readonly width: number;
+  /** The factor by which everything is larger than with 7-point text. */
+  readonly zoom: number;
+  readonly spacing: TableSpacing;
+}
 
-/** Spare width goes to the gaps and the rounds, whose rows grow with them, up to these amounts. */
-const MAX_EXTRA = { gap: 12, round: 22, row: 3 };
+export interface TableSpacing {
+  /** The minimum distance between two processes. */
+  readonly row: number;
+  /** Spare width goes to the rounds, whose rows grow with them, up to these amounts. */
+  readonly extraRound: number;
+  readonly extraRow: number;
+  /** The space between two rows of the table. */
+  readonly air: number;
+  /** The height of a line of text, relative to its font size. */
+  readonly leading: number;
+}
 
-/**
- * Chooses the sizes for a table of at most `width`, with everything enlarged by `zoom`. Returns
- * undefined if two cells do not fit side by side.
- */
-export function tableGrid(table: ChainTable, width: number, zoom: number): TableGrid | undefined {
-  const cells = table.rows.flatMap((row) => row.cells.map((it) => it.solution ?? it));
-  const { rows } = cells[0]!.diagram;
+export const USUAL: TableSpacing = { row: 14, extraRound: 22, extraRow: 3, air: 6, leading: 1.3 };
+
+/** For a table that would otherwise not fit its page. */
+export const TIGHT: TableSpacing = { row: 11, extraRound: 30, extraRow: 0, air: 5, leading: 1.16 };
+
+/** With the smallest gap between cells, eight cells of one round fit a column of 345 points. */
+const GAP = { min: 12, extra: 12 };
+
+/** Chooses the sizes for these rows. */
+export function tableGrid(tableRows: readonly TableRow[], style: TableStyle): TableGrid {
+  const { width, zoom, spacing } = style;
+  const cells = tableRows.flatMap((row) => row.cells.map((it) => it.solution ?? it));
+  const { rows, columns, labels } = cells[0]!.diagram;
   const hasOwnNames = cells.some((it) => it.diagram.rows.some((row) => row.omits?.kinds.length));
   const widest = (widthOf: (cell: PictureCell) => number): number =>
     cells.reduce((most, it) => Math.max(most, widthOf(it)), 0);
-  const natural = smallestMetrics(cells[0]!.diagram, zoom);
+  const busiest = cells.find((it) => !it.diagram.hasOneSender) ?? cells[0]!;
+  const natural = smallestMetrics(busiest.diagram, style);
   const smallest = { ...natural, valueMin: widest((it) => valueWidthOf(it.diagram, natural)) };
   const cell = widest(
-    ({ diagram }) =>
-      new Geometry({ ...diagram, labels: diagram.labels && hasOwnNames }, smallest).width,
+    ({ diagram }) => new Geometry({ ...diagram, labels: labels && hasOwnNames }, smallest).width,
   );
   const titleFont = 11 * zoom;
-  const titleWidth = widest(
-    ({ name = '' }) => proseBlock(name, 7 * titleFont, titleFont, 'name').width,
-  );
+  const titleWidth = widest((it) => titleBlock(it, titleFont).width);
   const signs = { relation: 12 * zoom, witness: 9.4 * zoom, slot: 24 * zoom };
-  const sign = slotWidth(cells, signs);
-  const pitch = Math.max(cell + MIN.gap * zoom, titleWidth + sign);
-  const isNamed = cells[0]!.diagram.labels && !hasOwnNames;
+  const pitch = Math.max(
+    cell + GAP.min * zoom,
+    titleWidth + slotWidth(cells, signs),
+    headingWidth(tableRows, smallest.small),
+  );
+  const isNamed = labels && !hasOwnNames;
   const names = isNamed ? Math.max(...rows.map((it) => measure(rowName(it), smallest.font))) : 0;
   const overhang = Math.max(0, titleWidth - cell) / 2;
-  const fitting = (left: number): number =>
-    Math.floor((width - left - cell - overhang) / pitch) + 1;
-  const columns = columnCount(table);
-  const flush = Math.max(names + 3, overhang);
-  // A line that continues a row starts with a link.
-  const left =
-    fitting(flush) >= columns
-      ? flush
-      : Math.max(
-          names + 3 + MIN.gap * zoom,
-          (pitch - cell + sign) / 2 + (MAX_EXTRA.gap * zoom) / 2,
-        );
-  const capacity = fitting(left);
-  if (capacity < 2) return undefined;
-  const lines = table.rows.flatMap((row) => linesOfRow(row, capacity));
-  const used = Math.max(...lines.map((it) => it.column + it.cells.length));
-  const spare = Math.max(0, width - left - cell - overhang - (used - 1) * pitch) / used;
-  const wider = Math.min(MAX_EXTRA.round * zoom, 0.6 * spare);
-  const round = smallest.roundMin + wider;
-  const row = smallest.row + Math.min(MAX_EXTRA.row * zoom, 0.3 * wider);
+  const left = Math.max(names + 3, overhang);
+  const afterFirst = width - left - cell - overhang;
+  const capacity = Math.floor(afterFirst / pitch) + 1;
+  const used = columnCount(wrapRows(tableRows, Math.max(2, capacity)).flatMap((it) => it.lines));
+  const spare = Math.max(0, afterFirst - (used - 1) * pitch) / used;
+  const rounds = columns.length;
+  const wider = Math.min(rounds * spacing.extraRound * zoom, (rounds > 1 ? 0.9 : 0.6) * spare);
+  const perRound = wider / Math.max(1, rounds);
+  const round = smallest.roundMin + perRound;
+  const row = smallest.row + Math.min(spacing.extraRow * zoom, 0.3 * perRound);
   return {
+    ...style,
     metrics: { ...smallest, row, crowdedRow: row, roundMin: round, roundMax: round },
     titleFont,
     titleWidth,
@@ -89,33 +102,56 @@ export function tableGrid(table: ChainTable, width: number, zoom: number): Table
     names,
     left,
     cell: cell + wider,
-    pitch: pitch + wider + Math.min(MAX_EXTRA.gap * zoom, 0.4 * spare),
+    pitch: pitch + Math.min(wider + GAP.extra * zoom, spare),
     capacity,
   };
 }
 
-/** Arrows that cross need more room than those of one sender. */
-function smallestMetrics({ rows, hasOneSender }: Diagram, zoom: number): Metrics {
+/** The room for the longest word in a heading, which matters if the processes have long names. */
+function headingWidth(rows: readonly TableRow[], font: number): number {
+  const headings = new Set(
+    rows.flatMap((row) => row.cells.flatMap((it) => it.step?.solution ?? [])),
+  );
+  const words = [...headings].flatMap((it) => proseLines(it, 0, font));
+  return words.reduce((most, it) => Math.max(most, proseWidth(it, font) + font / 2), 0);
+}
+
+function smallestMetrics(diagram: Diagram, { zoom, spacing }: TableStyle): Metrics {
+  const { rows, isSparse } = diagram;
   const { compact } = METRICS;
+  const pill = Math.min(5.7, 0.46 * spacing.row);
   // An ellipsis between two inputs needs as much room as an input.
-  const row = rows.some((it) => it.dots) ? 4 * MIN.pill : hasOneSender ? MIN.row : compact.row;
-  const height = (rows.length - 1) * row;
-  const round = hasOneSender ? Math.max(MIN.round, 0.45 * height) : Math.max(40, 0.7 * height);
+  const row = rows.some((it) => it.dots) ? 4 * pill : isSparse ? spacing.row : compact.row;
+  const round = narrowestRound(diagram, (rows.length - 1) * row);
   return {
     ...compact,
     font: 10 * zoom,
     small: compact.small * zoom,
     row: row * zoom,
     crowdedRow: row * zoom,
-    pill: MIN.pill * zoom,
+    pill: pill * zoom,
+    // The table numbers the rounds itself, below the cells.
+    header: 0,
     edge: 2.5 * zoom,
-    pad: 0,
+    pad: isSparse ? 0 : 4 * zoom,
     dot: 0.6 * zoom,
     cross: 2.8 * zoom,
     roundMin: round * zoom,
     roundMax: round * zoom,
-    ...(!hasOneSender && { pad: 4 * zoom }),
   };
+}
+
+/** Arrows that cross need more room than those of one sender. */
+function narrowestRound({ columns, isSparse, hasOneSender }: Diagram, height: number): number {
+  if (!isSparse) return Math.max(40, 0.7 * height);
+  if (!hasOneSender) return Math.max(columns.length > 1 ? 22 : 30, 0.5 * height);
+  return columns.length > 1
+    ? Math.max(13, Math.min(26, 0.29 * height))
+    : Math.max(26, 0.45 * height);
+}
+
+export function titleBlock({ name = '' }: PictureCell, font: number): Block {
+  return proseBlock(name, 7 * font, font, 'name');
 }
 
 export function leftOf({ left, pitch }: TableGrid, column: number): number {

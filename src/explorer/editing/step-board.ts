@@ -1,10 +1,10 @@
 import { type Board, boardMessages } from '../../draw/board/board.js';
 import { Checker } from '../../kernel/chain/checker.js';
-import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { formatNumbered } from '../../model/notation/notation.js';
 import { claimOf } from '../../proof/requirements/requirements.js';
+import { DecisionTracker, type ForcedDecision } from '../../similarity/chain/forced-decision.js';
 import { compare } from '../../similarity/link/comparison.js';
 import { input } from '../lesson/move.js';
 import type { Draft, DraftStep } from './draft.js';
@@ -13,12 +13,14 @@ const TAP = 'Tap a message or an input to write the next line.';
 
 /** What to do next. The differences are not marked while they would give away the witness. */
 export function promptFor(
-  { model, first, steps }: Draft,
-  { execution, witness, isGap }: DraftStep,
+  draft: Draft,
+  step: DraftStep,
   before: Execution | undefined,
 ): { readonly words: string; readonly isMarked?: true } {
+  const { model, first, steps } = draft;
+  const { execution, witness, isGap } = step;
   const isGoal = claimOf(model, steps[0]!.execution, execution) === 'bound';
-  const next = isGoal ? 'This execution is the goal.' : TAP;
+  const next = isGoal ? goalText(decisionAt(draft, step)) : TAP;
   if (before === undefined || isGap) return { words: next };
   const holds = (p?: number): boolean => isLink(model, before, execution, p);
   if (!holds())
@@ -32,15 +34,34 @@ export function promptFor(
   return { words: `p${witness + first} ${result}`, isMarked: true };
 }
 
+function goalText(decision: ForcedDecision | undefined): string {
+  if (decision?.required === undefined)
+    return 'This execution is the goal, but a link before it is missing or invalid.';
+  return (
+    `This execution is the goal: the chain forces the decision ${decision.value}, but validity ` +
+    `requires ${decision.required}, which is a contradiction.`
+  );
+}
+
+/** The decision that validity and the valid links up to a step force in it. */
+function decisionAt({ model, steps }: Draft, step: DraftStep): ForcedDecision | undefined {
+  const tracker = new DecisionTracker(model);
+  return steps
+    .slice(0, steps.indexOf(step) + 1)
+    .map((it) => tracker.next(it))
+    .at(-1);
+}
+
 /** A step's execution with all its handles. Differences from `before` are marked. */
-export function tappableBoard(
-  { model, first }: Draft,
-  { execution }: DraftStep,
-  before: Execution | undefined,
-): Board {
+export function tappableBoard(draft: Draft, step: DraftStep, before: Execution | undefined): Board {
+  const { model, first } = draft;
+  const { execution } = step;
+  const { value = '?', required } = decisionAt(draft, step) ?? {};
   const comparison = compare(model, before ?? execution, execution);
-  const decisions = execution.inputs.map(() => `${forcedValue(model, execution) ?? '?'}`);
-  const plain: Board = { comparison, names: { first }, marks: 'none', decisions };
+  const decisions = execution.inputs.map(() => `${value}`);
+  const processes = comparison.processes.filter((it) => !comparison.second.pattern.isFaulty(it));
+  const wrong = required === undefined ? undefined : { processes, demanded: `${required}` };
+  const plain: Board = { comparison, names: { first }, marks: 'none', decisions, wrong };
   const handles = [...comparison.processes.map(input), ...boardMessages(plain)];
   return { ...plain, handles, marks: before ? 'step' : 'none' };
 }

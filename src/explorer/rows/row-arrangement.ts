@@ -1,15 +1,14 @@
 import type { Room } from '../../draw/layout/geometry.js';
 import { METRICS } from '../../draw/layout/metrics.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { LevelCell, RowDrawing } from './row-cells.js';
 import {
   type Executions,
   executionsWithin,
   type LevelStyle,
   minWidth,
   partsWithin,
-} from '../../draw/levels/level-row.js';
-import type { LevelCell } from '../../draw/levels/proof-levels.js';
-import type { Model } from '../../kernel/model/model.js';
-import type { RowDrawing } from './row-cells.js';
+} from './row-layout.js';
 
 /** The lines of a row. Each starts with the last execution of the line above. */
 export interface RowArrangement {

@@ -1,6 +1,5 @@
-import type { LevelCell } from '../../draw/levels/proof-levels.js';
 import { executionDiagram } from '../../draw/model/execution-diagram.js';
-import { type DrawnRelation, namedCell } from '../../draw/model/picture.js';
+import { type DrawnRelation, namedCell, type PictureCell } from '../../draw/model/picture.js';
 import { sentBy, silencedIn } from '../../draw/model/silenced.js';
 import { type Viewport, viewportOf, type Zoom } from '../../draw/model/viewport.js';
 import type { Execution, Model } from '../../kernel/index.js';
@@ -11,7 +10,6 @@ import { changesBetween } from '../../similarity/chain/changes-between.js';
 import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
 import { CausalPast } from '../../similarity/link/causal-past.js';
 import { type Comparison, compare } from '../../similarity/link/comparison.js';
-import { shortNotation } from '../../similarity/link/execution-summary.js';
 import { type LinkMarks, marksOf } from '../../similarity/link/link-marks.js';
 import { count } from '../../support/text/count.js';
 import type { Names } from '../../support/text/names.js';
@@ -27,6 +25,14 @@ export interface RowDrawing {
   /** The process whose view is highlighted. */
   readonly viewer: number | undefined;
   readonly decisionIn: (execution: RowExecution) => ForcedDecision<string> | undefined;
+}
+
+/** An execution, and the step that leads to it from the previous one. */
+export interface LevelCell extends PictureCell {
+  /** What the step changes. */
+  readonly step: string | undefined;
+  /** A few words below the diagram. */
+  readonly footnote: string | undefined;
 }
 
 /** A row's diagrams, and whether they leave out any messages. */
@@ -69,9 +75,7 @@ export function rowCells({ executions, signs }: ShownRow, drawing: RowDrawing): 
     const diagram = { ...(omitsMessages ? sentBy(full, senders) : full), decision };
     return {
       ...namedCell({ diagram, name: it.name, relation: step && relationOf(step, sign!) }, names),
-      notation: shortNotation(it.execution, names) ?? '',
       step: sign?.words,
-      isOpened: false,
       footnote: footnoteOf(it.execution),
     };
   });

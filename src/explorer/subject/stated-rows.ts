@@ -1,24 +1,23 @@
 import type { Execution, Model } from '../../kernel/index.js';
 import { formatExecution } from '../../model/notation/notation.js';
-import { canonical } from '../../model/notation/same-execution.js';
 import type { ChainContents } from '../../proof/check/checked-chain.js';
 import type { KeptStep } from '../../proof/check/kept-steps.js';
+import { closestVisits } from '../../proof/levels/closest-visits.js';
 import { moreSteps, rowCuts } from '../../proof/levels/row-cuts.js';
+import { textbookDefinitions } from '../../proof/levels/textbook-names.js';
 import type { StatementExample, StatementWords } from '../../proof/statements/examples.js';
-import type { LevelStep } from '../../report/figure-content/levels-picture.js';
 import {
   crashNotationIn,
   definitionText,
   exampleRow,
   exampleText,
   fileStatements,
+  type LevelStep,
   mathematics,
   renumberingText,
 } from '../../report/figure-content/statement-rows.js';
-import { groupBy } from '../../support/collections/groups.js';
 import type { Names } from '../../support/text/names.js';
 import { keySteps } from '../rows/proof-row.js';
-import { textbookDefinitions } from '../tour/textbook-names.js';
 import { MAX_OWN_STOPS, type StatedRow, type StatedRowStep } from './subject.js';
 
 /** The part of a file's chain that is on the page. */
@@ -102,18 +101,9 @@ function spanFinder({
   steps,
   numberOf,
 }: WrittenChain): (from: Execution, to: Execution, isLink: boolean) => StatedRowStep['span'] {
-  const keyOf = (it: Execution): string => formatExecution(canonical(it, model.rounds));
-  const visits = groupBy(steps, (it) => keyOf(it.execution));
+  const find = closestVisits(steps, model.rounds);
   return (from, to, isLink) => {
-    const [starts, ends] = [from, to].map((it) => visits.get(keyOf(it)) ?? []);
-    const all = [...starts!, ...ends!].sort((a, b) => a.index - b.index);
-    const isStart = new Set(starts);
-    const [span] = all
-      .slice(1)
-      .flatMap((it, i) =>
-        isStart.has(it) === isStart.has(all[i]!) ? [] : [[all[i]!, it] as const],
-      )
-      .sort(([a, b], [c, d]) => b.index - a.index - (d.index - c.index));
+    const span = find(from, to);
     if (span === undefined) return undefined;
     const [first, last] = [numberOf(span[0]), numberOf(span[1])];
     return isLink && last > first + 1n ? undefined : [String(first), String(last)];

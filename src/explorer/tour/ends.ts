@@ -1,11 +1,11 @@
 import { linkCount } from '../../draw/model/outline.js';
 import type { ProofLevel } from '../../proof/levels/level.js';
 import { contradictionAt } from '../../proof/levels/level-words.js';
+import { failureFreeName } from '../../proof/levels/textbook-names.js';
 import { supposition } from '../../report/figure-content/chain-decisions.js';
 import type { Names } from '../../support/text/names.js';
 import { listedRow } from '../rows/proof-row.js';
 import type { Paragraph, TourStop } from './stop.js';
-import { FAILURE_FREE_NAME } from './textbook-names.js';
 
 /* Every tour of a proof opens with the supposition, and leads to its contradiction. */
 
@@ -27,7 +27,7 @@ const PLAN: Paragraph = [
 export function goalStop(whole: ProofLevel, names: Names, hasMoves: boolean): TourStop {
   const forced = contradictionAt(whole, names);
   const isNamed = [whole.first, whole.last].some((it) => whole.nameOf(it)?.startsWith('α^'));
-  const definitions = isNamed ? [FAILURE_FREE_NAME] : [];
+  const definitions = isNamed ? [failureFreeName(names)] : [];
   if (forced === undefined) return { kind: 'goal', level: whole, definitions };
   const [first, last] = forced;
   const { model } = whole.chain;

@@ -1,4 +1,5 @@
 import type { ProofLevel } from '../../proof/levels/level.js';
+import { processesNeeded } from '../../proof/levels/move-words.js';
 import { type Names, processName } from '../../support/text/names.js';
 import { listedRow, type RowSign } from '../rows/proof-row.js';
 import type { TourStop } from './stop.js';
@@ -47,8 +48,8 @@ export function inductionStop(turn: ProofLevel, names: Names): TourStop {
       ['Proof', PROOF],
     ],
     result:
-      'So f crashes defeat every f-round algorithm, and consensus needs f+1 rounds. We need ' +
-      'n ≥ f+2 processes, to leave a receiver and a witness.',
+      'So f crashes defeat every f-round algorithm, and consensus needs f+1 rounds. ' +
+      processesNeeded(),
     row: listedRow({ executions, signs }),
   };
 }

@@ -1,5 +1,12 @@
+import { textbookCrashes } from '../../proof/levels/failures-used.js';
 import type { ProofLevel } from '../../proof/levels/level.js';
 import { levelAction, levelPlan } from '../../proof/levels/level-words.js';
+import {
+  LAST_ROUND_REASON,
+  NO_WITNESS,
+  receiverTells,
+  silencingTitle,
+} from '../../proof/levels/move-words.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { count } from '../../support/text/count.js';
 import { type Names, processName } from '../../support/text/names.js';
@@ -64,15 +71,10 @@ export class Moves {
   row(level: ProofLevel): ProofRow {
     const row = rowOf(level, this.names, (part) => ({
       basis: this.#isMove(part) ? this.#basis(part) : undefined,
-      peak: this.crashesIn(part) > part.faulty.length ? this.crashesIn(part) : undefined,
+      peak: textbookCrashes(part) > part.faulty.length ? textbookCrashes(part) : undefined,
     }));
     if (level.parent === undefined) return row;
     return { ...row, execution: (i) => ({ ...row.execution(i), name: undefined }) };
-  }
-
-  /** The most crashes in one execution. A ≈ borrows one for each round after the one it changes. */
-  crashesIn({ action, isLink, faulty }: ProofLevel): number {
-    return faulty.length + (isLink ? 0 : this.#rounds - ('round' in action ? action.round : 0));
   }
 
   /** Explains a ≈ as an instance of its move, at that move's stop and wherever it is opened. */
@@ -115,7 +117,7 @@ export class Moves {
     return action.round === this.#rounds
       ? 'Each time, only the receiver notices, so any other correct process can be the witness.'
       : 'Each step gives back the crashes that it borrows, so no execution on the way has more ' +
-          `than ${this.crashesIn(level)} crashes.`;
+          `than ${textbookCrashes(level)} crashes.`;
   }
 
   #result({ action }: ProofLevel): string {
@@ -159,8 +161,7 @@ export class Moves {
     const text = [
       prose(
         `Let ${this.#sender} crash${hasOneRound ? '' : ' in the last round'}, so that only its ` +
-          `message to ${q} is lost. The receiver notices, but has no round left in which to ` +
-          'tell anyone.',
+          `message to ${q} is lost. ${LAST_ROUND_REASON}`,
       ),
       prose(
         `${witness} has the same view in both executions: the same input and received messages. ` +
@@ -188,11 +189,9 @@ export class Moves {
     const text = [
       prose(
         `Now let ${this.#sender} crash earlier, so that its round-${round} message to ${q} is ` +
-          `lost too. This time, ${q} has a round left, and tells the others in round ${round + 1}.`,
+          `lost too. ${receiverTells(q, round)}`,
       ),
-      prose(
-        `Every correct process notices, so this is not a link (≁). We must keep ${q} from telling.`,
-      ),
+      prose(`${NO_WITNESS} We must keep ${q} from telling.`),
     ];
     return { kind: 'attempt', level, name: 'attempt', title: `Round ${round} is harder`, text };
   }
@@ -258,10 +257,10 @@ export class Moves {
       round === 0
         ? ['input', 'change an input']
         : isSilencing
-          ? [`silence-${round}`, `silence a process${hasOneRound ? '' : ` from round ${round}`}`]
+          ? [`silence-${round}`, silencingTitle('a process', round, this.#rounds)]
           : [`lose-${round}`, `lose a ${hasOneRound ? '' : `round-${round} `}message`];
     const number = this.losingNumber(round) + Number(isSilencing);
-    const crashes = this.crashesIn(level);
+    const crashes = textbookCrashes(level);
     return {
       ...this.wordsOf(level),
       kind: 'move',

@@ -5,10 +5,11 @@ import { isSame } from '../../model/notation/same-execution.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { titleIn } from '../../similarity/chain/derivation.js';
 import { actionTitle } from '../../similarity/chain/step-titles.js';
-import { count, plural } from '../../support/text/count.js';
+import { count } from '../../support/text/count.js';
 import { type Names, processName, valueName } from '../../support/text/names.js';
 import type { ProofLevel } from './level.js';
 import type { LevelAction } from './level-action.js';
+import { noCrashLeft } from './move-words.js';
 
 /*
  * What figures, the lesson and the explorer say about a level. Each sentence is derived from the
@@ -153,11 +154,8 @@ export function crashPerRound(link: ProofLevel, names: Names): string | undefine
   const all = silencings.map((it) => `${processName(names, it.process)} from round ${it.round}`);
   const examples = rounds > 4 ? `${all[0]}, then ${all[1]}, and so on` : all.join(', then ');
   return (
-    'Each round takes one crash, because whoever ' +
-    'knows of a change must be silenced before it can ' +
-    `tell the others (here ${examples}). With ${f + 1} ` +
-    `rounds, this would take ${f + 1} crashes in one ` +
-    `execution, but only ${f} ${plural(f, 'is', 'are')} allowed.`
+    'Each round takes one crash, because whoever knows of a change must be silenced before it ' +
+    `can tell the others (here ${examples}). ${noCrashLeft(f)}`
   );
 }
 

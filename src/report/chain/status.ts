@@ -28,6 +28,21 @@ export function statusNote(status: CheckedChain['status'], at?: Position): strin
   }
 }
 
+/** The same for a figure, which may show a contradiction although the chain has other ends. */
+export function figureStatusNote(
+  status: CheckedChain['status'],
+  {
+    hasContradiction,
+    at,
+  }: { readonly hasContradiction: boolean; readonly at?: Position | undefined },
+): string {
+  if (status !== 'unfinished' || !hasContradiction) return statusNote(status, at);
+  return (
+    'note: this chain reaches a contradiction, but does not start and end as a proof of the ' +
+    'lower bound must; "sameview check" shows what to change\n'
+  );
+}
+
 /** Where a chain is rejected or cannot be decided. */
 export function placeOf(checked: CheckedChain): Position | undefined {
   if (checked.status === 'undecided') return checked.diagnostic.at;

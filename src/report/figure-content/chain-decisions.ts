@@ -42,7 +42,8 @@ export function chainDecisions(
   const tracker = isWanted && values && !blank ? new DecisionTracker(model) : undefined;
   const named = (value: Value) => valueName(namesFor(model, names ?? {}), value);
   const decisions = steps.map((step, i): ForcedDecision<string> | undefined => {
-    const found = tracker?.next(step, i === 0 ? forced : undefined);
+    const carrying = step.isClaimed ? { ...step, gap: 'connected' } : step;
+    const found = tracker?.next(carrying, i === 0 ? forced : undefined);
     if (found === undefined) return undefined;
     const { value, reason, required } = found;
     return {

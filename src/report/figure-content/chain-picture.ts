@@ -1,5 +1,5 @@
 import { describe } from '../../draw/model/describe.js';
-import type { Diagram } from '../../draw/model/diagram.js';
+import { withoutHidden } from '../../draw/model/diagram.js';
 import { defaultMessages, linkDiagrams } from '../../draw/model/link-diagrams.js';
 import type { DrawnOutline } from '../../draw/model/outline.js';
 import {
@@ -19,6 +19,7 @@ import {
 } from '../../draw/model/picture.js';
 import { sentBy, silencedIn } from '../../draw/model/silenced.js';
 import { defaultZoom, viewportOf } from '../../draw/model/viewport.js';
+import { cellSentence } from '../../draw/table/describe-table.js';
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
@@ -41,6 +42,7 @@ import { impossibility } from '../chain/conclusion.js';
 import { SKETCH_CAPTION } from '../chain/status.js';
 import { asksSimilarity, type Blanks, hasBlanks, withBlanks } from './blanks.js';
 import { type ChainDecisions, chainDecisions, type DecisionOptions } from './chain-decisions.js';
+import { executionClause } from './execution-clause.js';
 import { MAX_NAME_LENGTH, numberedTitle, ownName, rowNames, shortName } from './step-titles.js';
 import { withTitleValues } from './title-values.js';
 
@@ -153,7 +155,7 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
     return { ...stripOf(steps, cells, options), hasRoomToDraw: true };
   const caption = [
     excerpt.isSketch && SKETCH_CAPTION,
-    invalidLinkText(excerpt, steps, names),
+    invalidLinkText(excerpt, names),
     decided.caption,
   ]
     .filter(Boolean)
@@ -166,14 +168,15 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
     const sized = askedCells.map((cell, i) => ({ ...cell, solution: cells[i] }));
     const question = stripOf(named(asked), sized, options);
     const explained = asked.some((it) => it.decision) ? decided.caption : undefined;
-    return { ...question, ...chain, caption: explained, description: question.title };
+    return withDescription({ ...question, ...chain, caption: explained }, asked, excerpt, options);
   }
   const links = (): readonly Picture[] => {
     const conclusion = conclusionPicture(excerpt, decided, options);
     const all = linksOf(excerpt, decisions, options).map((it) => withStatus(it, excerpt));
     return [...all, ...(conclusion ? [conclusion] : [])];
   };
-  return { ...stripOf(named(steps), cells, options), ...chain, ...(isChain && { links }) };
+  const whole = { ...stripOf(named(steps), cells, options), ...chain, ...(isChain && { links }) };
+  return withDescription(whole, steps, excerpt, options);
 }
 
 function claimedRelation({ relation }: DrawnStep, excerpt: Excerpt): DrawnStep['relation'] {
@@ -194,48 +197,61 @@ function* stripCells(
   const cells: PictureCell[] = [];
   for (const [i, step] of steps.entries()) {
     const next = steps[i + 1];
-    const cell = stripCell(step, steps[i - 1], next, options);
-    cells.push(withWitnesses(cell, breaks.has(i) ? undefined : next, options));
+    cells.push(stripCell(step, steps[i - 1], next, options));
     // Repeat the execution, without its link, to start the next row.
-    if (breaks.has(i)) {
-      const again = stripCell({ ...step, relation: undefined }, undefined, next, options);
-      cells.push(withWitnesses(again, next, options));
-    }
+    if (breaks.has(i))
+      cells.push(stripCell({ ...step, relation: undefined }, undefined, next, options));
     yield i + 1;
   }
-  return cells;
+  return withWitness(cells, excerpt, options);
 }
 
-/** Marks the lines of the witnesses of a cell's two links, unless a view is highlighted. */
-function withWitnesses(
-  cell: PictureCell,
-  next: DrawnStep | undefined,
+/** Marks the witness's line in both executions of a pair, unless a view is highlighted. */
+function withWitness(
+  cells: readonly PictureCell[],
+  { model }: Excerpt,
   options: ChainPictureOptions,
-): PictureCell {
+): readonly PictureCell[] {
   const { marks, highlight, blank } = options;
-  if (marks === false || highlight !== undefined || blank || hasBlanks(options)) return cell;
-  const [left, right] = [cell.relation, next?.relation].map((it) =>
-    it?.kind === 'similar' ? it.witness : undefined,
-  );
-  const rows = cell.diagram.rows.map((row) => {
-    const isWitness = [row.process === left, row.process === right] as const;
-    return isWitness.includes(true) ? { ...row, isWitness } : row;
+  const relation = cells[1]?.relation;
+  if (marks === false || highlight !== undefined || blank || hasBlanks(options)) return cells;
+  if (cells.length > 2 || relation?.kind !== 'similar' || hasMoreWitnesses(model)) return cells;
+  return cells.map((cell, i) => {
+    const isWitness = [i === 1, i === 0] as const;
+    const rows = cell.diagram.rows.map((it) =>
+      it.process === relation.witness ? { ...it, isWitness } : it,
+    );
+    return { ...cell, diagram: { ...cell.diagram, rows } };
   });
-  return { ...cell, diagram: { ...cell.diagram, rows } };
 }
 
-/** Says which link is the first invalid one, and why. */
-function invalidLinkText(
-  excerpt: Excerpt,
+/** The signs and executions of a strip, and its argument, for readers who cannot see it. */
+function withDescription(
+  shown: Picture,
   steps: readonly DrawnStep[],
-  names: Names,
-): string | undefined {
-  const i = steps.findIndex(({ relation }) => relation?.kind === 'different');
-  if (i < 0) return undefined;
-  if (excerpt.steps[i]!.gap)
+  excerpt: Excerpt,
+  options: PictureOptions,
+): Picture {
+  const { names = DEFAULT_NAMES } = options;
+  const cells = steps.map(({ name, relation, blank }, i) => ({
+    name,
+    relation: relation && namedRelation(relation, names),
+    summary: blank ? undefined : executionClause(excerpt.steps[i]!.execution, options),
+  }));
+  const sentences = cells.map((it) => `${cellSentence(it)}.`);
+  return {
+    ...shown,
+    description: [`${shown.title}.`, ...sentences, shown.caption ?? ''].join(' ').trim(),
+  };
+}
+
+/** Says which link of a chain is the first invalid one, and why. */
+export function invalidLinkText(excerpt: Excerpt, names: Names): string | undefined {
+  const index = isMereList(excerpt) ? undefined : brokenLink(excerpt);
+  if (index === undefined) return undefined;
+  if (excerpt.steps.find((it) => it.index === index)!.gap)
     return 'The first step with ≁ is false, because no chain connects its executions.';
-  const reason = whyBroken(excerpt, excerpt.steps[i]!.index, names);
-  return `The first link with ≁ is invalid, because ${reason}.`;
+  return `The first link with ≁ is invalid, because ${whyBroken(excerpt, index, names)}.`;
 }
 
 /** Why the link to the execution with this index is invalid, as a clause. */
@@ -412,6 +428,7 @@ export function linkTo(
   if (step?.gap === 'connected')
     return { relation: { kind: 'connected', witness: undefined }, differ: [] };
   const witness = step?.witness ?? result.witnesses[0];
+  if (step?.isClaimed) return { relation: { kind: 'similar', witness }, differ: [] };
   const isSimilar = witness !== undefined && result.witnesses.includes(witness);
   const differ = result.standings
     .filter((it) => it.faulty === undefined && !it.witness)
@@ -455,13 +472,16 @@ export function linkPicture(
   });
   const silenced = options.messages === 'silenced' && diagrams.flatMap(silencedIn);
   const [first, second] = diagrams.map((it) =>
-    applyOptions(silenced ? sentBy(it, silenced) : it, options),
+    withoutHidden(silenced ? sentBy(it, silenced) : it, options),
   );
   const { sign, witness } = symbolOf(namedRelation(relation, names));
   const title = `${titles[0]} ${sign}${witness} ${titles[1]}`;
   const sentences = [
     ...changeSentences(reason, names),
-    ...(relation.kind === 'similar' ? propagationSentences(reason, names) : []),
+    // Without marks the link may be wrong, and who notices the change would give that away.
+    ...(relation.kind === 'similar' && options.marks !== false
+      ? propagationSentences(reason, names)
+      : []),
     witnessSentence(comparison, relation, names),
   ];
   const caption = `${title}: ${sentences.join(' ')}`;
@@ -492,18 +512,6 @@ function description(execution: Execution, { n, rounds }: Model, names: Names): 
   return n > MAX_DESCRIBED
     ? `${executionSummary(execution, names)}.`
     : describe(unfold(execution, rounds), { names });
-}
-
-function applyOptions(diagram: Diagram, { labels = true, values, lost }: PictureOptions): Diagram {
-  return {
-    ...diagram,
-    labels,
-    rows:
-      values === false
-        ? diagram.rows.map((row) => ({ ...row, value: undefined, changed: false }))
-        : diagram.rows,
-    arrows: diagram.arrows.filter(({ fate }) => lost !== 'hide' || fate === 'received'),
-  };
 }
 
 /** A derivation as the outline of its lemmas. */

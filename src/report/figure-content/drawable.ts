@@ -7,10 +7,6 @@ import { layOutPicture, type SheetOptions } from '../../draw/layout/lay-out-pict
 import { overview } from '../../draw/layout/overview.js';
 import { type Ring, ringFigure, ringSlides } from '../../draw/layout/ring.js';
 import { outlineSlides, pictureSlides } from '../../draw/layout/slides.js';
-import { levelSlides } from '../../draw/levels/level-slides.js';
-import { levelsFigure } from '../../draw/levels/levels-figure.js';
-import { levelsMermaid, levelsText } from '../../draw/levels/levels-text.js';
-import type { ProofLevels } from '../../draw/levels/proof-levels.js';
 import type { DrawnOutline } from '../../draw/model/outline.js';
 import type { Picture } from '../../draw/model/picture.js';
 import { withCaption } from '../../draw/model/picture.js';
@@ -22,9 +18,15 @@ import { text, textOutline, textRing } from '../../draw/render/text.js';
 import { slotFigure, slotFrames } from '../../draw/slots/slot-figure.js';
 import type { SlotTables } from '../../draw/slots/slot-tables.js';
 import { slotText } from '../../draw/slots/slot-text.js';
-import { type ChainTable, withTableCaption } from '../../draw/table/chain-table.js';
-import { tableFigure } from '../../draw/table/table-figure.js';
-import { chainTableText } from '../../draw/table/table-text.js';
+import {
+  type ChainTable,
+  type ProofTable,
+  withTableCaption,
+} from '../../draw/table/chain-table.js';
+import { proofFigure, tableFigure } from '../../draw/table/table-figure.js';
+import { tableMermaid } from '../../draw/table/table-mermaid.js';
+import { tableSlides } from '../../draw/table/table-slides.js';
+import { tableText } from '../../draw/table/table-text.js';
 import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
 import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
@@ -39,7 +41,7 @@ export type Drawable =
   | ConfigurationTree
   | DrawnGraph
   | PhaseDiagram
-  | ProofLevels;
+  | ProofTable;
 
 /** The options that only some kinds support. Any figure takes a title, caption, size and theme. */
 export const KIND_OPTIONS = [
@@ -90,6 +92,16 @@ const NAMES = [...PROCESS_NAMES, '--value-names'] as const;
 /** A table this much wider than a slide still has 8-point text once it is scaled to fit. */
 const SLOTS_WIDTH_FACTOR = 1.1;
 
+const PROOF_TABLE: Omit<FigureKind<ProofTable>, 'noun'> = {
+  options: KIND_OPTIONS.filter((it) => it !== '--blank'),
+  // The note on undrawn messages belongs to the legend here, which a caption does not replace.
+  withoutCaption: (it) => withTableCaption(it, ''),
+  text: tableText,
+  mermaid: tableMermaid,
+  figure: (it, { width, legendWords }) => proofFigure(it, { width, legend: legendWords }),
+  slides: (it, room, { legend }) => tableSlides(it, room, legend),
+};
+
 export const FIGURE_KINDS: {
   readonly [Drawn in Drawable as Drawn['kind']]: FigureKind<Drawn>;
 } = {
@@ -111,10 +123,10 @@ export const FIGURE_KINDS: {
     options: KIND_OPTIONS,
     withoutCaption: (it) => withTableCaption(it, false),
     withCaption: withTableCaption,
-    text: chainTableText,
-    mermaid: (it) => mermaid(it.strip),
+    text: tableText,
+    mermaid: (it) => mermaid(it.strip()),
     figure: (it, { width, legendWords }) => tableFigure(it, { width, legend: legendWords }),
-    slides: (it, room, { legendWords }) => pictureSlides(it.strip, room, legendWords),
+    slides: (it, room, { legendWords }) => pictureSlides(it.strip(), room, legendWords),
   },
   outline: {
     noun: 'an outline',
@@ -170,15 +182,8 @@ export const FIGURE_KINDS: {
     figure: phaseFigure,
     slides: (it, room, { legend }) => phaseSlides(it, room, legend),
   },
-  levels: {
-    noun: 'the levels of a proof',
-    options: KIND_OPTIONS.filter((it) => it !== '--blank'),
-    withoutCaption: (it) => ({ ...it, lead: undefined, definitions: [], caption: undefined }),
-    text: levelsText,
-    mermaid: levelsMermaid,
-    figure: (it, { width, legend }) => levelsFigure(it, width, legend),
-    slides: (it, room, { legend }) => levelSlides(it, room, legend),
-  },
+  levels: { ...PROOF_TABLE, noun: 'the levels of a proof' },
+  argument: { ...PROOF_TABLE, noun: 'the argument of a proof' },
 };
 
 export function kindOf(drawn: Drawable): FigureKind {

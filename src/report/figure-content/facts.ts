@@ -6,8 +6,8 @@ import type { ProofLevel } from '../../proof/levels/level.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import type { Facts } from '../answer.js';
 import { linkTo } from './chain-picture.js';
-import { shownRows, witnessOfRun } from './levels-picture.js';
 import { MAX_NAME_LENGTH } from './step-titles.js';
+import { shownRows, witnessOfRun } from './table/levels-picture.js';
 
 /* What a figure shows, whatever its layout, wording and format. */
 

@@ -20,7 +20,14 @@ import {
   LEGIBLE_TEXT,
 } from './fit.js';
 import { characterNotes, shrinkNote, shrinkWarning } from './tex-notes.js';
-import { type PictureWidth, pixels, shareOf, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
+import {
+  A4_TEXT_HEIGHT,
+  type PictureWidth,
+  pixels,
+  shareOf,
+  TEXT_COLUMN,
+  TEXT_HEIGHT,
+} from './width.js';
 
 /** The formats of every command that draws. */
 export const FIGURE_FORMATS = ['svg', 'tikz', 'beamer', 'png', 'pdf'] as const;
@@ -161,13 +168,19 @@ function renderFigure(layOut: LayOut, rendering: Rendering): string {
 function pagedTikz(
   { figure, rows, scale, textSize }: FittedFigure,
   height: number,
-  { width, standalone, theme, note }: Rendering,
+  { width, height: ownHeight, standalone, theme, note }: Rendering,
 ): string {
   const within = width?.kind === 'tex' ? width.length : undefined;
   const options = { scale, standalone, within, theme };
   const parts = unbrokenParts(rows, height);
-  const pages = pagesOf(parts, height);
-  if (pages.length === 1) return tikz(figure, options);
+  const a4 = Math.max(height, ownHeight === undefined ? A4_TEXT_HEIGHT / UNIT / scale : 0);
+  const pages = pagesOf(parts, figure.height <= a4 ? a4 : height);
+  if (pages.length === 1 && (standalone || figure.height <= height + 1e-6))
+    return tikz(figure, options);
+  if (pages.length === 1) {
+    note?.('this figure fills an A4 page; on letter paper, put it outside a figure environment');
+    return tikzColumn(parts, options);
+  }
   const shrink = isAtLeast(textSize, LEGIBLE_TEXT)
     ? '; a lower --scale gives smaller text instead'
     : '';

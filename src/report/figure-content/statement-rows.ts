@@ -17,7 +17,6 @@ import { linkReason } from '../../similarity/link/link-reason.js';
 import type { Position } from '../../support/input/diagnostic.js';
 import { list } from '../../support/text/list.js';
 import { type Names, processName } from '../../support/text/names.js';
-import type { LevelStep } from './levels-picture.js';
 import { briefChanges, isStaleLabel } from './step-titles.js';
 
 /* Shows each statement of a file as a row of executions, in `draw --levels` and in the explorer. */
@@ -81,6 +80,19 @@ export function renumberingText(first: number, names: Names): string | undefined
     : `The statements count from p${first}, which the diagrams call ${firstName}.`;
 }
 
+/** An execution in a row. Without a witness, a ≈ leads to it. */
+export interface LevelStep {
+  readonly execution: Execution;
+  readonly name: string | undefined;
+  readonly witness?: number | undefined;
+  /** Whether the author has named that witness. */
+  readonly hasOwnWitness?: boolean;
+  /** What the step changes. */
+  readonly step?: string | undefined;
+  /** Whether the step is a ≈ for which the author states no links. */
+  readonly isGap?: boolean;
+}
+
 /** @param first the number of the first process in the file */
 export function exampleRow(
   example: StatementExample,
@@ -104,7 +116,7 @@ export function exampleRow(
       name,
       witness: step.witness ?? witnesses[0],
       step: relation === 'gap' ? 'gap' : stepText(model, [before, execution], isLink, names),
-      isMarked: isLink,
+      hasOwnWitness: step.witness !== undefined,
       isGap: relation === 'gap',
     };
   });

@@ -1,9 +1,11 @@
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { textbookNameIn } from '../../model/notation/parse.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import type { KeptStep } from '../../proof/check/kept-steps.js';
+import { textbookDefinitions } from '../../proof/levels/textbook-names.js';
 import type { Excerpt, NumberedStep } from '../../similarity/chain/excerpt.js';
 import { compare } from '../../similarity/link/comparison.js';
 import { type LinkChange, type LinkReason, linkReason } from '../../similarity/link/link-reason.js';
@@ -40,10 +42,37 @@ export function shortName(step: NumberedStep): string | undefined {
   return ownName(step) ?? textbookNameOf(step.execution);
 }
 
-/** The names in a row. Textbook names are added only if that leaves no execution unnamed. */
-export function rowNames({ steps }: Excerpt): readonly (string | undefined)[] {
-  const all = steps.map(shortName);
-  return all.includes(undefined) ? steps.map(ownName) : all;
+/** What decides the meaning of α and β in a figure. */
+export type NameScope = Pick<Excerpt, 'model' | 'definitions'>;
+
+/** An execution's textbook name, unless the author has given α or β another meaning. */
+export function textbookTitle(
+  { definitions }: NameScope,
+  execution: Execution,
+): string | undefined {
+  const isRedefined = ['α', 'β'].some((letter) => definitions?.namesWith(letter)[0]);
+  return isRedefined ? undefined : textbookNameOf(execution);
+}
+
+/** Defines the textbook's names among these titles. */
+export function nameDefinitions(
+  scope: NameScope,
+  steps: readonly {
+    readonly execution: Execution;
+    readonly name: string | undefined;
+    readonly askedName?: string | undefined;
+  }[],
+  names: Names,
+): readonly string[] {
+  const titles = steps.flatMap(({ execution, name, askedName = name }) =>
+    askedName && askedName === textbookTitle(scope, execution) ? askedName : [],
+  );
+  return textbookDefinitions(titles.join(' '), scope.model, names);
+}
+
+/** The names in a row: each execution's own, or else the textbook's. */
+export function rowNames(excerpt: Excerpt): readonly (string | undefined)[] {
+  return excerpt.steps.map((it) => ownName(it) ?? textbookTitle(excerpt, it.execution));
 }
 
 /**
@@ -141,7 +170,7 @@ function briefChange(change: LinkChange, model: Model, names: Names): string {
       return `${name} has input ${valueName(names, change.after)}`;
     case 'fault':
       if (!change.isFaulty) return `${name} is correct`;
-      return failures === 'crash' ? `${name} crashes after sending` : `${name} is faulty`;
+      return failures === 'crash' ? `${name} crashes` : `${name} is faulty`;
     case 'crash':
       return change.after
         ? `${name} crashes in round ${change.after.round}`

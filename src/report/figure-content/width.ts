@@ -42,3 +42,5 @@ export function pixels(points: number): number {
 
 /** The text area of LaTeX's `article` class, in points. The height is for letter paper. */
 export const [TEXT_COLUMN, TEXT_HEIGHT] = [345, 550];
+
+export const A4_TEXT_HEIGHT = 598;

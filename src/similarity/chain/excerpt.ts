@@ -33,6 +33,8 @@ export interface NumberedStep extends Step {
   readonly isNotation?: boolean | undefined;
   /** Whether the author wrote `name`, which is then not a path through the lemmas. */
   readonly isLabel?: boolean | undefined;
+  /** Set if a figure is to show the link that leads here as valid, although it is not. */
+  readonly isClaimed?: boolean | undefined;
   /** Set if a gap of a sketch leads here: whether a chain connects its two executions. */
   readonly gap?: 'connected' | 'separate' | undefined;
 }

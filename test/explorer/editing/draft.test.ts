@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { afterTap, readDraft } from '../../../src/explorer/editing/draft.js';
-import { tappableBoard, withStep } from '../../../src/explorer/editing/step-board.js';
+import { promptFor, tappableBoard, withStep } from '../../../src/explorer/editing/step-board.js';
 import { FAILURES } from '../../../src/model/failures/failure-kinds.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 
@@ -40,3 +40,15 @@ test.each(['α^0 ~ … ~ α^1\n~p0 100 p1@1-p2 = α_1^1', 'α^i ≈ α^{i+1}', '
       expect(() => readDraft(text.slice(0, end), {})).not.toThrow();
   },
 );
+
+test.each([
+  ['00\n~p1 10\n~p0 11', '0', 'contradiction'],
+  ['00\n~p0 10\n~p0 11', '1', 'missing or invalid'],
+])('at the goal of %j, the board shows the decision %s', (chain, value, words) => {
+  const draft = readDraft(`sameview/chain 1\nn=2 f=0\n${chain}`, {})!;
+  const [, before, goal] = draft.steps;
+  const { decisions, wrong } = tappableBoard(draft, goal!, undefined);
+  expect(decisions).toEqual([value, value]);
+  expect(wrong?.demanded).toBe(value === '0' ? '1' : undefined);
+  expect(promptFor(draft, goal!, before!.execution).words).toContain(words);
+});

@@ -5,6 +5,7 @@ import { movesOf } from '../../../src/explorer/tour/moves.js';
 import type { TourStop } from '../../../src/explorer/tour/stop.js';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../../src/kernel/index.js';
+import { textbookCrashes } from '../../../src/proof/levels/failures-used.js';
 import type { ProofLevel } from '../../../src/proof/levels/level.js';
 import { levelAction, levelPlan } from '../../../src/proof/levels/level-words.js';
 import { DEFAULT_NAMES } from '../../../src/support/text/names.js';
@@ -263,7 +264,7 @@ test.each(SIZES.filter(([, f]) => f < 4))(
     const moves = movesOf(subject, whole, DEFAULT_NAMES)!;
     const tour = stopsOf(subject);
     const open = (level: ProofLevel): void => {
-      expect(moves.crashesIn(level)).toBe(mostCrashes(level));
+      expect(textbookCrashes(level)).toBe(mostCrashes(level));
       if (level.isLink) return;
       const { basis, words } = moves.row(level.parent!).sign(level.index);
       const { title, text, result } = moves.wordsOf(level)!;

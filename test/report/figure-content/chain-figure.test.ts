@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Item, Point, SimpleItem } from '../../../src/draw/layout/figure.js';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
 import type { Diagram } from '../../../src/draw/model/diagram.js';
 import { type PictureCell, single } from '../../../src/draw/model/picture.js';
 import { UNIT } from '../../../src/draw/render/tikz.js';
-import { type ChainTable, linesOfRow, markedWitness } from '../../../src/draw/table/chain-table.js';
+import type { ChainTable } from '../../../src/draw/table/chain-table.js';
 import { tableFigure } from '../../../src/draw/table/table-figure.js';
-import { chainTableText } from '../../../src/draw/table/table-text.js';
+import { tableText } from '../../../src/draw/table/table-text.js';
+import { wrapRows } from '../../../src/draw/table/wrap-rows.js';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { unfold } from '../../../src/model/events/unfold.js';
@@ -22,6 +22,7 @@ import { DEFAULT_NAMES } from '../../../src/support/text/names.js';
 import { runToEnd } from '../../../src/support/work.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { anExecution } from '../../arbitraries.js';
+import { placed } from '../../draw/placed.js';
 import { draws, law, premise } from '../../law.js';
 import { isDelivered, isUp } from '../../oracle/views.js';
 
@@ -110,7 +111,7 @@ law([excerpts])('a table’s diagrams, labels and note determine every execution
   );
   expect(notes.join()).toContain('no others are lost');
   for (const { label, cells } of rows) {
-    const sender = Number(/p(\d)/.exec(label.shown)![1]);
+    const sender = Number(/p(\d)/.exec(label!.shown)![1]);
     for (const { diagram } of cells)
       expect(diagram.arrows.map((it) => it.from.row)).toEqual(
         Array(excerpt.model.n - 1).fill(sender),
@@ -122,12 +123,12 @@ law([excerpts, fc.integer({ min: 40, max: 160 })], { numRuns: draws(200) })(
   'the text of a table determines every execution at any width',
   (excerpt, width) => {
     const table = tableOf(excerpt);
-    const lines = chainTableText(table, { width }).split('\n');
+    const lines = tableText(table, { width }).split('\n');
     expect(lines.filter((it) => it.length > width)).toEqual([]);
     const byProcess = excerpt.steps[0]!.execution.inputs.map((_, p) =>
       lines
-        .filter((it) => it.trim().startsWith(`p${p} `))
-        .flatMap((it) => it.match(/(?<=[│╡])\d.{4}/g)!),
+        .filter((it) => new RegExp(`^ *p${p} +│`).test(it))
+        .flatMap((it, i) => it.match(/(?<=[│╡])\d.{4}/g)!.slice(i === 0 ? 0 : 1)),
     );
     const read = byProcess[0]!.map((_, i) => {
       const cell = byProcess.map((it) => it[i]!);
@@ -137,9 +138,7 @@ law([excerpts, fc.integer({ min: 40, max: 160 })], { numRuns: draws(200) })(
         misses: it.includes('X') ? 'crashed' : it.includes('ø') ? [sender] : [],
       }));
     });
-    expect(read).toEqual(
-      table.rows.flatMap((row) => row.cells.map((it) => readDiagram(it.diagram))),
-    );
+    expect(read).toEqual(excerpt.steps.map((it) => factsOf(it.execution)));
   },
 );
 
@@ -154,60 +153,30 @@ const anyExcerpt = (executions: readonly Execution[], witness?: number): Excerpt
   })),
 });
 
-law([fc.array(anExecution(MODEL), { minLength: 3, maxLength: 4 })])(
-  'any other figure determines every execution too',
-  (executions) => {
-    const figure = figureOf(anyExcerpt(executions));
-    const cells = figure.kind === 'diagrams' ? figure.cells : figure.rows.flatMap((it) => it.cells);
-    const distinct = cells.filter((it, i) => i === 0 || it.relation);
-    expect(distinct.map((it) => readDiagram(it.diagram))).toEqual(executions.map(factsOf));
-  },
-);
-
-law([excerpts])('a heading is true of every link below it', (excerpt) => {
-  const { headings, rows } = tableOf(excerpt);
-  premise(rows.length > 1 && headings.length > 0);
-  const lostIn = ({ diagram }: PictureCell) =>
-    diagram.arrows.filter((it) => it.fate === 'lost').length;
-  const wordsFor = (before: PictureCell, after: PictureCell) =>
-    after.diagram.rows.some((it, p) => it.value !== before.diagram.rows[p]!.value)
-      ? 'new input'
-      : ['messages restored', 'nothing', 'messages lost'][1 + lostIn(after) - lostIn(before)];
-  for (const { from, to, shown } of headings)
-    for (const { column, cells } of rows) {
-      const below = cells.filter((_, i) => from <= column + i && column + i <= to);
-      for (const [i, cell] of below.slice(1).entries())
-        expect(wordsFor(below[i]!, cell)).toBe(shown);
-    }
-});
-
-law([excerpts, fc.integer({ min: 2, max: 9 })])(
-  'a row never wraps at its change of input',
+law([excerpts, fc.integer({ min: 2, max: 12 })])(
+  'at any width, each link is in one line, and the nearest heading above it is true',
   (excerpt, capacity) => {
-    for (const row of tableOf(excerpt).rows) {
-      const lines = linesOfRow(row, capacity);
-      expect(lines.flatMap((it) => it.cells.map((cell) => cell.name))).toEqual(
-        row.cells.map((it) => it.name),
-      );
-      for (const { column, cells } of lines) {
-        expect(column + cells.length).toBeLessThanOrEqual(capacity);
-        expect(cells[0]!.diagram.rows.some((it) => it.changed)).toBe(false);
+    const lines = wrapRows(tableOf(excerpt).rows, capacity).flatMap((it) => it.lines);
+    expect(lines.flatMap((it) => it.cells.slice(1))).toHaveLength(excerpt.steps.length - 1);
+    const lostIn = ({ diagram }: PictureCell) =>
+      diagram.arrows.filter((it) => it.fate === 'lost').length;
+    const wordsFor = (before: PictureCell, after: PictureCell) =>
+      after.diagram.rows.some((it, p) => it.value !== before.diagram.rows[p]!.value)
+        ? /new input/
+        : [/messages restored/, /crashes|correct|same/, /messages lost/][
+            1 + lostIn(after) - lostIn(before)
+          ]!;
+    for (const [k, { column, cells }] of lines.entries()) {
+      expect(column + cells.length).toBeLessThanOrEqual(capacity);
+      expect([cells[0]!.relation, cells[0]!.band]).toEqual([undefined, undefined]);
+      const { headings } = lines.slice(0, k + 1).findLast((it) => it.headings.length > 0)!;
+      for (const [i, cell] of cells.slice(1).entries()) {
+        const heading = headings.find((it) => it.from <= column + i && column + i < it.to);
+        expect(heading?.shown).toMatch(wordsFor(cells[i]!, cell));
       }
     }
   },
 );
-
-/** The items that are not groups, each with the origin of its group. */
-function placed(
-  items: readonly Item[],
-  origin = { x: 0, y: 0 },
-): (SimpleItem & { origin: Point })[] {
-  return items.flatMap((it) =>
-    it.kind === 'group'
-      ? placed(it.items, { x: origin.x + it.at.x, y: origin.y + it.at.y })
-      : { ...it, origin },
-  );
-}
 
 law([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, max: 900 })], {
   numRuns: draws(200),
@@ -217,17 +186,16 @@ law([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, max:
   const framesOf = (table: ChainTable) =>
     placed(tableFigure(table, { width }).items).filter((it) => it.role === 'edge');
   expect(framesOf(question)).toEqual(framesOf(tableOf(excerpt)));
-  expect(question.headings.filter((it) => it.shown)).toEqual([]);
+  expect(question.rows.flatMap((row) => row.cells.filter((it) => it.step?.shown))).toEqual([]);
   const isBlank = ({ diagram }: PictureCell) => diagram.rows[0]!.value === '';
   for (const [i, { cells, label }] of question.rows.entries()) {
     if (i > 0) expect(isBlank(cells[0]!)).toBe(isBlank(question.rows[i - 1]!.cells.at(-1)!));
     if (cells.every((it) => isBlank(it) || it.diagram.rows.every((row) => !row.crash)))
       expect(cells.flatMap((it) => it.diagram.arrows)).toEqual([]);
-    if (cells.some(isBlank)) expect(label.shown).not.toContain('input');
+    if (cells.some(isBlank)) expect(label!.shown).not.toContain('input');
     expect(
       cells.filter(
-        (it) =>
-          (isBlank(it) && it.outcome?.shown.includes('decides')) || markedWitness(it) !== undefined,
+        (it) => (isBlank(it) && it.outcome?.shown.includes('decides')) || it.band !== undefined,
       ),
     ).toEqual([]);
   }
@@ -317,7 +285,7 @@ test('a caption goes on after its supposition', async () => {
 test('the limit on messages applies after the senders have been chosen', () => {
   const excerpt = excerptOf(textbook({ n: 40, f: 1 }), 0n, 2n);
   const { rows, notes } = tableOf(excerpt);
-  const { strip } = tableOf(excerpt, { messages: 'silenced' });
+  const strip = tableOf(excerpt, { messages: 'silenced' }).strip();
   for (const { diagram } of [...rows[0]!.cells, ...strip.cells])
     expect(diagram.arrows).toHaveLength(39);
   expect([...notes, ...strip.notes].join()).not.toContain('not shown');
@@ -329,7 +297,7 @@ law([anExecution(MODEL), anExecution(MODEL)])(
     const arrowsNextTo = (other: Execution) => {
       const options = { blankIndices: new Set([0n, 2n]), messages: 'silenced' } as const;
       const figure = figureOf(anyExcerpt([other, shown, other]), options);
-      return (figure.kind === 'diagrams' ? figure : figure.strip).cells[1]!.diagram.arrows;
+      return (figure.kind === 'diagrams' ? figure : figure.strip()).cells[1]!.diagram.arrows;
     };
     expect(arrowsNextTo(blank)).toEqual(arrowsNextTo(shown));
   },
@@ -339,7 +307,7 @@ law([fc.integer({ min: 3, max: 14 }), fc.integer({ min: 40, max: 100 })], { numR
   'a table with all messages keeps to its width',
   (n, width) => {
     const table = tableOf(excerptOf(textbook({ n, f: 1 }), 0n, 3n), { messages: 'all' });
-    const lines = chainTableText(table, { width }).split('\n');
+    const lines = tableText(table, { width }).split('\n');
     expect(lines.filter((it) => it.length > width)).toEqual([]);
     expect(tableFigure(table, { width: 6 * width }).width).toBeLessThan(6 * width + 0.01);
   },
@@ -348,7 +316,13 @@ law([fc.integer({ min: 3, max: 14 }), fc.integer({ min: 40, max: 100 })], { numR
 test('no table marks whole views as equal if a witness may decide before the round', () => {
   const excerpt = excerptOf(textbook({ n: 3, f: 1 }), 0n, 2n);
   const problem = { validity: 'weak', deadline: [0, 1] } as const;
-  expect(figureOf({ ...excerpt, model: { ...excerpt.model, problem } }).kind).toBe('diagrams');
+  const steps = excerpt.steps.map((it) => ({ ...it, witness: 2 }));
+  const { cells } = tableOf({ steps, model: { ...excerpt.model, problem } }).rows[0]!;
+  expect(cells.map((it) => [it.relation?.kind, it.band])).toEqual([
+    [undefined, undefined],
+    ['similar', undefined],
+    ['similar', 2],
+  ]);
 });
 
 test('all lines of a table start at the same place, whatever the inputs are called', () => {

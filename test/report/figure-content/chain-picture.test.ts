@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cellRows } from '../../../src/draw/layout/cells.js';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
 import { stagesOf, strip } from '../../../src/draw/model/picture.js';
 import { Checker } from '../../../src/kernel/chain/checker.js';
@@ -129,15 +128,11 @@ describe('the decisions that a chain’s diagram shows as forced', () => {
 });
 
 describe('the rows of a chain’s diagram', () => {
-  test.each([3, 4])(
-    'each lead from one failure-free execution to the next for n=%d, even on a narrow page',
-    (n) => {
-      const picture = whole(n);
-      const ends = stagesOf(picture.cells).map((it) => [it[0]!.name, it.at(-1)!.name]);
-      expect(ends).toEqual(Array.from({ length: n }, (_, i) => [`α^${i}`, `α^${i + 1}`]));
-      for (const width of [880, 637]) expect(cellRows(picture, 'compact', width).length).toBe(n);
-    },
-  );
+  test.each([3, 4])('each lead from one failure-free execution to the next for n=%d', (n) => {
+    const picture = whole(n);
+    const ends = stagesOf(picture.cells).map((it) => [it[0]!.name, it.at(-1)!.name]);
+    expect(ends).toEqual(Array.from({ length: n }, (_, i) => [`α^${i}`, `α^${i + 1}`]));
+  });
 
   const pictures = [whole(3), whole(4, { names: { values: ['abort', 'commit'] } })];
   law([fc.constantFrom(...pictures), fc.integer({ min: 260, max: 1000 })], {

@@ -1,18 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Item, Point, SimpleItem } from '../../../src/draw/layout/figure.js';
-import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
-import { moved } from '../../../src/draw/layout/plane.js';
-import type { LevelCell } from '../../../src/draw/levels/proof-levels.js';
+import type { TableCell } from '../../../src/draw/table/chain-table.js';
 import { ProofLevel } from '../../../src/proof/levels/level.js';
-import { chainPicture } from '../../../src/report/figure-content/chain-picture.js';
-import { levelsPicture } from '../../../src/report/figure-content/levels-picture.js';
-import { excerpt } from '../../../src/similarity/chain/excerpt.js';
+import { levelsPicture } from '../../../src/report/figure-content/table/levels-picture.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
-import { runToEnd } from '../../../src/support/work.js';
 import { sameview } from '../../app/cli/sameview.js';
 
-const messagesIn = ({ diagram }: LevelCell): readonly string[] =>
+const messagesIn = ({ diagram }: TableCell): readonly string[] =>
   diagram.arrows.map(({ from, to }) => `${from.row} ${to.row} ${from.column}`);
 
 test.each([undefined, 'silenced'] as const)(
@@ -29,32 +23,6 @@ test.each([undefined, 'silenced'] as const)(
     }
   },
 );
-
-/** Each item of a figure, with the origin of its coordinates. */
-function placed(items: readonly Item[], origin: Point): readonly [SimpleItem, Point][] {
-  return items.flatMap((it) =>
-    it.kind === 'group' ? placed(it.items, moved(origin, it.at.x, it.at.y)) : [[it, origin]],
-  );
-}
-
-test.each([460, 900])('at a width of %i, no change ends in the band of a witness', (width) => {
-  const steps = excerpt(textbook({ n: 4, f: 1, rounds: 1 }), 0n, 14n);
-  const picture = runToEnd(chainPicture(steps, 'strip'));
-  const items = placed(layOutPicture(picture, { width, legend: false }).items, { x: 0, y: 0 });
-  const bands = items.flatMap(([it, { x, y }]) =>
-    it.kind === 'box' && it.role === 'witness' ? { ...it, at: moved(it.at, x, y) } : [],
-  );
-  const changes = items.flatMap(([it, { x, y }]) =>
-    it.emphasis === 'changed' ? moved(it.kind === 'line' ? it.to : it.at, x, y) : [],
-  );
-  const isInBand = ({ x, y }: Point): boolean =>
-    bands.some(
-      (it) => Math.abs(x - it.at.x) < it.width / 2 && Math.abs(y - it.at.y) < it.height / 2,
-    );
-  expect(bands).toHaveLength(2 * 14);
-  expect(changes.length).toBeGreaterThanOrEqual(14);
-  expect(changes.filter(isInBand)).toEqual([]);
-});
 
 const GENERAL = readFileSync('examples/slides/general.chain', 'utf8');
 

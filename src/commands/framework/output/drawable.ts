@@ -29,23 +29,32 @@ export function assertDrawable(
 }
 
 /** Throws CommandError if this many executions do not fit in one diagram. */
-export function assertChainDrawable({ n, rounds }: Model, executions: number): void {
-  const messages = n * (n - 1) * rounds;
-  const fitting = Math.min(MAX_EXECUTIONS, Math.floor(MAX_CHAIN_MESSAGES / messages));
-  const hint = fitting > 0 ? fewerExecutions(fitting) : 'use fewer processes or rounds';
+export function assertChainDrawable(model: Model, executions: number): void {
+  const part = fewerExecutionsOption(model);
+  const hint = part ? fewerExecutions(part) : 'use fewer processes or rounds';
   if (executions > MAX_EXECUTIONS) throw tooManyExecutions(hint);
-  assertAtMost(MAX_CHAIN_MESSAGES, executions * messages, 'message', hint);
+  assertAtMost(MAX_CHAIN_MESSAGES, executions * messagesIn(model), 'message', hint);
+}
+
+function messagesIn({ n, rounds }: Model): number {
+  return n * (n - 1) * rounds;
 }
 
 /** A hint suggests a part that is quick to draw, and not the largest one that is allowed. */
 const SUGGESTED_EXECUTIONS = 8;
 
-function fewerExecutions(fitting: number): string {
-  const part = fitting > 1 ? `--strip 0..${Math.min(fitting, SUGGESTED_EXECUTIONS) - 1}` : '--at 0';
+/** An option that selects a part of a long chain. Undefined if not even one execution fits. */
+export function fewerExecutionsOption(model: Model): string | undefined {
+  const fitting = Math.floor(MAX_CHAIN_MESSAGES / messagesIn(model));
+  if (fitting === 0) return undefined;
+  return fitting > 1 ? `--strip 0..${Math.min(fitting, SUGGESTED_EXECUTIONS) - 1}` : '--at 0';
+}
+
+function fewerExecutions(part = `--strip 0..${SUGGESTED_EXECUTIONS - 1}`): string {
   return `name fewer executions, or select part of a chain, such as ${part}`;
 }
 
-export function tooManyExecutions(hint = fewerExecutions(MAX_EXECUTIONS)): CommandError {
+export function tooManyExecutions(hint = fewerExecutions()): CommandError {
   return tooLarge(`cannot draw more than ${MAX_EXECUTIONS} executions`, hint);
 }
 

@@ -1,6 +1,7 @@
 import { linkCount } from '../../../draw/model/outline.js';
 import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../../model/failures/omissions.js';
+import { textbookCrashes } from '../../../proof/levels/failures-used.js';
 import type { ProofLevel } from '../../../proof/levels/level.js';
 import { processNames } from '../../../support/text/list.js';
 import { processName } from '../../../support/text/names.js';
@@ -99,11 +100,15 @@ export class ProofMap {
   /** `offset` is the number of levels by which the row lies below the current one. */
   #row(level: ProofLevel, offset: number): HTMLElement {
     const { names, subject, moves, go } = this.page;
-    const own = statusOf(level, subject);
-    const status = level.parent && statusOf(level.parent, subject) === own ? undefined : own;
+    const statusText = (it: ProofLevel): string | undefined => {
+      const found = statusOf(it, subject);
+      return found === 'invalid' && !it.isLink ? `(link ${it.to} is invalid)` : found;
+    };
+    const own = statusText(level);
+    const status = level.parent && statusText(level.parent) === own ? undefined : own;
     const content = [
       h('span', {}, label(titleOf(level, names)), status && h('small', {}, ` ${status}`)),
-      moves ? this.#tokens(moves.crashesIn(level)) : this.#tokensOf(faultyAtOnce(level)),
+      moves ? this.#tokens(textbookCrashes(level)) : this.#tokensOf(faultyAtOnce(level)),
     ];
     const [from, to] = level.parent ? litSpan(level.parent) : [0, 1];
     return h(

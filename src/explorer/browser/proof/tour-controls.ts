@@ -1,3 +1,4 @@
+import { textbookCrashes } from '../../../proof/levels/failures-used.js';
 import { failureCount } from '../../../proof/levels/level-words.js';
 import { count } from '../../../support/text/count.js';
 import { nearestStop } from '../../tour/find-stop.js';
@@ -32,7 +33,7 @@ export class TourControls {
     set(this.#back, 'aria-disabled', String(stop === 0));
     set(this.#next, 'aria-disabled', String(near === tour.length - 1));
     fill(this.#place, `${stop === undefined ? 'near ' : ''}${near + 1} of ${tour.length}`);
-    const crashes = this.page.moves?.crashesIn(level);
+    const crashes = this.page.moves && textbookCrashes(level);
     const failures = crashes ? count(crashes, 'crash', 'crashes') : failureCount(level.last);
     const cost = [`depth ${level.path.length}`, h('br', {}), failures];
     fill(this.#cost, stop !== undefined && tour.some((it) => it.entry) ? undefined : cost);

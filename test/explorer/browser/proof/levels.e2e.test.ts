@@ -116,6 +116,7 @@ test('a part with an invalid link claims nothing', async () => {
   });
   await visit.press('t');
   expect(await visit.text('.gist')).toContain('link 2 is invalid');
+  expect(await visit.text('.map li:first-child small')).toContain('link 2 is invalid');
   expect(await visit.text('main')).not.toContain('contradiction');
 });
 

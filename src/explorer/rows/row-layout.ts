@@ -1,16 +1,16 @@
-import { space, stack, textBlock } from '../layout/arrange.js';
-import { decisionBlock, relationBlock, slotWidth } from '../layout/cells.js';
-import type { Block, Item, Point, TextItem, TextRole } from '../layout/figure.js';
-import { Geometry } from '../layout/geometry.js';
-import { box, group, text } from '../layout/items.js';
-import { layOut } from '../layout/layout.js';
-import type { Metrics, Size } from '../layout/metrics.js';
-import { withoutChanges } from '../layout/slides.js';
-import { lines, measure, packed } from '../model/label.js';
-import { splitLabel } from '../model/label-parts.js';
-import type { LevelCell } from './proof-levels.js';
+import { space, stack, textBlock } from '../../draw/layout/arrange.js';
+import { decisionBlock, relationBlock, slotWidth } from '../../draw/layout/cells.js';
+import type { Block, Item, Point, TextItem, TextRole } from '../../draw/layout/figure.js';
+import { Geometry } from '../../draw/layout/geometry.js';
+import { box, group, text } from '../../draw/layout/items.js';
+import { layOut } from '../../draw/layout/layout.js';
+import type { Metrics, Size } from '../../draw/layout/metrics.js';
+import { withoutChanges } from '../../draw/layout/slides.js';
+import { lines, measure, packed } from '../../draw/model/label.js';
+import { splitLabel } from '../../draw/model/label-parts.js';
+import type { LevelCell } from './row-cells.js';
 
-/* Lays out a ≈ as its row of executions, for figures, slides and the explorer. */
+/* Lays out a ≈ as its row of executions, with room for the buttons that open its parts. */
 
 /** The sizes of a level. No text is smaller than `metrics.small`. */
 export interface LevelStyle {
@@ -25,14 +25,13 @@ export interface LevelStyle {
   readonly button?: number;
 }
 
-/** A row's diagrams. `opened` has the left and right edges of the two around the opened ≈. */
+/** A row's diagrams. */
 export interface Executions extends Block {
-  readonly opened: readonly [number, number] | undefined;
   /** The centre of the sign before each diagram but the first. */
   readonly signs: readonly Point[];
 }
 
-export const LEADING = 1.2;
+const LEADING = 1.2;
 
 /** The height of the frame around a link's symbol. */
 const LINK_HEIGHT: Readonly<Record<Size, number>> = { compact: 22, full: 32 };
@@ -97,9 +96,7 @@ function executions(cells: readonly LevelCell[], style: LevelStyle, round: numbe
   const items: Item[] = [];
   const centres: Point[] = [];
   let x = 0;
-  let previous = 0;
-  let opened: Executions['opened'];
-  for (const [i, { relation, isOpened }] of cells.entries()) {
+  for (const [i, { relation }] of cells.entries()) {
     const { body, foot, linesHeight } = columns[i]!;
     const slot = slots[i]!;
     if (relation && i > 0) {
@@ -110,36 +107,29 @@ function executions(cells: readonly LevelCell[], style: LevelStyle, round: numbe
         group(steps[i]!.items, { x: x + slot / 2, y: stepsTop }),
       );
       x += slot;
-      if (isOpened) opened = [previous, x + body.width];
     }
     const spare = body.width - foot.width;
     items.push(
       group(body.items, { x, y: bottom - body.height }),
       group(foot.items, { x: x + Math.min(spare, spare / 2), y: stepsBottom }),
     );
-    previous = x;
     x += body.width;
   }
-  if (opened) {
-    const [left, right] = opened;
-    const middle = { x: (left + right) / 2, y: bottom / 2 };
-    items.unshift(box(middle, right - left + air, bottom + air, 2, 'witness'));
-  }
   const height = stepsBottom + Math.max(...columns.map(({ foot }) => foot.height));
-  return { width: x, height, items, opened, signs: centres };
+  return { width: x, height, items, signs: centres };
 }
 
-/** A frame keeps a witness from passing for the name of a line. That of a gap is dashed. */
+/** A frame keeps a witness from passing for the name of a line. */
 function signItems(
-  { relation, isGap }: LevelCell,
+  { relation }: LevelCell,
   { signs, air }: LevelStyle,
   width: number,
   height: number,
 ): readonly Item[] {
   const middle = { x: width / 2 - 1, y: height / 2 };
-  const frame = box(middle, width - 2 * air, LINK_HEIGHT[signs], 5, isGap ? 'lost' : 'link');
+  const frame = box(middle, width - 2 * air, LINK_HEIGHT[signs], 5, 'link');
   const { items } = relationBlock(relation!, signs, width, height);
-  return relation!.kind === 'similar' || isGap ? [frame, ...items] : items;
+  return relation!.kind === 'similar' ? [frame, ...items] : items;
 }
 
 /** Wraps a step's description, but not within `in round 2` or `from round 2`. */
@@ -182,7 +172,7 @@ function nameLines({ name = '' }: LevelCell, width: number, size: number): reado
 }
 
 /** Lines of text that are anchored at x = 0. */
-export function textLines(
+function textLines(
   all: readonly string[],
   anchor: TextItem['anchor'],
   size: number,

@@ -1,0 +1,27 @@
+import { decisionPhrases } from '../model/decision.js';
+import { signOf } from '../model/picture.js';
+import { accessible, escapeMermaid } from '../render/mermaid.js';
+import { headingOf, type ProofTable, type TableCell } from './chain-table.js';
+
+/** A flowchart with one subgraph per row. The opened ≈ is a thick line. */
+export function tableMermaid({ title, rows, sketchNote }: ProofTable): string {
+  const body = rows.flatMap((row, r) => [
+    `subgraph l${r}["${escapeMermaid(headingOf(row) || ' ')}"]`,
+    'direction LR',
+    ...row.cells.map((it, i) => {
+      const node = `l${r}e${i}["${nodeLines(it).map(escapeMermaid).join('<br>')}"]`;
+      const edge = `${it.isOpened ? '===' : '---'}|"${escapeMermaid(signOf(it))}"|`;
+      return i === 0 ? node : `l${r}e${i - 1} ${edge} ${node}`;
+    }),
+    'end',
+    ...(r > 0 ? [`l${r - 1} --> l${r}`] : []),
+  ]);
+  const note = sketchNote ? [`sketch["${escapeMermaid(sketchNote)}"]`] : [];
+  return `${['flowchart TB', accessible('accTitle', title), ...note, ...body].join('\n  ')}\n`;
+}
+
+function nodeLines({ name, notation, diagram: { decision } }: TableCell): readonly string[] {
+  return [name, notation, decision && decisionPhrases(decision).join(' ')].flatMap(
+    (it) => it || [],
+  );
+}

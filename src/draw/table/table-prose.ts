@@ -1,0 +1,55 @@
+import { padded } from '../layout/arrange.js';
+import type { Block, TextRole } from '../layout/figure.js';
+import { box, text } from '../layout/items.js';
+import type { Emphasis } from '../model/diagram.js';
+import { type TableWords, tableWords } from './chain-table.js';
+import { proseLines, proseWidth } from './prose-width.js';
+import type { TableGrid } from './table-grid.js';
+
+/* The sentences around a table's cells. */
+
+interface ProseLook {
+  readonly role: TextRole;
+  readonly emphasis: Emphasis;
+  /** How much wider than usual the letters are. */
+  readonly stretch: number;
+}
+
+const LOOKS = {
+  heading: { role: 'name', emphasis: 'lit', stretch: 1.15 },
+  label: { role: 'name', emphasis: 'plain', stretch: 1 },
+  sentence: { role: 'caption', emphasis: 'plain', stretch: 1 },
+} as const satisfies Record<string, ProseLook>;
+
+/** Left-aligned text in the room that its solution needs, or nothing if there are no words. */
+export function paragraph(
+  words: TableWords | string | undefined,
+  { width, metrics, spacing }: TableGrid,
+  look: keyof typeof LOOKS = 'sentence',
+): readonly Block[] {
+  const { solution, shown } = typeof words === 'object' ? words : tableWords(words ?? '');
+  if (solution === '') return [];
+  const { role, emphasis, stretch } = LOOKS[look];
+  const font = metrics.small;
+  const leading = spacing.leading * font;
+  const whole = proseLines(solution, width, stretch * font);
+  const own = shown ? proseLines(shown, width, stretch * font) : [];
+  const block = {
+    width: Math.max(...[...whole, ...own].map((it) => proseWidth(it, stretch * font))),
+    height: Math.max(whole.length, own.length) * leading,
+    items: own.map((it, i) =>
+      text({ x: 0, y: (i + 0.5) * leading }, 'start', it, font, role, emphasis),
+    ),
+  };
+  return [block];
+}
+
+/** A contradiction in its frame. */
+export function framedParagraph(words: string | undefined, grid: TableGrid): readonly Block[] {
+  const inset = 3 * grid.zoom;
+  return paragraph(words, { ...grid, width: grid.width - 2 * inset }, 'label').map((it) => {
+    const { width, height, items } = padded(it, inset);
+    const frame = box({ x: width / 2, y: height / 2 }, width, height, 3, 'change');
+    return { width, height, items: [frame, ...items] };
+  });
+}

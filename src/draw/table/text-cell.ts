@@ -1,0 +1,88 @@
+import stringWidth from 'fast-string-width';
+import { groupBy } from '../../support/collections/groups.js';
+import { type Arrow, type Diagram, type Row, rowName } from '../model/diagram.js';
+import type { Glyphs } from '../render/glyphs.js';
+
+/* An execution as text, with one short line for each process and one lane for each sender. */
+
+/** The widths that the cells of a table share. */
+export interface CellShape {
+  readonly value: number;
+  /** The number of lanes in each round. */
+  readonly lanes: readonly number[];
+}
+
+/** Undefined if a diagram shows something for which these cells have no room. */
+export function cellShape(diagrams: readonly Diagram[], glyphs: Glyphs): CellShape | undefined {
+  const rows = diagrams.flatMap((it) => it.rows);
+  const isBrief =
+    rows.every((it) => !it.dots && it.emphasis === 'plain') &&
+    diagrams.every((it) => it.isSparse && it.marks.every(({ kind }) => kind !== 'decide'));
+  if (!isBrief) return undefined;
+  return {
+    value: rows.reduce((most, it) => Math.max(most, stringWidth(inputOf(it, glyphs))), 0),
+    lanes: diagrams[0]!.columns.map((_, column) =>
+      diagrams.reduce((most, it) => Math.max(most, lanesIn(it, column).length), 1),
+    ),
+  };
+}
+
+/** The lines of a cell, between its two borders. */
+export function textCell(diagram: Diagram, shape: CellShape, glyphs: Glyphs): readonly string[] {
+  const rounds = shape.lanes.map((width, column) => roundLines(diagram, column, width, glyphs));
+  return diagram.rows.map((row, y) => {
+    const input = inputOf(row, glyphs);
+    const mark = row.changed || row.omits?.changed ? glyphs.changed : ' ';
+    const padding = ' '.repeat(shape.value - stringWidth(input));
+    return `│${input}${mark}${padding}${rounds.map((it) => it[y]).join('')}│`;
+  });
+}
+
+/** The numbers of the rounds, each below the first lane of its round. */
+export function roundNumbers({ value, lanes }: CellShape): string {
+  return ' '.repeat(value + 2) + lanes.map((it, i) => ` ${i + 1}`.padEnd(1 + 2 * it)).join('');
+}
+
+/** The input, followed by the signs of the process's omissions. */
+function inputOf(row: Row, glyphs: Glyphs): string {
+  return glyphs.text(rowName({ ...row, name: row.value === '' ? '_' : (row.value ?? '') }));
+}
+
+/** The messages of each sender in a round, without those to processes that have crashed. */
+function lanesIn({ arrows }: Diagram, column: number): readonly (readonly Arrow[])[] {
+  const sent = arrows.filter((it) => it.from.column === column && it.fate !== 'unseen');
+  return [...groupBy(sent, (it) => it.from.row).values()];
+}
+
+/** A crash is at the end of its round, and the mark of a changed crash at the start. */
+function roundLines(
+  diagram: Diagram,
+  column: number,
+  width: number,
+  glyphs: Glyphs,
+): readonly string[] {
+  const lanes = lanesIn(diagram, column);
+  const crashes = new Map(
+    diagram.marks.filter((it) => it.kind === 'crash').map((it) => [it.at.row, it]),
+  );
+  return diagram.rows.map((_, y) => {
+    const crash = crashes.get(y);
+    if (crash && crash.at.column < column) return ' '.repeat(1 + 2 * width);
+    const events = lanes
+      .map((lane) => eventIn(lane, y, glyphs))
+      .join('')
+      .padEnd(2 * width, '─');
+    if (crash?.at.column !== column) return `─${events}`;
+    return (crash.changed ? glyphs.changed : '─') + events.slice(0, -1) + glyphs.crash;
+  });
+}
+
+/** Two characters: what happens to a sender's message at this process, and a mark. */
+function eventIn(lane: readonly Arrow[], y: number, glyphs: Glyphs): string {
+  const sender = lane[0]!.from.row;
+  const arrow = lane.find((it) => it.to.row === y);
+  if (arrow === undefined) return `${y === sender ? glyphs.send : '─'}─`;
+  const head = y > sender ? glyphs.down : glyphs.up;
+  const mark = arrow.changed ? glyphs.changed : arrow.tells ? glyphs.tells : '─';
+  return (arrow.fate === 'received' ? head : glyphs.lost) + mark;
+}

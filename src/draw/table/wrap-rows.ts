@@ -1,0 +1,104 @@
+import { withoutChanges } from '../layout/slides.js';
+import {
+  type ChainTable,
+  type ProofTable,
+  type TableCell,
+  type TableRow,
+  type TableWords,
+  tableWords,
+} from './chain-table.js';
+
+/** The cells of a row that are side by side. */
+export interface TableLine extends Pick<TableRow, 'column' | 'cells' | 'isWordless'> {
+  readonly headings: readonly TableHeading[];
+}
+
+/** What the steps between the columns `from` and `to` do. */
+interface TableHeading extends TableWords {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface WrappedRow extends TableRow {
+  readonly lines: readonly TableLine[];
+}
+
+/**
+ * Wraps each row evenly into lines of at most `capacity` cells, which must be at least 2. A line
+ * repeats the last cell of the one above, so that no link is separated from its executions.
+ */
+export function wrapRows(rows: readonly TableRow[], capacity: number): readonly WrappedRow[] {
+  let above: readonly TableHeading[] = [];
+  return rows.map((row, i) => {
+    const parts = partsOf(row, capacity);
+    const column = row.column + row.cells.length <= capacity ? row.column : 0;
+    const isStage = row.role === 'stage';
+    const lines = parts.map((part, k): TableLine => {
+      const isRepeated = (k > 0 || (isStage && i > 0)) && !row.isWordless;
+      const cells = isRepeated ? part.with(0, { ...part[0]!, outcome: REPEATED }) : part;
+      const headings = headingsOf(cells, column);
+      const isCovered = isStage && parts.length === 1 && areCovered(headings, above);
+      if (!isCovered) above = headings;
+      return {
+        column,
+        cells,
+        headings: isCovered ? [] : headings,
+        isWordless: row.isWordless === true,
+      };
+    });
+    return { ...row, lines };
+  });
+}
+
+/** The rows for lines of this capacity. A chain is cut anew, which is better than wrapping it. */
+export function rowsFor(table: ChainTable | ProofTable, capacity: number): readonly TableRow[] {
+  const isCut = table.kind === 'chain-table' && capacity >= 2 && capacity < columnCount(table.rows);
+  return (isCut && table.rowsWithin?.(capacity)) || table.rows;
+}
+
+export function columnCount(rows: readonly Pick<TableRow, 'column' | 'cells'>[]): number {
+  return Math.max(...rows.map(({ column, cells }) => column + cells.length));
+}
+
+/** An execution that two lines share may have other arrows in each, and could be taken for two. */
+const REPEATED = { ...tableWords('repeated from above'), isContradiction: false };
+
+function partsOf({ cells }: TableRow, capacity: number): readonly (readonly TableCell[])[] {
+  const steps = cells.length - 1;
+  const length = Math.max(1, Math.ceil(steps / (capacity - 1)));
+  const cut = (i: number): number => Math.ceil((i * steps) / length);
+  return Array.from({ length }, (_, i) => {
+    const part = cells.slice(cut(i), cut(i + 1) + 1);
+    return i === 0 ? part : part.with(0, withoutStep(part[0]!));
+  });
+}
+
+function withoutStep({ name, diagram, solution, notation, summary }: TableCell): TableCell {
+  return {
+    name,
+    diagram: withoutChanges(diagram),
+    relation: undefined,
+    solution,
+    notation,
+    summary,
+  };
+}
+
+function headingsOf(cells: readonly TableCell[], column: number): readonly TableHeading[] {
+  const headings: TableHeading[] = [];
+  for (const [i, { step }] of cells.entries()) {
+    if (step === undefined) continue;
+    const to = column + i;
+    const last = headings.at(-1);
+    const isContinued = last?.to === to - 1 && last.solution === step.solution;
+    headings.push({ ...step, from: isContinued ? headings.pop()!.from : to - 1, to });
+  }
+  return headings;
+}
+
+/** Whether the headings further up already say the same about these columns. */
+function areCovered(headings: readonly TableHeading[], above: readonly TableHeading[]): boolean {
+  return headings.every(({ solution, from, to }) =>
+    above.some((it) => it.solution === solution && it.from <= from && to <= it.to),
+  );
+}

@@ -1,0 +1,33 @@
+import type { Execution } from '../../kernel/index.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { canonical } from '../../model/notation/same-execution.js';
+import { groupBy } from '../../support/collections/groups.js';
+
+interface Visit {
+  readonly index: number;
+  readonly execution: Execution;
+}
+
+/**
+ * Returns a function that finds the shortest part of a chain between two executions. The chain may
+ * visit them in either order, and the two visits are in its order.
+ */
+export function closestVisits<V extends Visit>(
+  steps: readonly V[],
+  rounds: number,
+): (from: Execution, to: Execution) => readonly [V, V] | undefined {
+  const keyOf = (it: Execution): string => formatExecution(canonical(it, rounds));
+  const visits = groupBy(steps, (it) => keyOf(it.execution));
+  return (from, to) => {
+    const [starts, ends] = [from, to].map((it) => visits.get(keyOf(it)) ?? []);
+    const all = [...starts!, ...ends!].sort((a, b) => a.index - b.index);
+    const isStart = new Set(starts);
+    const [span] = all
+      .slice(1)
+      .flatMap((it, i) =>
+        isStart.has(it) === isStart.has(all[i]!) ? [] : [[all[i]!, it] as const],
+      )
+      .sort(([a, b], [c, d]) => b.index - a.index - (d.index - c.index));
+    return span;
+  };
+}

@@ -1,0 +1,71 @@
+import type { Execution } from '../../../kernel/model/execution.js';
+import { isFailureFree } from '../../../model/failures/omissions.js';
+import type { Excerpt } from '../../../similarity/chain/excerpt.js';
+import { stageBreaks } from '../chain-picture.js';
+import { BroadcastSet, failingIn } from './drawn-senders.js';
+
+/* Finds the rows of a chain from its executions alone, so that any chain gets a table. */
+
+/** The positions in the excerpt of a row's first and last execution. */
+export interface RowSpan {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** A row that leads from one failure-free execution to the next, in a single round. */
+export interface TurnSpan extends RowSpan {
+  readonly column: number;
+  /** The only process whose messages are lost in this row. */
+  readonly sender: number;
+  /** The process whose input changes. */
+  readonly changed: number | undefined;
+}
+
+/** Undefined unless each row changes at most one input, and loses the messages of one sender. */
+export function turnSpans(excerpt: Excerpt): readonly TurnSpan[] | undefined {
+  if (excerpt.model.rounds !== 1) return undefined;
+  const executions = excerpt.steps.map((it) => it.execution);
+  const starts = [0, ...stageBreaks(excerpt)];
+  const rows = starts.map((start, i) =>
+    turnSpan(executions, { start, end: starts[i + 1] ?? executions.length - 1 }),
+  );
+  if (!rows.every((it) => it !== undefined)) return undefined;
+  const [first, second] = rows;
+  if (second === undefined || isFailureFree(executions[0]!)) return rows;
+  // A strip that starts in the middle of a row ends that row in the same column as the next one.
+  return rows.with(0, { ...first!, column: Math.max(0, second.end - second.start - first!.end) });
+}
+
+function turnSpan(all: readonly Execution[], span: RowSpan): TurnSpan | undefined {
+  const executions = all.slice(span.start, span.end + 1);
+  const [broadcast, other] = new BroadcastSet(executions.flatMap(failingIn)).all;
+  const changes = executions
+    .slice(1)
+    .flatMap(({ inputs }, i) =>
+      inputs.flatMap((input, process) => (input === executions[i]!.inputs[process] ? [] : process)),
+    );
+  if (broadcast === undefined || other !== undefined || changes.length > 1) return undefined;
+  return { ...span, column: 0, sender: broadcast.from, changed: changes[0] };
+}
+
+/**
+ * Fills each row with up to `capacity` executions, and cuts it at the last new one that has the
+ * fewest failures. That is where a lemma ends, and the next row starts there.
+ */
+export function filledSpans({ steps }: Excerpt, capacity: number): readonly RowSpan[] {
+  const failures = steps.map((it) => new BroadcastSet(failingIn(it.execution)).all.length);
+  const last = steps.length - 1;
+  const spans: RowSpan[] = [];
+  for (let start = 0; start < last; start = spans.at(-1)!.end) {
+    const candidates = failures.slice(start + 1, start + capacity);
+    const calmest = start + 1 + candidates.lastIndexOf(Math.min(...candidates));
+    spans.push({ start, end: last < start + capacity ? last : calmest });
+  }
+  return spans;
+}
+
+/** As many cells as fit the column of an article, for a few processes. */
+export function usualCapacity(rounds: number): number {
+  if (rounds <= 1) return 8;
+  return rounds === 2 ? 6 : 5;
+}

@@ -1,0 +1,78 @@
+import { decisionSentence } from '../../../draw/model/decision.js';
+import type { Excerpt, NumberedStep } from '../../../similarity/chain/excerpt.js';
+import { compare } from '../../../similarity/link/comparison.js';
+import { linkReason } from '../../../similarity/link/link-reason.js';
+import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import type { Work } from '../../../support/work.js';
+import { askedTitles } from '../blanks.js';
+import type { ChainDecisions } from '../chain-decisions.js';
+import { linkTo } from '../chain-picture.js';
+import { isGeneratedComment, ownName, textbookTitle } from '../step-titles.js';
+import { type LinkHeading, linkHeading, plainHeading } from './link-headings.js';
+import type { PlannedStep, TableOptions } from './planned-row.js';
+
+/** An execution of a chain, before it is known where the rows end. */
+export interface ChainStep extends PlannedStep {
+  /** Whether its title is more than its number. */
+  readonly isNamed: boolean;
+  readonly heading: LinkHeading | undefined;
+  /** Whether a decision starts here, ends here, or first contradicts validity. */
+  readonly isTurningPoint: boolean;
+}
+
+export function* chainSteps(
+  excerpt: Excerpt,
+  { decisions, contradiction }: ChainDecisions,
+  options: TableOptions,
+): Work<readonly ChainStep[]> {
+  const asked = askedTitles(excerpt, options);
+  const steps: ChainStep[] = [];
+  for (const [i, step] of excerpt.steps.entries()) {
+    const { execution, index, gap } = step;
+    const title = titleOf(step, excerpt);
+    const decision = decisions[i];
+    const isCarriedOn = decisions[i + 1]?.reason === 'link';
+    steps.push({
+      execution,
+      index,
+      name: title ?? String(index),
+      askedName: asked[i],
+      isNamed: title !== undefined,
+      relation: i === 0 ? undefined : linkTo(excerpt, i).relation,
+      heading: i === 0 ? undefined : headingOf(excerpt, i, options),
+      marks: gap ? 'none' : 'changes',
+      decision,
+      outcome: decision && decisionSentence(decision, title ?? index),
+      isTurningPoint:
+        i === 0 || decision?.reason === 'validity' || !isCarriedOn || i === contradiction?.[1],
+    });
+    yield 0;
+  }
+  return steps;
+}
+
+/** The comments in which `generate` gives the path to a link, or the message that it changes. */
+const RESTATED_LINK = / · |^(?:lose|restore) p\d+→p\d+ /;
+
+/** The headings and the marks say what has changed, so a title need not repeat it. */
+function titleOf(step: NumberedStep, excerpt: Excerpt): string | undefined {
+  const own = ownName(step);
+  const standard = textbookTitle(excerpt, step.execution);
+  if (own === undefined) return standard;
+  if (!step.isLabel) return standard ?? (own.includes(' ') ? undefined : own);
+  if (!isGeneratedComment(own)) return own;
+  if (RESTATED_LINK.test(own)) return standard;
+  return standard ? `${standard}: ${own}` : own;
+}
+
+/** Without marks there are no headings, because an unusual one would point at a mistake. */
+function headingOf(
+  { model, steps }: Excerpt,
+  i: number,
+  { marks, names = DEFAULT_NAMES }: TableOptions,
+): LinkHeading | undefined {
+  if (marks === false) return undefined;
+  const { changes } = linkReason(compare(model, steps[i - 1]!.execution, steps[i]!.execution));
+  const heading = linkHeading(changes, model, names);
+  return steps[i]!.gap ? plainHeading(`gap: ${heading.alone}`) : heading;
+}

@@ -1,0 +1,65 @@
+import { MAX_MESSAGES } from '../../../draw/model/diagram.js';
+import type { DrawnLink, PictureOptions } from '../../../draw/model/picture.js';
+import type { TableCell, TableRow } from '../../../draw/table/chain-table.js';
+import type { Execution, Model } from '../../../kernel/index.js';
+import type { ForcedDecision } from '../../../similarity/chain/forced-decision.js';
+import type { Blanks } from '../blanks.js';
+import type { DecisionOptions } from '../chain-decisions.js';
+import type { WordOptions } from '../wordless.js';
+import type { Broadcast } from './drawn-senders.js';
+
+/** What a figure chooses for a row. `table-row.ts` turns it into cells, and applies the blanks. */
+export interface PlannedRow extends Pick<TableRow, 'role'> {
+  readonly label?: string | undefined;
+  /** Replaces the label, which could reveal a blank. */
+  readonly askedLabel?: string | undefined;
+  /** Set if the words are the author's, who may name the witnesses in them. */
+  readonly hasOwnWords?: boolean;
+  readonly cost?: string | undefined;
+  readonly explanation?: string | undefined;
+  readonly remark?: string | undefined;
+  readonly column?: number;
+  /** What every cell draws, besides the messages that fail. */
+  readonly senders?: readonly Broadcast[];
+  readonly steps: readonly PlannedStep[];
+}
+
+/** An execution, and the step that leads to it. The first one in a row has no `relation`. */
+export interface PlannedStep extends Pick<TableCell, 'name' | 'origin' | 'isOpened' | 'isGap'> {
+  readonly execution: Execution;
+  /** The number by which `--blank-executions` selects it. */
+  readonly index: bigint;
+  /** Its title in a figure with blank executions, if that is not `name`. */
+  readonly askedName?: string | undefined;
+  readonly relation?: DrawnLink['relation'] | undefined;
+  /** What the step changes. */
+  readonly words?: string | undefined;
+  /** `news` also draws the messages that pass the change on. The default is `changes`. */
+  readonly marks?: 'none' | 'changes' | 'news';
+  readonly decision?: ForcedDecision<string> | undefined;
+  /** The decision as a sentence, if the argument needs it here. */
+  readonly outcome?: string | undefined;
+}
+
+export interface TableOptions extends PictureOptions, DecisionOptions, Blanks, WordOptions {}
+
+/** A highlighted view consists of the messages from all senders, unless there are too many. */
+export function drawsAllMessages(
+  { n, rounds }: Model,
+  { messages, highlight }: PictureOptions,
+): boolean {
+  const isWanted = messages === 'all' || (messages === undefined && highlight !== undefined);
+  return isWanted && n * (n - 1) * rounds <= MAX_MESSAGES;
+}
+
+/** Says how to read the messages that a table leaves out. */
+export function undrawnNotes(model: Model, options: PictureOptions): readonly string[] {
+  if (drawsAllMessages(model, options) || model.rounds === 0) return [];
+  if (options.lost === 'hide')
+    return ['only some senders are drawn, and only their messages that arrive'];
+  if (model.failures === 'message-loss') return ['undrawn messages arrive'];
+  return [
+    'undrawn messages between running processes arrive, ' +
+      'but a crash without arrows sends nothing',
+  ];
+}

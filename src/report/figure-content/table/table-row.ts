@@ -1,0 +1,49 @@
+import {
+  type TableCell,
+  type TableRow,
+  type TableWords,
+  tableWords,
+  wordlessRow,
+} from '../../../draw/table/chain-table.js';
+import type { Model } from '../../../kernel/index.js';
+import { hasBlanks } from '../blanks.js';
+import { isWordless } from '../wordless.js';
+import { CellBuilder } from './cell-builder.js';
+import type { PlannedRow, TableOptions } from './planned-row.js';
+
+/**
+ * Builds a row of any table. If the figure has a blank execution, no row says what its steps do,
+ * because the words of one row also explain the others.
+ */
+export function tableRow(planned: PlannedRow, model: Model, options: TableOptions): TableRow {
+  const { role, label, askedLabel = '', column = 0, steps } = planned;
+  const { blankIndices, blankWitnesses } = options;
+  const isQuiet = blankIndices !== undefined || (blankWitnesses && planned.hasOwnWords);
+  const said = (words: string | undefined, instead = ''): TableWords | undefined =>
+    words ? tableWords(words, isQuiet ? instead : words) : undefined;
+  const solved = { ...options, blankIndices: undefined, blankWitnesses: false };
+  const solutions = hasBlanks(options) ? new CellBuilder(planned, model, solved).cells : [];
+  const cells = new CellBuilder(planned, model, options).cells.map((cell, i): TableCell => {
+    const { index, name, askedName = name, origin, words, outcome, decision } = steps[i]!;
+    const isContradiction = decision?.required !== undefined;
+    const shown = blankIndices?.has(index) ? '' : outcome;
+    return {
+      ...cell,
+      name: askedName,
+      origin,
+      solution: solutions[i],
+      step: said(words),
+      outcome: outcome ? { ...tableWords(outcome, shown), isContradiction } : undefined,
+    };
+  });
+  const row: TableRow = {
+    role,
+    label: said(label, askedLabel),
+    cost: said(planned.cost),
+    explanation: said(planned.explanation),
+    remark: said(planned.remark),
+    column,
+    cells,
+  };
+  return isWordless(options) ? wordlessRow(row) : row;
+}

@@ -1,0 +1,293 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Figure } from '../../../../src/draw/layout/figure.js';
+import type { Diagram } from '../../../../src/draw/model/diagram.js';
+import type { ChainTable, ProofTable, TableCell } from '../../../../src/draw/table/chain-table.js';
+import { proofFigure, tableFigure } from '../../../../src/draw/table/table-figure.js';
+import { tableText } from '../../../../src/draw/table/table-text.js';
+import type { Execution, Model } from '../../../../src/kernel/index.js';
+import { formatExecution } from '../../../../src/model/notation/notation.js';
+import { textbookExecution } from '../../../../src/model/notation/textbook-name.js';
+import { ProofLevel } from '../../../../src/proof/levels/level.js';
+import { asClaimed } from '../../../../src/report/figure-content/shown-links.js';
+import { argumentPicture } from '../../../../src/report/figure-content/table/argument-picture.js';
+import { chainTable } from '../../../../src/report/figure-content/table/chain-table.js';
+import { levelsPicture } from '../../../../src/report/figure-content/table/levels-picture.js';
+import type { PlannedRow } from '../../../../src/report/figure-content/table/planned-row.js';
+import type { ProofTableOptions } from '../../../../src/report/figure-content/table/proof-table.js';
+import { tableRow } from '../../../../src/report/figure-content/table/table-row.js';
+import { type Excerpt, excerpt } from '../../../../src/similarity/chain/excerpt.js';
+import { STRATEGIES } from '../../../../src/similarity/generate/strategy.js';
+import { runToEnd } from '../../../../src/support/work.js';
+import { anExecution, randomWalks, smallVariant } from '../../../arbitraries.js';
+import { placed } from '../../../draw/placed.js';
+import { draws, largest, law } from '../../../law.js';
+import { isCorrect, isDelivered, isUp, nestedView } from '../../../oracle/views.js';
+
+/* A figure's signs, names, counts and arrows are claims, which the naive oracle checks here. */
+
+const models = smallVariant.filter(({ n, rounds }) => n > 1 && n < 6 && rounds < 4);
+
+/** Chains with any failures, right or wrong. */
+const chains = randomWalks(models)
+  .filter(({ model, steps }) => steps.length > 2 && steps.every((it) => it.witness !== model.n))
+  .map(
+    ({ model, steps }): Excerpt => ({
+      model,
+      steps: steps.map((it, i) => ({ ...it, index: BigInt(i), name: undefined })),
+    }),
+  );
+
+const range = (length: number) => [...Array(length).keys()];
+
+function witnessesOf({ n, rounds }: Model, a: Execution, b: Execution) {
+  return range(n).filter(
+    (p) =>
+      isCorrect(a, p) && isCorrect(b, p) && nestedView(a, p, rounds) === nestedView(b, p, rounds),
+  );
+}
+
+/** For each round and running process, whom it hears from. */
+function deliveries(
+  { n, rounds }: Model,
+  isRunning: (p: number, round: number) => boolean,
+  arrives: (from: number, to: number, round: number) => boolean,
+) {
+  return range(rounds).map((k) =>
+    range(n).map(
+      (to) => isRunning(to, k + 1) && range(n).filter((p) => p !== to && arrives(p, to, k + 1)),
+    ),
+  );
+}
+
+/** Reads a cell by the rule in the figure's note. */
+function readCell(model: Model, { arrows, marks }: Diagram) {
+  const isRunning = (p: number, round: number) =>
+    !marks.some(({ kind, at }) => kind === 'crash' && at.row === p && at.column < round);
+  return deliveries(model, isRunning, (from, to, round) => {
+    const arrow = arrows.find(
+      (it) => it.from.row === from && it.to.row === to && it.to.column === round - 1,
+    );
+    return arrow ? arrow.fate === 'received' : isRunning(from, round);
+  });
+}
+
+function namesIn(model: Model): ReadonlyMap<string, string> {
+  const all = range(model.n).flatMap((i) =>
+    range(model.n).flatMap((j) => (['α', 'β'] as const).map((letter) => ({ letter, i, j }))),
+  );
+  return new Map(
+    all.map((it) => [
+      formatExecution(textbookExecution(it, model)),
+      it.j === 0 ? `α^${it.i + Number(it.letter === 'β')}` : `${it.letter}_${it.j}^${it.i}`,
+    ]),
+  );
+}
+
+function expectTrueSign({ relation, band }: TableCell, witnesses: readonly number[]) {
+  if (relation?.kind === 'similar') expect(witnesses).toContain(relation.witness);
+  if (relation?.kind === 'different')
+    expect(witnesses.filter((it) => it === (relation.witness ?? it))).toEqual([]);
+  expect(band).toBe(relation?.kind === 'similar' ? relation.witness : undefined);
+}
+
+/** Every cell must be an execution of the chain, so a ≈ is true if that chain is valid. */
+function expectTrueCells({ rows }: ChainTable | ProofTable, { model, steps }: Excerpt) {
+  const executions = new Map(steps.map((it) => [formatExecution(it.execution), it.execution]));
+  const names = namesIn(model);
+  for (const { cells } of rows)
+    for (const [i, cell] of cells.entries()) {
+      const execution = executions.get(cell.notation)!;
+      expect(cell.diagram.rows.map((it) => Number(it.value))).toEqual(execution.inputs);
+      expect(readCell(model, cell.diagram)).toEqual(
+        deliveries(
+          model,
+          (...at) => isUp(execution, ...at),
+          (...at) => isDelivered(execution, ...at),
+        ),
+      );
+      expect(cell.name?.match(/[αβ].*/)?.[0]).toBe(names.get(cell.notation));
+      if (i > 0)
+        expectTrueSign(
+          cell,
+          witnessesOf(model, executions.get(cells[i - 1]!.notation)!, execution),
+        );
+    }
+}
+
+/** Each band covers two frames, on the line of the process that the sign above it names. */
+function expectBandsOnWitnesses({ items }: Figure) {
+  const all = placed(items).flatMap((it) =>
+    it.kind === 'line' ? [] : { ...it, x: it.origin.x + it.at.x, y: it.origin.y + it.at.y },
+  );
+  const texts = all.filter((it) => it.kind === 'text');
+  const boxes = all.filter((it) => it.kind === 'box');
+  const bands = boxes.filter((it) => it.role === 'witness');
+  const signs = texts.filter((_, i) => texts[i - 1]?.text === '∼');
+  expect(bands).toHaveLength(signs.length);
+  for (const [i, band] of bands.entries()) {
+    const name = texts.find((it) => it.role === 'process' && Math.abs(it.y - band.y) < 0.1);
+    expect(name?.text.slice(0, 2)).toBe(signs[i]!.text);
+    expect(Math.abs(signs[i]!.x - band.x)).toBeLessThan(5);
+    const covered = boxes.filter(
+      (it) =>
+        it.role === 'edge' &&
+        Math.abs(it.y - band.y) < it.height / 2 &&
+        Math.abs(it.x - band.x) < band.width / 2,
+    );
+    expect(covered).toHaveLength(2);
+  }
+}
+
+const tableOf = (chain: Excerpt, options = {}) => runToEnd(chainTable(chain, options));
+
+law([chains, fc.integer({ min: 400, max: 900 })], { numRuns: draws(1000) })(
+  'every arrow, name, sign and band in the table of any chain is true',
+  (chain, width) => {
+    const table = tableOf(chain);
+    expectTrueCells(table, chain);
+    const distinct = table.rows.flatMap((row, i) => row.cells.slice(i === 0 ? 0 : 1));
+    expect(distinct.map((it) => it.notation)).toEqual(
+      chain.steps.map((it) => formatExecution(it.execution)),
+    );
+    const figure = tableFigure(table, { width, legend: false });
+    expect(figure.width).toBeLessThan(width + 0.01);
+    expectBandsOnWitnesses(figure);
+    expect(tableText(table, { ascii: true })).toMatch(/^(?:(?!.*<U\+)[ -~]{0,80}\n)+$/);
+  },
+);
+
+law([chains], { numRuns: draws(500) })(
+  'without marks, any chain looks like a valid one',
+  (chain) => {
+    const table = tableOf(asClaimed(chain), { marks: false });
+    const cells = table.rows.flatMap((it) => it.cells.slice(1));
+    for (const [i, { relation, band, differ, step, diagram }] of cells.entries()) {
+      expect(relation).toMatchObject({
+        kind: 'similar',
+        witness: chain.steps[i + 1]!.witness ?? expect.any(Number),
+      });
+      expect(band ?? differ ?? step).toBeUndefined();
+      if (cells[i - 1]?.diagram.decision) expect(diagram.decision?.reason).toBe('link');
+    }
+    const pictures = [table, table.strip(), ...table.strip().links!()];
+    expect(pictures.map((it) => it.title + it.description + it.caption).join()).not.toMatch(
+      /≁|invalid|not a|distinguish|notices? it/,
+    );
+  },
+);
+
+function proofOf(model: Model, strategy: 'textbook' | 'short' = 'textbook') {
+  const chain = STRATEGIES[strategy](model);
+  const whole = new ProofLevel(chain);
+  return { whole, all: excerpt(chain, 0n, whole.links) };
+}
+
+const mostCrashes = ({ steps }: Excerpt, from: number, to: number) =>
+  steps.slice(from, to + 1).reduce((most, it) => Math.max(most, it.execution.crashes.length), 0);
+
+test.each([
+  [4, 2, 2],
+  [7, 1, 1],
+  [7, 2, 2],
+  [5, 3, 3],
+  [4, 3, 2],
+  ...largest([6, 4, 4], [10, 2, 2]),
+] as const)('every claim in the argument for n=%i, f=%i and %i rounds is true', (n, f, rounds) => {
+  const { whole, all } = proofOf({ n, f, rounds });
+  const table = argumentPicture(whole, {});
+  expectTrueCells(table, all);
+  for (const width of [300, 460])
+    expectBandsOnWitnesses(proofFigure(table, { width, legend: false }));
+  const order = all.steps.map((it) => formatExecution(it.execution));
+  const counted = table.rows.flatMap(({ label, cost, cells }) => {
+    const claimed = /(\d) crash/.exec(`${label?.shown} ${cost?.shown}`)?.[1];
+    const from = order.indexOf(cells[0]!.notation);
+    return claimed
+      ? [[Number(claimed), mostCrashes(all, from, order.indexOf(cells.at(-1)!.notation, from))]]
+      : [];
+  });
+  expect(counted.length).toBeGreaterThan(rounds);
+  for (const [claimed, actual] of counted) expect(claimed).toBe(actual);
+  expect(table.description).toMatch(/Contradiction.*but only \d (is|are) allowed/);
+  expect(tableText(table, { ascii: true })).not.toContain('<U+');
+});
+
+const PROOFS = [
+  proofOf({ n: 5, f: 3, rounds: 3 }),
+  proofOf({ n: 4, f: 3, rounds: 2 }),
+  proofOf({ n: 5, f: 3, rounds: 3 }, 'short'),
+];
+
+law([fc.nat(2), fc.nat(), fc.boolean()], { numRuns: draws(200) })(
+  'every claim in the levels down to any link is true, and a count includes its ≈',
+  (choice, number, usesFormula) => {
+    const { whole, all } = PROOFS[choice]!;
+    const link = whole.link(1n + (BigInt(number) % whole.links));
+    const table = levelsPicture(link, { isTextbook: usesFormula && choice < 2 });
+    expectTrueCells(table, all);
+    expectBandsOnWitnesses(proofFigure(table, { legend: false }));
+    expect(table.rows.map((it) => Number(/^uses (\d) crash/.exec(it.cost!.shown)![1]))).toEqual(
+      link.path.slice(0, -1).map((it) => mostCrashes(all, Number(it.from), Number(it.to))),
+    );
+  },
+);
+
+/** All that a renderer may show. The solutions only reserve room. */
+const shownIn = (value: unknown) =>
+  JSON.stringify(value, (key, it) => (key === 'solution' ? undefined : it));
+
+law(
+  [
+    chains.chain((it) =>
+      fc.tuple(fc.constant(it), anExecution(it.model), fc.nat(it.steps.length - 1)),
+    ),
+    fc.option(fc.nat(1), { nil: undefined }),
+  ],
+  { numRuns: draws(1000) },
+)(
+  'nothing in a row depends on its blank execution or its blank witnesses',
+  ([{ model, steps }, other, blank], highlight) => {
+    const rowWith = (hidden: Execution, witness: number) => {
+      const secret = formatExecution(hidden);
+      const planned: PlannedRow = {
+        role: 'step',
+        ...{ label: secret, cost: secret, explanation: secret, remark: secret },
+        steps: steps.map((it, i) => ({
+          ...it,
+          words: secret,
+          relation: i === 0 ? undefined : { kind: witness ? 'similar' : 'different', witness },
+          ...(i === blank && { execution: hidden, outcome: secret }),
+        })),
+      };
+      const blankIndices = new Set([BigInt(blank)]);
+      return shownIn(tableRow(planned, model, { blankIndices, blankWitnesses: true, highlight }));
+    };
+    expect(rowWith(other, 1)).toBe(rowWith(steps[blank]!.execution, 0));
+  },
+);
+
+law([fc.boolean(), fc.nat()], { numRuns: draws(200) })(
+  'no repeated cell, sentence or description of a proof reveals a blank',
+  (isLevels, choice) => {
+    const { whole } = PROOFS[0]!;
+    const draw = (options: ProofTableOptions) =>
+      isLevels ? levelsPicture(whole.deepest, options) : argumentPicture(whole, options);
+    let hidden = '';
+    const chooseBlanks = ({ steps }: Excerpt) => {
+      const { execution, index } = steps[choice % steps.length]!;
+      hidden = formatExecution(execution);
+      return new Set([index]);
+    };
+    const question = draw({ chooseBlanks, blankWitnesses: true });
+    const asked = question.rows.flatMap((it) => it.cells);
+    for (const [i, { notation, summary }] of draw({})
+      .rows.flatMap((it) => it.cells)
+      .entries()) {
+      expect(asked[i]!.diagram.rows[0]!.value === '').toBe(notation === hidden);
+      expect(question.description.includes(`${summary}.`)).toBe(notation !== hidden);
+    }
+    expect(question.description.replace(/in which .*?\./g, '')).not.toMatch(/\bp\d/);
+    expect(tableText(question, {})).not.toMatch(/~p\d|═/);
+  },
+);
