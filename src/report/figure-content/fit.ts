@@ -39,7 +39,8 @@ export function fitFigure(layOut: (width: number) => Figure, room: FigureRoom): 
     { length: STEPS },
     (_, i) => room.scale + ((smallest - room.scale) * (i + 1)) / STEPS,
   );
-  const layouts = [natural, ...(smallest < room.scale ? scales : [smallest]).map(at)];
+  // The text of a table is almost as small as it may be, which leaves no scales in between.
+  const layouts = [natural, ...(smallest < 0.99 * room.scale ? scales : [smallest]).map(at)];
   const legible = layouts.filter((it) => isAtLeast(it.textSize, wanted));
   const heightOf = ({ figure, scale }: FittedFigure): number => figure.height * scale;
   return (

@@ -11,7 +11,7 @@ import {
 import { capitalize } from '../../../support/text/capitalize.js';
 import { list } from '../../../support/text/list.js';
 import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
-import type { PlannedRow, PlannedStep } from './planned-row.js';
+import { drawsAllMessages, type PlannedRow, type PlannedStep } from './planned-row.js';
 import { type ProofTableOptions, relationOf } from './proof-table.js';
 
 const INDUCTION =
@@ -74,13 +74,14 @@ export class ArgumentRows {
     const level = this.#silencing(round).part(1);
     const receiver = this.#subjectOf(level);
     const label = `The same step fails in round ${round}`;
+    const cross = `A lone cross now stands for ${this.#sender}’s lost messages of step 1. `;
     const relation = { kind: 'different', witness: undefined } as const;
     return {
       role: 'aside',
       label,
       askedLabel: label,
       explanation:
-        `A lone cross now stands for ${this.#sender}’s lost round-${round + 1} messages. ` +
+        (drawsAllMessages(level.chain.model, this.options) ? '' : cross) +
         `Try to ${this.#losing(level)} in round ${round}. ${receiverTells(receiver, round)} ` +
         `${NO_WITNESS} Step 2 gets there by a detour, in which it first silences ${receiver}.`,
       steps: [

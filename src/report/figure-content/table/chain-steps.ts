@@ -26,6 +26,8 @@ export function* chainSteps(
   options: TableOptions,
 ): Work<readonly ChainStep[]> {
   const asked = askedTitles(excerpt, options);
+  // After the first contradiction, further decisions add nothing.
+  const lastNeeded = contradiction?.[1] ?? Infinity;
   const steps: ChainStep[] = [];
   for (const [i, step] of excerpt.steps.entries()) {
     const { execution, index, gap } = step;
@@ -42,9 +44,9 @@ export function* chainSteps(
       heading: i === 0 ? undefined : headingOf(excerpt, i, options),
       marks: gap ? 'none' : 'changes',
       decision,
-      outcome: decision && decisionSentence(decision, title ?? index),
+      outcome: decision && i <= lastNeeded ? decisionSentence(decision, title ?? index) : undefined,
       isTurningPoint:
-        i === 0 || decision?.reason === 'validity' || !isCarriedOn || i === contradiction?.[1],
+        i === 0 || decision?.reason === 'validity' || !isCarriedOn || i === lastNeeded,
     });
     yield 0;
   }

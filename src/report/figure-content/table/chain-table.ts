@@ -3,7 +3,7 @@ import type { ChainTable, TableRow } from '../../../draw/table/chain-table.js';
 import { describeTable } from '../../../draw/table/describe-table.js';
 import { isFailureFree } from '../../../model/failures/omissions.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
-import { once } from '../../../support/collections/lazy.js';
+import { LazyList, once } from '../../../support/collections/lazy.js';
 import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
 import { runToEnd, type Work } from '../../../support/work.js';
 import { SKETCH_CAPTION } from '../../chain/status.js';
@@ -52,6 +52,9 @@ export function* chainTable(excerpt: Excerpt, options: TableOptions): Work<Chain
     rows.push(rowOf(span));
     yield span.end;
   }
+  const narrower = new LazyList(usualCapacity(model.rounds), (capacity) =>
+    filledSpans(excerpt, capacity).map(rowOf),
+  );
   const shownNames = steps.map((it) => it.askedName ?? it.name);
   const table = {
     title: stripTitle(
@@ -70,7 +73,7 @@ export function* chainTable(excerpt: Excerpt, options: TableOptions): Work<Chain
     ...table,
     kind: 'chain-table',
     description: describeTable({ ...table, definitions: nameDefinitions(excerpt, steps, names) }),
-    rowsWithin: turns ? undefined : (capacity) => filledSpans(excerpt, capacity).map(rowOf),
+    rowsWithin: turns ? undefined : (capacity) => narrower.at(capacity),
     strip: once(() => runToEnd(chainPicture(excerpt, 'strip', options))),
   };
 }
