@@ -74,7 +74,7 @@ test.each(['', '--levels'])(
 );
 
 test('a crash that loses a message is not said to happen after sending', async () => {
-  expect(await drawn("'101 p2@1 ~ 101 p1@1:p0' -n 3 -f 1 --width 300")).not.toContain('after');
+  expect(await drawn("'101 p2@1 ~ 101 p1@1:p0' -n 3 -f 1 --width 300")).toMatch(/p1 crashes;/);
 });
 
 test('--outline works at any size, and for a file', async () => {

@@ -25,8 +25,9 @@ test.each([TWO_CRASHES, SKETCH, EQUATION])(
     const stops = await statementsOf(stdin);
     expect(stops).toHaveLength(drawn.length);
     for (const [i, stop] of stops.entries()) {
-      const [heading, explanation, ...rest] = drawn[i]!.trim().split('\n');
-      expect(heading!.replace(/ \(.* here\)$/, '')).toBe(stop.title);
+      const [heading, explanation, ...lines] = drawn[i]!.trim().split('\n');
+      const rest = lines.filter((it) => /^ {2}.{3} \d{3}/.test(it));
+      expect(heading!.replace(/ \((?:uses .*|no failures)\)$/, '')).toBe(stop.title);
       expect(stop.text![0]![1].slice(0, 20)).toBe(explanation!.slice(0, 20));
       expect(rest).toHaveLength(stop.row!.size + 1);
       for (const [j, { words }] of signsOf(stop).entries()) expect(rest[j + 1]).toContain(words);

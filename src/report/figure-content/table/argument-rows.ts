@@ -164,8 +164,9 @@ export class ArgumentRows {
   }
 
   #heading(round: number): Pick<PlannedRow, 'role' | 'label' | 'askedLabel'> {
+    const number = this.#rounds - round + 1;
     const title = (process: string): string =>
-      `Step ${this.#rounds - round + 1}. ${capitalize(silencingTitle(process, round, this.#rounds))}`;
+      `Step ${number}. ${capitalize(silencingTitle(process, round, this.#rounds))}`;
     return { role: 'step', label: title(this.#sender), askedLabel: title('a process') };
   }
 

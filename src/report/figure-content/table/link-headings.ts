@@ -19,7 +19,9 @@ export function linkHeading(
 ): LinkHeading {
   const [change, other] = changes;
   if (change === undefined) return plainHeading('same messages');
-  if (other !== undefined) return plainHeading('several changes');
+  if (changes.length > 2) return plainHeading('several changes');
+  if (other)
+    return plainHeading(changes.map((it) => linkHeading([it], model, names).alone).join('; '));
   const name = processName(names, change.process);
   switch (change.kind) {
     case 'input':

@@ -167,17 +167,12 @@ test.each(['-n 5 -f 2 --agreement 2', '-n 3 -f 1 --failures byzantine --signatur
   },
 );
 
-test('the figure of a shortest chain shows each execution once, with all its changes', async () => {
+test('the figure of a shortest chain shows each link once, with all its changes', async () => {
   const file = join(folder, 'shortest.chain');
   await sameview(`solve -n 3 -f 1 --problem consensus --chain '${file}'`);
   const { stdout } = await sameview(`draw '${file}' --width 400`);
-  expect(
-    stdout
-      .match(/\b[1-6](?=: p)/g)
-      ?.sort()
-      .join(''),
-  ).toBe('123456');
-  expect(stdout).toMatch(/5: p0 crashes after.*sending; p1 is correct/s);
+  expect(stdout.match(/~p\d/g)).toHaveLength(6);
+  expect(stdout).toMatch(/p0 crashes;.*p1 is correct/s);
 });
 
 test.each([...KNOWN_ALGORITHMS])('the source of %s has no side effects', async (name) => {
