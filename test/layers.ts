@@ -35,6 +35,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'faults',
     'statements',
     'check',
+    'fix',
+    'advice',
     'levels lemmas byzantine set-agreement',
     'index.ts',
   ],

@@ -118,7 +118,7 @@ export {
 } from '../similarity/link/explain-difference.js';
 export { isSimilarFor } from '../similarity/similar.js';
 export type { Rows } from '../support/collections/rows.js';
-export type { Diagnostic, Invalid, Position } from '../support/input/diagnostic.js';
+export type { Diagnostic, Fix, FixEdit, Invalid, Position } from '../support/input/diagnostic.js';
 export type { Chunks, TextSource } from '../support/input/input.js';
 export {
   LimitReached,

@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import type { Position } from '../support/input/diagnostic.js';
+import type { Fix, Position } from '../support/input/diagnostic.js';
 import { visible } from '../support/text/escape.js';
 import type { Style } from './style.js';
 
@@ -34,6 +34,17 @@ export function renderExcerpt(
     row(at.line, expandTabs(head + tail)),
     row('', ' '.repeat(widthOf(head)) + style.bad(carets)),
   ].join('\n');
+}
+
+/** The lines of a fix. They are never shortened, so that they can be copied. */
+export function renderFix({ lines }: Fix, style: Style): string {
+  const digits = String(lines.at(-1)?.line).length;
+  return lines
+    .map(
+      ({ line, text }) =>
+        `  ${style.faint(`${String(line).padStart(digits)} │`)} ${style.good(expandTabs(text))}`,
+    )
+    .join('\n');
 }
 
 /** Splits a line at an offset, and shortens both parts so that together they fit the width. */

@@ -4,7 +4,6 @@ import { similarity } from '../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { formatExecution } from '../../src/model/notation/notation.js';
-import { commandsOf } from '../../src/scenario/command-line.js';
 import { searchableGraph, shortestBetween } from '../../src/similarity/graph/between.js';
 import { runToEnd } from '../../src/support/work.js';
 import { sameview } from '../app/cli/sameview.js';
@@ -58,17 +57,17 @@ law([aQuestion], { numRuns: draws(100) })(
 test.each([
   ['n=4 f=1', '0000', '1000 p0@1'],
   ['n=4 f=2', '0000', '0000 p0@1-p3'],
-  ['n=3 f=1 failures=general-omission', '000', '011 p0?1'],
-  ['n=2 f=1 rounds=2 failures=message-loss', '00', '11'],
-  ['n=3 f=1 values=3', '000', '222'],
-])('with %s, check suggests a command that connects %s to %s', async (model, from, to) => {
+  ['n=3 f=1 failures=general-omission', '000', '100 p0!1'],
+  ['n=2 f=1 rounds=2 failures=message-loss', '00', '00 p0/1'],
+  ['n=3 f=1 values=3', '000', '200'],
+])('with %s, check prints the links to paste between %s and %s', async (model, from, to) => {
   const header = `sameview/chain 2\n${model}\n`;
   const gap = write('gap.chain', `${header}${from}\n~ ${to}\n`);
-  const [, line] = /run: (.*)/.exec((await sameview(['check', gap])).stdout)!;
-  const filled = write('filled.chain', (await sameview(commandsOf(line!)[0]!)).stdout);
+  const links = (await sameview(['check', gap])).stdout.split('hint:')[1]!.match(/(?<=│ ).*\n/g)!;
+  const filled = write('filled.chain', `${header}${from}\n${links.join('')}~ ${to}\n`);
   expect((await sameview(['check', filled, '--from', from, '--to', to])).exit).toBe(0);
   const few = (await sameview(['check', gap, '--hints', 'few'])).stdout;
-  expect([/has no witness/.test(few), few.includes('--between')]).toEqual([true, false]);
+  expect([/has no witness/.test(few), few.includes('leave out')]).toEqual([true, false]);
 });
 
 test.each([

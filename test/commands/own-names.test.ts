@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { sameview } from '../../src/app/cli/index.js';
 import { hover } from '../../src/app/language-server/hover.js';
-import { quickFixLink } from '../../src/app/language-server/witness-edits.js';
+import { quickFixActions } from '../../src/app/language-server/quick-fix.js';
+import { addWitnessActions } from '../../src/app/language-server/witness-edits.js';
 
 const DEFINITIONS = `sameview/chain 1
 n=3 f=1 first=1
@@ -155,7 +156,8 @@ test.each([
 ])('the quick fix for %s keeps its notation', async (line, fixed) => {
   const document = TextDocument.create('a.chain', 'sameview', 1, `n=3 f=1\n${line}`);
   const start = { line: 1, character: 5 };
-  const [action] = await quickFixLink(document, { start, end: start }, signal);
+  const actions = /~p|_\{p/.test(line) ? quickFixActions : addWitnessActions;
+  const [action] = await actions(document, { start, end: start }, signal);
   expect(TextDocument.applyEdits(document, action!.edit!.changes!['a.chain']!)).toBe(
     `n=3 f=1\n${fixed}`,
   );

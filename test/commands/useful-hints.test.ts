@@ -42,7 +42,7 @@ test.each([
 const SMALL = { n: 4, f: 2, rounds: 2 };
 
 law([anExecution(SMALL), anExecution(SMALL)], { numRuns: draws(200) })(
-  'an invalid link gets the command that finds more links exactly if those exist',
+  'an invalid link is called a dead end exactly if no more links exist',
   async (...pair) => {
     const [from, to] = pair.map((it) => formatExecution(it));
     const { exit, stdout } = await sameview(`check '${from} ~ ${to}' -n 4 -f 2`);
@@ -50,7 +50,7 @@ law([anExecution(SMALL), anExecution(SMALL)], { numRuns: draws(200) })(
     const between = await sameview(
       `generate -n 4 -f 2 --strategy textbook --between '${from}' '${to}'`,
     );
-    expect(stdout).toContain(between.exit === 0 ? '--between' : 'more links cannot help');
+    expect(stdout.includes('more links cannot help')).toBe(between.exit !== 0);
   },
 );
 
@@ -92,7 +92,7 @@ test('a function in a clause is not taken for a name with indices', async () => 
 
 test('a link gets its repair where no proof exists, if none was asked for', async () => {
   const { stdout } = await sameview("check '000 ~ 000 p0@2' -n 3 -f 1 -r 2 --claim similar");
-  expect(stdout).toContain('--between');
+  expect(stdout).toContain('Did you leave out an execution');
 });
 
 test('a vote of 2 gets no hint to allow more values', async () => {

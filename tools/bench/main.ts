@@ -8,6 +8,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   baseline: () => import('./baseline.js'),
   compare: () => import('./compare.js'),
   explore: () => import('./explore.js'),
+  fixes: () => import('./fixes.js'),
   formats: () => import('./formats.js'),
   grade: () => import('./grade.js'),
   pairs: () => import('./pairs.js'),

@@ -13,7 +13,11 @@ export function recordedFacts(
   findings: readonly Finding[],
   sources: Sources,
 ): Promise<Facts> {
-  const unmatched = findings.filter((it) => 'diagnostic' in it);
+  const unmatched = findings
+    .filter((it) => 'diagnostic' in it)
+    .flatMap(({ source, diagnostic }) =>
+      (diagnostic.asWritten ?? [diagnostic]).map((it) => ({ source, diagnostic: it })),
+    );
 
   async function errorOf({ code, at }: Diagnostic): Promise<Facts> {
     const i = unmatched.findIndex(

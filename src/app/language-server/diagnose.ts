@@ -1,7 +1,8 @@
 import { DiagnosticSeverity, type Diagnostic as EditorDiagnostic } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
+import { adviseOn } from '../../proof/advice/advise.js';
 import { checkWindows } from '../../proof/byzantine/format.js';
-import { type CheckedChain, diagnosticsOf } from '../../proof/check/checked-chain.js';
+import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { explainLinkFault, isLinkFault } from '../../proof/faults/explain-rejection.js';
 import { checkingProof, explainVerdict } from '../../proof/lemmas/check.js';
 import { readProof } from '../../proof/lemmas/format/read.js';
@@ -65,8 +66,9 @@ async function errorsAndGapsIn(checked: CheckedChain): Promise<readonly Diagnost
   if (checked.status === 'unfinished')
     return [unfinished({ ...checked.verdict, statements: checked.statements }, checked.first)];
   if (checked.status !== 'rejected') return [];
-  const { faults, model, first } = checked.faulty;
-  return (await diagnosticsOf(checked)).map((diagnostic, i) => {
+  const { shown, diagnostics } = await adviseOn(checked);
+  const { faults, model, first } = shown.faulty;
+  return diagnostics.map((diagnostic, i) => {
     const it = faults[i]!;
     if (it.kind !== 'rejected' || !isLinkFault(it.rejected.fault)) return diagnostic;
     // The editor shows the message next to the link, so the message does not need to name it.

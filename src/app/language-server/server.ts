@@ -20,7 +20,8 @@ import { TextDocument } from 'vscode-languageserver-textdocument';
 import { diagnose, formatOf, toLspDiagnostic } from './diagnose.js';
 import { fillGapActions } from './gap-edits.js';
 import { hover } from './hover.js';
-import { completeWitness, quickFixLink } from './witness-edits.js';
+import { quickFixActions } from './quick-fix.js';
+import { addWitnessActions, completeWitness } from './witness-edits.js';
 
 const CAPABILITIES: InitializeResult = {
   serverInfo: { name: 'sameview' },
@@ -79,8 +80,10 @@ function handleRequests(connection: Connection, documents: TextDocuments<TextDoc
   connection.onCodeAction(async ({ textDocument, range }, token) => {
     const document = documents.get(textDocument.uri);
     if (document === undefined) return [];
-    const fixes = await quickFixLink(document, range, signalOf(token));
-    return [...fixes, ...(await fillGapActions(document, range, signalOf(token)))];
+    const finders = [quickFixActions, addWitnessActions, fillGapActions];
+    return (
+      await Promise.all(finders.map((find) => find(document, range, signalOf(token))))
+    ).flat();
   });
 }
 

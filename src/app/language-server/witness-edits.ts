@@ -62,14 +62,14 @@ function correctIn({ execution }: StepText): readonly number[] {
   return [...execution.inputs.keys()].filter((process) => !faulty.has(process));
 }
 
-/** Maximum number of quick fixes to offer. */
+/** Maximum number of witnesses to offer. */
 const MAX_OFFERED = 3;
 
 /**
- * Offers quick fixes for the link at the start of a range, if its witness is wrong or missing
- * and a valid one exists. With variables, no one process need be a witness of every instance.
+ * Offers to name a witness of the link at the start of a range, if it has none yet. With variables,
+ * no one process need be a witness of every instance.
  */
-export async function quickFixLink(
+export async function addWitnessActions(
   document: TextDocument,
   { start }: Range,
   signal: AbortSignal,
@@ -78,13 +78,11 @@ export async function quickFixLink(
   if (step === undefined || step.gap?.isEllipsis) return [];
   const { written } = step;
   const { sign, witness } = written.term;
-  if ((sign !== '~' && sign !== '≈') || written.variables || /\D/.test(witness?.text ?? ''))
-    return [];
+  if ((sign !== '~' && sign !== '≈') || written.variables || witness) return [];
   const witnesses = linkOf(step)?.witnesses.map((it) => it + written.definitions.first) ?? [];
-  if (witnesses.includes(Number(witness?.text))) return [];
   return witnesses.slice(0, MAX_OFFERED).map((process, i) => ({
-    title: witness ? `Use p${process} as the witness` : `Add p${process} as the witness`,
-    kind: witness ? CodeActionKind.QuickFix : CodeActionKind.RefactorRewrite,
+    title: `Add p${process} as the witness`,
+    kind: CodeActionKind.RefactorRewrite,
     isPreferred: i === 0,
     edit: { changes: { [document.uri]: [witnessEdit(document, written, process)] } },
   }));
@@ -92,15 +90,9 @@ export async function quickFixLink(
 
 /** Names a witness, in the notation that the step's sign has. */
 function witnessEdit(document: TextDocument, written: StepText, process: number): TextEdit {
-  const { signAt, signEnd, textAt, witness } = written.term;
-  if (witness === undefined) {
-    const sign = typedRange(written, signAt, signEnd);
-    const name = document.getText(sign).length === 1 ? `p${process}` : `_{p_${process}}`;
-    const range = { start: sign.end, end: sign.end };
-    return { range, newText: textAt === signEnd ? `${name} ` : name };
-  }
-  const whole = typedRange(written, signAt + 1, signEnd);
-  return /^p\d+$/.test(document.getText(whole))
-    ? { range: whole, newText: `p${process}` }
-    : { range: typedRange(written, signAt + 2, signEnd), newText: String(process) };
+  const { signAt, signEnd, textAt } = written.term;
+  const sign = typedRange(written, signAt, signEnd);
+  const name = document.getText(sign).length === 1 ? `p${process}` : `_{p_${process}}`;
+  const range = { start: sign.end, end: sign.end };
+  return { range, newText: textAt === signEnd ? `${name} ` : name };
 }

@@ -108,10 +108,10 @@ function counterexampleOf({ data }: Captured): CounterexampleData | undefined {
 function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {
   const faults = findings.flatMap((it) => {
     if (!('diagnostic' in it)) return [];
-    const { code, at, message, hint } = it.diagnostic;
+    const { code, at, message, hint, fix } = it.diagnostic;
     // The error of an algorithm's own language says more than sameview's code for it.
     const words = code.startsWith('algorithm.') ? message : `${code}: ${message}`;
-    return at === undefined ? [] : [{ source: it.source, at, message: words, hint }];
+    return at === undefined ? [] : [{ source: it.source, at, message: words, hint, fix }];
   });
   return [...notes.map((it) => ({ ...it, message: `note: ${it.message}` })), ...faults].map(
     ({ source, at, ...words }) => ({ file: source.replace(/^\.\//, ''), ...at, ...words }),

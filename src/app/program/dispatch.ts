@@ -282,6 +282,9 @@ export async function declareProgram(
   program.helpCommand('help [command]', 'show help for a command or for the notation');
 }
 
+const STRICT_CHECK =
+  'forbid lenient syntax and gaps; to fail on an unfinished proof, use --claim bound';
+
 /** Adds `--force`, which the host handles, and `--strict`, which `respond` handles. */
 function addFileOptions(command: Command): void {
   if (command.options.some((it) => traitsOf(it).path === 'output'))
@@ -289,7 +292,11 @@ function addFileOptions(command: Command): void {
       option('--force', 'allow overwriting an input file or a read-only file', { group: 'output' }),
     );
   if (command.registeredArguments.some((it) => traitsOf(it).path === 'input'))
-    command.addOption(option('--strict', 'disable lenient parsing', { group: 'input' }));
+    command.addOption(
+      option('--strict', command.name() === 'check' ? STRICT_CHECK : 'disable lenient parsing', {
+        group: 'input',
+      }),
+    );
 }
 
 /** If a command has the option `long`, adds one that sets it to `value`, with its conflicts. */

@@ -1,6 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
+import { firstErrorOf } from '../../proof/advice/advise.js';
 import { checkChain } from '../../proof/check/check-chain.js';
-import { diagnosticsOf, type ValidChain } from '../../proof/check/checked-chain.js';
+import type { ValidChain } from '../../proof/check/checked-chain.js';
 import { expansionOf, keepAll, MAX_WRITTEN } from '../../proof/check/expansion.js';
 import { isUnparsed } from '../../proof/faults/faults.js';
 import { expand } from '../../proof/lemmas/expand.js';
@@ -85,7 +86,7 @@ async function expandSketch(
   });
   if (checked.status === 'undecided') return checked.diagnostic;
   if (checked.status !== 'rejected') return { ...checked, chain: expansionOf(checked) };
-  const [diagnostic] = await diagnosticsOf(checked);
+  const diagnostic = await firstErrorOf(checked);
   if (isUnparsed(checked.faulty)) throw new CommandError(diagnostic, name);
   return diagnostic;
 }

@@ -10,6 +10,7 @@ import { type ExcerptRequest, readExcerpt } from '../../proof/check/read-excerpt
 import type { Chain } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../similarity/chain/excerpt.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { textLine } from '../../support/input/lines.js';
 import { count } from '../../support/text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
@@ -73,7 +74,7 @@ export async function fileExcerpt(
   );
   switch (read.kind) {
     case 'invalid':
-      throw new CommandError(read.diagnostic, name);
+      throw new CommandError(await withCause(read.diagnostic, read.checked), name);
     case 'too-long':
       throw tooManyExecutions();
     case 'beyond-end':
@@ -85,6 +86,16 @@ export async function fileExcerpt(
       assertChainDrawable(read.excerpt.model, read.excerpt.steps.length);
       return read;
   }
+}
+
+/** Explains a file's first error as `check` does. */
+async function withCause(
+  diagnostic: Diagnostic,
+  checked: CheckedChain | undefined,
+): Promise<Diagnostic> {
+  if (checked?.status !== 'rejected') return diagnostic;
+  const { firstErrorOf } = await import('../../proof/advice/advise.js');
+  return firstErrorOf(checked);
 }
 
 function outOfRangeError(asked: ChainPlace, last: bigint): CommandError {

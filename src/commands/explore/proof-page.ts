@@ -35,6 +35,13 @@ import type { ProofPageOptions } from './proof-options.js';
 import { ringSubject } from './ring-subject.js';
 import { editorSource, withText } from './source-text.js';
 
+interface ProofPage {
+  readonly subject: PageSubject;
+  readonly source?: ChainSource | undefined;
+  /** The error to report after the page is written. */
+  readonly error?: CommandError | undefined;
+}
+
 /**
  * The page for a proof in any form.
  * @throws CommandError if the page cannot show it
@@ -43,7 +50,7 @@ export async function proofPage(
   context: Context,
   found: Exclude<FoundProof<OrByzantine<ProofPageOptions>>, { readonly kind: 'none' }>,
   given: OrByzantine<ProofPageOptions>,
-): Promise<{ readonly subject: PageSubject; readonly source?: ChainSource | undefined }> {
+): Promise<ProofPage> {
   if (found.kind === 'other') throw new CommandError(found.diagnostic, found.file.name);
   if (found.kind === 'windows') return { subject: await ringSubject(given, found.file) };
   if (found.kind === 'generated')
@@ -51,18 +58,19 @@ export async function proofPage(
   const { kind, file, options } = found;
   assertApplicable(options, 'file');
   const { input, text } = await withText(file.input, kind === 'chain');
-  const subject = await (kind === 'chain'
-    ? chainSubject({ ...file, input }, options)
-    : proofSubject(context, { ...file, input }, options));
+  const { subject, error }: ProofPage =
+    kind === 'chain'
+      ? await chainSubject({ ...file, input }, options)
+      : { subject: await proofSubject(context, { ...file, input }, options) };
   if (subject.kind !== 'given') return { subject };
   if (kind === 'chain') assertSameProblem(subject.model, given.question);
-  return { subject, source: editorSource(file.path, text, subject, options) };
+  return { subject, error, source: editorSource(file.path, text, subject, options) };
 }
 
 async function chainSubject(
   { name, input }: InputFile,
   options: ProofPageOptions,
-): Promise<PageSubject> {
+): Promise<ProofPage> {
   const result = await givenChainSubject(
     input,
     basename(name),
@@ -70,7 +78,7 @@ async function chainSubject(
     options,
   );
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, name);
-  return result.subject;
+  return { subject: result.subject, error: result.error && new CommandError(result.error, name) };
 }
 
 /** The maximum number of links on a page. */

@@ -2,6 +2,7 @@ import type { Command, OptionValues } from '@commander-js/extra-typings';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { readExecution } from '../../proof/read/execution.js';
+import type { ModelOrigins } from '../../proof/requirements/model-hint.js';
 import type { ChainRequest, ChainRequirements } from '../../proof/requirements/requirements.js';
 import { Reading } from '../../support/input/reading.js';
 import { option, withTraits } from '../framework/declare/option.js';
@@ -87,6 +88,7 @@ export function modelRequirements(
   return {
     model: requiredModel(options),
     problem: requiredProblem(options),
+    origins: originsOf(options),
     ...(options.processes !== undefined && { replacesN: true }),
     ...(options.question.isByzantine && { isByzantine: true }),
   };
@@ -100,4 +102,33 @@ function requiredModel(options: Partial<ModelOptions>): Partial<Model> | undefin
     ([, value]) => value !== undefined,
   );
   return given.length === 0 ? undefined : Object.fromEntries(given);
+}
+
+/** The rounds default to f, and any option for the model asks about crashes and two values. */
+function originsOf({
+  processes,
+  faulty,
+  rounds,
+  failures,
+  values,
+}: Partial<ModelOptions>): ModelOrigins {
+  const given = {
+    '-f': faulty,
+    '-n': processes,
+    '--rounds': rounds,
+    '--failures': failures,
+    '--values': values,
+  };
+  const typed = Object.entries(given).filter(([, value]) => value !== undefined);
+  const originOf = (option: keyof typeof given): ModelOrigins['n'] => {
+    const words = typed.find(([it]) => it === option) ?? typed[0] ?? [];
+    return { option, requiredBy: words.join(' ') };
+  };
+  return {
+    n: originOf('-n'),
+    f: originOf('-f'),
+    rounds: originOf('--rounds'),
+    failures: originOf('--failures'),
+    values: originOf('--values'),
+  };
 }

@@ -1,4 +1,5 @@
 import { isExecution } from '../../model/notation/parse.js';
+import { slideNotationHint } from '../../proof/advice/slide-notation.js';
 import { plainNotation } from '../../proof/read/markup.js';
 import { termsOf } from '../../proof/read/terms.js';
 import { bytesOf } from '../../support/input/bytes.js';
@@ -18,13 +19,18 @@ export async function openFileOrChain(
   { reusesBuffer }: { readonly reusesBuffer: boolean },
 ): Promise<InputFile> {
   // Compiling the patterns of `isChain` takes longer than checking a small file, so it comes last.
-  if (path === '-' || (await exists(context.files, path)) || !isChain(path))
+  if (path === '-' || (await exists(context.files, path)) || !isClaim(path))
     return openFile(context, path, readFrom(context, path, reusesBuffer));
   const name = context.argv.filter(isChain).length > 1 ? path : ARGUMENT;
   context.addSource(name, path);
   const reading = Object.assign(context.reading(name), { expectsHeader: false });
   const input = await openInput(bytesOf(path), reading);
   return { path: '-', name, quoted: shellWord(path, context.shell), input };
+}
+
+/** The slides' other relations are read as chains too, so that their errors get a hint. */
+function isClaim(text: string): boolean {
+  return isChain(text) || (!/\.\w+$|\//.test(text) && slideNotationHint(text) !== undefined);
 }
 
 /**

@@ -5,8 +5,9 @@ import { explainExecutionFault } from '../../model/notation/explain-execution.js
 import { modelValues } from '../../model/notation/index-expression.js';
 import { executionOf } from '../../model/notation/instantiate.js';
 import { formatPattern } from '../../model/notation/pattern.js';
+import { firstErrorOf } from '../../proof/advice/advise.js';
 import { checkChain } from '../../proof/check/check-chain.js';
-import { type CheckedChain, diagnosticsOf } from '../../proof/check/checked-chain.js';
+import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { knownPattern } from '../../proof/check/places.js';
 import { isUnparsed } from '../../proof/faults/faults.js';
 import { quote } from '../../support/text/json.js';
@@ -42,7 +43,7 @@ export async function readForNames(
     perform: (task, work) => perform(context, task, work),
   });
   if (checked.status === 'rejected') {
-    const [diagnostic] = await diagnosticsOf(checked);
+    const diagnostic = await firstErrorOf(checked);
     if (isUnparsed(checked.faulty) || diagnostic.code === 'claim.model')
       throw new CommandError(diagnostic, name);
   }

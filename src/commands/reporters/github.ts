@@ -1,5 +1,6 @@
 import type { Finding, Report } from '../../report/answer.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
+import { messageWithAdvice } from '../../support/input/fix.js';
 import { visibleLines } from '../../support/text/escape.js';
 
 /** GitHub shows this many annotations of each level per step. The rest are only logged. */
@@ -43,11 +44,11 @@ function annotation(finding: Finding): string {
 function problem(
   level: 'error' | 'warning',
   source: string,
-  { code, at, message: text, hint }: Diagnostic,
+  { code, at, ...advice }: Diagnostic,
 ): string {
   const file = `file=${escapeProperty(source)}`;
   const place = at === undefined ? '' : `,line=${at.line},col=${at.column}`;
-  const words = hint === undefined ? text : `${text} (${hint})`;
+  const words = messageWithAdvice(advice);
   return `::${level} ${file}${place},title=${escapeProperty(code)}::${escapeMessage(words)}`;
 }
 

@@ -3,6 +3,7 @@ import { renderDiagnostic } from '../../report/diagnostic.js';
 import { PLAIN } from '../../report/style.js';
 import { type Warning, warningsText } from '../../report/warning.js';
 import { groupBy } from '../../support/collections/groups.js';
+import { fixLines } from '../../support/input/fix.js';
 import { escapeXml } from '../../support/text/escape.js';
 
 /** The findings as a JUnit test suite, with one test case each. */
@@ -69,7 +70,8 @@ function resultOf(finding: Finding, warnings: readonly Warning[] = []): string {
   if ('conclusion' in finding) return outputOf([finding.conclusion], warnings);
   const { diagnostic, source } = finding;
   // GitLab shows only the body, so that repeats the message.
-  const lines = renderDiagnostic(diagnostic, source, PLAIN).split('\n');
+  const { fix, ...error } = diagnostic;
+  const lines = [...renderDiagnostic(error, source, PLAIN).split('\n'), ...fixLines(fix)];
   const attributes = `type="${diagnostic.code}" message="${escapeXml(diagnostic.message)}"`;
   return `<failure ${attributes}>${lines.map(escapeXml).join('\n')}</failure>`;
 }

@@ -3,6 +3,7 @@ import type { Report } from '../../report/answer.js';
 import { CODES } from '../../support/input/codes.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { EARLIER_CODES } from '../../support/input/earlier-codes.js';
+import { messageWithAdvice } from '../../support/input/fix.js';
 import { jsonDocument } from '../../support/text/json.js';
 import { version } from '../framework/host/version.js';
 import { STDIN } from '../framework/input/input.js';
@@ -49,14 +50,14 @@ export function sarif({ findings, warnings = [] }: Report): string {
 function resultOf(
   level: 'error' | 'warning',
   source: string,
-  { code, at, message, hint }: Diagnostic,
+  { code, at, ...advice }: Diagnostic,
 ): object {
   const region = at && { region: { startLine: at.line, startColumn: at.column } };
   return {
     ruleId: code,
     kind: 'fail',
     level,
-    message: { text: hint === undefined ? message : `${message} (${hint})` },
+    message: { text: messageWithAdvice(advice) },
     locations: [{ physicalLocation: { artifactLocation: { uri: uriOf(source) }, ...region } }],
   };
 }

@@ -1,8 +1,8 @@
 import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { formatNumbered } from '../../model/notation/notation.js';
+import { adviseOn, withFix } from '../../proof/advice/advise.js';
 import { checkChain } from '../../proof/check/check-chain.js';
-import { diagnosticsOf } from '../../proof/check/checked-chain.js';
 import { isUnparsed } from '../../proof/faults/faults.js';
 import { tooLargeToExpand } from '../../proof/lemmas/expansion-limit.js';
 import { conclusion } from '../../report/chain/conclusion.js';
@@ -26,6 +26,8 @@ export interface SourceStatus {
   readonly tone: 'good' | 'open' | 'bad';
   readonly words?: string | undefined;
   readonly fault?: Diagnostic;
+  /** Searches for a fix for that error. This blocks the page, so it is only done on request. */
+  readonly findFix?: () => Promise<Diagnostic>;
 }
 
 /** The format that the header names or, while that is being edited, the file's extension. */
@@ -52,8 +54,15 @@ export async function checkSource(source: ChainSource, signal: AbortSignal): Pro
   if (checked.status === 'sketch')
     return { verdict: 'sketch', tone: 'open', words: missingFrom({ verdict: 'sketch' }) };
   if (checked.status === 'rejected') {
-    const [fault] = await diagnosticsOf(checked);
-    return { verdict: isUnparsed(checked.faulty) ? 'error' : 'rejected', tone: 'bad', fault };
+    const advice = await adviseOn(checked);
+    const [fault] = advice.diagnostics;
+    const findFix = (): Promise<Diagnostic> => withFix(advice);
+    return {
+      verdict: isUnparsed(checked.faulty) ? 'error' : 'rejected',
+      tone: 'bad',
+      fault,
+      findFix,
+    };
   }
   const breakOff = checked.status === 'unfinished' ? breakOffSentence(checked.statements) : [];
   if (breakOff[0]) return { verdict: UNFINISHED, tone: 'open', words: breakOff[0] };

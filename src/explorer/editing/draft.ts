@@ -3,6 +3,7 @@ import { slotOf } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import { withMessageToggled, withNextInput } from '../../model/failures/edits.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
@@ -15,7 +16,6 @@ import type { Position } from '../../support/input/diagnostic.js';
 import { Reading } from '../../support/input/reading.js';
 import type { ChainOptions } from '../editable-text.js';
 import { applyMove } from '../lesson/move.js';
-import { withMessageToggled, withNextInput } from './edits.js';
 
 /** A chain that is being written: every execution that can be read, whether it is linked or not. */
 export interface Draft {

@@ -10,6 +10,7 @@ import { type Diagnostic as Mark, setDiagnostics } from '@codemirror/lint';
 import { Compartment, EditorState, type Extension, type Text } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import type { FixEdit } from '../../support/input/diagnostic.js';
 import { indentedWrapping } from './wrapping.js';
 
 /** An error to mark in the text. Lines and columns count from 1. */
@@ -100,6 +101,16 @@ export class Editor {
       scrollIntoView: true,
       userEvent: 'rewrite',
     });
+  }
+
+  /** Applies a fix for the user, as one undo step. */
+  applyEdits(edits: readonly FixEdit[]): void {
+    const changes = edits.map(({ line, column, length, text }) => {
+      const from = this.#view.state.doc.line(line).from + column - 1;
+      return { from, to: from + length, insert: text };
+    });
+    const selection = { anchor: changes[0]!.from };
+    this.#view.dispatch({ changes, selection, scrollIntoView: true, userEvent: 'rewrite' });
   }
 
   /** Types a text at the cursor. */

@@ -1,12 +1,12 @@
 import type { Accepted, LinkFault, Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import { formatExecution } from '../../model/notation/notation.js';
+import { adviseOn } from '../../proof/advice/advise.js';
 import { checkChain } from '../../proof/check/check-chain.js';
-import {
-  type ChainContents,
-  type CheckedChain,
-  diagnosticsOf,
-  type RejectedChain,
+import type {
+  ChainContents,
+  CheckedChain,
+  RejectedChain,
 } from '../../proof/check/checked-chain.js';
 import type { KeptStep, StepKeeper } from '../../proof/check/kept-steps.js';
 import { deadEndHint } from '../../proof/faults/dead-end.js';
@@ -53,7 +53,7 @@ export async function givenChainSubject(
   const names = { first: firstProcess ?? checked.first };
   if (checked.status === 'undecided' && !checked.sketch) return refused(checked.diagnostic);
   if (checked.status === 'rejected' && (isUnparsed(checked.faulty) || !kept.hasLinkOrGoodStart))
-    return refused((await diagnosticsOf(checked))[0]);
+    return falseStatement(checked, file, names);
   const { shown, ...part } =
     checked.status === 'rejected'
       ? rejectedPart(checked, kept, file, names.first)
@@ -86,6 +86,48 @@ export async function givenChainSubject(
       ...stated,
     },
   };
+}
+
+/** Statements or pieces with a false step give no chain, so the page shows only that step. */
+async function falseStatement(
+  checked: RejectedChain,
+  file: string,
+  names: { readonly first: number },
+): Promise<SubjectResult> {
+  const {
+    shown: { faulty, model, requirements },
+    diagnostics: [error],
+  } = await adviseOn(checked);
+  const [fault] = faulty.faults;
+  const rejected = fault.kind === 'rejected' ? fault.rejected : undefined;
+  const { before, execution, fault: cause } = rejected ?? {};
+  if (!model || !before || !execution || !cause || !('standings' in cause)) return refused(error);
+  const diagnostic =
+    names.first === checked.first
+      ? error
+      : explainFault(fault, model, requirements, 'all', names.first);
+  const shown = onPage([
+    { execution: before, witness: undefined },
+    { execution, witness: 'witness' in cause ? cause.witness : undefined },
+  ]);
+  const subject: GivenChain = {
+    kind: 'given',
+    file,
+    model,
+    names,
+    from: 0,
+    total: 2,
+    executions: shown.map((it) => it.text),
+    witnesses: shown.map((it) => it.witness ?? null),
+    verdict: {
+      ...diagnostic,
+      kind: 'rejected',
+      place: `${file}:${error.at!.line}:${error.at!.column}`,
+      link: 1,
+      reason: linkReason(cause, rejected!, model, names.first),
+    },
+  };
+  return { kind: 'subject', subject, error };
 }
 
 function namingOf(
@@ -196,7 +238,7 @@ function rejectedPart(checked: RejectedChain, kept: PageKeeper, file: string, fi
   const diagnostic = explainFault(fault, model, checked.requirements, 'all', first);
   const { at, message } = diagnostic;
   const place = at === undefined ? file : `${file}:${at.line}:${at.column}`;
-  const hint = deadEndHint(fault, model, checked.requirements, first);
+  const hint = deadEndHint(fault, { ...checked, model, first });
   const verdict = {
     ...diagnostic,
     ...(hint && { hint }),

@@ -187,7 +187,12 @@ export interface RunStep extends SlotStep {
 
 /** A page's subject, or the reason why no page can be built from the input. */
 export type SubjectResult =
-  | { readonly kind: 'subject'; readonly subject: PageSubject }
+  | {
+      readonly kind: 'subject';
+      readonly subject: PageSubject;
+      /** Set if the text gives no chain, so that the page only shows this error. */
+      readonly error?: Diagnostic;
+    }
   | { readonly kind: 'invalid'; readonly diagnostic: Diagnostic };
 
 export function refused(diagnostic: Diagnostic): SubjectResult {

@@ -1,18 +1,12 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../kernel/model/model.js';
-import { isCleanCrash } from '../../model/failures/adversary.js';
-import { withCleanCrashes } from '../../model/failures/clean-crash.js';
-import {
-  crashRound,
-  endsOf,
-  lossAt,
-  type MessageSlot,
-  withDelivered,
-} from '../../model/failures/delivery.js';
-import { failuresOf } from '../../model/failures/failure-kinds.js';
-import { faultyIn, withFailures } from '../../model/failures/omissions.js';
+import { isCleanCrash } from './adversary.js';
+import { withCleanCrashes } from './clean-crash.js';
+import { crashRound, endsOf, lossAt, type MessageSlot, withDelivered } from './delivery.js';
+import { failuresOf } from './failure-kinds.js';
+import { faultyIn, withFailures } from './omissions.js';
 
-/* What a click does to an execution. The result may have more failures than the model allows. */
+/* The smallest changes to an execution. The result may have more failures than the model allows. */
 
 export function withNextInput(run: Execution, p: number, { values = 2 }: Model): Execution {
   return { ...run, inputs: run.inputs.with(p, (run.inputs[p]! + 1) % values) };
@@ -81,7 +75,7 @@ function omitting(
 }
 
 /**
- * Removes failures that no longer lose a message in this round, so a second click undoes the first.
+ * Removes failures that no longer lose a message in this round, so toggling again undoes the first.
  */
 function withoutIdleFailures(run: Execution, { from, round }: MessageSlot): Execution {
   const losesSome = run.inputs.some(

@@ -214,7 +214,7 @@ export class Definitions implements PatternContext {
             family.filter((it) => it.order < visible),
             indices,
           )
-        : `its indices are out of range for n=${model.n}`;
+        : `its indices run from 0 to n−1 = ${model.n - 1}, except in α^n`;
     return found ?? { kind: 'missing', at, why, cause };
   }
 

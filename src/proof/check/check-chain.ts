@@ -29,9 +29,16 @@ export async function checkChain(
   const preview = await lookAhead(await openInput(source), suppliedModel(asWritten));
   const options = (await canBeResized(preview, asked)) ? asked : asWritten;
   const { reading } = preview.input;
-  const isInPieces = !reading.isStrict && (await isProofInPieces(preview, options));
+  const hasPieces = !reading.isStrict && isInShortPieces(preview);
+  const kept = preview.whole && {
+    text: preview.whole,
+    reading: reading.withoutNotes(),
+    options: asked,
+    hasPieces,
+  };
+  const isInPieces = hasPieces && !asked.asStatements && (await isProofInPieces(preview, options));
   if (isInPieces) reading.note(preview.secondPieceAt!, IN_PIECES);
-  const hasStatements = preview.hasStatements || isInPieces;
+  const hasStatements = preview.hasStatements || isInPieces || asked.asStatements === true;
 
   // 2. Either kind gives a header and steps, each of which goes through the parts below.
   const read = await readAndCheck({ ...preview, hasStatements }, options, startCheck);
@@ -41,10 +48,7 @@ export async function checkChain(
   const gaps = await decideGapsOf(read, options);
 
   // 4. The faults and the gaps give the status. For a sketch, the kernel checks the filled gaps.
-  return statusOf(read, gaps, options, async () => {
-    const { whole } = preview;
-    return read.first === 0 && whole !== undefined && holdsFromOne(whole, reading, options);
-  });
+  return statusOf(read, gaps, options, kept);
 }
 
 /** The parts of a check: a step is a link or a gap, meets the requirements, and may be kept. */
@@ -82,18 +86,20 @@ async function canBeResized(
 const IN_PIECES =
   'this line does not continue the chain, so the file was read as separate statements';
 
+function isInShortPieces({ hasStatements, secondPieceAt, whole }: ChainPreview): boolean {
+  if (hasStatements || !secondPieceAt || !whole) return false;
+  return whole.subarray(0, -1).filter((it) => it === LINE_FEED).length < MAX_LINES_IN_PIECES;
+}
+
 /**
  * Whether a short plain chain whose pieces do not join proves what was asked if they are read as
- * statements. Anything less keeps its error, because a mistyped execution also breaks a chain.
+ * statements. Anything less keeps its error, whose cause `advice/pieces.ts` then finds.
  */
 async function isProofInPieces(
   preview: ChainPreview,
   options: ChainCheckOptions,
 ): Promise<boolean> {
-  const { hasStatements, secondPieceAt, whole } = preview;
-  if (hasStatements || !secondPieceAt || !whole) return false;
-  const lines = 1 + whole.subarray(0, -1).filter((it) => it === LINE_FEED).length;
-  if (lines > MAX_LINES_IN_PIECES) return false;
+  const whole = preview.whole!;
   const input = await openInput(whole, preview.input.reading.withoutNotes());
   const trial = { ...options, all: false, keep: undefined };
   const asStatements = { input, whole, hasStatements: true };
@@ -101,16 +107,4 @@ async function isProofInPieces(
   if (!check || !verdict || !faults.isEmpty || check.parts.gaps.gaps.length > 0) return false;
   const { from, to } = check.parts.requirements.required;
   return Boolean(from && to) || claimOf(verdict.model, verdict.start, verdict.end) === 'bound';
-}
-
-/** Whether every step of a text would hold if its processes were numbered from p1. */
-async function holdsFromOne(
-  text: Uint8Array,
-  { isStrict }: Reading,
-  options: ChainCheckOptions,
-): Promise<boolean> {
-  const gaps = options.gaps === 'reject' ? 'reject' : 'decide';
-  const quickly = { ...options, gaps, all: false, keep: undefined, pool: undefined } as const;
-  const { status } = await checkChain(await openInput(text, new Reading(isStrict, 1)), quickly);
-  return status !== 'rejected' && status !== 'undecided';
 }

@@ -3,12 +3,13 @@ import type { Model } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import type { DecidedGap, Sketch } from '../../similarity/connect/fill-gaps.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
-import { explainFaults, type Hints } from '../faults/explain-fault.js';
+import type { Reading } from '../../support/input/reading.js';
 import type { FaultyChain } from '../faults/faults.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
 import type { FileInstances } from '../statements/file-instances.js';
 import type { StatementValues } from '../statements/values.js';
 import type { KeptStep } from './kept-steps.js';
+import type { ChainCheckOptions } from './options.js';
 
 /**
  * A chain file and everything that is known about it.
@@ -70,8 +71,18 @@ export interface RejectedChain extends ChainContents {
   /** Undefined if the error is in or before the model line. */
   readonly model: Model | undefined;
   readonly faulty: FaultyChain;
-  /** Whether every step would hold if the processes were numbered from p1. */
-  readonly holdsFromOne: () => Promise<boolean>;
+  /** Undefined for JSON, and for a text that is too long to keep. */
+  readonly source: CheckedSource | undefined;
+}
+
+/** All that is needed to check a text again. */
+export interface CheckedSource {
+  readonly text: Uint8Array;
+  /** How it was read, before its model line had any effect. */
+  readonly reading: Reading;
+  readonly options: ChainCheckOptions;
+  /** Whether it is a short plain chain with a line that does not continue the one above. */
+  readonly hasPieces: boolean;
 }
 
 interface UndecidedChain extends ChainContents {
@@ -80,36 +91,6 @@ interface UndecidedChain extends ChainContents {
   readonly diagnostic: Diagnostic;
   /** Set if all gaps are connected, and only have too many links to check. */
   readonly sketch?: Sketch;
-}
-
-export const NUMBER_FROM_ONE =
-  'every step holds if the processes are numbered from p1, so add first=1 to the model line';
-
-/** One diagnostic for each fault, with processes numbered as in the text. */
-export async function diagnosticsOf(
-  checked: RejectedChain,
-  hints: Hints = 'all',
-): Promise<readonly [Diagnostic, ...Diagnostic[]]> {
-  const explained = explainFaults(checked.faulty, checked.requirements, hints);
-  const deadEnds = hints === 'all' ? await deadEndsOf(checked) : [];
-  const [first, ...others] = explained.map((it, i) =>
-    deadEnds[i] ? { ...it, hint: deadEnds[i] } : it,
-  );
-  const hint = (await checked.holdsFromOne())
-    ? NUMBER_FROM_ONE
-    : mayLackLink(first!) && hints === 'all' && checked.statements?.breakOff();
-  return [hint ? { ...first!, hint } : first!, ...others];
-}
-
-/** For each fault, why more links cannot repair it, if that is so. */
-export async function deadEndsOf({
-  faulty,
-  model,
-  requirements,
-  first,
-}: RejectedChain): Promise<readonly (string | undefined)[]> {
-  const { deadEndHint } = await import('../faults/dead-end.js');
-  return faulty.faults.map((it) => model && deadEndHint(it, model, requirements, first));
 }
 
 /** Whether a missing statement may be the cause of an error. */

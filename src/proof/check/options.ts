@@ -13,6 +13,8 @@ export interface ChainCheckOptions extends ChainRequest {
    * that chain to the kernel.
    */
   readonly gaps: 'reject' | 'decide' | 'check';
+  /** Whether to read even a plain chain as separate statements. */
+  readonly asStatements?: boolean | undefined;
   /** Chooses the steps to keep, for a figure, a page or an expansion. */
   readonly keep?: ((model: Model, definitions: Definitions) => StepKeeper) | undefined;
   /** The part of the usual limit on filled links that the caller has time for. */

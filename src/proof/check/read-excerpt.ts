@@ -24,7 +24,7 @@ export type ReadExcerpt =
   | { readonly kind: 'excerpt'; readonly excerpt: Excerpt; readonly checked: CheckedChain }
   | { readonly kind: 'too-long' | 'reversed' }
   | { readonly kind: 'beyond-end'; readonly last: bigint; readonly missing: ChainPlace }
-  | Invalid;
+  | (Invalid & { readonly checked?: CheckedChain });
 
 /** The executions to read: from `from` to `to` or the end, and at most `limit`. */
 export interface ExcerptRequest {
@@ -50,7 +50,11 @@ export async function readExcerpt(
   // Statements that give no chain have nothing to show.
   const isEmpty = checked.status === 'rejected' && !keeper?.count;
   const fault = isEmpty ? checked.faulty.faults[0] : keeper!.obstacle;
-  if (fault) return toInvalid(explainFault(fault, model, requirements, 'all', first));
+  if (fault) {
+    const error = toInvalid(explainFault(fault, model, requirements, 'all', first));
+    const isFirst = checked.status === 'rejected' && checked.faulty.faults[0] === fault;
+    return isFirst ? { ...error, checked } : error;
+  }
   if (checked.status === 'undecided' && keeper!.count === 0) return toInvalid(checked.diagnostic);
   const unmet = keeper!.unmet;
   if (unmet) return unmet;

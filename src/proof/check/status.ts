@@ -33,7 +33,7 @@ export async function statusOf(
   read: ReadChain,
   gaps: readonly DecidedGap[],
   options: ChainCheckOptions,
-  holdsFromOne: RejectedChain['holdsFromOne'],
+  source: RejectedChain['source'],
 ): Promise<CheckedChain> {
   const { check, first, faults, verdict, statements } = read;
   const model = check?.parts.links.model;
@@ -56,7 +56,7 @@ export async function statusOf(
     const [fault] = faulty.faults;
     return model && fault.kind === 'unreadable' && isIncomplete(fault.diagnostic.code)
       ? { ...contents, status: 'undecided', model, diagnostic: fault.diagnostic }
-      : { ...contents, status: 'rejected', model, faulty, holdsFromOne };
+      : { ...contents, status: 'rejected', model, faulty, source };
   }
   if (!verdict) return { ...contents, status: 'undecided', model: model!, diagnostic: UNREAD };
   if (gaps.length > 0) return sketchStatus(verdict, contents, options);

@@ -1,3 +1,5 @@
+import { areForcedApart } from '../../kernel/chain/problem.js';
+import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { isConstructive, separation } from '../../similarity/connect/critical-round.js';
@@ -6,7 +8,17 @@ import { whyNoProof } from '../../similarity/generate/provable.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
 import { keepsView } from './explain-rejection.js';
-import type { ChainFault } from './faults.js';
+import { type ChainFault, codeOf } from './faults.js';
+
+interface DeadEndQuestion {
+  readonly model: Model;
+  readonly requirements: ChainRequirements;
+  readonly first: number;
+  /** Why no chain proves the bound, for a caller that knows more than the theorems say. */
+  readonly noProof?: () => string | undefined;
+}
+
+const NO_CHAIN = 'no chain connects these executions, so more links cannot help';
 
 /**
  * The hint for a fault that no further links can repair, where the usual hints would send the
@@ -14,25 +26,35 @@ import type { ChainFault } from './faults.js';
  */
 export function deadEndHint(
   fault: ChainFault,
-  model: Model,
-  { claim, from, to }: ChainRequirements,
-  first: number,
+  {
+    model,
+    requirements: { claim, from, to },
+    first,
+    noProof: why = () => whyNoProof(model),
+  }: DeadEndQuestion,
 ): string | undefined {
+  if (fault.kind !== 'rejected' && codeOf(fault) !== 'claim.gap') return undefined;
   const asksForLess = claim === 'similar' || (from && to);
-  const noProof = asksForLess ? undefined : whyNoProof(model);
-  if (fault.kind !== 'rejected') return undefined;
+  const noProof = asksForLess ? undefined : why();
+  if (fault.kind !== 'rejected') return noProof;
   const { fault: cause, before, execution } = fault.rejected;
-  if (cause.code === 'claim.start' || cause.code === 'claim.end') return noProof;
-  if (cause.code === 'execution.too-many-crashes') return noProof;
+  if (['claim.start', 'claim.end', 'execution.too-many-crashes'].includes(cause.code))
+    return noProof;
   if (!('standings' in cause) || cause.standings.some((it) => it.witness)) return undefined;
   if (!before || !execution) return noProof;
-  // The usual hint explains why a faulty process with the same view is no witness.
-  if (
-    cause.code === 'link.witness-faulty' &&
-    keepsView(cause.witness, cause.standings, [before, execution])
-  )
-    return undefined;
-  return linkHint(model, [before, execution], noProof, first);
+  if (isOnlyFaulty(fault.rejected)) return undefined;
+  const pair = [before, execution] as const;
+  return boundHint(model, pair, why()) ?? linkHint(model, pair, noProof, first);
+}
+
+/** A chain between executions that validity forces apart would be a proof. */
+function boundHint(
+  model: Model,
+  [one, other]: readonly [Execution, Execution],
+  noProof: string | undefined,
+): string | undefined {
+  const wouldProveBound = areForcedApart(model, one, other) || areForcedApart(model, other, one);
+  return wouldProveBound && noProof ? `${NO_CHAIN}. ${capitalize(noProof)}` : undefined;
 }
 
 /** For a link without a witness: whether more links can replace it, and why they cannot help. */
@@ -49,5 +71,11 @@ function linkHint(
     return noProof && `more links can join these executions, but ${noProof}`;
   const ends = ['the first execution', 'the second execution'] as const;
   const why = noProof ? [capitalize(noProof)] : whySeparate(reason, model, { ends, first });
-  return ['no chain connects these executions, so more links cannot help', ...why].join('. ');
+  return [NO_CHAIN, ...why].join('. ');
+}
+
+/** Whether the named witness has the same view, which the usual hint explains best. */
+export function isOnlyFaulty({ fault, before, execution }: Rejected): boolean {
+  if (fault.code !== 'link.witness-faulty' || !before || !execution) return false;
+  return keepsView(fault.witness, fault.standings, [before, execution]);
 }

@@ -25,6 +25,8 @@ export type ChainFault = (
       readonly kind: 'unreadable';
       readonly diagnostic: Diagnostic;
       readonly cause?: InvalidExecution;
+      readonly startsPiece?: true;
+      readonly lacksModel?: true;
     }
 ) & {
   /** The number of instances that fail, if the fault's line has variables and several do. */
@@ -59,8 +61,19 @@ export function codeOf(it: ChainFault): string {
   return it.kind === 'rejected' ? it.rejected.fault.code : it.fault.code;
 }
 
-export function unreadableFault({ diagnostic, cause }: Unreadable): ChainFault {
-  return { kind: 'unreadable', diagnostic, ...(cause && { cause }) };
+export function unreadableFault({
+  diagnostic,
+  cause,
+  startsPiece,
+  lacksModel,
+}: Unreadable): ChainFault {
+  return {
+    kind: 'unreadable',
+    diagnostic,
+    ...(cause && { cause }),
+    ...(startsPiece && { startsPiece }),
+    ...(lacksModel && { lacksModel }),
+  };
 }
 
 /** The faults found so far, the number of links read, and the number of valid ones. */

@@ -62,6 +62,8 @@ export interface Unreadable extends Invalid {
   readonly isStatement?: true;
   /** Set for an execution that starts a line, but does not continue the plain chain above it. */
   readonly startsPiece?: true;
+  /** Set if neither the text nor the caller states a model. */
+  readonly lacksModel?: true;
 }
 
 /** A syntactically correct execution that the parser rejects. The first execution has index 0. */

@@ -26,7 +26,7 @@ import { parseLine } from './parse-line.js';
 import type { ChainHeader, Unreadable } from './step.js';
 import type { ParsedTerm } from './terms.js';
 
-export const NO_MODEL = 'the chain has no model';
+const NO_MODEL = 'the chain has no model';
 
 const FORMULA_END = /^\s*(?:\$\$?|\\\]|\\end\{[^{}]*\})\s*$/;
 
@@ -72,11 +72,14 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
     return modelGrammar(version, this.supplied);
   }
 
-  missingModel(lines: readonly TextLine[]): Invalid | undefined {
+  missingModel(lines: readonly TextLine[]): Unreadable | undefined {
     if (!lines.some(({ text }) => /[~≈]/.test(plainNotation(text)))) return undefined;
     const [line] = lines as [TextLine];
     const hint = 'add a line such as "n=4 f=1" above the chain';
-    return invalid('format.syntax', typedPosition(line, line.indent), NO_MODEL, hint);
+    return {
+      ...invalid('format.syntax', typedPosition(line, line.indent), NO_MODEL, hint),
+      lacksModel: true,
+    };
   }
 
   model(line: ModelLine): Diagnostic | undefined {

@@ -15,6 +15,7 @@ import { normalizeModel } from '../../model/variant.js';
 import { count, plural } from '../../support/text/count.js';
 import type { SuppliedModel } from '../read/model-line.js';
 import type { ChainHeader } from '../read/step.js';
+import { type ModelOrigins, modelHint } from './model-hint.js';
 
 /**
  * Requirements on a chain besides valid links. Without them, a chain with any model and any ends is
@@ -34,6 +35,11 @@ export interface ChainRequirements {
    * another fixed size is still rejected for its model.
    */
   readonly replacesN?: boolean | undefined;
+  /**
+   * The options that set the fields of the model, so that an error can say which one to change.
+   * @internal
+   */
+  readonly origins?: ModelOrigins | undefined;
   /** Whether a bound for crashes must also hold for Byzantine failures. */
   readonly isByzantine?: boolean | undefined;
   readonly from?: Execution | undefined;
@@ -184,7 +190,9 @@ export function explainRequirement(
       const reason = invalid && explainModelFault(invalid, required).message;
       return {
         message: `this chain is for ${found}, but ${wanted} is required`,
-        ...(reason && { hint: `require a valid model (${reason})` }),
+        hint: reason
+          ? `require a valid model (${reason})`
+          : modelHint(key, { found: found!, wanted: wanted! }, requirements.origins),
       };
     }
     case 'claim.start':

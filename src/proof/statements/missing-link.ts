@@ -82,7 +82,11 @@ export function breakOffText(
   );
   const lead =
     reached.length > 1 ? `the links lead as far as ${here}` : `no stated link leaves ${here}`;
-  if (to === undefined) return `${lead}, and no statements give ${here} ≈ ${there}`;
+  if (to === undefined)
+    return (
+      `${lead}, and no statements give ${here} ≈ ${there}, ` +
+      'which takes links (~) with one change each'
+    );
   const link = `${here} ~ ${there}`;
   const skipped = file.lists.map((it) => skippedInstance(it, from, to, definitions)).find(Boolean);
   return skipped ? `${lead}; ${link} ${skipped}` : `${lead}, and no statement gives ${link}`;

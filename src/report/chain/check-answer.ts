@@ -11,7 +11,7 @@ import { count } from '../../support/text/count.js';
 import { visible } from '../../support/text/escape.js';
 import { exactNumber } from '../../support/text/json.js';
 import type { Answer, Screen } from '../answer.js';
-import { renderDiagnostic } from '../diagnostic.js';
+import { renderAdvice, renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
 import {
   byzantineCorollary,
@@ -161,13 +161,13 @@ export function firstFaultAnswer(
   const report = (style: Style): string => {
     const link = rejected && brokenLink(rejected, result, style, first);
     if (link === undefined) return renderDiagnostic(diagnostic, file, style);
-    const { hint, ...located } = diagnostic;
+    const { hint, fix: _, ...located } = diagnostic;
     const heading = renderDiagnostic(
       namingInstance({ ...located, message: link.headline }),
       file,
       style,
     );
-    const advice = hint === undefined ? '' : `\n  ${style.hint('hint:')} ${hint}\n`;
+    const advice = hint === undefined ? '' : `\n${renderAdvice(diagnostic, style)}\n`;
     return `${heading.trimEnd()}\n\n${link.details}${advice}`;
   };
   return {
@@ -185,6 +185,10 @@ const UNNUMBERED = {
   sketch: {
     unmet: 'the sketch does not meet the requirements',
     invalid: 'the sketch has an invalid step',
+  },
+  pieces: {
+    unmet: 'the pieces of this chain do not join',
+    invalid: 'a piece of this chain has an invalid step',
   },
   statements: {
     unmet: 'the statements do not meet the requirements',

@@ -25,6 +25,29 @@ export interface Diagnostic {
   readonly at: Position | undefined;
   readonly message: string;
   readonly hint?: string;
+  /** The edits that the hint proposes. The edited text has been checked. */
+  readonly fix?: Fix;
+  /**
+   * Set if this error was found by reading a chain as separate pieces. It lists the errors of the
+   * chain as it is written, which are the ones that a scenario records.
+   */
+  readonly asWritten?: readonly Pick<Diagnostic, 'code' | 'at'>[];
+}
+
+/** A change to an input that removes an error. */
+export interface Fix {
+  /** In the order of the text. They do not overlap. */
+  readonly edits: readonly FixEdit[];
+  /** The lines that the edits change or add, with their numbers in the edited text. */
+  readonly lines: readonly { readonly line: number; readonly text: string }[];
+}
+
+/** Replaces `length` UTF-16 code units of one line with a text, which may have line feeds. */
+export interface FixEdit {
+  readonly line: number;
+  readonly column: number;
+  readonly length: number;
+  readonly text: string;
 }
 
 /** The result of reading an input that is not in the expected format. */

@@ -27,7 +27,7 @@ export async function expectSlipsByTapping(visit: Visit): Promise<void> {
   await hasStatus(visit, 'Valid so far');
   await tapLink(visit, 'i0');
   await visit.sees('No process is a witness');
-  await visit.sees('Hint: on the diagram');
+  await visit.sees('Hint: the others hear');
   expect(await visit.page.getByText('sameview generate').count()).toBe(0);
   await tapLink(visit, 'i0');
   await tapLink(visit, '021', 2);

@@ -34,13 +34,13 @@ law([pieces], options)('the links of a proof are a proof in any order', async (l
 
 law([pieces], options)('a conclusion does not replace a missing piece', async (lines) => {
   const text = ['n=4 f=1', ...lines.slice(1), '0000 ≈ 1111'].join('\n');
-  expect(await outcomeOf(text)).toMatch(UNJOINED);
+  expect(await outcomeOf(text)).toMatch(/^rejected claim\.gap .*no stated links connect/);
 });
 
 test.each(['0000 ~ 1111', '0000 = 1111', '0101', 'so it holds'])(
-  'pieces keep their error if "%s" is among them',
+  'the error is on the line "%s" if that is among the pieces',
   async (line) => {
-    expect(await outcomeOf(`${PIECES}\n${line}`)).toMatch(/^rejected format\.syntax on line 5/);
+    expect(await outcomeOf(`${PIECES}\n${line}`)).toMatch(/^rejected \S+ on line 30/);
   },
 );
 
@@ -55,7 +55,7 @@ test('pieces that prove no bound are accepted only between two required ends', a
   const to = { inputs: [1, 1, 0], crashes: [] };
   expect((await gradeOf(HALVES, { from, to })).status).toBe('right');
   for (const requirements of [{}, { to }, { claim: 'similar' }] as const)
-    expect(await outcomeOf(HALVES, { requirements })).toMatch(UNJOINED);
+    expect(await outcomeOf(HALVES, { requirements })).toMatch(/^rejected claim\./);
 });
 
 test.each(['check', 'expand', 'draw'])('%s reads a chain and its conclusion', async (command) => {

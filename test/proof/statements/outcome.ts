@@ -1,6 +1,6 @@
 import { briefExecution } from '../../../src/model/notation/notation.js';
+import { adviseOn } from '../../../src/proof/advice/advise.js';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
-import { diagnosticsOf } from '../../../src/proof/check/checked-chain.js';
 import type { ChainCheckOptions } from '../../../src/proof/check/options.js';
 
 /**
@@ -18,7 +18,7 @@ export async function outcomeOf(
   });
   switch (checked.status) {
     case 'rejected': {
-      const diagnostics = await diagnosticsOf(checked);
+      const diagnostics = (await adviseOn(checked)).diagnostics;
       const texts = diagnostics.map((it) => `${it.code} on line ${it.at?.line}: ${it.message}`);
       return `rejected ${texts.join('; ')}`;
     }

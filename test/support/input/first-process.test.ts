@@ -22,13 +22,12 @@ async function printed(line: string, stdin = ''): Promise<string> {
 
 const withoutFirst = (text: string) => text.replaceAll(' --first 1', '');
 
-test('a chain numbered from p1 gets a command that numbers its links from p1', async () => {
+test('a chain numbered from p1 gets a fix that numbers its links from p1', async () => {
   const body = '\n000\n~p0 000 p1@1:p0\n~p0 000 p0@1-p1\n';
   const usual = up(await printed('check -', HEAD + body));
-  expect(usual).toContain('--between');
+  expect(usual).toContain('Did you leave out');
   const numbered = await printed('check - --first 1', HEAD + up(body));
-  expect(numbered).toContain('--first 1');
-  expect(withoutFirst(numbered)).toBe(usual);
+  expect(numbered).toBe(usual);
 });
 
 law([fc.array(link, { maxLength: 3 }), fc.constantFrom('check -', 'check - --all', 'draw -')], {

@@ -43,6 +43,8 @@ const HELP = `
 The page is a single file that works offline. At a terminal, without -o, it is written to
 sameview.html and opened in a browser. Without arguments, the page opens on the lesson.
 The exit code is 0 once the page is written, even if it shows a rejected chain.
+Statements or pieces that give no chain exit with 2, and the page shows their
+false link.
 `;
 
 export const declare: Declare = (command, context, toAction) => {

@@ -97,8 +97,12 @@ export function suggestOption(
   const replacements = [...(byName ? [byName] : []), ...spellings.map((it) => [`--${it}`])];
   // The value may say what was meant, as in `--format json` or `--task broadcast`.
   const byValue = equivalentArguments(command, `--${value}`);
+  const hiding = /^--(hide|omit|without)$/.test(flag) ? [`no-${value}`, `blank-${value}`] : [];
   return [
     ...withStrip(argv),
+    ...hiding
+      .filter((it) => names.includes(it))
+      .map((it) => argv.toSpliced(at, 2 - rest.length, `--${it}`)),
     ...replacements.map((words) => argv.toSpliced(at, 1, ...words, ...rest)),
     ...(byValue ? [argv.toSpliced(at, attached === undefined ? 2 : 1, ...byValue)] : []),
   ];

@@ -151,7 +151,7 @@ async function usageDiagnostic(
   if (code === 'commander.invalidArgument')
     return usageError(
       reason,
-      (await didYouMean([suggestFormat(command, argv)], context)) ?? seeHelp,
+      (await didYouMean([suggestFormat(command, argv), linksAsStrip(argv)], context)) ?? seeHelp,
     );
   if (!MAY_BE_MISTYPED.includes(code)) return usageError(reason, seeHelp);
   // Commander checks for missing options first, but a mistyped word is the usual cause.
@@ -169,9 +169,30 @@ async function usageDiagnostic(
   // A file that exists is more likely a second input than an output.
   const isFile = await exists(context.files, surplus);
   const guess = isFile ? undefined : suggestArgument(command, argv, surplus);
-  const hint = await didYouMean([guess], context);
+  const hint = await didYouMean([endsAsBetween(command, argv, operands), guess], context);
   const isMissing = code === 'commander.missingMandatoryOptionValue';
   return usageError(isMissing ? `unexpected argument '${surplus}'` : reason, hint ?? seeHelp);
+}
+
+/** `--link 1..6` asks for a strip, which starts one execution earlier. */
+function linksAsStrip(argv: readonly string[]): readonly string[] | undefined {
+  const at = argv.findIndex((it) => it === '--link' || it === '--at');
+  const [, from, to] = /^(\d+)(?:\.\.|-)(\d+)$/.exec(argv[at + 1] ?? '') ?? [];
+  if (at < 0 || from === undefined) return undefined;
+  const start = argv[at] === '--link' && BigInt(from) > 0n ? BigInt(from) - 1n : from;
+  return argv.toSpliced(at, 2, '--strip', `${start}..${to}`);
+}
+
+/** `generate A B` asks for a chain between two executions. */
+function endsAsBetween(
+  command: CommandUnknownOpts,
+  argv: readonly string[],
+  operands: readonly string[],
+): readonly string[] | undefined {
+  const areEnds =
+    operands.length === 2 && operands.every((it) => !INDEX.test(it) && isExecution(it));
+  if (command.name() !== 'generate' || !areEnds) return undefined;
+  return [...argv.filter((it) => !operands.includes(it)), '--between', ...operands];
 }
 
 /** The command line that an unknown option probably stands for, or else an example. */

@@ -1,5 +1,6 @@
 import type { Answer, Facts } from '../../../report/answer.js';
 import { answerData } from '../../../report/answer.js';
+import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import { jsonDocument } from '../../../support/text/json.js';
 
 /**
@@ -34,6 +35,11 @@ export function reportOf(answer: Answer): Facts | undefined {
   return json && JSON.parse(typeof json === 'string' ? json : [...json.pieces].join(''));
 }
 
+/** For a chain in pieces, a scenario has the errors of the chain as it is written. */
+function asWritten(key: string, items: readonly Diagnostic[]): readonly unknown[] {
+  return key === 'diagnostics' ? items.flatMap((it) => it.asWritten ?? it) : items;
+}
+
 /** The fields at paths such as `line.process`. In a list, a path applies to every item. */
 export function selected(report: Facts, paths: readonly string[]): Facts {
   const fields = Object.entries(report).flatMap(([key, value]) => {
@@ -44,7 +50,7 @@ export function selected(report: Facts, paths: readonly string[]): Facts {
     const select = (item: unknown): unknown => item && selected(item as Facts, inner);
     return inner.length === 0
       ? []
-      : [[key, Array.isArray(value) ? value.map(select) : select(value)]];
+      : [[key, Array.isArray(value) ? asWritten(key, value).map(select) : select(value)]];
   });
   return Object.fromEntries(fields);
 }

@@ -183,7 +183,7 @@ export class EditPage implements Mode {
   }
 
   async #showStatus(signal: AbortSignal): Promise<void> {
-    const { verdict, tone, words, fault } = await checkSource(this.#source, signal);
+    const { verdict, tone, words, fault, findFix } = await checkSource(this.#source, signal);
     if (signal.aborted) return;
     fill(this.#status, h('p', { class: `verdict ${tone}` }, capitalize(verdict)), words);
     // A rejected proof has no chain to show.
@@ -191,7 +191,9 @@ export class EditPage implements Mode {
     this.#leave.disabled = fault !== undefined && !hasLinks;
     const place = { file: this.#editing.file, line: 1, column: 1, ...fault?.at };
     this.#editing.mark(
-      fault ? [{ ...place, hint: fault.hint, message: `${fault.code}: ${fault.message}` }] : [],
+      fault
+        ? [{ ...place, findFix, hint: fault.hint, message: `${fault.code}: ${fault.message}` }]
+        : [],
     );
   }
 

@@ -1,4 +1,5 @@
-import { SMALLER_LINKS } from '../../../proof/faults/explain-rejection.js';
+import type { Diagnostic, Fix } from '../../../support/input/diagnostic.js';
+import { fitsText } from '../../../support/input/fix.js';
 import type { ChainOptions } from '../../editable-text.js';
 import type { Editor, ErrorMark } from '../../editor/editor.js';
 import type { DocumentHistory } from '../../editor/store/document-history.js';
@@ -12,6 +13,9 @@ import { ChainBuilder } from './chain-builder.js';
 /** A diagnostic or note about a location in a file. */
 export interface FileRemark extends ErrorMark {
   readonly file: string;
+  readonly fix?: Fix | undefined;
+  /** Set if a fix is only searched for on request. */
+  readonly findFix?: (() => Promise<Diagnostic>) | undefined;
 }
 
 /**
@@ -77,11 +81,8 @@ export class SourceEditor {
     fill(this.#notice, words || undefined);
   }
 
-  /** Marks the errors in the open file, and lists those of all files, each with its fix first. */
-  mark(all: readonly FileRemark[], showFile?: (file: string) => void): void {
-    const remarks = all.map((it) =>
-      this.builder.canTap && it.hint === SMALLER_LINKS ? { ...it, hint: SMALLER_TAPS } : it,
-    );
+  /** Marks the errors in the open file, and lists those of all files, each with its hint first. */
+  mark(remarks: readonly FileRemark[], showFile?: (file: string) => void): void {
     const goTo = (remark: FileRemark): void => {
       if (remark.file !== this.file) showFile?.(remark.file);
       this.mark(remarks, showFile);
@@ -96,15 +97,36 @@ export class SourceEditor {
         goTo(it),
       ),
       h('span', {}, it.hint && h('strong', {}, `Hint: ${it.hint}\n`), it.message),
+      it.file === this.file ? this.#fixButton(it) : undefined,
     ]);
     fill(this.#remarks, each('li', items));
+  }
+
+  /** A fix was only tried on the text that had the error, so it is not applied to any other. */
+  #fixButton({ fix, findFix, ...remark }: FileRemark): HTMLElement | undefined {
+    const { text } = this.editor;
+    // The text may have changed while the playground was checking it.
+    if (fix && fitsText(fix, text)) {
+      const apply = (): void => {
+        if (this.editor.text === text) this.editor.applyEdits(fix.edits);
+      };
+      return textButton('Apply fix', apply, { title: fix.lines.map((it) => it.text).join('\n') });
+    }
+    return (
+      findFix &&
+      textButton('Find a fix', async () => {
+        const found = await findFix();
+        if (this.editor.text !== text) return;
+        this.mark([{ ...remark, hint: found.hint, fix: found.fix }]);
+        if (!found.fix) this.tell('No small edit was found that fixes this error.');
+      })
+    );
   }
 }
 
 /** The signs of a chain that most keyboards lack. */
 const SIGNS = '~≈αβ…≤≠';
 
-const SMALLER_TAPS = 'on the diagram, first drop the messages that reveal this change, one by one';
 const NOT_SAVED = 'This browser does not save your work here. Download it before you leave.';
 
 /** A menu of these documents, in which the current one is ticked. */

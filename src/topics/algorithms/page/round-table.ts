@@ -1,14 +1,14 @@
 import { type Child, fill, h, headerRow } from '../../../explorer/browser/dom.js';
 import { textButton } from '../../../explorer/browser/widgets/controls.js';
+import type { Execution } from '../../../kernel/model/execution.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { crashRound, lossAt, type MessageSlot } from '../../../model/failures/delivery.js';
 import {
   withCrash,
   withMessageToggled,
   withNextInput,
   withRevived,
-} from '../../../explorer/editing/edits.js';
-import type { Execution } from '../../../kernel/model/execution.js';
-import type { Model } from '../../../kernel/model/model.js';
-import { crashRound, lossAt, type MessageSlot } from '../../../model/failures/delivery.js';
+} from '../../../model/failures/edits.js';
 import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../../model/failures/omissions.js';
 import { type Names, processName } from '../../../support/text/names.js';

@@ -1,10 +1,14 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { BrowserContextOptions } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { unpackText } from '../../../../src/explorer/editor/packed-text.js';
 import { sameview } from '../../../app/cli/sameview.js';
+import { sharedFolder } from '../../../folder.js';
 import { sharedChromium, type Visit } from '../chromium.js';
 import { editorText, expectProofByTapping, hasStatus, PHONE, tapLink } from '../tapping.js';
 
+const folder = sharedFolder();
 const chromium = sharedChromium();
 
 /** Opens the editor of a page, with the address that leads to it. */
@@ -168,3 +172,18 @@ test.each([
     expect(await visit.saved('Download')).toEqual({ name: 'mine.chain', text });
   },
 );
+
+test('a false statement gets a page, whose editor finds a fix on request', async () => {
+  const stdin = 'n=3 f=1\nα_j^i ~p0 α_{j+1}^i\nα_2^i ~ β_2^i\nβ_j^i ~ β_{j+1}^i\n';
+  const path = join(folder, 'false.html');
+  const { exit, stderr } = await sameview(['explore', '-', '-o', path], { stdin });
+  expect([exit, stderr]).toEqual([2, expect.stringContaining('link.witness-faulty')]);
+  const visit = await chromium.visit(pathToFileURL(path).href);
+  expect(await visit.text('body')).toContain('link.witness-faulty');
+  await visit.click('Edit', 'link');
+  await visit.click('Find a fix');
+  await visit.click('Apply fix');
+  await hasStatus(visit, 'accepted');
+  await visit.click('Undo');
+  await hasStatus(visit, 'Rejected');
+});

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { withMessageToggled } from '../../../../src/explorer/editing/edits.js';
 import { PackedExecution } from '../../../../src/kernel/model/packed-execution.js';
+import { withMessageToggled } from '../../../../src/model/failures/edits.js';
 import { FAILURES } from '../../../../src/model/failures/failure-kinds.js';
 import { hashOf, placeAt } from '../../../../src/topics/algorithms/page/place.js';
 

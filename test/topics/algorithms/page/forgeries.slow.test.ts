@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withMessageToggled, withRevived } from '../../../../src/explorer/editing/edits.js';
 import type { Execution } from '../../../../src/kernel/model/execution.js';
 import { failureFields } from '../../../../src/model/failures/adversary.js';
+import { withMessageToggled, withRevived } from '../../../../src/model/failures/edits.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { bundled } from '../../../../src/topics/algorithms/algorithm/bundled/bundled.js';
 import { writeData } from '../../../../src/topics/algorithms/algorithm/data-text.js';

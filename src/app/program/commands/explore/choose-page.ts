@@ -13,6 +13,7 @@ import type { Answer } from '../../../../report/answer.js';
 import { shellWord } from '../../../../support/text/shell.js';
 import { commandOf } from '../../../../topics/algorithms/isolation/load/modules.js';
 import { logOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
+import { errorAnswer } from '../../error-answer.js';
 import type { SubjectOptions } from './options.js';
 
 /* The one place that chooses among the subjects of `explore`: an algorithm, a run or a proof. */
@@ -49,9 +50,20 @@ export async function choosePage(
   const isLesson = isBare && file === undefined;
   const found = isLesson ? proofIn(undefined, 'explore', { ...options, ...LESSON }) : asked;
   if (found.kind === 'none') throw missingSizeError(context, given);
-  const { subject, source } = await proofPage(context, found, options);
+  const { subject, source, error } = await proofPage(context, found, options);
   const page = explorerPage(subject, await context.pageAssets(), { source });
-  return { outcome: 'holds', page, facts: file && (() => pageFacts(subject)), isLesson };
+  return { ...outcomeOf(context, error, file && (() => pageFacts(subject))), page, isLesson };
+}
+
+/** A page may show an error, which then has the same exit code and facts as without a page. */
+function outcomeOf(
+  { argv }: Context,
+  error: CommandError | undefined,
+  facts: Answer['facts'],
+): Answer {
+  if (error === undefined) return { outcome: 'holds', facts };
+  const { answer, result } = errorAnswer(argv, error);
+  return { ...answer, facts: () => result!(answer)! };
 }
 
 /** @throws CommandError unless these paths can be the vector-clock logs of one run */

@@ -1,0 +1,35 @@
+import { type CodeAction, CodeActionKind, type Range, type TextEdit } from 'vscode-languageserver';
+import type { TextDocument } from 'vscode-languageserver-textdocument';
+import { adviseOn, withFix } from '../../proof/advice/advise.js';
+import { MAX_DRAFT_LINES } from '../../proof/fix/draft.js';
+import type { FixEdit } from '../../support/input/diagnostic.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import { checkText } from './chain-text.js';
+import { formatOf } from './diagnose.js';
+
+/** Searches for a fix for the error at the start of a range, or else the first one on its line. */
+export async function quickFixActions(
+  document: TextDocument,
+  { start }: Range,
+  signal: AbortSignal,
+): Promise<readonly CodeAction[]> {
+  if (formatOf(document) !== 'chain' || document.lineCount > MAX_DRAFT_LINES) return [];
+  const checked = await checkText(document.getText(), signal);
+  if (checked.status !== 'rejected') return [];
+  const advice = await adviseOn(checked);
+  const onLine = advice.diagnostics.filter((it) => it.at?.line === start.line + 1);
+  // An error about a witness starts one column after its sign.
+  const error = onLine.findLast((it) => it.at!.column <= start.character + 2) ?? onLine[0];
+  if (error === undefined) return [];
+  const { hint = '', fix } = await withFix(advice, advice.diagnostics.indexOf(error));
+  if (fix === undefined) return [];
+  const lineEnd = /\r\n?/.exec(document.getText())?.[0] ?? '\n';
+  const edit = { changes: { [document.uri]: fix.edits.map((it) => textEdit(it, lineEnd)) } };
+  return [{ title: capitalize(hint), kind: CodeActionKind.QuickFix, isPreferred: true, edit }];
+}
+
+function textEdit({ line, column, length, text }: FixEdit, lineEnd: string): TextEdit {
+  const start = { line: line - 1, character: column - 1 };
+  const end = { ...start, character: start.character + length };
+  return { range: { start, end }, newText: text.replaceAll('\n', lineEnd) };
+}

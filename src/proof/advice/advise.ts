@@ -1,0 +1,57 @@
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
+import { explainFaults, type Hints } from '../faults/explain-fault.js';
+import { causesOf } from './causes.js';
+import { asPieces } from './pieces.js';
+
+/** What the author of a rejected chain is told. */
+export interface ChainAdvice {
+  /** The check whose faults are explained. For a chain in pieces, it has read them separately. */
+  readonly shown: RejectedChain;
+  /** One for each of those faults, with processes numbered as in the text. */
+  readonly diagnostics: readonly [Diagnostic, ...Diagnostic[]];
+  /** Whether the first hint names a cause, and is not just the usual one for its error. */
+  readonly hasCause: boolean;
+}
+
+/** Explains a rejected chain. This takes little time, because it tries no fixes. */
+export async function adviseOn(checked: RejectedChain, hints: Hints = 'all'): Promise<ChainAdvice> {
+  const shown = (await asPieces(checked)) ?? checked;
+  const causes = hints === 'all' ? causesOf(shown) : [];
+  const asWritten =
+    shown !== checked &&
+    explainFaults(checked.faulty, checked.requirements, 'few').map(({ code, at }) => ({
+      code,
+      at,
+    }));
+  const [first, ...others] = explainFaults(shown.faulty, shown.requirements, hints).map(
+    (it, i): Diagnostic => ({
+      ...it,
+      ...(causes[i] && { hint: causes[i] }),
+      ...(asWritten && { asWritten: i === 0 ? asWritten : [] }),
+    }),
+  );
+  return { shown, diagnostics: [first!, ...others], hasCause: causes[0] !== undefined };
+}
+
+/** The diagnostic with this index, which gets a fix if the search finds one. */
+export async function withFix(
+  { shown, diagnostics, hasCause }: ChainAdvice,
+  index = 0,
+): Promise<Diagnostic> {
+  const { findFix } = await import('../fix/find-fix.js');
+  const diagnostic = diagnostics[index]!;
+  const found = await findFix(shown, shown.faulty.faults[index]!);
+  if (found === undefined) return diagnostic;
+  // A hint that names the missing link, or says why links are missing, still applies.
+  const stays = found.addsLinks || (index === 0 && hasCause && mayLackLink(diagnostic));
+  const hint = stays ? `${diagnostic.hint}. ${capitalize(found.hint)}` : found.hint;
+  return { ...diagnostic, hint, fix: found.fix };
+}
+
+/** The first error of a chain that a command cannot use. */
+export async function firstErrorOf(checked: RejectedChain): Promise<Diagnostic> {
+  const faulty = { ...checked.faulty, faults: [checked.faulty.faults[0]] as const };
+  return (await adviseOn({ ...checked, faulty })).diagnostics[0];
+}

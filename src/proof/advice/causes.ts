@@ -1,0 +1,171 @@
+import type { Rejected } from '../../kernel/chain/verdict.js';
+import type { Model } from '../../kernel/model/model.js';
+import { faultyIn } from '../../model/failures/omissions.js';
+import { indicesOf } from '../../model/notation/definitions.js';
+import { formatName } from '../../model/notation/pattern.js';
+import { describeModel } from '../../model/variant.js';
+import { isConstructive } from '../../similarity/connect/critical-round.js';
+import { whyNoProof } from '../../similarity/generate/provable.js';
+import { searchShortest } from '../../similarity/problem-search/search.js';
+import { once } from '../../support/collections/lazy.js';
+import { list } from '../../support/text/list.js';
+import { LimitReached, runToEnd } from '../../support/work.js';
+import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
+import { deadEndHint, isOnlyFaulty } from '../faults/dead-end.js';
+import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
+import { codeIn, lineNamingPn, linesIn } from '../fix/draft.js';
+import { slideNotationHint } from './slide-notation.js';
+
+/** For each fault, its cause in the lecture's terms, if that says more than the usual hint. */
+export function causesOf(checked: RejectedChain): readonly (string | undefined)[] {
+  const { faulty, model, requirements, first, statements } = checked;
+  const lines = linesIn(checked.source) ?? [];
+  const noProof = once(() => whyNoProof(model!) ?? whySolvable(model!));
+  return faulty.faults.map((fault, i) => {
+    if (fault.kind === 'unreadable')
+      return (
+        slideNotationHint(codeIn(lines[(positionOf(fault)?.line ?? 0) - 1])) ??
+        (statements && roundIndexHint(checked, lines))
+      );
+    const deadEnd = deadEndHint(fault, { model: model!, requirements, first, noProof });
+    if (i === 0 && mayLackLink({ code: codeOf(fault) }))
+      return deadEnd ?? roundIndexHint(checked, lines) ?? statements?.breakOff();
+    return (
+      (i === 0 && numberingHint(fault, checked, lines)) || (deadEnd ?? linkCause(fault, checked))
+    );
+  });
+}
+
+/** A search of this many executions takes a fraction of a second. */
+const MAX_SEARCHED = 20_000;
+
+/** For a small problem that no theorem covers, a search may show that there is an algorithm. */
+function whySolvable(model: Model): string | undefined {
+  if (!model.problem || isConstructive(model) || model.n > 4) return undefined;
+  try {
+    if (runToEnd(searchShortest(model, MAX_SEARCHED)).kind === 'chain') return undefined;
+  } catch (error) {
+    if (error instanceof LimitReached) return undefined;
+    throw error;
+  }
+  return `no chain can prove the bound for ${describeModel(model)}, because an algorithm exists`;
+}
+
+/** r as the number of a process, or the length of some inputs. */
+const R_AS_COUNT = /(?:p_|\d\^)\{?r\b/;
+
+/** A definition with r as an index defines far less than its author may think. */
+function roundIndexHint(
+  { definitions }: RejectedChain,
+  lines: readonly string[],
+): string | undefined {
+  const found = definitions?.all.find(
+    (it) =>
+      indicesOf(it.name).some(({ text }) => text === 'r') &&
+      R_AS_COUNT.test(codeIn(lines[it.line - 1])),
+  );
+  return (
+    found &&
+    `r is the number of rounds, so line ${found.line} defines ${formatName(found.name)} only ` +
+      `for r=${definitions!.model.rounds}; for a variable, use another letter`
+  );
+}
+
+/** A link may fail only because its author counts from p1, which a later line then shows. */
+function numberingHint(
+  fault: ChainFault,
+  checked: RejectedChain,
+  lines: readonly string[],
+): string | undefined {
+  const isLink = fault.kind === 'rejected' && 'standings' in fault.rejected.fault;
+  const line = isLink && lineNamingPn(lines, checked);
+  if (!line) return undefined;
+  const last = `p${checked.model!.n}`;
+  return (
+    `line ${line} names ${last}; to number the processes p1 to ${last}, add first=1 to the ` +
+    'model line'
+  );
+}
+
+function linkCause(fault: ChainFault, checked: RejectedChain): string | undefined {
+  if (fault.kind !== 'rejected' || fault.isGap) return undefined;
+  const { rejected, at } = fault;
+  const standings = 'standings' in rejected.fault ? rejected.fault.standings : [];
+  if (isOnlyFaulty(rejected)) return undefined;
+  const witnesses = standings
+    .filter((it) => it.witness)
+    .map((it) => `p${it.process + checked.first}`);
+  if (witnesses.length === 0)
+    return (
+      unrestoredHint(rejected, checked) ??
+      newInputHint(rejected, checked) ??
+      earlyCrashHint(rejected, checked)
+    );
+  if (at.variables === undefined) return undefined;
+  const remedy = checked.requirements.witnesses
+    ? 'split the statement with "for" clauses'
+    : 'leave out the witness';
+  return (
+    `${list(witnesses.slice(0, 6), 'or')} is a witness for these values, but the witness may ` +
+    `depend on them, so ${remedy}`
+  );
+}
+
+/** All failures are in use, and the next process starts to fail. */
+function unrestoredHint(
+  { before, execution, fault }: Rejected,
+  { model, first }: RejectedChain,
+): string | undefined {
+  if (
+    !before ||
+    !execution ||
+    !('standings' in fault || fault.code === 'execution.too-many-crashes')
+  )
+    return undefined;
+  const earlier = faultyIn(before);
+  const later = faultyIn(execution);
+  const next = [...later].find((it) => !earlier.has(it));
+  if (next === undefined || earlier.size === 0 || earlier.size < model!.f) return undefined;
+  const dropped = [...earlier].filter((it) => !later.has(it));
+  const name = list(
+    (dropped.length > 0 ? dropped : [...earlier]).map((it) => `p${it + first}`),
+    'or',
+  );
+  return (
+    `${name} was not restored; before p${next + first} fails, deliver its lost messages again, ` +
+    'with one change per link'
+  );
+}
+
+/** An input changes while others still hear its process. */
+function newInputHint({ fault }: Rejected, { model, first }: RejectedChain): string | undefined {
+  const standings = 'standings' in fault ? fault.standings : [];
+  const [changed, other] = standings.filter((it) => it.difference?.cause.kind === 'input');
+  const isHeard = standings.some((it) => it.difference?.cause.kind === 'told');
+  if (!changed || other || !isHeard || model!.f === 0) return undefined;
+  const name = `p${changed.process + first}`;
+  const faulty = standings.filter((it) => it.faulty === 'both');
+  if (!changed.faulty && faulty.length >= model!.f)
+    return (
+      `the input of ${name} changes, but it is p${faulty[0]!.process + first} that fails; ` +
+      'only the input of a silent process can change unnoticed'
+    );
+  return `the others hear ${name}'s new input, so silence ${name} first, with one change per link`;
+}
+
+/** A crash before the last round loses the messages of several rounds at once. */
+function earlyCrashHint(
+  { before, execution, fault }: Rejected,
+  { model, first }: RejectedChain,
+): string | undefined {
+  if (!before || !execution || !('standings' in fault)) return undefined;
+  const { rounds } = model!;
+  const crash = execution.crashes.find(
+    (it) => it.round < rounds && !faultyIn(before).has(it.process),
+  );
+  return (
+    crash &&
+    `there are ${rounds} rounds, so this crash also loses all of p${crash.process + first}'s ` +
+      `round-${rounds} messages; lose those first, with one change per link`
+  );
+}

@@ -1,0 +1,58 @@
+import { editedLines } from '../../support/input/fix.js';
+import { openInput } from '../../support/input/input.js';
+import { checkChain } from '../check/check-chain.js';
+import type { CheckedChain, CheckedSource, RejectedChain } from '../check/checked-chain.js';
+import type { ChainCheckOptions } from '../check/options.js';
+import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
+import { linesIn } from '../fix/draft.js';
+
+/**
+ * Reads a chain whose pieces do not join as separate statements, which finds their first false
+ * link, or else the missing one. Undefined for any other error, and if the lines only lack their ~.
+ */
+export async function asPieces({
+  source,
+  faulty,
+  requirements,
+}: RejectedChain): Promise<RejectedChain | undefined> {
+  if (!source?.hasPieces || !faulty.faults.some(startsPiece) || (await lacksOnlySigns(source)))
+    return undefined;
+  const claim = requirements.from && requirements.to ? requirements.claim : 'bound';
+  const checked = await checkAgain(source, {
+    asStatements: true,
+    gaps: 'reject',
+    requirements: { ...source.options.requirements, claim },
+  });
+  return checked.status === 'rejected' ? checked : undefined;
+}
+
+function startsPiece(fault: ChainFault): boolean {
+  return fault.kind === 'unreadable' && fault.startsPiece === true;
+}
+
+/** Whether a ~ before each piece would be a valid link. */
+async function lacksOnlySigns(source: CheckedSource): Promise<boolean> {
+  const lines = linesIn(source);
+  if (lines === undefined) return false;
+  const faultsIn = async (text: string): Promise<readonly ChainFault[]> => {
+    const checked = await checkAgain({ ...source, text }, { all: true, gaps: 'reject' });
+    return checked.status === 'rejected' ? checked.faulty.faults : [];
+  };
+  const starts = (await faultsIn(lines.join('\n')))
+    .filter(startsPiece)
+    .map((it) => positionOf(it)!);
+  const edits = starts.map((at) => ({ ...at, length: 0, text: '~ ' }));
+  const faults = await faultsIn(editedLines(lines, edits).join('\n'));
+  return !faults.some(
+    (it) => codeOf(it).startsWith('link.') && starts.some((at) => at.line === positionOf(it)?.line),
+  );
+}
+
+/** Checks a text with some other options, and without the notes on how it is read. */
+export async function checkAgain(
+  { text, reading, options }: Omit<CheckedSource, 'text'> & { readonly text: Uint8Array | string },
+  changes: Partial<ChainCheckOptions>,
+): Promise<CheckedChain> {
+  const input = await openInput(text, reading.withoutNotes());
+  return checkChain(input, { ...options, keep: undefined, pool: undefined, ...changes });
+}

@@ -1,0 +1,25 @@
+import type { Model } from '../../kernel/model/model.js';
+
+/** For each field of a model: the option that sets it, and what the user typed to require it. */
+export type ModelOrigins = Readonly<
+  Record<Exclude<keyof Model, 'problem'>, { readonly option: string; readonly requiredBy: string }>
+>;
+
+/** Says who requires a field such as `f=2`, and how to make the file and the question agree. */
+export function modelHint(
+  key: keyof Model,
+  { found, wanted }: Readonly<Record<'found' | 'wanted', string>>,
+  origins: ModelOrigins | undefined,
+): string {
+  // A chain whose executions fit any n would have been resized.
+  const inFile =
+    key === 'n' ? `write the chain for ${wanted}` : `write ${wanted} in the model line`;
+  if (origins === undefined) return inFile;
+  if (key === 'problem')
+    return `the options decide the problem; leave them out to check the file's own, or ${inFile}`;
+  const { option, requiredBy } = origins[key];
+  const own = `${option} ${found.slice(key.length + 1)}`;
+  return requiredBy.startsWith(`${option} `)
+    ? `${requiredBy} requires this; use ${own} for the file as it is, or ${inFile}`
+    : `${requiredBy} implies ${wanted}; add ${own} for the file as it is, or ${inFile}`;
+}

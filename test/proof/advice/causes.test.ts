@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest';
+import { CHECK_RESULT } from '../../../src/commands/check/result.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { PROOFS } from '../fix/drafts.js';
+
+async function hintFor(line: string, stdin = ''): Promise<string> {
+  const { stdout } = await sameview(`check ${line} --reporter json`, { stdin });
+  return JSON.parse(stdout).diagnostics[0].hint;
+}
+
+test.each([
+  ["'100 p0@1 ~ 100 p0@1 p2@1:p1' -n 3 -f 1", 'p0 was not restored'],
+  ["'α^i ~ α^{i+1}' -n 4 -f 1", 'silence p0 first'],
+  ["'α_n^i ~ β_n^i' -n 5 -f 1", 'from 0 to n−1 = 4'],
+  ["'α_j^i ~p0 α_{j+1}^i' -n 4 -f 1 --require-witnesses", 'the witness may depend on them'],
+  ["'000 ~p3 000 p1@1-p2' -n 3 -f 1", 'add first=1'],
+  ["'000 p1@1 ~p2 100 p1@1 ~p3 100 p1@1:p2' -n 3 -f 1", 'add first=1'],
+  ["'dec(α^0) = dec(α^1)' -n 4 -f 1", 'write "α ≈ β"'],
+  ["'α^0|p1 = α_1^0|p1' -n 4 -f 1", 'write the link'],
+  ["'α^0 ≁ α^1' -n 4 -f 1", 'sameview similar'],
+  ["'α^0 \\sim α_1^0' -n 4 -f 1 --strict", '--strict forbids lenient syntax'],
+  ["'α^i ~ α_1^i' -n 4 -f 2", "p0's round-2 messages"],
+  ["'α_3^i ~ 0001 p_i@1' -n 4 -f 1", 'the input of p3 changes, but it is p0 that fails'],
+  ["'00 ~ 11' -n 2 -f 1", 'more links cannot help'],
+  ["'00 ~ 11' -n 2 -f 1 --problem broadcast", 'more links cannot help'],
+  ["'00 ~ 11' -n 2 -f 1 --problem uniform-consensus", 'more links cannot help'],
+])('check %s names its cause', async (line, words) => {
+  expect(await hintFor(line)).toContain(words);
+});
+
+test('a definition with the index r is named as the cause', async () => {
+  const text = PROOFS['own names'].join('\n').replaceAll('k', 'r');
+  expect(await hintFor('- --claim bound', text)).toContain('r is the number of rounds');
+});
+
+test('pieces that all hold are told which link they lack', async () => {
+  expect(await hintFor('-', PROOFS.pieces.toSpliced(6, 1).join('\n'))).toMatch(
+    /no statement gives 100 p1@1\S* ~ 110 p1@1/,
+  );
+});
+
+test.each([
+  ['n=4 f=1 failures=one-per-round', '-n 5'],
+  ['n=4 f=1 values=3', '-f 1'],
+  ['n=4 f=2 rounds=1', '-f 2'],
+  ['n=4 f=1', '--rounds 2'],
+  ['n=4 f=1', '-f 2'],
+])('for %s, the hint names %s, and its option gets the file accepted', async (model, typed) => {
+  const stdin = `sameview/chain 3\n${model}\n${PROOFS['one line'][1]}`;
+  const hint = await hintFor(`- ${typed}`, stdin);
+  expect(hint.startsWith(typed)).toBe(true);
+  const [, verb, option] = /; (use|add) (\S+ \S+)/.exec(hint)!;
+  expect((await sameview(`check - ${verb === 'add' ? typed : ''} ${option}`, { stdin })).exit).toBe(
+    0,
+  );
+});
+
+test.each([
+  ['generate a^0 a^1 -n 3 -f 1', /^000.*^~p\d 100 /ms],
+  ['draw -n 3 -f 1 --link 2..3', /α_1\^0 +~p2 +α_2\^0 +~p1 +β_2\^0$/m],
+  ['draw -n 3 -f 1 --hide witnesses', /~p_/],
+])('the command that is suggested for %s does what was meant', async (line, output) => {
+  const [, suggested] = /did you mean "sameview (.*)"/.exec((await sameview(line)).stderr)!;
+  expect((await sameview(suggested!)).stdout).toMatch(output);
+});
+
+test.each([
+  ['α^0 ≈ α^1', true],
+  ['α^0 \\sim α_1^0', true],
+  ['α^0 ~ nonsense', false],
+])('the error for %s names --strict only if that causes it', async (line, isNamed) => {
+  const hint = await hintFor('- --strict', `sameview/chain 3\nn=4 f=1\n${line}`);
+  expect(hint.includes('--strict')).toBe(isNamed);
+});
+
+test('a scenario has the error of the pieces as they are written', async () => {
+  const stdin = PROOFS.pieces.with(6, '100 p1@1 ~p1 110 p1@1').join('\n');
+  const data = JSON.parse((await sameview('check - --reporter json', { stdin })).stdout);
+  expect(data.diagnostics).toMatchObject([{ code: 'link.witness-faulty', at: { line: 7 } }]);
+  expect(CHECK_RESULT({ outcome: 'invalid', data })).toEqual({
+    verdict: 'invalid',
+    diagnostics: [{ code: 'format.syntax', at: { line: 3 } }],
+  });
+});
