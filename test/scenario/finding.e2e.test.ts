@@ -124,7 +124,7 @@ test.each(['human', 'json', 'github', 'junit', 'sarif'])(
     }
     const { exit, stdout } = await sameview(['scenarios', folder, '--reporter', reporter]);
     expect(exit).toBe(1);
-    expect(stdout).toContain('use p1 or p2 as the witness');
+    expect(stdout).toContain('did you mean p1 or p2 as the witness');
     expect(stdout).toContain('no statement gives α_3^0 ~ β_3^0');
     // JSON also lists every difference as data.
     if (reporter !== 'json') expect(stdout).not.toContain('/errors/0');

@@ -17,8 +17,8 @@ import { otherWitnesses } from './witnesses.js';
 
 interface CandidateKind {
   readonly find: (trials: FixTrials) => Iterable<FixCandidate> | Promise<Iterable<FixCandidate>>;
-  /** What must hold afterwards: the whole `proof`, or at least the `step` that had the error. */
-  readonly repairs: 'step' | 'proof';
+  /** What must hold afterwards: the whole `proof`, at least a `sketch` of it, or only the `step`. */
+  readonly repairs: 'step' | 'sketch' | 'proof';
   /** The units of work after which the remaining candidates of this kind are skipped. */
   readonly budget: number;
 }
@@ -28,7 +28,7 @@ const CANDIDATES: readonly CandidateKind[] = [
   { find: ({ draft }) => otherWitnesses(draft), repairs: 'step', budget: 10_000 },
   { find: ({ draft }) => otherSpellings(draft), repairs: 'step', budget: 5_000 },
   { find: singleSlips, repairs: 'proof', budget: 22_000 },
-  { find: ({ draft }) => otherConventions(draft), repairs: 'proof', budget: 4_000 },
+  { find: ({ draft }) => otherConventions(draft), repairs: 'sketch', budget: 4_000 },
   { find: (it) => it.perform(missingLinks(it.draft), 1), repairs: 'step', budget: 15_000 },
 ];
 
@@ -68,13 +68,16 @@ interface Passed {
 }
 
 async function tryKind({ find, repairs }: CandidateKind, trials: FixTrials): Promise<Passed> {
+  const isEnough = async (candidate: FixCandidate): Promise<boolean> =>
+    repairs === 'step'
+      ? trials.repairsStep(candidate)
+      : repairs === 'sketch' && trials.completesSketch(candidate);
   let repairing: FixCandidate | undefined;
   try {
     for (const candidate of await find(trials)) {
       if (!(await trials.passesSpotCheck(candidate))) continue;
       if (await trials.completesProof(candidate)) return { completing: candidate };
-      if (repairs === 'step' && !repairing && (await trials.repairsStep(candidate)))
-        repairing = candidate;
+      if (!repairing && (await isEnough(candidate))) repairing = candidate;
     }
   } catch (error) {
     if (!(error instanceof OutOfWork)) throw error;

@@ -49,5 +49,7 @@ export function otherConventions({ lines, checked }: FaultyDraft): readonly FixC
     edits: [replacing(line, first, ` first=${other}`)],
     question: `did you number the processes from p${other}, and mean first=${other}?`,
   };
-  return [...(edits.length > 1 ? [swapping] : []), ...(line > 0 ? [renumbering] : [])];
+  // Whoever writes the default, first=0, has thought about the numbering.
+  const mayRenumber = line > 0 && !first[0].endsWith('0');
+  return [...(edits.length > 1 ? [swapping] : []), ...(mayRenumber ? [renumbering] : [])];
 }

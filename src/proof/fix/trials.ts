@@ -6,7 +6,7 @@ import { checkChain } from '../check/check-chain.js';
 import type { CheckedChain } from '../check/checked-chain.js';
 import { type ChainCheckOptions, run } from '../check/options.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
-import { suppliedModel } from '../requirements/requirements.js';
+import { claimOf, suppliedModel } from '../requirements/requirements.js';
 import { readStatements, type StatementText } from '../statements/read-statements.js';
 import { isOnLine } from '../statements/statement.js';
 import { bodyLines, type FaultyDraft, type FixCandidate } from './draft.js';
@@ -59,6 +59,16 @@ export class FixTrials {
     // Pieces are read twice by the user's own check, so that comes last.
     const { asStatements } = this.draft.source.options;
     return (!asStatements || (await completes(true))) && completes(false);
+  }
+
+  /** The same for a file with gaps, if the user allows those. */
+  async completesSketch({ edits }: FixCandidate): Promise<boolean> {
+    if (this.draft.source.options.gaps === 'reject') return false;
+    const edited = await this.#check(edits, { all: false, gaps: 'decide' });
+    return (
+      edited.status === 'sketch' &&
+      claimOf(edited.model, edited.sketch.start, edited.sketch.end) === 'bound'
+    );
   }
 
   /**

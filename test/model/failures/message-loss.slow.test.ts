@@ -162,6 +162,6 @@ test('the language server suggests the sender of a lost message as the witness',
   await editor.askAt('codeAction', 3, 1);
   await editor.close();
   expect(editor.transcript).toMatch(
-    /view-differs.*loses its round-1 message to p1.*Use p0 as the witness/s,
+    /view-differs.*loses its round-1 message to p1.*Did you mean p0 as the witness/s,
   );
 });
