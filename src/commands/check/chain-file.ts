@@ -17,7 +17,6 @@ import { unprovenWarnings } from './unproven.js';
 
 /** Checks a chain, or a shard of one, while reading it. */
 export const checkChainFile: CheckFile = async (source, options, context) => {
-  const file = source.name;
   const { claim, shard, all } = options;
   const { requirements, ends } = requirementsFrom(options);
   const pool = await poolForFile(context, source, options);
@@ -44,24 +43,25 @@ export const checkChainFile: CheckFile = async (source, options, context) => {
   const valid =
     checked.status === 'sketch' ? checked.sketch : 'verdict' in checked && checked.verdict;
   const warnings = valid ? unprovenWarnings(source, valid, options) : [];
-  const answer = withWarnings(await answerFor(context, file, checked, options), warnings);
+  const answer = withWarnings(await answerFor(context, source, checked, options), warnings);
   const isResized = checked.requirements.replacesN && options.size === undefined;
   return isResized ? withSizeNamed(answer, options.processes!) : answer;
 };
 
 async function answerFor(
   context: Context,
-  file: string,
+  source: InputFile,
   checked: CheckedChain,
   options: CheckOptions,
 ): Promise<Answer> {
+  const file = source.name;
   const { shard, question } = options;
   const { statements } = checked;
   if (checked.status === 'undecided')
     return faultAnswer({ kind: 'incomplete', file, diagnostic: checked.diagnostic });
   if (checked.status === 'rejected')
     return withReading(
-      await (await import('./rejected-chain.js')).rejectedAnswer(context, file, checked, options),
+      await (await import('./rejected-chain.js')).rejectedAnswer(context, source, checked, options),
       statements,
       options.why,
     );

@@ -9,16 +9,19 @@ import type { Answer } from '../../report/answer.js';
 import { allFaultsAnswer, faultAnswer, firstFaultAnswer } from '../../report/chain/check-answer.js';
 import { NEEDS_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
+import { readableText } from '../../support/input/bytes.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
+import type { Input } from '../../support/input/input.js';
 import { Reading } from '../../support/input/reading.js';
 import type { Context } from '../framework/host/context.js';
+import type { InputFile } from '../framework/input/input.js';
 import type { CheckOptions } from './options.js';
 import { saveResult } from './result-file.js';
 
 /** The answer for a rejected chain. The search for a fix is only run for its first error. */
 export async function rejectedAnswer(
   context: Context,
-  file: string,
+  { name: file, input }: InputFile,
   checked: RejectedChain,
   options: CheckOptions,
 ): Promise<Answer> {
@@ -26,7 +29,7 @@ export async function rejectedAnswer(
   const advice = await adviseOn(checked, hints);
   const { faulty, gaps, model, first, statements } = advice.shown;
   const [fault] = faulty.faults;
-  const diagnostic = await firstDiagnostic(advice, options);
+  const diagnostic = await firstDiagnostic(advice, input, options);
   const invalid = faultAnswer({ kind: 'invalid', file, expected: 'a chain', diagnostic });
   if (model === undefined || (!all && isUnparsed(faulty))) return invalid;
   if (all) return allFaultsAnswer(file, faulty, advice.diagnostics.with(0, diagnostic));
@@ -51,7 +54,11 @@ export async function rejectedAnswer(
 }
 
 /** Adds a fix, or else the hints that name an option, which the library's diagnostics do not. */
-async function firstDiagnostic(advice: ChainAdvice, options: CheckOptions): Promise<Diagnostic> {
+async function firstDiagnostic(
+  advice: ChainAdvice,
+  input: Input,
+  options: CheckOptions,
+): Promise<Diagnostic> {
   const { shown, hasCause } = advice;
   const [plain] = advice.diagnostics;
   const [fault] = shown.faulty.faults;
@@ -61,7 +68,7 @@ async function firstDiagnostic(advice: ChainAdvice, options: CheckOptions): Prom
   });
   if (fault.kind === 'unreadable' && fault.lacksModel && !hasCause)
     return { ...plain, hint: `${plain.hint}, or pass -n and -f` };
-  const strictness = options.strict && (await strictHint(shown));
+  const strictness = options.strict && (await strictHint(shown, input));
   if (strictness) return adding(strictness);
   if (options.hints === 'few') return plain;
   const fixed = await withFix(advice);
@@ -74,18 +81,20 @@ async function firstDiagnostic(advice: ChainAdvice, options: CheckOptions): Prom
 }
 
 /** Says so if a chain has its first error only because of `--strict`. */
-async function strictHint({
-  faulty: {
-    faults: [fault],
-  },
-  source,
-  model,
-}: RejectedChain): Promise<string | undefined> {
+async function strictHint(
+  {
+    faulty: {
+      faults: [fault],
+    },
+    source,
+  }: RejectedChain,
+  input: Input,
+): Promise<string | undefined> {
   if (codeOf(fault) === 'claim.gap' || (fault.kind === 'rejected' && fault.isGap))
     return '--strict forbids gaps, unless you add --allow-gaps';
   if (fault.kind !== 'unreadable') return undefined;
-  if (source === undefined)
-    return model ? undefined : '--strict forbids lenient syntax, such as a missing header';
+  if (lacksHeader(input)) return '--strict forbids lenient syntax, such as a missing header';
+  if (source === undefined) return undefined;
   const lenient = await checkAgain(
     { ...source, reading: new Reading(false, source.reading.first) },
     { all: false },
@@ -108,4 +117,10 @@ function validityHint(rejected: Rejected | undefined, model: Model): string | un
     'under standard validity (--problem consensus), either end may be any execution whose ' +
     'inputs are all equal';
   return forced === undefined ? undefined : hint;
+}
+
+/** Whether a text has links, but nothing like a header. */
+function lacksHeader({ isJson, head }: Input): boolean {
+  const start = readableText(head);
+  return !isJson && /[~≈]|\\sim/.test(start) && !/sameview|\0/i.test(start);
 }

@@ -17,7 +17,7 @@ import { otherWitnesses } from './witnesses.js';
 
 interface CandidateKind {
   readonly find: (trials: FixTrials) => Iterable<FixCandidate> | Promise<Iterable<FixCandidate>>;
-  /** What must hold afterwards: the whole `proof`, at least a `sketch` of it, or only the `step`. */
+  /** What must hold afterwards: the whole `proof`, a `sketch` of it, or only the `step`. */
   readonly repairs: 'step' | 'sketch' | 'proof';
   /** The units of work after which the remaining candidates of this kind are skipped. */
   readonly budget: number;
