@@ -44,6 +44,13 @@ law([fc.dictionary(place, spelling, { minKeys: 1 })])(
   },
 );
 
+test('a folder with only misnamed scenarios is an error that names each of them', async () => {
+  for (const name of ['a.json', 'b.json']) write(name, { run: MINIMAL.run, expected: {} });
+  const { exit, stderr } = await sameview(['scenarios', folder]);
+  expect(exit).toBe(2);
+  for (const name of ['a.json', 'b.json']) expect(stderr).toContain(join(folder, name));
+});
+
 test('a scenario with another name is replayed, unless one takes it as input', async () => {
   write('second.json', { ...DECLARED, expect: { exit: 1 } });
   write('scenario.json', MINIMAL);
@@ -124,7 +131,7 @@ test.each(['human', 'json', 'github', 'junit', 'sarif'])(
     }
     const { exit, stdout } = await sameview(['scenarios', folder, '--reporter', reporter]);
     expect(exit).toBe(1);
-    expect(stdout).toContain('did you mean p1 or p2 as the witness');
+    expect(stdout).toContain('did you mean to leave out the witness, which is p1 or p2 here');
     expect(stdout).toContain('no statement gives α_3^0 ~ β_3^0');
     // JSON also lists every difference as data.
     if (reporter !== 'json') expect(stdout).not.toContain('/errors/0');

@@ -51,8 +51,8 @@ export async function findScenarios(
       broken: all.filter((it) => 'diagnostic' in it),
       warnings: [...warnings, ...skipped],
     };
-  const [other] = skipped;
-  const hint = other ? `${other.source} looks like one; ${other.hint}` : RECORD_HINT;
+  const lookalikes = skipped.map((it) => `${it.source} looks like one; ${it.hint}`);
+  const hint = lookalikes.join('\n') || RECORD_HINT;
   throw new CommandError(
     diagnosticOf('file.unreadable', undefined, `no ${MANIFEST} in ${paths.join(', ')}`, hint),
   );
