@@ -36,7 +36,10 @@ async function attempt({ argv, stdin }: Case, folder: string): Promise<string | 
   const io = testIo({ stdin, signal: abort.signal });
   const words = argv.map((word) => (word === OUTPUT ? join(folder, OUTPUT) : word));
   const exit = await run(words, io).finally(() => clearTimeout(clock));
-  const fault = argv.includes(OUTPUT) ? faultOfFiles(exit, folder) : undefined;
+  // `explore` exits with 2 for a false statement too, although it has read it and shows its link.
+  const showsFalseLink = argv[0] === 'explore' && /^\S+:\d+:\d+: link\./m.test(io.written.stderr);
+  const isUnread = exit === 2 && !showsFalseLink;
+  const fault = argv.includes(OUTPUT) ? faultOfFiles(exit, isUnread, folder) : undefined;
   return fault ?? faultIn(exit, io.written);
 }
 
@@ -44,10 +47,10 @@ async function attempt({ argv, stdin }: Case, folder: string): Promise<string | 
  * A command leaves its own file or nothing: always the file if all went well, and never if it could
  * not read its input.
  */
-function faultOfFiles(exit: number, folder: string): string | undefined {
+function faultOfFiles(exit: number, isUnread: boolean, folder: string): string | undefined {
   const left = readdirSync(folder);
   for (const name of left) rmSync(join(folder, name));
-  const isRight = left.length === 0 ? exit !== 0 : `${left}` === OUTPUT && exit !== 2;
+  const isRight = left.length === 0 ? exit !== 0 : `${left}` === OUTPUT && !isUnread;
   return isRight ? undefined : `exit ${exit} leaves these files: ${left}`;
 }
 

@@ -50,7 +50,7 @@ export function wrapRows(rows: readonly TableRow[], capacity: number): readonly 
   });
 }
 
-/** The rows for lines of this capacity. A chain is cut anew, which is better than wrapping it. */
+/** The rows for lines of this capacity. A chain is split again instead of being wrapped. */
 export function rowsFor(table: ChainTable | ProofTable, capacity: number): readonly TableRow[] {
   const isCut = table.kind === 'chain-table' && capacity >= 2 && capacity < columnCount(table.rows);
   return (isCut && table.rowsWithin?.(capacity)) || table.rows;

@@ -27,12 +27,12 @@ export async function expectSlipsByTapping(visit: Visit): Promise<void> {
   await hasStatus(visit, 'Valid so far');
   await tapLink(visit, 'i0');
   await visit.sees('No process is a witness');
-  await visit.sees('Hint: the others hear');
+  await visit.page.locator('.remarks').getByText('Hint: the others hear').waitFor();
   expect(await visit.page.getByText('sameview generate').count()).toBe(0);
   await tapLink(visit, 'i0');
   await tapLink(visit, '021', 2);
   await hasStatus(visit, 'Rejected');
-  const hint = await visit.page.locator('.remarks strong:text("use p1")').boundingBox();
+  const hint = await visit.page.locator('.remarks strong:text("p1 as the witness")').boundingBox();
   expect(hint!.y + hint!.height).toBeLessThan(
     (await visit.page.locator('.answer').boundingBox())!.y,
   );

@@ -66,7 +66,8 @@ test.each([
   for (const deleted of statements) {
     const rest = lines.filter((it) => it !== deleted).join('\n');
     const words = await wordsOf('', rest);
-    const [, from, to] = /no statements? gives? (.+?) [~≈] (.+?)\.(?: |$)/.exec(words) ?? [];
+    const [, from, to] =
+      /no statements? gives? (.+?) [~≈] (.+?)(?:, which|\.)(?: |$)/.exec(words) ?? [];
     // With only the links of the deleted line, nothing else can establish the ellipsis.
     const links = deleted.split(' ≈ ').filter((it) => it.includes('~'));
     const own = [...lines.filter((it) => !statements.includes(it)), ...links];
