@@ -1,12 +1,20 @@
 import type { Command } from '@commander-js/extra-typings';
-import { type SizeRange, sizesIn } from '../model/size-range.js';
+import type { CheckedSize } from '../model/size-range.js';
 import { type Answer, combineAnswers } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
 import { shellWord } from '../support/text/shell.js';
 import { checkChainFile } from './check/chain-file.js';
 import type { CheckOptions } from './check/options.js';
 import { CHECK_RESULT } from './check/result.js';
-import { processCountOrRange, rereadable, withSize } from './check/size-range.js';
+import {
+  faultCountOrRange,
+  noteUncheckedFaults,
+  processCountOrRange,
+  type RangeOptions,
+  rereadable,
+  sizesOf,
+  withSize,
+} from './check/size-range.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
@@ -38,6 +46,7 @@ const HELP = `
 Without a file, -n and -f select a chain to generate and check; without them, standard input
 is read. With a proof, they select the model to check it in. With a chain, they complete its
 model line or must match it, except that a chain which is written for any n is read for -n.
+A range of -f is checked with n=f+2, or with each n of -n that is at least that.
 With --failures byzantine, n ≤ 3f is impossible in any number of rounds. For n > 3f, give -r.
 A chain in which ≈ leaves out links is a sketch. It exits with 0, so use --claim to grade.
 `;
@@ -47,7 +56,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Check one claim', 'check "alpha^0 ~ ... ~ alpha^1" -n 4 -f 1'],
   [
     'Check a proof for several sizes',
-    'generate -n 3 -f 1 --format proof | sameview check - -n 3..9',
+    'generate -n 3 -f 1 --format proof | sameview check - -f 1..8',
   ],
   ['Require a proof of the lower bound', 'generate -n 3 -f 1 | sameview check - --claim bound'],
   ['Generate a chain, check it and explain the verdict', 'check -n 4 -f 2 --why'],
@@ -71,7 +80,12 @@ export const declare: Declare = (command, context, toAction) => {
         processCountOrRange,
       ),
     )
-    .addOption(faultyOption())
+    .addOption(
+      faultyOption(
+        'maximum number of faulty processes (message-loss: lost messages per round), ' +
+          'or a range such as 1..8',
+      ).argParser(faultCountOrRange),
+    )
     .addOption(roundsOption())
     .addOption(failuresOrByzantineOption())
     .addOption(valuesOption())
@@ -137,9 +151,7 @@ function withShard<A extends unknown[], O extends Record<string, unknown>>(comma
     );
 }
 
-type GivenOptions = Omit<OrByzantine<CheckOptions>, 'processes'> & {
-  readonly processes?: number | SizeRange | undefined;
-};
+type GivenOptions = Omit<OrByzantine<CheckOptions>, keyof RangeOptions> & RangeOptions;
 
 async function check(
   context: Context,
@@ -147,19 +159,20 @@ async function check(
   given: GivenOptions,
 ): Promise<Answer> {
   assertShardable(paths, given);
-  const { processes } = given;
-  const isRange = typeof processes === 'object';
+  const sizes = sizesOf(given);
+  await noteUncheckedFaults(context, given, sizes);
   const options = {
     ...given,
-    processes: isRange ? processes.from : processes,
+    processes: sizes?.[0]?.n ?? given.processes,
+    faulty: sizes?.[0]?.f ?? given.faulty,
   } as OrByzantine<CheckOptions>;
   const answers: Answer[] = [];
   for (const path of paths.length > 0 ? paths : [undefined]) {
     if (path !== undefined) await prepareForFile(context, options, path);
     const found = await findProof(context, 'check', path, options);
     if (path === undefined && found.file) await prepareForFile(context, options);
-    const answer = await (isRange
-      ? checkSizes(context, found.file, processes, options)
+    const answer = await (sizes
+      ? checkSizes(context, found.file, sizes, options)
       : checkFound(context, found, options));
     answers.push(found.file ? answer : withUnreadInputNote(answer, context));
   }
@@ -169,8 +182,8 @@ async function check(
 /** @throws CommandError if --shard or --result does not fit the rest of the command line */
 function assertShardable(paths: readonly string[], options: GivenOptions): void {
   if ((options.shard ?? options.result) === undefined) return;
-  if (typeof options.processes === 'object')
-    throw usageError('--shard and --result accept only one number of processes');
+  if (sizesOf(options))
+    throw usageError('--shard and --result accept only one number of processes and failures');
   if (options.result === '-')
     throw usageError(
       '--result needs a file, not standard output',
@@ -200,15 +213,20 @@ async function prepareForFile(
 async function checkSizes(
   context: Context,
   opened: InputFile | undefined,
-  sizes: SizeRange,
+  sizes: readonly CheckedSize[],
   options: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
   const reopen = opened && (await rereadable(opened));
   const answers: Answer[] = [];
-  for (const size of sizesIn(sizes)) {
+  const noted = new Set<unknown>();
+  const note: Context['note'] = async (text) => {
+    if (!noted.has(text)) await context.note(text);
+    noted.add(text);
+  };
+  for (const size of sizes) {
     const file = await reopen?.();
     const sized = withSize(options, size, proofIn(file, 'check', options));
-    answers.push(await checkFound(context, proofIn(file, 'check', sized), sized));
+    answers.push(await checkFound({ ...context, note }, proofIn(file, 'check', sized), sized));
   }
   const { sizesAnswer } = await import('../report/chain/sizes-answer.js');
   return sizesAnswer(answers, sizes, options);

@@ -1,9 +1,15 @@
 import { MAX_PROCESSES } from '../kernel/model/model.js';
 
-/** The numbers of processes from `from` to `to`. */
+/** The numbers of processes or failures from `from` to `to`. */
 export interface SizeRange {
   readonly from: number;
   readonly to: number;
+}
+
+/** One size in a range. It has f only if that varies too. */
+export interface CheckedSize {
+  readonly n: number;
+  readonly f?: number;
 }
 
 /** Parses a range such as `3..20`. Returns undefined for any other text. */
@@ -13,9 +19,13 @@ export function parseSizeRange(text: string): SizeRange | undefined {
 }
 
 /** Why a range cannot be used, or undefined if it can. */
-export function sizeRangeFault({ from, to }: SizeRange): string | undefined {
+export function sizeRangeFault(
+  { from, to }: SizeRange,
+  limits: SizeRange = { from: 1, to: MAX_PROCESSES },
+): string | undefined {
   if (from > to) return 'the range must not end before it starts';
-  if (from < 1 || to > MAX_PROCESSES) return `the range must be within 1..${MAX_PROCESSES}`;
+  if (from < limits.from || to > limits.to)
+    return `the range must be within ${limits.from}..${limits.to}`;
   return undefined;
 }
 

@@ -42,7 +42,43 @@ export function unroll(proof: Proof<string>, model: Model, most = 3000): Unrolle
   }
 }
 
-class Broken extends Error {}
+/** One use of a lemma, with the number of processes that are alive in it. */
+export type Call = readonly [
+  lemma: string,
+  processes: readonly number[],
+  round: number,
+  alive: number,
+];
+
+/**
+ * Follows only the given calls, and takes every other lemma at its word. Returns the first thing
+ * that is wrong, and the execution at which that happens.
+ * @param countsCrashes whether too many crashes after a lemma are wrong too
+ */
+export function follow(
+  proof: Proof<string>,
+  model: Model,
+  calls: readonly Call[],
+  countsCrashes: boolean,
+) {
+  const unroller = new Unroller(proof, model, 3000, { calls, countsCrashes });
+  try {
+    unroller.theorem();
+    return { why: 'the end', reached: unroller.executions.at(-1)!, next: undefined };
+  } catch (error) {
+    if (!(error instanceof Broken)) throw error;
+    return { why: error.message, reached: unroller.executions.at(-1)!, next: error.next };
+  }
+}
+
+class Broken extends Error {
+  constructor(
+    message: string,
+    readonly next?: Execution,
+  ) {
+    super(message);
+  }
+}
 
 class TooLong extends Error {}
 
@@ -63,6 +99,7 @@ class Unroller {
     readonly proof: Proof<string>,
     readonly model: Model,
     readonly most: number,
+    readonly route?: { readonly calls: readonly Call[]; readonly countsCrashes: boolean },
   ) {
     this.executions = [{ inputs: new Array<Value>(model.n).fill(0), crashes: [] }];
   }
@@ -178,10 +215,10 @@ class Unroller {
 
   #link(next: Execution, name: string | undefined, scope: Scope): void {
     const witness = name === undefined ? undefined : scope.processes.get(name)!;
-    if (next.crashes.length > this.model.f) throw new Broken('too many crashes');
+    if (next.crashes.length > this.model.f) throw new Broken('too many crashes', next);
     const witnesses = witnessesOf(this.model, this.#now, next);
     if (witness === undefined ? witnesses.length === 0 : !witnesses.includes(witness))
-      throw new Broken('no link');
+      throw new Broken('no link', next);
     this.executions.push(next);
     if (this.executions.length > this.most) throw new TooLong();
   }
@@ -208,6 +245,20 @@ class Unroller {
     const inner: Scope = { processes: names, numbers, round, alive };
     for (const end of [lemma.from, lemma.to]) this.#ends(end, inner);
     this.#mustBe(lemma, back ? lemma.to : lemma.from, inner);
+    const call = [lemma.name, processes, round, alive.length];
+    if (this.route && `${call}` !== `${this.route.calls[this.#depth]}`)
+      this.#skip(back ? lemma.from : lemma.to, inner, gone);
+    else this.#enter(lemma, inner, back);
+  }
+
+  #skip(end: readonly Clause<string>[], scope: Scope, gone: readonly Crash[]): void {
+    const next = { inputs: this.#now.inputs, crashes: [...gone, ...this.#ends(end, scope)] };
+    if (this.route!.countsCrashes && next.crashes.length > this.model.f)
+      throw new Broken('too many crashes', next);
+    this.executions.push(next);
+  }
+
+  #enter(lemma: ProofLemma<string>, inner: Scope, back: boolean): void {
     if (++this.#depth > 40) throw new Broken('in a circle');
     if (back) this.#backwards(lemma, inner);
     else this.#run(lemma.body, inner, false);

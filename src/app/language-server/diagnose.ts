@@ -4,7 +4,9 @@ import { adviseOn } from '../../proof/advice/advise.js';
 import { checkWindows } from '../../proof/byzantine/format.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { explainLinkFault, isLinkFault } from '../../proof/faults/explain-rejection.js';
-import { checkingProof, explainVerdict } from '../../proof/lemmas/check.js';
+import { withLemmaFix } from '../../proof/fix/lemma-fix.js';
+import { checkingProof } from '../../proof/lemmas/check.js';
+import { explainVerdict } from '../../proof/lemmas/errors/explain.js';
 import { readProof } from '../../proof/lemmas/format/read.js';
 import { type ProvenChain, whatIsMissing } from '../../report/chain/conclusion.js';
 import { filledLinksText, writtenGaps } from '../../report/chain/sketch.js';
@@ -78,14 +80,23 @@ async function errorsAndGapsIn(checked: CheckedChain): Promise<readonly Diagnost
   });
 }
 
-/** A proof without a model is only parsed, because there is no obvious model to check it in. */
-async function diagnoseProof(input: Input, signal: AbortSignal): Promise<readonly Diagnostic[]> {
+/**
+ * A proof without a model is only parsed, because there is no obvious model to check it in.
+ * @param lineToFix if the error is on this line, a fix is searched for
+ */
+export async function diagnoseProof(
+  input: Input,
+  signal: AbortSignal,
+  lineToFix?: number,
+): Promise<readonly Diagnostic[]> {
   const read = await readProof(input);
   if (read.kind === 'invalid') return [read.diagnostic];
   if (read.model === undefined) return [];
   const verdict = await runTimeSliced(checkingProof(read.proof, read.model), signal);
-  if (verdict.kind !== 'accepted') return [explainVerdict(read, read.model, verdict)];
-  return verdict.claim === 'bound' ? [] : [unfinished(verdict, 0)];
+  if (verdict.kind === 'accepted') return verdict.claim === 'bound' ? [] : [unfinished(verdict, 0)];
+  const { diagnostic } = await runTimeSliced(explainVerdict(read, read.model, verdict), signal);
+  const wantsFix = lineToFix !== undefined && diagnostic.at?.line === lineToFix;
+  return [wantsFix ? await withLemmaFix(diagnostic, read, read.model) : diagnostic];
 }
 
 function unfinished(proven: ProvenChain, first: number): Diagnostic {

@@ -63,7 +63,7 @@ async function expandProof(
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
   const model = await proofModel(context, read.model, options, name);
   assertExpandable(model);
-  const result = await checkProof(context, name, read, model);
+  const result = await checkProof(context, read, model);
   if (result.kind !== 'accepted') return result.diagnostic;
   const { verdict } = result;
   const first = options.first ?? (input.reading.first || undefined);

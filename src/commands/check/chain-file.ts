@@ -45,7 +45,7 @@ export const checkChainFile: CheckFile = async (source, options, context) => {
   const warnings = valid ? unprovenWarnings(source, valid, options) : [];
   const answer = withWarnings(await answerFor(context, source, checked, options), warnings);
   const isResized = checked.requirements.replacesN && options.size === undefined;
-  return isResized ? withSizeNamed(answer, options.processes!) : answer;
+  return isResized ? withSizeNamed(answer, { n: options.processes! }) : answer;
 };
 
 async function answerFor(

@@ -1,16 +1,15 @@
 import type { Model } from '../../kernel/model/model.js';
 import { isPlainConsensus } from '../../model/problem/question.js';
+import { type Corollary, corollaryFor } from '../../proof/lemmas/corollary.js';
 import { readProof } from '../../proof/lemmas/format/read.js';
-import { textbookProof } from '../../proof/lemmas/textbook.js';
-import type { Answer } from '../../report/answer.js';
+import { claimOf } from '../../proof/requirements/requirements.js';
+import { type Answer, withWarnings } from '../../report/answer.js';
 import { faultAnswer, GENERATED, provenAnswer } from '../../report/chain/check-answer.js';
-import { bytesOf } from '../../support/input/bytes.js';
 import { abbreviated } from '../../support/text/count.js';
 import { type GeneratorOptions, hasProofWithLemmas } from '../chain/generated-chain.js';
 import type { Context } from '../framework/host/context.js';
-import { openFile } from '../framework/input/input.js';
-import { modelOf } from '../model/model-of.js';
 import { checkProof } from '../proof/check-proof.js';
+import { lateDeadlineWarnings } from './late-deadline.js';
 import type { CheckOptions } from './options.js';
 
 /** A chain with more links than this takes from minutes to years to check link by link. */
@@ -26,14 +25,20 @@ export async function checkInstead(
   links: bigint,
   options: CheckOptions & GeneratorOptions,
 ): Promise<Answer | undefined> {
-  const { shard, result, jobs, question } = options;
+  const { shard, result, jobs, question, strategy = 'textbook' } = options;
   const length = `this ${shard ? 'shard' : 'chain'} has ${abbreviated(links)} links`;
-  if (hasProofWithLemmas(options) && (shard ?? result ?? jobs) === undefined) {
-    await context.note(
-      `note: ${length}, so its proof with lemmas is checked instead\n` +
-        '  hint: to check it link by link, pass --jobs with a number of threads\n',
-    );
-    return checkLemmas(context, model, options);
+  const wantsLinks = strategy !== 'textbook' || (shard ?? result ?? jobs) !== undefined;
+  const corollary = wantsLinks ? undefined : corollaryFor(model);
+  if (corollary) {
+    const lines = [
+      options.size === undefined
+        ? `note: ${length}, so its proof with lemmas is checked instead`
+        : 'note: if a chain in this range is long, its proof with lemmas is checked instead',
+      ...corollary.reasons,
+      'hint: to check it link by link, pass --jobs with a number of threads',
+    ];
+    await context.note(`${lines.join('\n  ')}\n`);
+    return checkCorollary(context, corollary, options);
   }
   if (links <= TOO_MANY_LINKS) return undefined;
   const remedy = isPlainConsensus(question.problem)
@@ -44,21 +49,25 @@ export async function checkInstead(
   return undefined;
 }
 
-/** `model` is the chain's model, which may have a stronger validity than the proof needs. */
-async function checkLemmas(
+async function checkCorollary(
   context: Context,
-  model: Model,
+  { proof, crashModel, transfer }: Corollary,
   options: CheckOptions & GeneratorOptions,
 ): Promise<Answer> {
-  const { claim, question, first, why } = options;
-  const textbookModel = modelOf(options);
-  const { input } = await openFile(context, GENERATED, [bytesOf(textbookProof(textbookModel))]);
-  const read = await readProof(input);
+  const { claim = 'bound', question, first, why } = options;
+  const read = await readProof(proof);
   if (read.kind === 'invalid') throw new Error('a generated proof cannot be read');
-  const result = await checkProof(context, GENERATED, read, textbookModel, claim);
-  if (result.kind !== 'accepted') return faultAnswer(result);
-  const { cases: _, ...chain } = result.verdict;
-  // A chain that can also be checked link by link gets the same answer either way.
-  const proven = chain.links > TOO_MANY_LINKS ? result.verdict : { ...chain, model };
-  return provenAnswer(GENERATED, { ...proven, question }, first, why);
+  const result = await checkProof(context, read, crashModel);
+  if (result.kind === 'rejected') throw new Error('a generated proof was rejected');
+  if (result.kind !== 'accepted')
+    return faultAnswer({ kind: 'incomplete', file: GENERATED, diagnostic: result.diagnostic });
+  const { cases, ...chain } = transfer(result.verdict);
+  if (claimOf(chain.model, chain.start, chain.end) !== 'bound')
+    throw new Error('a generated proof does not prove the bound');
+  // A chain that can also be checked link by link gets the same answer either way. A longer one
+  // gets the answer of its `.proof` file, if it has one.
+  const asProof = hasProofWithLemmas(options) ? result.verdict : { ...chain, cases };
+  const proven = chain.links > TOO_MANY_LINKS ? asProof : chain;
+  const answer = provenAnswer(GENERATED, { ...proven, claim, question }, first, why);
+  return withWarnings(answer, lateDeadlineWarnings(GENERATED, chain.model));
 }

@@ -1,6 +1,8 @@
+import { withLemmaFix } from '../../proof/fix/lemma-fix.js';
 import { readProof } from '../../proof/lemmas/format/read.js';
 import { withWarnings } from '../../report/answer.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
+import { proofErrorAnswer } from '../../report/chain/proof-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import { assertTextbookAnswers } from '../model/question.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
@@ -16,9 +18,15 @@ export const check: CheckFile = async (source, options, context) => {
   const read = await readProof(input);
   if (read.kind === 'invalid') return faultAnswer({ ...read, file, expected: 'a proof' });
   const model = await proofModel(context, read.model, options, file);
-  const result = await checkProof(context, file, read, model, options.claim);
-  if (result.kind === 'rejected') await saveResult(context, options, model, result.diagnostic);
-  if (result.kind !== 'accepted') return faultAnswer(result);
+  const result = await checkProof(context, read, model, options.claim);
+  if (result.kind !== 'accepted') {
+    const { kind, diagnostic } = result;
+    if (kind === 'incomplete') return faultAnswer({ kind, file, diagnostic });
+    await saveResult(context, options, model, diagnostic);
+    if (options.hints === 'few') return proofErrorAnswer(file, model, { diagnostic });
+    const fixed = await withLemmaFix(diagnostic, read, model, options.claim);
+    return proofErrorAnswer(file, model, { ...result, diagnostic: fixed });
+  }
   await saveResult(context, options, model, result.verdict);
   const { shard, question, why } = options;
   const answer = provenAnswer(file, { ...result.verdict, shard, question }, 0, why);

@@ -1,17 +1,76 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
-import { parseSizeRange, type SizeRange, sizeRangeFault } from '../../model/size-range.js';
+import { MAX_PROCESSES } from '../../kernel/model/model.js';
+import {
+  type CheckedSize,
+  parseSizeRange,
+  type SizeRange,
+  sizeRangeFault,
+  sizesIn,
+} from '../../model/size-range.js';
 import { GrowingBuffer } from '../../support/input/bytes.js';
 import { openInput } from '../../support/input/input.js';
 import { MAX_LINE_BYTES, tooLong } from '../../support/input/lines.js';
 import { capitalize } from '../../support/text/capitalize.js';
-import { CommandError } from '../framework/command-error.js';
+import { CommandError, usageError } from '../framework/command-error.js';
+import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../model/model-of.js';
-import { processCount } from '../options/number.js';
+import { parseWholeNumber, processCount } from '../options/number.js';
 import type { FoundProof } from '../proof/find-proof.js';
 import type { CheckOptions } from './options.js';
 
-/* `check -n 3..20`, which checks a file once for each number of processes. */
+/* `check -n 3..20` and `check -f 1..8`, which check a file once for each size. */
+
+/** Two ranges may select at most as many sizes as one can. */
+const MAX_SIZES = MAX_PROCESSES;
+
+export interface RangeOptions {
+  readonly processes?: number | SizeRange | undefined;
+  readonly faulty?: number | SizeRange | undefined;
+}
+
+/**
+ * The sizes to check, or undefined if neither option is a range. For a range of f, only n ≥ f+2 is
+ * checked, because the bound is false for fewer processes.
+ * @throws CommandError if there are none, or too many
+ */
+export function sizesOf({ processes, faulty }: RangeOptions): readonly CheckedSize[] | undefined {
+  if (typeof faulty !== 'object')
+    return typeof processes === 'object' ? sizesIn(processes).map((n) => ({ n })) : undefined;
+  const sizes = sizesIn(faulty).flatMap((f) =>
+    (typeof processes === 'object' ? sizesIn(processes) : [processes ?? f + 2])
+      .filter((n) => n >= f + 2)
+      .map((n) => ({ n, f })),
+  );
+  if (sizes.length === 0)
+    throw usageError('no size in this range has n ≥ f+2', 'leave out -n to check n=f+2');
+  if (sizes.length > MAX_SIZES)
+    throw usageError(
+      `these ranges have ${sizes.length} sizes, but the limit is ${MAX_SIZES}`,
+      'use a shorter range, or leave out -n to check n=f+2',
+    );
+  return sizes;
+}
+
+/** Says so if -n is too small for the end of the range of f. */
+export async function noteUncheckedFaults(
+  context: Context,
+  { faulty }: RangeOptions,
+  sizes: readonly CheckedSize[] | undefined,
+): Promise<void> {
+  const largest = sizes?.at(-1)?.f;
+  if (typeof faulty === 'object' && largest !== faulty.to)
+    await context.note(`note: f > ${largest} is not checked, because the bound needs n ≥ f+2\n`);
+}
+
+/** Parses a number of failures, or a range of them such as `1..8`. */
+export function faultCountOrRange(text: string): number | SizeRange {
+  const range = parseSizeRange(text);
+  if (range === undefined) return parseWholeNumber(text);
+  const fault = sizeRangeFault(range, { from: 0, to: MAX_PROCESSES - 2 });
+  if (fault) throw new InvalidArgumentError(`${capitalize(fault)}.`);
+  return range;
+}
 
 /** Parses a number of processes, or a range of them such as `3..20`. */
 export function processCountOrRange(text: string): number | SizeRange {
@@ -25,12 +84,17 @@ export function processCountOrRange(text: string): number | SizeRange {
 /** The options for one size. For a chain in text, the size asks nothing of the other fields. */
 export function withSize(
   { processes: _, ...options }: OrByzantine<CheckOptions>,
-  size: number,
+  { n, f }: CheckedSize,
   found: FoundProof<unknown>,
 ): OrByzantine<CheckOptions> {
   const isText = found.kind === 'chain' && !found.file.input.isJson;
   const isRequired = !isText || options.faulty !== undefined;
-  return { ...options, size, ...(isRequired && { processes: size }) };
+  return {
+    ...options,
+    size: n,
+    ...(isRequired && { processes: n }),
+    ...(f !== undefined && { faulty: f }),
+  };
 }
 
 /**

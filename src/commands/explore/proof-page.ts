@@ -95,7 +95,7 @@ async function proofSubject(
   const read = await readProof(input);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
   const model = await proofModel(context, read.model, options, name);
-  const result = await checkProof(context, name, read, model);
+  const result = await checkProof(context, read, model);
   if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
   assertExpandable(result.verdict.model);
   const names = figureNames({

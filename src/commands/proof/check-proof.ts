@@ -1,29 +1,33 @@
 import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { checkingProof, explainVerdict } from '../../proof/lemmas/check.js';
+import { checkingProof } from '../../proof/lemmas/check.js';
+import { explainVerdict, type ProofError } from '../../proof/lemmas/errors/explain.js';
 import type { ReadProof } from '../../proof/lemmas/format/result.js';
-import type { NotAccepted } from '../../report/chain/check-answer.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
 import { modelOf } from '../model/model-of.js';
 
-/** Checks a proof in a model, one case at a time. `file` is its name in diagnostics. */
+/** Checks a proof in a model, one case at a time. */
 export async function checkProof(
   context: Context,
-  file: string,
   read: ReadProof,
   model: Model,
   claim?: Claim,
-): Promise<{ readonly kind: 'accepted'; readonly verdict: ProofAccepted } | NotAccepted> {
+): Promise<
+  | { readonly kind: 'accepted'; readonly verdict: ProofAccepted }
+  | (ProofError & { readonly kind: 'rejected' | 'incomplete' })
+> {
   const work = checkingProof(read.proof, model, claim);
   const verdict = await perform(context, { doing: 'checked', unit: 'steps' }, work);
   if (verdict.kind === 'accepted') return { kind: 'accepted', verdict };
-  const diagnostic = explainVerdict(read, model, verdict);
-  return verdict.kind === 'too-long'
-    ? { kind: 'incomplete', file, diagnostic }
-    : { kind: 'rejected', file, diagnostic, model, links: 0 };
+  const error = await perform(
+    context,
+    { doing: 'explaining' },
+    explainVerdict(read, model, verdict),
+  );
+  return { ...error, kind: verdict.kind === 'too-long' ? 'incomplete' : 'rejected' };
 }
 
 /** The options that choose the model in which a proof is checked. */

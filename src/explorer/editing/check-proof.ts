@@ -1,10 +1,13 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { checkingProof, explainVerdict } from '../../proof/lemmas/check.js';
+import { withLemmaFix } from '../../proof/fix/lemma-fix.js';
+import { checkingProof } from '../../proof/lemmas/check.js';
+import { explainVerdict } from '../../proof/lemmas/errors/explain.js';
 import { readProof } from '../../proof/lemmas/format/read.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import type { Input } from '../../support/input/input.js';
+import { runToEnd } from '../../support/work.js';
 
 /** How long a check may block the page, in milliseconds. */
 const SLICE_MS = 30;
@@ -19,7 +22,11 @@ export async function checkEditedProof(
   signal: AbortSignal,
 ): Promise<
   | { readonly verdict: 'accepted'; readonly proof: Proof<number>; readonly result: ProofAccepted }
-  | { readonly verdict: 'error' | 'rejected' | 'not finished'; readonly fault: Diagnostic }
+  | {
+      readonly verdict: 'error' | 'rejected' | 'not finished';
+      readonly fault: Diagnostic;
+      readonly findFix?: () => Promise<Diagnostic>;
+    }
 > {
   const read = await readProof(input);
   if (read.kind === 'invalid') return { verdict: 'error', fault: read.diagnostic };
@@ -37,8 +44,9 @@ export async function checkEditedProof(
   }
   const result = step.value;
   if (result.kind === 'accepted') return { verdict: 'accepted', proof: read.proof, result };
-  const verdict = result.kind === 'too-long' ? 'not finished' : 'rejected';
-  return { verdict, fault: explainVerdict(read, model, result) };
+  const fault = runToEnd(explainVerdict(read, model, result)).diagnostic;
+  if (result.kind === 'too-long') return { verdict: 'not finished', fault };
+  return { verdict: 'rejected', fault, findFix: () => withLemmaFix(fault, read, model) };
 }
 
 const NO_MODEL: Diagnostic = {

@@ -521,11 +521,12 @@ export class ProofChecker {
     processes: readonly number[] = [],
     found?: number,
   ): ProofVerdict {
-    const { lemma, round, alive, numbers } = this.#case;
+    const plain = ({ links: _links, uses: _uses, ...rest }: CheckedCase): Case => rest;
     const fault = {
       code,
       part,
-      case: { lemma, round, alive, numbers },
+      case: plain(this.#case),
+      callers: this.#path.slice(0, -1).map(plain),
       named: [...this.#named],
       processes: [...processes],
       found,

@@ -38,6 +38,8 @@ export interface ProofFault {
     | 'claim.end';
   readonly part: Statement<number> | ProofLemma<number> | undefined;
   readonly case: Case;
+  /** The cases that lead to this one, from the theorem on. Each one uses the next. */
+  readonly callers?: readonly Case[];
   readonly named: readonly number[];
   readonly processes: readonly number[];
   readonly found: number | undefined;

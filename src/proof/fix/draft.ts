@@ -19,7 +19,7 @@ export interface FixCandidate {
   readonly edits: readonly FixEdit[];
   /** Asks whether the author meant this. */
   readonly question: string;
-  /** The number of links that it adds. */
+  /** The number of links or statements that it adds. */
   readonly added?: number;
 }
 
@@ -35,7 +35,9 @@ export function draftOf(checked: RejectedChain, fault: ChainFault): FaultyDraft 
   return source && model && at && lines && { checked, source, model, fault, at, lines };
 }
 
-export function linesIn(source: CheckedSource | undefined): readonly string[] | undefined {
+export function linesIn(
+  source: Pick<CheckedSource, 'text'> | undefined,
+): readonly string[] | undefined {
   if (source === undefined || source.text.length > MAX_BYTES) return undefined;
   const lines = readableText(source.text).split('\n');
   return lines.length <= MAX_DRAFT_LINES ? lines : undefined;

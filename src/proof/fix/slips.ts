@@ -22,13 +22,16 @@ const VARIABLE = /(?<=[_^{,+-])[a-moq-z](?![a-z])/g;
 /** Inputs such as `1^k 0^{n-k}`. */
 const TWO_RUNS = new RegExp(String.raw`(\d\^(?:${INDEX}))( ?)(\d\^(?:${INDEX}))`, 'g');
 
-type Replacements = (match: RegExpExecArray, letters: readonly string[]) => readonly string[];
+type Replacements = (match: RegExpExecArray, names: readonly string[]) => readonly string[];
+
+/** What may have slipped, and what may have been meant instead. The smallest edits come first. */
+export type SlipTable = readonly (readonly [RegExp, Replacements])[];
 
 const nextTo = (value: number): readonly string[] =>
   [value - 1, value + 1].filter((it) => it >= 0).map(String);
 
-/** What may have slipped, and what may have been meant instead. The smallest edits come first. */
-const SLIPS: readonly (readonly [RegExp, Replacements])[] = [
+/** The slips in a chain, whose names are single letters. */
+const SLIPS: SlipTable = [
   // A false equation could also be made true by repeating an execution, so its sign comes first.
   [/(?<= )=(?= )/g, () => ['~']],
   // An index, a round or a process. The digits of the inputs are separate numbers.
@@ -49,12 +52,13 @@ const SLIPS: readonly (readonly [RegExp, Replacements])[] = [
 export function slipsOn(
   line: number,
   lines: readonly string[],
-  letters: readonly string[],
+  names: readonly string[],
+  table = SLIPS,
 ): readonly FixCandidate[] {
   const code = codeIn(lines[line - 1]);
-  const edits = SLIPS.flatMap(([pattern, others]) =>
+  const edits = table.flatMap(([pattern, others]) =>
     [...code.matchAll(pattern)].flatMap((match) =>
-      others(match, letters)
+      others(match, names)
         .filter((it) => it !== match[0] && !addsZero(match, it))
         .map((it) => replacing(line, match, it)),
     ),

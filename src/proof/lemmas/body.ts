@@ -15,6 +15,7 @@ import {
   type Statement,
   type Sum,
 } from '../../kernel/proof/proof.js';
+import type { Case } from '../../kernel/proof/verdict.js';
 import { type Change, crashChange, type Link } from '../../similarity/chain/derivation.js';
 
 /** A lemma with its arguments, or the theorem if there is no lemma. `alive` is sorted. */
@@ -51,9 +52,21 @@ export interface LoopIteration {
   readonly steps: () => readonly BodyStep[];
 }
 
+/** One run of a statement, with the failures before and after it. */
+export interface TracedStatement {
+  readonly statement: Statement<number>;
+  /** The process that each name in scope is bound to. */
+  readonly names: readonly number[];
+  readonly isUndone: boolean;
+  readonly before: readonly Crash[];
+  readonly after: readonly Crash[];
+  /** Set for a use of a lemma. */
+  readonly applied: AppliedLemma | undefined;
+}
+
 /**
  * Interprets a lemma's body for concrete processes, recording its links and lemma uses. `expand.ts`
- * builds a chain from these steps. The proof must have been accepted, because nothing is checked
+ * builds a chain from these steps. The kernel must have accepted them, because nothing is checked
  * here. `kernel/proof/proof.ts` defines the statements. Statements refer to processes and numbers
  * by their indices in `#names` and `#numbers`. Wherever `isUndo` is set, they run in reverse order
  * and with the opposite effect.
@@ -67,6 +80,8 @@ export class Body {
   /** Caches the live processes for each set of dead ones. */
   readonly #alive = new Map<string, readonly number[]>();
   #steps: BodyStep[] = [];
+  #isLast: ((traced: TracedStatement) => boolean) | undefined;
+  #hasStopped = false;
 
   constructor(
     readonly proof: Proof<number>,
@@ -82,6 +97,16 @@ export class Body {
     const { lemma, processes } = this.applied;
     const failing = crashesOf(lemma?.from ?? [], this.applied, this.model);
     return this.#stepsFrom(processes, failing, lemma?.body ?? this.proof.theorem, false);
+  }
+
+  /**
+   * Reports each statement until `isLast` returns true, and returns the failures at that point. A
+   * block is reported before it runs, so it is safe to trace a body up to its first error.
+   */
+  trace(isLast: (traced: TracedStatement) => boolean): readonly Crash[] {
+    this.#isLast = isLast;
+    this.steps();
+    return this.#failing;
   }
 
   /** The steps of these statements, given the named processes and the initial failures. */
@@ -103,8 +128,21 @@ export class Body {
   }
 
   #run(statements: readonly Statement<number>[], isUndo: boolean): void {
-    for (const statement of isUndo ? statements.toReversed() : statements)
-      this.#runStatement(statement, isUndo);
+    for (const statement of isUndo ? statements.toReversed() : statements) {
+      if (this.#hasStopped) return;
+      if (this.#isLast) this.#traceStatement(statement, isUndo);
+      else this.#runStatement(statement, isUndo);
+    }
+  }
+
+  #traceStatement(statement: Statement<number>, isUndone: boolean): void {
+    const before = this.#failing;
+    const applied = statement.kind === 'use' ? this.#use(statement, isUndone) : undefined;
+    if ('sender' in statement) this.#changeMessages(statement, isUndone);
+    const names = [...this.#names];
+    const traced = { statement, names, isUndone, before, after: this.#failing, applied };
+    this.#hasStopped = this.#isLast!(traced);
+    if ('body' in statement || statement.kind === 'if') this.#runStatement(statement, isUndone);
   }
 
   #runStatement(statement: Statement<number>, isUndo: boolean): void {
@@ -119,7 +157,7 @@ export class Body {
         isUndo,
       );
     else if (statement.kind === 'for') this.#loop(statement, isUndo);
-    else this.#changeMessages(statement, (statement.kind === 'restore') === isUndo);
+    else this.#linkOfMessages(statement, isUndo);
   }
 
   #branch(condition: Condition<number>): readonly Statement<number>[] {
@@ -161,7 +199,7 @@ export class Body {
    * other than its arguments, are dead to the lemma and keep their crashes. All other failures are
    * replaced by those that the lemma ends with.
    */
-  #use(use: LemmaUse<number>, isUndo: boolean): void {
+  #use(use: LemmaUse<number>, isUndo: boolean): AppliedLemma {
     const lemma = this.proof.lemmas[use.lemma]!;
     const processes = use.processes.map((name) => this.#names[name]!);
     const round = this.#number(use.round);
@@ -175,6 +213,7 @@ export class Body {
     const applied = { lemma, processes, round, numbers, alive };
     this.#failing = [...crashed, ...crashesOf(isUndo ? lemma.from : lemma.to, applied, this.model)];
     this.#record({ kind: 'use', applied, back: isUndo }, this.lengthOf(applied));
+    return applied;
   }
 
   #link(change: Change, witness: number, proposals: readonly Change[] = []): void {
@@ -190,7 +229,15 @@ export class Body {
   }
 
   /** Records a link that removes or restores one sender's messages in one round. */
-  #changeMessages(link: Messages<number>, isRemoval: boolean): void {
+  #linkOfMessages(link: Messages<number>, isUndo: boolean): void {
+    const change = this.#changeMessages(link, isUndo);
+    const receivers = this.#selection(link.receivers);
+    const sender = this.#names[link.sender]!;
+    this.#link(change, this.#witness(link.witness, this.#number(link.round), receivers, sender));
+  }
+
+  #changeMessages(link: Messages<number>, isUndo: boolean): Change {
+    const isRemoval = (link.kind === 'restore') === isUndo;
     const process = this.#names[link.sender]!;
     const round = this.#number(link.round);
     const receivers = this.#selection(link.receivers);
@@ -206,10 +253,7 @@ export class Body {
     const others = this.#failing.filter((crash) => crash !== from);
     this.#failing = to === undefined ? others : [...others, to];
     const receiver = receivers.length === 1 ? receivers[0] : undefined;
-    this.#link(
-      crashChange(process, from, to, receiver),
-      this.#witness(link.witness, round, receivers, process),
-    );
+    return crashChange(process, from, to, receiver);
   }
 
   #aliveAmong(processes: ReadonlySet<number>): readonly number[] {
@@ -287,6 +331,11 @@ export class Body {
       selection.end === 'lowest' ? i < count : i >= others.length - count;
     return others.filter((_, i) => isChosen(i) === (selection.kind === 'end'));
   }
+}
+
+/** Two uses of a lemma have the same key if the kernel checks them as one case. */
+export function caseKey({ lemma, round, alive, numbers }: Case | AppliedLemma): string {
+  return `${lemma?.name} ${round} ${typeof alive === 'number' ? alive : alive.length} ${numbers}`;
 }
 
 export function linksOf(steps: readonly BodyStep[]): bigint {

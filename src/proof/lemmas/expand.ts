@@ -1,7 +1,7 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';
-import type { Case, ProofAccepted } from '../../kernel/proof/verdict.js';
+import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { allPropose } from '../../model/failures/omissions.js';
 import { type IterableChain, iterable } from '../../similarity/chain/chain.js';
 import { crashesBetween } from '../../similarity/chain/changes-between.js';
@@ -23,6 +23,7 @@ import {
   Body,
   type BodyAction,
   type BodyStep,
+  caseKey,
   crashesOf,
   type LoopIteration,
   linksOf,
@@ -53,7 +54,7 @@ class Expansion {
     { model, cases }: Pick<ProofAccepted, 'model' | 'cases'>,
   ) {
     this.#model = model;
-    this.#links = new Map(cases.map((it) => [keyOf(it), it.links]));
+    this.#links = new Map(cases.map((it) => [caseKey(it), it.links]));
   }
 
   theorem(): Lemma {
@@ -129,16 +130,11 @@ class Expansion {
     };
   }
 
-  readonly #lengthOf = (applied: AppliedLemma): bigint =>
-    this.#links.get(keyOf({ ...applied, alive: applied.alive.length }))!;
+  readonly #lengthOf = (applied: AppliedLemma): bigint => this.#links.get(caseKey(applied))!;
 }
 
 /** The net changes made by these steps, starting from the failures `from`. */
 function changesOf(from: readonly Crash[], steps: readonly BodyStep[]): readonly Change[] {
   const last = steps.at(-1);
   return last === undefined ? [] : [...proposalsIn(steps), ...crashesBetween(from, last.failing)];
-}
-
-function keyOf({ lemma, round, alive, numbers }: Case): string {
-  return `${lemma?.name} ${round} ${alive} ${numbers}`;
 }

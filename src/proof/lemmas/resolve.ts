@@ -9,7 +9,9 @@ import type {
   Sum,
 } from '../../kernel/proof/proof.js';
 import type { Code } from '../../support/input/codes.js';
+import { closest } from '../../support/text/closest.js';
 import { count } from '../../support/text/count.js';
+import { list } from '../../support/text/list.js';
 
 /** The built-in numbers. In a lemma, they are followed by its round and its numeric parameters. */
 const BUILT_IN_NUMBERS = ['n', 'f', 'rounds', 'alive'];
@@ -20,6 +22,7 @@ class ResolveError extends Error {
     readonly code: Code,
     readonly path: Path,
     message: string,
+    readonly hint?: string,
   ) {
     super(message);
   }
@@ -195,6 +198,10 @@ class Scope {
         'proof.unknown-name',
         [...path, 'lemma'],
         `unknown lemma ${use.lemma}`,
+        namesHint(
+          use.lemma,
+          this.lemmas.map((it) => it.name),
+        ),
       );
     if (
       lemma.processes.length !== use.processes.length ||
@@ -246,7 +253,12 @@ class Scope {
         path,
         `expected a process, but ${name} is a number`,
       );
-    throw new ResolveError('proof.unknown-name', path, `unknown process ${name}`);
+    throw new ResolveError(
+      'proof.unknown-name',
+      path,
+      `unknown process ${name}`,
+      `name it with "for each other ${name}, lowest first:" or "let ${name} be the lowest other"`,
+    );
   }
 
   #sum({ constant, plus, minus }: Sum<string>, path: Path): Sum<number> {
@@ -263,8 +275,20 @@ class Scope {
         path,
         `expected a number, but ${name} is a process`,
       );
-    throw new ResolveError('proof.unknown-name', path, `unknown number ${name}`);
+    throw new ResolveError(
+      'proof.unknown-name',
+      path,
+      `unknown number ${name}`,
+      namesHint(name, this.#numbers),
+    );
   }
+}
+
+/** Asks about the name that an unknown one abbreviates or misspells, as `r` does `rounds`. */
+function namesHint(unknown: string, known: readonly string[]): string | undefined {
+  const meant = known.find((it) => it.startsWith(unknown.toLowerCase())) ?? closest(unknown, known);
+  if (meant !== undefined) return `did you mean ${meant}?`;
+  return known.length > 0 && known.length <= 8 ? `use ${list(known, 'or')}` : undefined;
 }
 
 function requireOthers(receivers: readonly string[], sender: string, path: Path): void {

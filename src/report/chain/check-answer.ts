@@ -1,5 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { formatExecution } from '../../model/notation/notation.js';
+import type { CheckedSize } from '../../model/size-range.js';
 import { formatShard } from '../../proof/check/shard/shard.js';
 import { linkHeadline } from '../../proof/faults/explain-rejection.js';
 import type { ChainFault, FaultyChain } from '../../proof/faults/faults.js';
@@ -39,9 +40,9 @@ export function verdictHead(verdict: string, file: string, screen: Screen): stri
   return subject ? `${verdict}: ${subject}: ` : `${verdict}: `;
 }
 
-/** Makes a verdict name the number of processes for which its file was read. */
-export function withSizeNamed(answer: Answer, n: number): Answer {
-  const size = `n=${n}`;
+/** Makes a verdict name the size for which its file was read. */
+export function withSizeNamed(answer: Answer, { n, f }: CheckedSize): Answer {
+  const size = f === undefined ? `n=${n}` : `n=${n}, f=${f}`;
   return {
     ...answer,
     text: (screen) => answer.text?.({ ...screen, size }) ?? '',

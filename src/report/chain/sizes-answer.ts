@@ -1,7 +1,11 @@
 import type { Model } from '../../kernel/model/model.js';
+import { failuresName } from '../../model/failures/adversary.js';
+import { deadlineClause, problemName } from '../../model/problem/describe.js';
+import { deadlineWithin } from '../../model/problem/problem.js';
 import type { ProblemQuestion } from '../../model/problem/question.js';
-import type { SizeRange } from '../../model/size-range.js';
+import type { CheckedSize } from '../../model/size-range.js';
 import { groupBy } from '../../support/collections/groups.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { abbreviated, count } from '../../support/text/count.js';
 import { type Answer, combineAnswers, type Screen } from '../answer.js';
@@ -15,19 +19,23 @@ interface SizeReport {
   readonly claim?: string;
   readonly model?: Model;
   readonly links?: number | string;
+  readonly instance?: object;
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 /**
- * Combines the answers for one file and each n of a range. If all have the same result, the text is
+ * Combines the answers for one file and each size of a range. If all have the same result, the text is
  * one verdict, which claims only those sizes.
  * @param why whether the text gives every verdict, each with its argument
  */
 export function sizesAnswer(
   answers: readonly Answer[],
-  sizes: SizeRange,
+  sizes: readonly CheckedSize[],
   { question, why }: { readonly question: ProblemQuestion; readonly why?: true | undefined },
 ): Answer {
-  const named = answers.map((answer, i) => withSizeNamed(answer, sizes.from + i));
+  const named = answers.map((answer, i) =>
+    withSizeNamed(withoutRepetition(answer, answers[i - 1]), sizes[i]!),
+  );
   const [head, ...others] = named as [Answer, ...Answer[]];
   const combined = withWarningsMerged(combineAnswers([head, ...others]));
   const reports = answers.map((it) => it.data as SizeReport);
@@ -41,20 +49,56 @@ export function sizesAnswer(
   if (first.verdict === 'invalid' && errors.size === 1)
     return { ...combined, text: answers[0]!.text! };
   if (combined.outcome !== 'holds' || !isAlike || why || others.length === 0) return combined;
-  const each = `each n from ${sizes.from} to ${sizes.to}`;
+  const each = sizesText(sizes);
   const text = (screen: Screen): string => {
     if (first.claim !== 'bound')
       return `${head.text?.(screen)}The verdict is the same for ${each}.\n`;
     const [fewest, most] = [first, reports.at(-1)!].map((it) => abbreviated(BigInt(it.links!)));
-    const proven = { model: first.model!, question };
+    const models = reports.map((it) => askedModel({ model: it.model!, question }));
     const lines = [
       withOrigin(`a proof for ${each}, with ${fewest} to ${most} links`, first.file),
-      capitalize(impossibility(askedModel(proven), sizes)),
-      ...byzantineCorollary(proven),
+      capitalize(theoremFor(models)),
+      ...byzantineCorollary({ question }),
     ];
     return `${verdictHead(screen.style.good('accepted'), first.file, screen)}${lines.join('\n')}\n`;
   };
   return { ...combined, text };
+}
+
+/** `each n from 3 to 20`, or `each f from 1 to 8 and n=f+2`. */
+function sizesText(sizes: readonly CheckedSize[]): string {
+  const first = sizes[0]!;
+  const last = sizes.at(-1)!;
+  const range = `from ${first.n} to ${last.n}`;
+  if (first.f === last.f) return `each n ${range}`;
+  const eachF = `each f from ${first.f} to ${last.f}`;
+  if (sizes.every(({ n, f }) => n === f! + 2)) return `${eachF} and n=f+2`;
+  return `${eachF} and ${first.n === last.n ? `n=${first.n}` : `each n ≥ f+2 ${range}`}`;
+}
+
+function theoremFor(models: readonly Model[]): string {
+  const first = models[0]!;
+  const last = models.at(-1)!;
+  if (first.f === last.f) return impossibility(first, { from: first.n, to: last.n });
+  const rounds = first.rounds === last.rounds ? count(first.rounds, 'round') : 'f rounds';
+  const kind = failuresName(first);
+  const failures = kind === 'crash' ? 'with up to f crashes' : `in the ${kind} model`;
+  const deadline = deadlineWithin(last);
+  const condition = deadlineClause(deadline && { deadline });
+  const solves = `solves ${problemName(first)} in ${rounds} ${failures}${condition}`;
+  return `for these sizes, no algorithm ${solves}.`;
+}
+
+/** An error with an instance is long, so it is not printed again for the next size. */
+function withoutRepetition(answer: Answer, previous: Answer | undefined): Answer {
+  const errorOf = (report: SizeReport | undefined): string | undefined =>
+    report?.instance && report.diagnostics.map(({ code, at }) => `${code} on line ${at?.line}`)[0];
+  const report = answer.data as SizeReport;
+  const error = errorOf(report);
+  if (error === undefined || error !== errorOf(previous?.data as SizeReport)) return answer;
+  const text = (screen: Screen): string =>
+    `${verdictHead(screen.style.bad('rejected'), report.file, screen)}${error} again\n`;
+  return { ...answer, text };
 }
 
 /** A warning for the smallest size stands for those with the same code for the larger ones. */

@@ -132,7 +132,6 @@ const REJECTED: Slips = {
       { 5: '  to: p is silent from round k+1' },
     ],
     ['the bound does not hold: n is f+1', '10:7', {}, ['-n', '3', '-f', '2']],
-    ['the theorem never undoes the silence of p', '15:5', { 16: '' }],
   ],
   'link.witness-faulty': [
     [
@@ -159,7 +158,8 @@ const REJECTED: Slips = {
     ],
   ],
   'execution.too-many-crashes': [
-    ['the silence of q is never undone', '10:7', { 11: '' }],
+    ['the theorem never undoes the silence of p', '14:5', { 16: '' }],
+    ['the silence of q is never undone', '9:7', { 11: '' }],
     ['one more fails than may', '10:7', {}, ['-n', '5', '-f', '2', '-r', '3']],
   ],
   'proof.end': [

@@ -46,6 +46,7 @@ const STARTERS = {
   'signed-broadcast': ['signed-broadcast/broadcast.py', 'signed-broadcast/broadcast.ts'],
   'two-phase-commit': ['two-phase-commit/commit.py'],
   chain: ['starters/mine.chain'],
+  proof: ['starters/mine.proof'],
   assignment: ['starters/homework.json'],
   run: ['starters/domino.run'],
   story: ['starters/story.json'],
@@ -56,6 +57,7 @@ type StarterName = keyof typeof STARTERS;
 /** What to do next with the other starters, given the file's quoted path. */
 const NEXT_STEPS: Readonly<Partial<Record<StarterName, (file: string) => string>>> = {
   chain: (file) => `Extend the chain, and check it with:\n  sameview check ${file}`,
+  proof: (file) => `Write the inductive step, and check it with:\n  sameview check ${file} -f 1..8`,
   assignment: (file) =>
     'Students submit proof.chain and consensus.py, one folder each. Grade them with:\n' +
     `  sameview grade ${file} submissions --trust`,
@@ -71,6 +73,7 @@ Starters:
   signed-broadcast             Dolev–Strong, with signatures
   two-phase-commit             a coordinator and participants, in Python
   chain                        the first links of a proof, for "check" and "draw"
+  proof                        the induction for every f, without its inductive step
   assignment                   a proof and an algorithm to hand in, for "grade"
   run                          checkpoints with a domino effect, for "recover"
   story                        a new Paxos leader that fills gaps, for "replicate"
@@ -88,6 +91,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Start an algorithm in Python', 'new python -o mine.py'],
   ['Start an assignment', 'new assignment -o homework.json'],
   ['Start a proof by hand', 'new chain -n 4 -f 1 -o mine.chain'],
+  ['Start the proof for every f', 'new proof -o mine.proof'],
   ['Record a result for CI', 'new scenario checks/bound -- check -n 3 -f 1'],
   ['Start a run with a domino effect', 'new run -o domino.run'],
   ['Start a Paxos story', 'new story -o story.json'],

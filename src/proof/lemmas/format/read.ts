@@ -1,5 +1,6 @@
 import type { Model } from '../../../kernel/model/model.js';
 import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
+import { GrowingBuffer } from '../../../support/input/bytes.js';
 import {
   type Diagnostic,
   diagnosticOf,
@@ -10,7 +11,7 @@ import { FORMATS } from '../../../support/input/format.js';
 import type { ModelGrammar, ModelLine } from '../../../support/input/header.js';
 import type { TextSource } from '../../../support/input/input.js';
 import type { TextLine } from '../../../support/input/lines.js';
-import { read, WholeReader } from '../../../support/input/reader.js';
+import { type Reader, read, WholeReader } from '../../../support/input/reader.js';
 import type { Reading } from '../../../support/input/reading.js';
 import {
   type Normalizer,
@@ -30,8 +31,25 @@ export function readProof(chunks: TextSource): Promise<ProofResult> {
   return read<ProofResult>(chunks, async ({ isJson, reading }) =>
     isJson
       ? new WholeReader(MAX_BYTES, (await import('#proof-json')).readJson)
-      : new TextReader(new ProofGrammar(reading), MAX_BYTES, reading),
+      : textReader(reading),
   );
+}
+
+/** Keeps the text, so that fixes can be tried on it. */
+function textReader(reading: Reading): Reader<ProofResult> {
+  const reader = new TextReader(new ProofGrammar(reading), MAX_BYTES, reading);
+  const text = new GrowingBuffer();
+  return {
+    limit: MAX_BYTES,
+    write(chunk) {
+      text.add(chunk);
+      return reader.write(chunk);
+    },
+    end() {
+      const read = reader.end();
+      return read.kind === 'proof' ? { ...read, source: { text: text.bytes, reading } } : read;
+    },
+  };
 }
 
 /** The values that a proof with lemmas is always about, by their keys in a chain's model line. */

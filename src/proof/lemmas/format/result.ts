@@ -1,6 +1,7 @@
 import type { Model, Path } from '../../../kernel/model/model.js';
 import type { Proof } from '../../../kernel/proof/proof.js';
 import { type Invalid, invalid, type Position } from '../../../support/input/diagnostic.js';
+import type { Reading } from '../../../support/input/reading.js';
 import { resolve } from '../resolve.js';
 
 /** A parsed proof. */
@@ -14,6 +15,8 @@ export interface ReadProof {
   readonly model: Model | undefined;
   /** The source position of a part. */
   readonly at: (path: Path) => Position;
+  /** The text and how it was read, unless the proof is in JSON. */
+  readonly source?: { readonly text: Uint8Array; readonly reading: Reading };
 }
 
 export type ProofResult = ReadProof | Invalid;
@@ -26,6 +29,6 @@ export function resolved(
 ): ProofResult {
   const result = resolve(written);
   if (result.kind === 'resolved') return { kind: 'proof', written, proof: result.proof, model, at };
-  const { code, path, message } = result.fault;
-  return invalid(code, at(path), message);
+  const { code, path, message, hint } = result.fault;
+  return invalid(code, at(path), message, hint);
 }

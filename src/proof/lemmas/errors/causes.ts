@@ -1,0 +1,193 @@
+import type { ProcessComparison } from '../../../kernel/chain/process-comparison.js';
+import type { Model } from '../../../kernel/model/model.js';
+import type { LemmaUse, Proof } from '../../../kernel/proof/proof.js';
+import type { ProofFault } from '../../../kernel/proof/verdict.js';
+import type { Explanation } from '../../../model/notation/explain-execution.js';
+import { count } from '../../../support/text/count.js';
+import { failures } from '../format/write.js';
+import type { ErrorInstance } from './instance.js';
+import type { Locate } from './locate.js';
+
+/** What is known about an error. A very large proof may have no instance. */
+interface KnownError {
+  readonly fault: ProofFault;
+  readonly instance: ErrorInstance | undefined;
+  readonly written: Proof<string>;
+  readonly model: Model;
+  readonly locate: Locate;
+  readonly processName: (process: number) => string;
+}
+
+/** Says what is wrong in a proof with lemmas, and names the cause where it can be told. */
+export function causeOf(error: KnownError): Explanation {
+  const symptom = symptomOf(error);
+  const unrestored = error.instance?.unrestored;
+  if (unrestored === undefined) return symptom;
+  const name = error.processName(unrestored.process);
+  const { line } = error.locate(unrestored.statement).at;
+  const keyword = unrestored.statement.kind === 'use' ? 'undo' : 'restore';
+  return {
+    message: `${name} has not been restored, so ${symptom.message}`,
+    hint: `line ${line} makes ${name} crash; reverse it with "${keyword}" once that is not needed`,
+  };
+}
+
+function symptomOf(error: KnownError): Explanation {
+  const { fault, model, processName } = error;
+  const [first, second] = fault.processes.map(processName);
+  const { found = 0 } = fault;
+  switch (fault.code) {
+    case 'proof.start':
+      return wrongStart(error);
+    case 'proof.end':
+      return wrongEnd(error);
+    case 'proof.circular':
+      return {
+        message: 'this case uses itself, so the recursion never reaches a base case',
+        hint: 'use a lemma only from a later round, or with fewer processes alive',
+      };
+    case 'proof.crashed':
+      return {
+        message: `${first} crashed before round ${found}`,
+        hint: `a statement about round ${found} can name only processes that are still running`,
+      };
+    case 'proof.still-speaks':
+      return {
+        message: `${first} still sends in round ${found + 1}, so it cannot crash in round ${found}`,
+        hint: 'silence the sender from the next round first',
+      };
+    case 'proof.not-sent':
+      return {
+        message: `${first} sends no message to ${second} in round ${found}`,
+        hint: 'only a message that is sent can be removed',
+      };
+    case 'proof.not-missing':
+      return {
+        message: `${first}'s round-${found} message to ${second} cannot be restored`,
+        hint: 'restore only a message that is missing in the round in which its sender crashes',
+      };
+    case 'proof.no-change':
+      return { message: 'the link has no receivers, so it changes nothing' };
+    case 'proof.same-input':
+      return { message: `${first} already has this input`, hint: 'every input starts as 0' };
+    case 'proof.too-few':
+      return { message: 'there are not enough other processes' };
+    case 'proof.number':
+      return { message: `a numeric argument must be between 0 and 1000, found ${found}` };
+    case 'proof.round':
+      return wrongRound(error);
+    case 'execution.too-many-crashes':
+      return {
+        message: `${count(found, 'process fails', 'processes fail')}, but at most f=${model.f} may`,
+        hint: 'restore a process before you make the next one crash',
+      };
+    case 'link.witness-faulty':
+      return {
+        message: `the witness ${first} is faulty before or after this link`,
+        hint: 'a witness must be correct in both executions',
+      };
+    case 'link.view-differs':
+      return noticedChange(error, `the witness ${first}`);
+    case 'link.no-witness':
+      return noticedChange(error, 'every correct process');
+    case 'claim.end':
+      return {
+        message: `the theorem does not end at α^${model.n} (all inputs 1, no failures)`,
+        hint: 'change every input to 1, and restore every process',
+      };
+  }
+}
+
+function wrongStart({ fault, written, locate }: KnownError): Explanation {
+  const use = fault.part as LemmaUse<number>;
+  const { name, from, to } = written.lemmas[use.lemma]!;
+  return locate(use).isUndone
+    ? {
+        message: `undoing ${name} requires "${failures(to)}", which does not hold here`,
+        hint: '"undo" runs a lemma backwards, so it starts where that lemma ends',
+      }
+    : {
+        message: `using ${name} requires "${failures(from)}", which does not hold here`,
+        hint: `other failures must be over before round ${fault.found}, so a later round may work`,
+      };
+}
+
+function wrongEnd({ fault, instance, written, model }: KnownError): Explanation {
+  const { name, to, round } = written.lemmas.find((it) => it.name === fault.case.lemma?.name)!;
+  const promise = `does not end with "${failures(to)}"`;
+  if (!instance?.isIdle)
+    return {
+      message: `${name} ${promise}`,
+      hint: 'make the body produce exactly the failures listed in "to", and undo all others',
+    };
+  const missing = fault.case.round >= model.rounds ? 'a base case' : 'the inductive step';
+  return {
+    message: `${name} does nothing for ${round}=${fault.case.round}, so it ${promise}`,
+    hint: `add ${missing}, with the links for this round`,
+  };
+}
+
+function wrongRound({ fault, written, model: { rounds } }: KnownError): Explanation {
+  const { part, callers = [], found = 0 } = fault;
+  const { lemma, round } = fault.case;
+  if (part !== undefined && !('kind' in part))
+    return {
+      message: `${part.name} declares a failure before its own round or after the last round`,
+      hint: `here, "from" and "to" are read with ${part.round}=${found} and rounds=${rounds}`,
+    };
+  const owner = lemma?.name ?? 'the theorem';
+  if (found < round)
+    return {
+      message: `round ${found} is too early, because ${owner} starts in round ${round}`,
+      hint: lemma ? 'a lemma can change only its own round and later ones' : 'rounds count from 1',
+    };
+  const tooLate = `there is no round ${found}, because the model has ${count(rounds, 'round')}`;
+  const usesItself = part?.kind === 'use' && written.lemmas[part.lemma]!.name === lemma?.name;
+  if (lemma && round > rounds && (usesItself || callers.some((it) => it.lemma === lemma)))
+    return {
+      message: 'the recursion reaches no base case, and goes on after the last round',
+      hint: `${tooLate}; "if ${lemma.round} ≤ rounds:" can stop the recursion`,
+    };
+  const isUse = part?.kind === 'use';
+  return {
+    message: tooLate,
+    hint: isUse ? 'a lemma starts in round rounds+1 at the latest' : 'use an earlier round',
+  };
+}
+
+/** Explains how the `observer` learns of a link's change. */
+function noticedChange(error: KnownError, observer: string): Explanation {
+  const { fault, instance, processName } = error;
+  const standings = instance?.standings;
+  if (standings === undefined) return { message: `${observer} can distinguish the two executions` };
+  if (standings.every((it) => it.faulty))
+    return { message: 'no process is correct in both executions' };
+  const [witness] = fault.processes;
+  const observers = witness === undefined ? standings : [standings[witness]!];
+  const told = observers.find((it) => !it.faulty && it.difference?.cause.kind === 'told');
+  if (told === undefined)
+    return {
+      message: `${observer} receives a message in only one of the two executions`,
+      hint: 'a witness must be a correct process whose own messages do not change',
+    };
+  const { process, difference } = sourceOf(told, standings);
+  const name = processName(process);
+  return difference!.cause.kind === 'input'
+    ? {
+        message: `${name} can still tell ${observer} its input`,
+        hint: 'silence a process from round 1 before you change its input',
+      }
+    : {
+        message: `the receiver ${name} can still tell ${observer} about the change`,
+        hint: 'silence the receiver from the next round first, and restore it afterwards',
+      };
+}
+
+/** The process that has noticed the change itself, and from which this one has the news. */
+function sourceOf(
+  compared: ProcessComparison,
+  all: readonly ProcessComparison[],
+): ProcessComparison {
+  const { cause } = compared.difference!;
+  return cause.kind === 'told' ? sourceOf(all[cause.sender]!, all) : compared;
+}
