@@ -26,7 +26,7 @@ test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).sli
 test.each(['alpha_1^2', 'a_1^2', 'α^2_1', '\\alpha_{1}^{2}', 'α₁²'])(
   'the name %s is read as α_1^2, which is execution 15',
   async (name) => {
-    const model = ['-n', '4', '-f', '1'];
+    const model = ['-n', '4', '-f', '1', '--format', 'svg'];
     expect(await sameview(['draw', name, ...model])).toEqual(
       await sameview(['draw', '--at', '15', ...model]),
     );

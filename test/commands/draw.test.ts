@@ -48,7 +48,7 @@ describe('draw shows', () => {
     );
     const far = await drawn('-n', '6', '-f', '4', '--link', '20000');
     expect(far).toContain('execution 19999 ~p2 execution 20000: ');
-    expect(far.replaceAll('\n', ' ')).toContain('(execution 20000 is a step in β^4 · restore p4');
+    expect(far.replaceAll('\n', ' ')).toContain('Execution 20000 is a step in β^4 · restore p4');
   });
 
   test('one execution of a chain, a range of executions, or the whole chain', async () => {

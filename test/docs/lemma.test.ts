@@ -16,7 +16,7 @@ const instances = (firstRound: number, crashes: (k: number) => fc.Arbitrary<numb
     const earlier = others.slice(0, draw(crashes, k)).map((process) => ({
       process,
       round: draw(fc.integer, { min: 1, max: k - 1 }),
-      // A crash that no survivor notices could be postponed, so p notices those of a counterexample.
+      // A crash that no survivor notices could be postponed, so in a counterexample p misses it.
       reaches: draw(() =>
         fc.subarray(all.filter((q) => q !== process && (firstRound === 1 || q !== p))),
       ),

@@ -29,6 +29,11 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
     stdout,
     stderr: await streamOf(io, io.stderr),
     showPage: async (file, how) => (await import('./show-page.js')).showPage(io, file, how),
+    fullScreen:
+      io.stdinIsTerminal && stdout.isTerminal && io.env['TERM'] !== 'dumb'
+        ? async (program) =>
+            (await import('./full-screen.js')).runFullScreen(io, program, stdout.screen.style)
+        : undefined,
     developerTools: developerTools(io, argv),
     recordScenario: async (request) =>
       (await import('./commands/scenarios/save.js')).recordScenario(io, request),

@@ -9,7 +9,9 @@ import type { Io } from './io.js';
  */
 export async function showPage(io: Io, file: string, how: 'open' | 'mention'): Promise<void> {
   const path = resolve(file);
-  const words = `Wrote ${visible(path)}\nOpen it in a browser. It works offline.\n`;
+  const words =
+    `Wrote ${visible(path)}\nOpen it in a browser. It works offline.\n` +
+    'To explore a proof without a browser, use "sameview explore --terminal".\n';
   if (how === 'mention') return io.stderr.isTerminal ? io.stderr.write(words) : undefined;
   await io.stdout.write(words);
   const opener = openerOf(io, process.platform);

@@ -18,6 +18,7 @@ import {
   withLabels,
   withoutStaleLabels,
 } from '../../report/figure-content/step-titles.js';
+import { textExcerpt } from '../../report/figure-content/text-excerpt.js';
 import { isWordless, withWordlessTitles } from '../../report/figure-content/wordless.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { usageError } from '../framework/command-error.js';
@@ -95,7 +96,11 @@ export async function drawExcerpt(
   const listed = options.blankExecutions;
   const blankIndices = listed === undefined ? undefined : blankIndicesIn(excerpt, listed);
   const work = chainFigure(excerpt, arrangement, { ...style, blankIndices });
-  const picture = await perform(context, task, work);
+  const figure = await perform(context, task, work);
+  const picture =
+    figure.kind === 'diagrams' && (options.link ?? options.at) !== undefined
+      ? { ...figure, inText: () => textExcerpt(figure, excerpt, { ...style, blankIndices }) }
+      : figure;
   const isQuestion = asksSimilarity(excerpt, { ...options, blankIndices });
   return { picture, takesBlanks: arrangement === 'strip' || isQuestion, facts };
 }

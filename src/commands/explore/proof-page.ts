@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import type { ChainSource } from '../../explorer/editable-text.js';
+import { falseLinkSubject } from '../../explorer/subject/false-link.js';
 import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
 import { givenChainSubject } from '../../explorer/subject/given-chain.js';
 import { givenProofSubject } from '../../explorer/subject/given-proof.js';
@@ -61,7 +62,7 @@ export async function proofPage(
   const { subject, error }: ProofPage =
     kind === 'chain'
       ? await chainSubject({ ...file, input }, options)
-      : { subject: await proofSubject(context, { ...file, input }, options) };
+      : await proofSubject(context, { ...file, input }, options);
   if (subject.kind !== 'given') return { subject };
   if (kind === 'chain') assertSameProblem(subject.model, given.question);
   return { subject, error, source: editorSource(file.path, text, subject, options) };
@@ -84,25 +85,38 @@ async function chainSubject(
 /** The maximum number of links on a page. */
 const MAX_LINKS = 19_999n;
 
-/** @throws CommandError if the proof is not accepted */
+/** @throws CommandError if the proof is not accepted, unless it has a false link to show */
 async function proofSubject(
   context: Context,
   { name, input }: InputFile,
   options: ProofPageOptions,
-): Promise<PageSubject> {
+): Promise<ProofPage> {
   assertTextbookAnswers(options.question, 'this file');
   assertApplicable(options, 'proofFile');
   const read = await readProof(input);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
   const model = await proofModel(context, read.model, options, name);
   const result = await checkProof(context, read, model);
-  if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
-  assertExpandable(result.verdict.model);
   const names = figureNames({
     ...options,
     first: options.first ?? (input.reading.first || undefined),
   });
-  return givenProofSubject(basename(name), read.proof, result.verdict, names);
+  const file = basename(name);
+  if (result.kind === 'accepted') {
+    assertExpandable(model);
+    return { subject: givenProofSubject(file, read.proof, result.verdict, names) };
+  }
+  const { diagnostic, details } = result;
+  const error = new CommandError(diagnostic, name);
+  // The error's words number the processes as the file does.
+  if (!details?.instance.standings || details.first !== (names?.first ?? 0)) throw error;
+  const { reached, next, fault } = details.instance;
+  const subject = falseLinkSubject({ file, model, names }, diagnostic, {
+    executions: [reached, next!],
+    witness: fault.processes[0],
+    reason: `This is not a link, because ${details.cause}`,
+  });
+  return { subject, error };
 }
 
 /**

@@ -64,7 +64,10 @@ function sketchLines({ cells, isWordless }: TableRow, { glyphs }: TextGrid): rea
   });
 }
 
-function legendWords(rows: readonly TableRow[], { glyphs, shape }: TextGrid): readonly string[] {
+export function legendWords(
+  rows: readonly TableRow[],
+  { glyphs, shape }: TextGrid,
+): readonly string[] {
   const cells = rows.flatMap((it) => it.cells);
   // A brief cell has one sign for every lost message, and none for those to a crashed process.
   const diagrams = cells.map(({ diagram }) => {

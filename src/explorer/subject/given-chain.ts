@@ -21,6 +21,7 @@ import { type Step, stepsFrom } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
 import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import type { Chunks } from '../../support/input/input.js';
+import { falseLinkSubject } from './false-link.js';
 import { statedRows } from './stated-rows.js';
 import { type GivenChain, refused, type SubjectResult } from './subject.js';
 
@@ -106,27 +107,11 @@ async function falseStatement(
     names.first === checked.first
       ? error
       : explainFault(fault, model, requirements, 'all', names.first);
-  const shown = onPage([
-    { execution: before, witness: undefined },
-    { execution, witness: 'witness' in cause ? cause.witness : undefined },
-  ]);
-  const subject: GivenChain = {
-    kind: 'given',
-    file,
-    model,
-    names,
-    from: 0,
-    total: 2,
-    executions: shown.map((it) => it.text),
-    witnesses: shown.map((it) => it.witness ?? null),
-    verdict: {
-      ...diagnostic,
-      kind: 'rejected',
-      place: `${file}:${error.at!.line}:${error.at!.column}`,
-      link: 1,
-      reason: linkReason(cause, rejected!, model, names.first),
-    },
-  };
+  const subject = falseLinkSubject({ file, model, names }, diagnostic, {
+    executions: [before, execution],
+    witness: 'witness' in cause ? cause.witness : undefined,
+    reason: linkReason(cause, rejected!, model, names.first),
+  });
   return { kind: 'subject', subject, error };
 }
 

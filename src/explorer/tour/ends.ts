@@ -16,11 +16,11 @@ const MODEL: Paragraph = [
     'that, it sends nothing. A process that never fails is correct.',
 ];
 
-const PLAN: Paragraph = [
+export const PLAN: Paragraph = [
   'Plan',
   'We turn the first execution into the last in small steps, called links (~). In each, some ' +
     'correct process has the same view, so the decision stays the same. A ≈ is a chain of ' +
-    'links, and you can select it to see its parts.',
+    'links, and you can open it to see its parts.',
 ];
 
 /** @param hasMoves whether the moves follow, which state the plan themselves */

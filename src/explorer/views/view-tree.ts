@@ -1,5 +1,5 @@
 import type { Comparison } from '../../similarity/link/comparison.js';
-import { viewRows } from './view-table.js';
+import { viewRows } from '../../similarity/link/view-rows.js';
 
 /**
  * A process's view at the end of a round, as a tree: view(p,k) consists of view(p,k−1) and

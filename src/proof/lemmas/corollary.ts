@@ -66,7 +66,7 @@ function reasonsFor(model: Model, { f, rounds }: Model): readonly string[] {
     problem?.validity === 'sender' &&
       "The proof changes only the sender's input, which forces different decisions at its ends.",
     problem?.validity === 'commit' &&
-      'The proof changes only the last vote, which decides the outcome if all others vote to commit.',
+      'The proof changes only the last vote, which decides the outcome if all others are commit.',
     problem?.uniform && 'Uniform agreement implies the agreement that the proof needs.',
     problem?.deadline &&
       `With up to ${count(f, 'crash')}, the correct processes must decide by round ${rounds}, ` +

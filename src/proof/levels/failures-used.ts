@@ -21,14 +21,14 @@ export interface Walked {
   readonly isComplete: boolean;
 }
 
-export function walked({ chain, from, links }: ProofLevel): Walked {
-  const walk = new Walk({ ...chain, name: () => '' }, from);
-  const length = Math.min(MAX_WALKED, Number(links));
+export function walked({ chain, from, links, path }: ProofLevel, most = MAX_WALKED): Walked {
+  const walk = new Walk({ ...chain, name: () => '' }, from - path[0]!.from);
+  const length = Math.min(most, Number(links));
   const executions = [
     walk.current.execution,
     ...Array.from({ length }, () => walk.next()!.execution),
   ];
-  return { executions, isComplete: links <= MAX_WALKED };
+  return { executions, isComplete: links <= most };
 }
 
 /** Such as `uses 2 crashes`. If some executions are unknown, it may only give the model's bound. */

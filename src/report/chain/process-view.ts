@@ -98,6 +98,6 @@ function omissionText({ round, kind, peers }: Omission, first: number): string {
   return `omits to ${kind} ${kind === 'send' ? 'to' : 'from'} ${others} in round ${round}`;
 }
 
-function processList(processes: readonly number[], first: number): string {
+export function processList(processes: readonly number[], first: number): string {
   return processes.length === 0 ? 'no process' : processes.map((p) => `p${p + first}`).join(' ');
 }

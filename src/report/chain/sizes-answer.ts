@@ -24,8 +24,8 @@ interface SizeReport {
 }
 
 /**
- * Combines the answers for one file and each size of a range. If all have the same result, the text is
- * one verdict, which claims only those sizes.
+ * Combines the answers for one file and each size of a range. If all have the same result, the text
+ * is one verdict, which claims only those sizes.
  * @param why whether the text gives every verdict, each with its argument
  */
 export function sizesAnswer(

@@ -1,12 +1,18 @@
 import type { FirstDifference, ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { heard } from '../../kernel/model/view.js';
-import { upToRound } from '../../model/failures/omissions.js';
-import { type RoundOfView, viewOf } from '../../model/view.js';
+import { compare } from '../../similarity/link/comparison.js';
+import { type ViewRow, viewRounds } from '../../similarity/link/view-rows.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { missText } from './process-view.js';
+import { learnedPhrases, SIDES, sendersPhrase } from './view-words.js';
+
+/** With more rounds, the table has only those that are `NEAR` the first difference. */
+const MAX_ROUNDS = 11;
+const NEAR = 2;
+
+/** A few differences are enough to show that two views are not the same. */
+const MAX_NEWS = 3;
 
 /** What a process sees in both executions, round by round, with the first difference marked. */
 export function viewTable(
@@ -17,34 +23,30 @@ export function viewTable(
   style: Style,
   first: number,
 ): string {
-  const [left, right] = executions.map((it) => viewRows(model, it, process, first));
-  const rows = left!.map(([when, what], round): Cell[] => {
-    const remark = round === difference?.round ? remarkOn(difference, first) : '';
-    return [when, what, right![round]![1], remark];
-  });
   const at = difference?.round ?? 0;
-  const news =
-    difference?.cause.kind === 'told' ? newsRows(model, executions, process, at, first) : [];
-  const shown = rowsAround(rows, at).flatMap((row) => (row === rows[at] ? [row, ...news] : [row]));
-  return columns([['', ...names, ''], ...shown], style);
+  const near = model.rounds > MAX_ROUNDS ? NEAR : model.rounds;
+  const from = Math.max(1, at - near);
+  const to = Math.min(model.rounds, at + near);
+  const remark = (round: number): Cell =>
+    round === difference?.round ? remarkOn(difference, first) : '';
+  const rounds = viewRounds(compare(model, ...executions), process, to).slice(from - 1);
+  const rows = [
+    ['', ...names, ''],
+    [`p${process + first}`, ...executions.map((it) => `input ${it.inputs[process]}`), remark(0)],
+    ...skipped(from - 1),
+    ...rounds.flatMap((row) => [
+      [`round ${row.from}`, ...SIDES.map((it) => sendersPhrase(row, it, first)), remark(row.from)],
+      ...(row.from === at && difference?.cause.kind === 'told' ? newsRows(row, first) : []),
+    ]),
+    ...skipped(model.rounds - to),
+  ];
+  return columns(rows, style);
 }
 
-/** A few differences are enough to show that two views are not the same. */
-const MAX_NEWS = 3;
-
-/** What process `p` learns in a round in only one of the executions. */
-function newsRows(
-  model: Model,
-  executions: readonly [Execution, Execution],
-  p: number,
-  round: number,
-  first: number,
-): readonly Cell[][] {
-  const views = executions.map((it) =>
-    viewOf({ ...model, rounds: round }, upToRound(it, round), p),
-  );
-  const facts = views.map((it) => new Set(factsIn(it.rounds.at(-1)!, first)));
-  const own = facts.map((all, side) => [...all].filter((it) => !facts[1 - side]!.has(it)));
+/** What the process learns in a round in only one of the executions. */
+function newsRows(row: ViewRow, first: number): readonly Cell[][] {
+  const learned = row.learned();
+  const own = SIDES.map((side) => learnedPhrases(learned[side], first));
   const length = Math.min(MAX_NEWS + 1, Math.max(...own.map((it) => it.length)));
   return Array.from({ length }, (_, i) => [
     '',
@@ -53,50 +55,12 @@ function newsRows(
   ]);
 }
 
-function* factsIn({ inputs, learns }: RoundOfView, first: number): Generator<string> {
-  for (const { process, input } of inputs) yield `learns p${process + first}=${input}`;
-  for (const { round, processes, missed } of learns)
-    for (const q of processes)
-      for (const sender of missed)
-        yield missText({ round, processes: [q], missed: [sender] }, first);
-}
-
-/** Shortens a long table to its first row and the rows around `at`. */
-function rowsAround(rows: readonly Cell[][], at: number): readonly Cell[][] {
-  if (rows.length <= 12) return rows;
-  const [from, to] = [Math.max(1, at - 2), Math.min(rows.length - 1, at + 2)];
-  const skipped = (rowCount: number): Cell[][] =>
-    rowCount > 0 ? [['…', `${rowCount} more`, '', '']] : [];
-  return [
-    rows[0]!,
-    ...skipped(from - 1),
-    ...rows.slice(from, to + 1),
-    ...skipped(rows.length - 1 - to),
-  ];
+function skipped(rounds: number): readonly Cell[][] {
+  return rounds > 0 ? [['…', `${rounds} more`, '', '']] : [];
 }
 
 /** `told` means that a message arrives in both executions, but its sender's views differ. */
 function remarkOn({ cause }: FirstDifference, first: number): Cell {
   const contentNote = cause.kind === 'told' ? `: in p${cause.sender + first}'s message` : '';
   return { words: `← first difference${contentNote}`, meaning: 'warning' };
-}
-
-/** The input of process `p`, and the processes that it hears in each round. */
-function viewRows(
-  model: Model,
-  execution: Execution,
-  p: number,
-  first: number,
-): readonly (readonly [when: string, what: string])[] {
-  const rounds = heard(model, execution, p).map(
-    (senders, i) => [`round ${i + 1}`, sendersText(senders, first)] as const,
-  );
-  return [[`p${p + first}`, `input ${execution.inputs[p]}`], ...rounds];
-}
-
-function sendersText(senders: readonly number[] | undefined, first: number): string {
-  if (senders === undefined) return 'crashed';
-  return senders.length === 0
-    ? 'hears no process'
-    : `hears ${senders.map((q) => `p${q + first}`).join(' ')}`;
 }

@@ -406,12 +406,12 @@ function nameOf(step: NumberedStep, arrangement: Arrangement): string {
   );
 }
 
-function titleOf(step: NumberedStep): string {
+export function titleOf(step: NumberedStep): string {
   return shortName(step) ?? `execution ${step.index}`;
 }
 
 /** A note with the path through the lemmas to an execution, if that is too long for a title. */
-function longName({ name = '', index, isLabel }: NumberedStep): readonly string[] {
+export function longName({ name = '', index, isLabel }: NumberedStep): readonly string[] {
   return isLabel || name.length <= MAX_NAME_LENGTH
     ? []
     : [`execution ${index} is a step in ${name}`];

@@ -31,9 +31,12 @@ import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
 import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
 
-/** Everything that can be drawn. `FIGURE_KINDS` has a row for each member. */
+/**
+ * Everything that can be drawn. `FIGURE_KINDS` has a row for each member.
+ * `inText` replaces a picture in the two text formats.
+ */
 export type Drawable =
-  | Picture
+  | (Picture & { readonly inText?: () => Picture | ChainTable })
   | ChainTable
   | DrawnOutline
   | Ring

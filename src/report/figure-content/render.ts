@@ -65,7 +65,9 @@ export type { Drawable };
 
 /** Renders a figure in any format for which its kind has a renderer (see `drawable.ts`). */
 export function render(drawn: Drawable, rendering: Rendering): string {
-  const output = renderWithWords(drawn, rendering);
+  const isText = rendering.format === 'text' || rendering.format === 'ascii';
+  const inText = isText && drawn.kind === 'diagrams' ? drawn.inText?.() : undefined;
+  const output = renderWithWords(inText ?? drawn, rendering);
   const isTex = rendering.format === 'tikz' || rendering.format === 'beamer';
   for (const note of isTex ? characterNotes(output) : []) rendering.note?.(note);
   return output;

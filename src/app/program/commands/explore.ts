@@ -27,6 +27,7 @@ import { choosePage } from './explore/choose-page.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Open the proof for 4 processes and 2 crashes', 'explore -n 4 -f 2'],
+  ['Explore it without a browser', 'explore -n 4 -f 2 --terminal'],
   [
     'Save the page for a send-omission proof',
     'explore -n 4 -f 2 --failures send-omission -o omission.html',
@@ -43,8 +44,8 @@ const HELP = `
 The page is a single file that works offline. At a terminal, without -o, it is written to
 sameview.html and opened in a browser. Without arguments, the page opens on the lesson.
 The exit code is 0 once the page is written, even if it shows a rejected chain.
-Statements or pieces that give no chain exit with 2, and the page shows their
-false link.
+Statements, pieces or lemmas that give no chain exit with 2, and the page shows
+their false link. With --terminal, ? lists the keys.
 `;
 
 export const declare: Declare = (command, context, toAction) => {
@@ -102,6 +103,19 @@ export const declare: Declare = (command, context, toAction) => {
       ),
     ),
   )
+    .addOption(
+      option('--terminal', 'explore a chain or a proof in the terminal', {
+        group: 'output',
+        common: true,
+        notFor: ['otherPage'],
+      }).conflicts('output'),
+    )
+    .addOption(
+      option('--step <links>', 'with --terminal: start at a link such as 5, or a ≈ such as 4..8', {
+        group: 'output',
+        requires: ['--terminal'],
+      }),
+    )
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
@@ -112,7 +126,7 @@ export const declare: Declare = (command, context, toAction) => {
         const given = Object.keys(typed).filter((it) => command.getOptionValueSource(it) === 'cli');
         const isBare = given.every((it) => it === 'output');
         const { isLesson = false, ...page } = await choosePage(context, paths, options, { isBare });
-        return { ...page, form: formOf(options.output, given, isLesson) };
+        return { ...page, form: typed.terminal ? {} : formOf(options.output, given, isLesson) };
       }),
     );
 };

@@ -44,6 +44,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--problem commit': '--atomic-commit',
   '--format': '--type --to',
   '--format tikz': '--latex --tex',
+  '--terminal': '--text --tui --tty --cli --interactive',
   '--export': '--format',
   '--signatures': '--signed --sign --authenticated',
   '--solution': '--answers --key',

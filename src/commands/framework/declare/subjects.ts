@@ -31,6 +31,8 @@ export const SUBJECTS = {
   windowsText: ['does not apply to a Byzantine proof'],
   /** A page without an algorithm. */
   proofPage: ['requires --algorithm'],
+  /** A page for anything but a chain. */
+  otherPage: ['shows only a chain or a proof with lemmas', 'remove it to get a web page'],
 } as const satisfies Record<string, readonly [error: string, hint?: string]>;
 
 export type CommandSubject = keyof typeof SUBJECTS;

@@ -1,4 +1,5 @@
 import type { PageAssets } from '../../../explorer/html.js';
+import type { TerminalSize } from '../../../explorer/terminal/state.js';
 import type { CheckPool } from '../../../proof/check/parallel/task.js';
 import type { Answer } from '../../../report/answer.js';
 import type { Style } from '../../../report/style.js';
@@ -31,10 +32,20 @@ export interface System {
    * file, `pipe` for a shell's pipe, and otherwise undefined.
    */
   readonly peekStdin?: (() => Uint8Array | 'pipe' | undefined) | undefined;
+  /** Runs a program and gives its last state. Absent unless input and output are a terminal. */
+  readonly fullScreen?: (<State>(program: FullScreenProgram<State>) => Promise<State>) | undefined;
   /** Absent if the host has no disk. */
   readonly scratch?: (() => Promise<ScratchSpace>) | undefined;
   /** Absent if the host cannot start programs. */
   readonly recordScenario?: ((request: ScenarioRequest) => Promise<Answer>) | undefined;
+}
+
+/** A program that fills the terminal and reacts to keys. */
+export interface FullScreenProgram<State> {
+  readonly start: State;
+  readonly screenOf: (state: State, size: TerminalSize, style: Style) => readonly string[];
+  /** Returns undefined to quit. */
+  readonly afterKey: (state: State, key: string, size: TerminalSize) => State | undefined;
 }
 
 /** A command whose result is to be saved as the scenario in `folder`. */

@@ -1,3 +1,4 @@
+import { NOTATION_NOTE } from '../../views/step-words.js';
 import { each, h, label } from '../dom.js';
 import { listenTo } from '../keys.js';
 import { button, textButton } from '../widgets/controls.js';
@@ -43,8 +44,7 @@ const ON_EVERY_PAGE: readonly KeyRow[] = [
 const CHAIN_NOTES = [
   'With n ≥ f+2, two processes remain at the bottom of the recursion: one that notices the ' +
     'change, and a witness.',
-  'In the notation, p1@2 crashes in round 2 and sends nothing, p1@2:p2 reaches only p2, and ' +
-    'p1@2-p2 reaches all but p2.',
+  NOTATION_NOTE,
 ];
 
 const KEYS = { chain: CHAIN_KEYS, run: RUN_KEYS, lesson: LESSON_KEYS } as const;

@@ -1,10 +1,7 @@
 import type { Figure } from '../../../draw/layout/figure.js';
-import type { Decisions } from '../../../draw/model/execution-diagram.js';
 import type { ProofLevel } from '../../../proof/levels/level.js';
 import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
 import type { ForcedDecision } from '../../../similarity/chain/forced-decision.js';
-import type { Comparison } from '../../../similarity/link/comparison.js';
-import type { LinkReason } from '../../../similarity/link/link-reason.js';
 import type { Names } from '../../../support/text/names.js';
 import type { IndexedChain } from '../../indexed-chain.js';
 import type { ProofRow } from '../../rows/proof-row.js';
@@ -12,6 +9,7 @@ import type { ChainSubject } from '../../subject/subject.js';
 import type { Moves } from '../../tour/moves.js';
 import type { LevelWords, TourStop } from '../../tour/stop.js';
 import type { PageFragment } from '../../url-fragment.js';
+import type { ShownStep } from '../../views/shown-step.js';
 import type { HistoryMode } from '../frame/address-bar.js';
 
 /** A view on the chain page, showing one aspect of the current link or ≈. */
@@ -28,16 +26,8 @@ export interface Panel {
   figure?(): Figure;
 }
 
-/** The two ends of a link or of a ≈, and the kernel's comparison of them. */
-export interface ShownLink {
-  readonly level: ProofLevel;
-  readonly before: NumberedStep;
-  readonly after: NumberedStep;
-  readonly comparison: Comparison;
-  readonly reason: LinkReason;
-  /** Why the checker rejects this link, or a link within this ≈. */
-  readonly fault: string | undefined;
-  readonly status: LevelStatus | undefined;
+/** A step, with what the page adds to it. */
+export interface ShownLink extends ShownStep {
   /** Set if the reader is on the tour. Its last stop compares the ends after one more round. */
   readonly stop: TourStop | undefined;
   /** The stop's words or, off the tour, those of the level's move. */
@@ -50,16 +40,9 @@ export interface ShownLink {
   readonly forcedAt: (
     step: Pick<NumberedStep, 'index' | 'execution'>,
   ) => ForcedDecision<string> | undefined;
-  readonly names: Names;
-  readonly witness: number | undefined;
   /** The process whose view is highlighted, if it is not the witness. */
   readonly process: number | undefined;
-  /** What an algorithm decides in both executions, if that is known. */
-  readonly decisions: { readonly before: Decisions; readonly after: Decisions } | undefined;
 }
-
-/** What sets a level apart from those that the author wrote and the checker accepts. */
-export type LevelStatus = 'invalid' | 'gap' | 'has gaps';
 
 /** The parts of the page that a panel can access. */
 export interface ChainContext {

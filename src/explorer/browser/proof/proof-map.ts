@@ -9,11 +9,11 @@ import { refutedIn } from '../../embedded-chain.js';
 import { informerOf } from '../../tour/limit.js';
 import type { TourStop } from '../../tour/stop.js';
 import { titleOf } from '../../views/level-reasons.js';
+import { statusOf } from '../../views/shown-step.js';
 import { type Child, fill, h, label, set } from '../dom.js';
 import { textButton } from '../widgets/controls.js';
 import { decisionLegend, decisionStrips } from './decision-strips.js';
 import type { ChainContext, ShownLink } from './panel.js';
-import { statusOf } from './shown-link.js';
 
 /** A longer path is shown with only this many levels at each end. */
 const PATH_END = 5;

@@ -10,12 +10,12 @@ import { type ShownRow, shownPart } from '../../rows/proof-row.js';
 import { arrangeRow, LINE_GAP, rowZoom } from '../../rows/row-arrangement.js';
 import { type LevelCell, type RowCells, rowCells } from '../../rows/row-cells.js';
 import { executionsWithin } from '../../rows/row-layout.js';
+import { statusOf } from '../../views/shown-step.js';
 import { fill, h, label, set } from '../dom.js';
 import { textButton } from '../widgets/controls.js';
 import { blockElement, legendItem, legendList } from '../widgets/drawing.js';
 import { freeRoom, NOTES_HEIGHT } from './free-room.js';
 import type { ChainContext, ShownLink } from './panel.js';
-import { statusOf } from './shown-link.js';
 
 const UNDRAWN = 'Other messages between running processes arrive, but are not drawn.';
 const WRAPPED = 'Each line starts by repeating the last execution above it.';

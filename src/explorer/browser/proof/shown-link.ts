@@ -2,16 +2,12 @@ import { forcedValue } from '../../../kernel/chain/problem.js';
 import type { ProofLevel } from '../../../proof/levels/level.js';
 import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
 import type { ForcedDecision } from '../../../similarity/chain/forced-decision.js';
-import { compare } from '../../../similarity/link/comparison.js';
-import { linkReason } from '../../../similarity/link/link-reason.js';
 import { valueName } from '../../../support/text/names.js';
 import { refutedIn, rejectionOf } from '../../embedded-chain.js';
-import { endsOf } from '../../indexed-chain.js';
-import { type ChainSpan, rowOf } from '../../rows/proof-row.js';
-import type { ChainSubject } from '../../subject/subject.js';
-import { compareLonger } from '../../tour/limit.js';
+import { rowOf } from '../../rows/proof-row.js';
 import type { TourStop } from '../../tour/stop.js';
-import type { ChainContext, LevelStatus, ShownLink } from './panel.js';
+import { shownStep } from '../../views/shown-step.js';
+import type { ChainContext, ShownLink } from './panel.js';
 
 /** Compares the ends of a level, and adds what the page knows about them. */
 export function shownLink(
@@ -20,50 +16,17 @@ export function shownLink(
   stop: TourStop | undefined,
   inner: ProofLevel | undefined,
 ): ShownLink {
-  const { subject, chain, names } = page;
-  const [before, after] = endsOf(level);
-  const hasExtraRound = stop?.kind === 'limit';
-  const comparison = hasExtraRound
-    ? compareLonger(level)
-    : compare(chain.model, before.execution, after.execution);
-  const tipping = level.isLink ? refutedIn(subject)?.tipping : undefined;
+  const { subject, names } = page;
   const words = stop ?? page.moves?.wordsOf(level);
   return {
-    level,
-    before,
-    after,
-    comparison,
-    names,
-    reason: linkReason(comparison),
-    fault: faultIn(level, subject),
-    status: statusOf(level, subject),
+    ...shownStep(subject, level, { names, hasExtraRound: stop?.kind === 'limit' }),
     stop,
     words,
     row: words?.row ?? (level.isLink || stop?.kind === 'attempt' ? undefined : rowOf(level, names)),
     inner,
     forcedAt: (step) => forcedAt(step, page, stop),
-    witness: level.isLink ? (after.witness ?? comparison.witnesses[0]) : undefined,
     process: undefined,
-    decisions: tipping?.link === String(after.index) ? tipping : undefined,
   };
-}
-
-export function statusOf(level: ChainSpan, subject: ChainSubject): LevelStatus | undefined {
-  if (subject.kind === 'generated') return undefined;
-  if (faultIn(level, subject)) return 'invalid';
-  const gap = subject.filled?.find(
-    ([from, to]) => BigInt(from) < level.to && level.from < BigInt(to),
-  );
-  if (gap === undefined) return undefined;
-  return BigInt(gap[0]) <= level.from && level.to <= BigInt(gap[1]) ? 'gap' : 'has gaps';
-}
-
-/** Why the checker rejects a level. A rejected chain ends at its invalid link. */
-function faultIn(level: ChainSpan, subject: ChainSubject): string | undefined {
-  const { link, reason, hint } = rejectionOf(subject) ?? {};
-  if (link !== Number(level.to)) return undefined;
-  if (!level.isLink) return `This part proves nothing, because link ${link} is invalid.`;
-  return hint === undefined ? `${reason}.` : `${reason}. Hint: ${hint}.`;
 }
 
 /**

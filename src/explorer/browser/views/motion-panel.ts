@@ -1,7 +1,7 @@
 import type { Figure } from '../../../draw/layout/figure.js';
 import { algorithmDecisions, forcedDecisions, type ShownDecisions } from '../../views/decisions.js';
+import { linkSentence } from '../../views/step-words.js';
 import { each, h } from '../dom.js';
-import { linkSentence } from '../proof/explanation.js';
 import type { ChainContext, Panel, ShownLink } from '../proof/panel.js';
 import { BoardView } from '../widgets/board-view.js';
 

@@ -1,8 +1,14 @@
+import { learnedPhrases, viewVerdict } from '../../../report/chain/view-words.js';
 import type { Comparison } from '../../../similarity/link/comparison.js';
+import {
+  type HeardProcess,
+  inputDiffers,
+  type ViewRow,
+  viewRows,
+} from '../../../similarity/link/view-rows.js';
 import { count } from '../../../support/text/count.js';
 import { processNames } from '../../../support/text/list.js';
 import { type Names, processName } from '../../../support/text/names.js';
-import { type HeardProcess, inputDiffers, type ViewRow, viewRows } from '../../views/view-table.js';
 import { type ViewNode, viewTree } from '../../views/view-tree.js';
 import { type Child, each, fill, h, headerRow, label } from '../dom.js';
 import type { Panel, ShownLink } from '../proof/panel.js';
@@ -55,7 +61,7 @@ export class ViewPanel implements Panel {
     const { comparison, process } = this.#shown;
     const round = comparison.comparisons[process]?.difference?.round;
     const tag = h('span', { class: round === undefined ? 'tag same' : 'tag differs' });
-    tag.textContent = verdictText(round);
+    tag.textContent = viewVerdict(comparison.comparisons[process]!);
     fill(
       this.element,
       h('h3', {}, label(`${processName(this.names, process)}’s view`), tag),
@@ -89,8 +95,14 @@ export class ViewPanel implements Panel {
     const isSame =
       heard.every((it) => it.side === 'both' && !it.differs) && (dead ?? 'both') === 'both';
     const rowPath = `${path}/${to}`;
+    const news = (side: 'first' | 'second'): Child =>
+      (status === 'parts' ? learnedPhrases(row.learned()[side], this.names.first ?? 0) : []).map(
+        (it) => h('div', { class: 'minor' }, label(`only here: ${it}`)),
+      );
     const cell = (side: 'first' | 'second'): Child =>
-      dead === side || dead === 'both' ? 'crashed' : this.#sendersCell(row, side, rowPath);
+      dead === side || dead === 'both'
+        ? 'crashed'
+        : [this.#sendersCell(row, side, rowPath), news(side)];
     const unfolded = heard.filter((it) => this.#expandedPaths.has(`${rowPath}:${it.process}`));
     return [
       tableRow('', status, when, isSame ? [cell('first')] : [cell('first'), cell('second')]),
@@ -177,11 +189,6 @@ export class ViewPanel implements Panel {
     this.#render();
     if (isFocused) this.element.querySelector<HTMLElement>(`[data-key="${key}"]`)?.focus();
   }
-}
-
-function verdictText(round: number | undefined): string {
-  if (round === undefined) return 'same view in both';
-  return round === 0 ? 'differs from the start' : `differs after round ${round}`;
 }
 
 const SYMBOLS = { same: '=', parts: '≠', after: '' } as const;

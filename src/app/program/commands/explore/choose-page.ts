@@ -50,9 +50,26 @@ export async function choosePage(
   const isLesson = isBare && file === undefined;
   const found = isLesson ? proofIn(undefined, 'explore', { ...options, ...LESSON }) : asked;
   if (found.kind === 'none') throw missingSizeError(context, given);
+  return { ...(await pageOfProof(context, found, options)), isLesson };
+}
+
+async function pageOfProof(
+  context: Context,
+  found: Parameters<typeof proofPage>[1],
+  options: OrByzantine<SubjectOptions>,
+): Promise<Answer> {
+  const { file } = found;
   const { subject, source, error } = await proofPage(context, found, options);
-  const page = explorerPage(subject, await context.pageAssets(), { source });
-  return { ...outcomeOf(context, error, file && (() => pageFacts(subject))), page, isLesson };
+  const outcome = outcomeOf(context, error, file && (() => pageFacts(subject)));
+  if (subject.kind === 'ring' || subject.kind === 'run') assertApplicable(options, 'otherPage');
+  else if (options.terminal) {
+    const { exploreInTerminal } = await import('../../../../commands/explore/terminal.js');
+    return {
+      ...outcome,
+      ...(await exploreInTerminal(context, subject, { step: options.step, file })),
+    };
+  }
+  return { ...outcome, page: explorerPage(subject, await context.pageAssets(), { source }) };
 }
 
 /** A page may show an error, which then has the same exit code and facts as without a page. */
@@ -109,6 +126,7 @@ async function pageOfAlgorithm(
   algorithm: string,
   given: GivenOptions,
 ): Promise<Answer> {
+  assertApplicable(given, 'otherPage');
   const { processes, faulty } = given;
   if (processes === undefined || faulty === undefined) throw missingSizeError(context, given);
   assertApplicable(given, 'generated');
@@ -126,6 +144,7 @@ async function pageOfRun(
   files: readonly InputFile[],
   options: OrByzantine<SubjectOptions>,
 ): Promise<Answer> {
+  assertApplicable(options, 'otherPage');
   const subject = await (await import('./run-subject.js')).runSubject(context, files, options);
   const page = explorerPage(subject, await context.pageAssets());
   return { outcome: 'holds', page, facts: () => pageFacts(subject) };
@@ -158,6 +177,7 @@ function missingSizeError({ shell }: Context, options: GivenOptions): CommandErr
   const option = program === undefined ? '--algorithm' : '--exec';
   const words = [
     'sameview explore',
+    options.terminal && '--terminal',
     algorithm !== undefined && `${option} ${shellWord(program ?? algorithm, shell)}`,
     `-n ${processes ?? f + 2} -f ${f}`,
     rounds !== undefined && `-r ${rounds}`,

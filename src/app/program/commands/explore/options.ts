@@ -9,5 +9,7 @@ export interface SubjectOptions
     LogFileOptions {
   readonly algorithm?: string | undefined;
   readonly header?: string | undefined;
+  readonly terminal?: true | undefined;
+  readonly step?: string | undefined;
   readonly crash?: string | undefined;
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
-import { viewRows } from '../../../src/explorer/views/view-table.js';
 import { unfold } from '../../../src/model/events/unfold.js';
 import { sameView } from '../../../src/model/events/view.js';
 import { compare } from '../../../src/similarity/link/comparison.js';
+import { viewRows } from '../../../src/similarity/link/view-rows.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
 

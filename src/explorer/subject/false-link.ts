@@ -1,0 +1,28 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import type { GivenChain } from './subject.js';
+
+interface FalseLink {
+  readonly executions: readonly [Execution, Execution];
+  readonly witness: number | undefined;
+  readonly reason: string;
+}
+
+/** The subject for a proof that gives no chain, which has only the link that is false. */
+export function falseLinkSubject(
+  origin: Pick<GivenChain, 'file' | 'model' | 'names'>,
+  diagnostic: Diagnostic,
+  { executions, witness, reason }: FalseLink,
+): GivenChain {
+  const place = `${origin.file}:${diagnostic.at!.line}:${diagnostic.at!.column}`;
+  return {
+    ...origin,
+    kind: 'given',
+    from: 0,
+    total: 2,
+    executions: executions.map((it) => formatExecution(it)),
+    witnesses: [null, witness ?? null],
+    verdict: { ...diagnostic, kind: 'rejected', place, link: 1, reason },
+  };
+}

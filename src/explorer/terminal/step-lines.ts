@@ -1,0 +1,125 @@
+import { UNICODE } from '../../draw/render/glyphs.js';
+import { legendWords } from '../../draw/table/table-text.js';
+import { lineText, textGrid } from '../../draw/table/text-line.js';
+import { wrapRows } from '../../draw/table/wrap-rows.js';
+import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
+import { failuresName } from '../../model/failures/adversary.js';
+import { noCrashLeft } from '../../proof/levels/move-words.js';
+import { notationLine, pairRow } from '../../report/figure-content/table/pair-row.js';
+import type { PlannedStep } from '../../report/figure-content/table/planned-row.js';
+import type { NumberedStep } from '../../similarity/chain/excerpt.js';
+import { propagationSentences } from '../../similarity/link/reason-sentences.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import { processRanges } from '../../support/text/list.js';
+import { DEFAULT_NAMES } from '../../support/text/names.js';
+import { rejectionOf } from '../embedded-chain.js';
+import { positionText } from '../position.js';
+import { contradictionStop } from '../tour/ends.js';
+import { type ShownStep, shownStep } from '../views/shown-step.js';
+import { endText } from '../views/spread.js';
+import { stepClaim, stepReasons } from '../views/step-words.js';
+import { phrases, prose, type ScreenLine, SPACER } from './lines.js';
+import { positionLines } from './position-lines.js';
+import { type TerminalState, wholeOf } from './state.js';
+import { viewLines } from './view-lines.js';
+
+/** Everything that is shown about one ~ or ≈, however long it is. */
+export function stepLines(state: TerminalState, width: number): readonly ScreenLine[] {
+  const { subject, level, process, hasExtraRound } = state;
+  const names = subject.names ?? DEFAULT_NAMES;
+  const shown = shownStep(subject, level, { names, hasExtraRound });
+  const ends = [shown.before, shown.after].slice(0, level.links === 0n ? 1 : 2).map(titled);
+  const notation = ends.flatMap((it) => prose(notationLine(it, names), width));
+  const words = hasExtraRound ? longerLines(shown, width) : reasonLines(state, shown, width);
+  const start = [...positionLines(state, names, width), SPACER, ...notation, SPACER];
+  if (level.links === 0n) return [...start, ...words];
+  return [
+    ...start,
+    ...(process === undefined
+      ? [...diagramLines(state, shown, width), SPACER, ...words]
+      : viewLines(shown, process, width)),
+    SPACER,
+    ...phrases(standings(shown), width),
+  ];
+}
+
+function titled(step: NumberedStep): NumberedStep {
+  return { ...step, name: step.name ?? `execution ${positionText(step.index)}` };
+}
+
+function diagramLines(
+  state: TerminalState,
+  shown: ShownStep,
+  width: number,
+): readonly ScreenLine[] {
+  const { before, after, comparison, names, level } = shown;
+  // If many things change at once, the paths of all their news would only clutter the diagram.
+  const isOneChange = level.isLink || ['input', 'drop', 'resend'].includes(level.action.kind);
+  const step = {
+    relation: relationOf(state, shown),
+    marks: isOneChange ? 'news' : 'changes',
+  } as const;
+  const rows = [pairRow(comparison.model, [before, after].map(titled), step, { names })];
+  const grid = textGrid(rows, UNICODE, width);
+  const lines = wrapRows(rows, 2)[0]!.lines.flatMap((it) => lineText(it, grid));
+  return [
+    ...lines.map((it): ScreenLine => ({ text: it.trimEnd(), look: 'diagram' })),
+    ...phrases(legendWords(rows, grid), width, 'diagram'),
+  ];
+}
+
+/** With an extra round, any witness will do, because the proof names none for that model. */
+function relationOf(
+  { hasExtraRound }: TerminalState,
+  { level, fault, witness, comparison: { witnesses } }: ShownStep,
+): PlannedStep['relation'] {
+  if (!level.isLink) return fault ? undefined : { kind: 'connected', witness: undefined };
+  const named = hasExtraRound ? witnesses[0] : witness;
+  return { kind: witnesses.some((p) => p === named) ? 'similar' : 'different', witness: named };
+}
+
+function reasonLines(
+  { subject, level }: TerminalState,
+  shown: ShownStep,
+  width: number,
+): readonly ScreenLine[] {
+  const rejection = rejectionOf(subject);
+  const passages = [stepClaim(shown), ...stepReasons(shown)].map((it) => it.text);
+  const own = prose(passages.filter(Boolean).join(' '), width);
+  if (rejection && level.to === wholeOf(level).to) {
+    const { place, code, link, message, hint } = rejection;
+    const details = link === undefined ? `: ${message}${hint ? ` (${hint})` : ''}` : '';
+    return [...own, ...prose(`${place}: ${code}${details}`, width, 'bad')];
+  }
+  if (level.parent) return own;
+  if (subject.kind === 'given' && subject.verdict.kind !== 'rejected')
+    return [...own, ...prose(capitalize(subject.verdict.words.join(' ')), width)];
+  const stop = 'theorem' in subject && contradictionStop(level, shown.names, subject.theorem);
+  return stop ? [...own, ...prose(`${stop.text![0]![1]} ${stop.result}`, width)] : own;
+}
+
+function longerLines(
+  { level, comparison, reason, names }: ShownStep,
+  width: number,
+): readonly ScreenLine[] {
+  const { model } = level.chain;
+  const isLimit = model.rounds === model.f && failuresName(model) === 'crash' && !model.problem;
+  const sentences = [
+    ...propagationSentences(reason, names),
+    endText(comparison, names),
+    ...(isLimit && comparison.witnesses.length === 0 ? [noCrashLeft(model.f)] : []),
+  ];
+  return prose(sentences.join(' '), width, 'warning');
+}
+
+function standings({ comparison, names, level }: ShownStep): readonly string[] {
+  const who = (test: (compared: ProcessComparison) => unknown): string => {
+    const processes = comparison.comparisons.filter(test).map((it) => it.process);
+    return processRanges(processes, names).join(' ') || 'none';
+  };
+  return [
+    `notices: ${who((it) => it.difference)}`,
+    ...(level.isLink ? [`witness: ${who((it) => it.witness)}`] : []),
+    `faulty${level.isLink ? '' : ' at the ends'}: ${who((it) => it.faulty)}`,
+  ];
+}

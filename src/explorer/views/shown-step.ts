@@ -1,0 +1,72 @@
+import type { Decisions } from '../../draw/model/execution-diagram.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
+import type { NumberedStep } from '../../similarity/chain/excerpt.js';
+import { type Comparison, compare } from '../../similarity/link/comparison.js';
+import { type LinkReason, linkReason } from '../../similarity/link/link-reason.js';
+import type { Names } from '../../support/text/names.js';
+import { refutedIn, rejectionOf } from '../embedded-chain.js';
+import { endsOf } from '../indexed-chain.js';
+import type { ChainSpan } from '../rows/proof-row.js';
+import type { ChainSubject } from '../subject/subject.js';
+import { compareLonger } from '../tour/limit.js';
+
+/** The two ends of a link or of a ≈, and the kernel's comparison of them. */
+export interface ShownStep {
+  readonly level: ProofLevel;
+  readonly before: NumberedStep;
+  readonly after: NumberedStep;
+  readonly comparison: Comparison;
+  readonly reason: LinkReason;
+  /** Why the checker rejects this link, or a link within this ≈. */
+  readonly fault: string | undefined;
+  readonly status: LevelStatus | undefined;
+  readonly names: Names;
+  readonly witness: number | undefined;
+  /** What an algorithm decides in both executions, if that is known. */
+  readonly decisions: { readonly before: Decisions; readonly after: Decisions } | undefined;
+}
+
+/** What sets a level apart from those that the author wrote and the checker accepts. */
+export type LevelStatus = 'invalid' | 'gap' | 'has gaps';
+
+export function shownStep(
+  subject: ChainSubject,
+  level: ProofLevel,
+  { names, hasExtraRound }: { readonly names: Names; readonly hasExtraRound: boolean },
+): ShownStep {
+  const [before, after] = endsOf(level);
+  const comparison = hasExtraRound
+    ? compareLonger(level)
+    : compare(level.chain.model, before.execution, after.execution);
+  const tipping = level.isLink ? refutedIn(subject)?.tipping : undefined;
+  return {
+    level,
+    before,
+    after,
+    comparison,
+    names,
+    reason: linkReason(comparison),
+    fault: faultIn(level, subject),
+    status: statusOf(level, subject),
+    witness: level.isLink ? (after.witness ?? comparison.witnesses[0]) : undefined,
+    decisions: tipping?.link === String(after.index) ? tipping : undefined,
+  };
+}
+
+export function statusOf(level: ChainSpan, subject: ChainSubject): LevelStatus | undefined {
+  if (subject.kind === 'generated') return undefined;
+  if (faultIn(level, subject)) return 'invalid';
+  const gap = subject.filled?.find(
+    ([from, to]) => BigInt(from) < level.to && level.from < BigInt(to),
+  );
+  if (gap === undefined) return undefined;
+  return BigInt(gap[0]) <= level.from && level.to <= BigInt(gap[1]) ? 'gap' : 'has gaps';
+}
+
+/** Why the checker rejects a level. A rejected chain ends at its invalid link. */
+function faultIn(level: ChainSpan, subject: ChainSubject): string | undefined {
+  const { link, reason, hint } = rejectionOf(subject) ?? {};
+  if (link !== Number(level.to)) return undefined;
+  if (!level.isLink) return `This part proves nothing, because link ${link} is invalid.`;
+  return hint === undefined ? `${reason}.` : `${reason}. Hint: ${hint}.`;
+}
