@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { build } from 'esbuild';
 import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import {
@@ -63,10 +64,31 @@ describe('in the code that tests algorithms', () => {
       'topics/algorithms/analyses/plan/verdict.ts',
     ]);
   });
+});
 
-  test('nothing reads a clock', () => {
-    expect(filesWith(/\b(performance\.now|Date\.now|hrtime|uptime)\(/)).toEqual([]);
+test('no checker, generator or search reads a clock', () => {
+  const logic =
+    /^(kernel|model|similarity|proof|topics\/algorithms\/(algorithm|engine|analyses))\//;
+  const reading = [...sources].flatMap(([file, { text }]) =>
+    /\b(performance\.now|Date\.now|hrtime|uptime)\(/.test(text) ? file : [],
+  );
+  expect(reading.length).toBeGreaterThan(0);
+  expect(reading.filter((file) => logic.test(file))).toEqual([]);
+});
+
+test('the library runs neither commander nor the command line', async () => {
+  const { metafile } = await build({
+    entryPoints: ['src/index.ts'],
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    external: ['jiti'],
+    write: false,
+    metafile: true,
   });
+  const loaded = Object.keys(metafile.inputs);
+  expect(loaded).toContain('src/commands/draw/draw-figure.ts');
+  expect(loaded.filter((file) => /commander|^src\/app\/(cli|program)\//.test(file))).toEqual([]);
 });
 
 test('whatever a person types goes to one parser of executions', () => {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { ROOT } from './folder.js';
 import { parse } from './layers.js';
 
-const DECLARES_TEST = /^(test|slowTest|posixTest|law)\b/;
+const DECLARES_TEST = /^(test|slowTest|thoroughTest|posixTest|law)\b/;
 const ASSERTS = /^expect(\.poll)?\(.*\.to\w+$|^expect[A-Z]\w*$/s;
 const ASSERTS_ABSENCE = /\.not\s*\.to(Contain|ContainEqual|Match|HaveProperty)$/;
 
@@ -22,8 +22,9 @@ test('no test asserts only that something is absent, which empty output would sa
 test('a test without a positive assertion is detected', () => {
   const source = `
     test.each([1])('weak', () => { expect(a).not.toContain('x'); });
+    thoroughTest('rare', () => { expect(a).not.toContain('x'); });
     test('strong', () => { expect(a).toContain('y'); expect(a).not.toContain('x'); });`;
-  expect(onlyNegativeTests(source)).toEqual(["'weak'"]);
+  expect(onlyNegativeTests(source)).toEqual(["'weak'", "'rare'"]);
 });
 
 /** The titles of the tests whose assertions are all about something being absent. */

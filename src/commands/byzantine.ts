@@ -5,7 +5,7 @@ import { lyingProof, namedWindows } from '../proof/byzantine/construction.js';
 import { byzantineModel, windowsConclusion } from '../proof/byzantine/explain.js';
 import { type CheckedWindows, checkWindows, formatWindows } from '../proof/byzantine/format.js';
 import type { Hints } from '../proof/faults/explain-fault.js';
-import type { Answer } from '../report/answer.js';
+import type { CheckAnswer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer, GENERATED } from '../report/chain/check-answer.js';
 import { MAX_ON_RING, windowsPicture } from '../report/figure-content/windows-picture.js';
 import { bytesOf } from '../support/input/bytes.js';
@@ -19,7 +19,7 @@ import type { InputFile } from './framework/input/input.js';
 import { FORMATS } from './generate/options.js';
 import { modelOf } from './model/model-of.js';
 import { type QuestionOptions, windowsValidity } from './model/question.js';
-import { formatOf } from './options/output.js';
+import { formatOf } from './options/specs/output.js';
 
 /*
  * Byzantine failures in generate, check, draw and explore. These proofs use windows instead of a
@@ -67,7 +67,7 @@ export function windowsText(options: ByzantineOptions & { readonly output: strin
 export async function check(
   opened: InputFile | undefined,
   options: ByzantineOptions,
-): Promise<Answer> {
+): Promise<CheckAnswer> {
   const file = opened?.name ?? GENERATED;
   try {
     assertApplicable(options, 'windowsText');

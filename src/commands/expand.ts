@@ -21,8 +21,9 @@ import {
   valuesOption,
 } from './options/model.js';
 import { firstOption } from './options/naming.js';
-import { formatOf, formatOption, outputOption } from './options/output.js';
+import { formatOption, outputOption } from './options/output.js';
 import { withQuestion } from './options/problem.js';
+import { formatOf } from './options/specs/output.js';
 import { findProof } from './proof/find-proof.js';
 
 const FORMATS = ['chain', 'json', 'ndjson'] as const;

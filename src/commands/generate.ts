@@ -32,9 +32,10 @@ import {
   valuesOption,
 } from './options/model.js';
 import { numberBetween } from './options/number.js';
-import { formatOf, formatOption, outputOption } from './options/output.js';
+import { formatOption, outputOption } from './options/output.js';
 import { withQuestion } from './options/problem.js';
 import { shardOption } from './options/shard.js';
+import { formatOf } from './options/specs/output.js';
 import { proofAsJson } from './proof/proof-json.js';
 
 const HELP = `

@@ -1,7 +1,7 @@
 import type { Model } from '../kernel/model/model.js';
 import { isBinaryCrashModel } from '../model/variant.js';
 import type { Answer } from '../report/answer.js';
-import { FIGURE_FORMATS } from '../report/figure-content/render.js';
+import { FIGURE_FORMATS } from '../report/figure-content/formats.js';
 import { graphJson, graphText, sizesJson, sizesText } from '../report/similarity-graph.js';
 import type { Style } from '../report/style.js';
 import {
@@ -28,8 +28,9 @@ import { type FigureNameOptions, figureNames } from './options/figure-names.js';
 import { withModel } from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { parseWholeNumber } from './options/number.js';
-import { formatOf, jsonOption } from './options/output.js';
+import { jsonOption } from './options/output.js';
 import { withPicture } from './options/picture.js';
+import { formatOf } from './options/specs/output.js';
 
 /** The formats of `--export`. */
 const EXPORTS = ['dot', 'graphml', 'csv', 'dimacs', 'algorithm'] as const;

@@ -19,7 +19,7 @@ import { perform } from './framework/host/perform.js';
 import { openFile } from './framework/input/input.js';
 import { modelArguments } from './model/model-of.js';
 import { claimOption, whyOption } from './options/claim.js';
-import { reporterOption } from './reporters/report.js';
+import { reporterOption } from './options/output.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Check the first of two shards', 'check -n 4 -f 2 --shard 1/2 --result 1.json'],

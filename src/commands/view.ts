@@ -1,5 +1,5 @@
 import type { Model } from '../kernel/model/model.js';
-import { missedSenders } from '../model/missed-senders.js';
+import { listedDelivery } from '../model/message-delivery.js';
 import { briefExecution } from '../model/notation/notation.js';
 import { writtenModel } from '../model/variant.js';
 import { viewOf } from '../model/view.js';
@@ -96,9 +96,9 @@ async function view(
   const processes = process === undefined ? [...execution.inputs.keys()] : [process];
   assertReadable(model, processes.length);
   const measuring = { doing: 'computed', unit: 'rounds', total: model.rounds };
-  const missed = await perform(context, measuring, missedSenders(model, execution));
+  const delivery = await perform(context, measuring, listedDelivery(model, execution));
   const views = () =>
-    mapLazily(processes, (p) => processView(viewOf(model, execution, p, missed), execution));
+    mapLazily(processes, (p) => processView(viewOf(model, execution, p, delivery), execution));
   const heading = name === undefined ? '' : `${briefExecution(execution, first)} = ${name}\n\n`;
   const task = { doing: 'written', unit: 'processes', total: processes.length };
   const words = (view: ProcessView): string =>

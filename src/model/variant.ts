@@ -10,7 +10,7 @@ export function isBinaryCrashModel(model: Model): boolean {
 
 /** Returns the model without the fields that have default values. */
 export function normalizeModel(model: Model): Model {
-  const { n, f, rounds, failures = 'crash', values = 2 } = model;
+  const { n, f, rounds = f, failures = 'crash', values = 2 } = model;
   const problem = chainProblem(model.problem);
   return {
     n,

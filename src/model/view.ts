@@ -2,10 +2,40 @@ import type { Execution, Value } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { groupBy } from '../support/collections/groups.js';
 import { runToEnd } from '../support/work.js';
-import { type MissedSenders, missedSenders } from './missed-senders.js';
+import { CausalPast } from './causal-past.js';
+import { type ListedDelivery, listedDelivery } from './message-delivery.js';
 
 /**
- * α|p, the view of process p in execution α: its input, and the messages that it receives.
+ * α|p, the view of process p in a valid execution α: its input and, in each round, the messages
+ * that it receives. A message holds all that its sender knows, which is some inputs and who has
+ * missed whose messages.
+ */
+export function viewOf(
+  model: Model,
+  execution: Execution,
+  p: number,
+  delivery: ListedDelivery = runToEnd(listedDelivery(model, execution)),
+): View {
+  const inputOf = (process: number): Value => execution.inputs[process]!;
+  const past = new CausalPast(delivery, p);
+  const news = statesByArrival(past);
+  const rounds: RoundOfView[] = [];
+  for (let round = 1; round <= past.lastRound; round++) {
+    const states = news.get(round) ?? [];
+    const heardOf = states.find((it) => it.round === 0)?.processes ?? [];
+    rounds.push({
+      round,
+      hears: delivery.processes.filter((sender) => delivery.arrives(sender, p, round)),
+      misses: [...delivery.missedBy(p, round)],
+      inputs: heardOf.map((process) => ({ process, input: inputOf(process) })),
+      learns: states.flatMap((it) => missesIn(it, delivery)),
+    });
+  }
+  return { process: p, input: inputOf(p), rounds };
+}
+
+/**
+ * α|p, the view of process p in execution α, as plain data.
  * Two views are deeply equal exactly when the process cannot distinguish the executions.
  *
  * Each message holds its sender's whole view, so a view that is written out is exponentially large.
@@ -39,64 +69,28 @@ export interface MissedMessages {
   readonly missed: readonly number[];
 }
 
-/**
- * α|p for a valid execution α.
- * @param missed the execution's missed messages, if several views are to share that work
- */
-export function viewOf(
-  model: Model,
-  execution: Execution,
-  p: number,
-  missed: MissedSenders = runToEnd(missedSenders(model, execution)),
-): View {
-  const { inputs } = execution;
-  const others = [...inputs.keys()].filter((q) => q !== p);
-  const arrivals = arrivalsAt(p, missed);
-  const states = arrivals.flatMap((arrival, after) =>
-    [...groupBy(others, (q) => arrival[q])].map(([arrives, of]) => ({ of, after, arrives })),
-  );
-  const news = groupBy(states, (it) => it.arrives);
-  const rounds = arrivals.slice(1).map((_, i): RoundOfView => {
-    const round = i + 1;
-    const misses = missed[round]![p]!;
-    const newStates = news.get(round) ?? [];
-    const heardOf = newStates.find((it) => it.after === 0)?.of ?? [];
-    return {
-      round,
-      hears: others.filter((q) => !misses.has(q)),
-      misses: [...misses],
-      inputs: heardOf.map((q) => ({ process: q, input: inputs[q]! })),
-      learns: newStates.flatMap(({ of, after }) => missesOf(of, after, missed)),
-    };
-  });
-  return { process: p, input: inputs[p]!, rounds };
+/** The states of some processes after `round`, all of which reach the viewer in round `arrival`. */
+interface States {
+  readonly processes: readonly number[];
+  readonly round: number;
+  readonly arrival: number | undefined;
 }
 
-/**
- * The causal past of p. Entry [k][q] is the round in which q's state after round k first reaches p,
- * if it ever does. It gets there inside the next state of q, or of a process that hears from q.
- */
-function arrivalsAt(p: number, missed: MissedSenders): readonly (number | undefined)[][] {
-  const all = [...missed[0]!.keys()];
-  const arrivals: (number | undefined)[][] = [];
-  for (let k = missed.findLastIndex((it) => it[p]); k >= 0; k--) {
-    const next = arrivals[0] ?? [];
-    const carriers = all.filter((q) => next[q] !== undefined).sort((a, b) => next[a]! - next[b]!);
-    const arrivalOf = (q: number): number | undefined => {
-      const fastest = missed[k]![q] && carriers.find((it) => !missed[k + 1]![it]!.has(q));
-      return fastest === undefined ? undefined : next[fastest];
-    };
-    arrivals.unshift(all.map((q) => (q === p ? k : arrivalOf(q))));
-  }
-  return arrivals;
+function statesByArrival(past: CausalPast): ReadonlyMap<number | undefined, readonly States[]> {
+  const others = past.delivery.processes.filter((it) => it !== past.process);
+  const all: States[] = [];
+  for (let round = 0; round < past.lastRound; round++)
+    for (const [arrival, processes] of groupBy(others, (it) => past.arrivalOf(it, round)))
+      all.push({ processes, round, arrival });
+  return groupBy(all, (it) => it.arrival);
 }
 
-function missesOf(
-  processes: readonly number[],
-  round: number,
-  missed: MissedSenders,
+function missesIn(
+  { processes, round }: States,
+  delivery: ListedDelivery,
 ): readonly MissedMessages[] {
-  return [...groupBy(processes, (q) => missed[round]![q]!)]
-    .filter(([senders]) => senders.size > 0)
-    .map(([senders, alike]) => ({ round, processes: alike, missed: [...senders] }));
+  const bySenders = groupBy(processes, (it) => delivery.missedBy(it, round));
+  return [...bySenders]
+    .filter(([missed]) => missed.length > 0)
+    .map(([missed, receivers]) => ({ round, processes: receivers, missed: [...missed] }));
 }

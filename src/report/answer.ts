@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../support/input/diagnostic.js';
 import type { TaskDescription } from '../support/work.js';
+import type { CheckReport } from './chain/check-report.js';
 import type { Drawable } from './figure-content/render.js';
 import type { PictureWidth } from './figure-content/width.js';
 import type { Style } from './style.js';
@@ -35,6 +36,11 @@ export interface Answer {
   readonly error?: (screen: Screen) => Content;
   /** Alternative documents, by format name. */
   readonly documents?: Readonly<Record<string, () => Content>>;
+}
+
+/** The answer of `check` for one file and size. */
+export interface CheckAnswer extends Answer {
+  readonly data: CheckReport;
 }
 
 /** The result of a command as plain data, without wording or statistics. */
@@ -110,7 +116,11 @@ export function withWarnings<A extends Answer>(answer: A, warnings: readonly War
   const { text } = answer;
   const inYellow = (screen: Screen): Content =>
     text!({ ...screen, style: { ...screen.style, good: screen.style.warning } });
-  return { ...answer, ...(text && { text: inYellow }), warnings };
+  return {
+    ...answer,
+    ...(text && { text: inYellow }),
+    warnings: [...(answer.warnings ?? []), ...warnings],
+  };
 }
 
 /** The machine-readable form of an answer, with its warnings. */

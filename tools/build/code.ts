@@ -1,9 +1,10 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { type BuildOptions, build, type Plugin } from 'esbuild';
+import { type BuildOptions, build } from 'esbuild';
 import { algorithmSources } from './algorithm-sources.js';
 import { commonChunk } from './common-chunk.js';
 import { licensesIn } from './licenses.js';
 import { origin } from './origin.js';
+import { STAND_INS, standIns } from './stand-ins.js';
 
 /*
  * Writes the code of dist/, without types. Node takes about a millisecond for each file that it
@@ -17,9 +18,10 @@ import { origin } from './origin.js';
  * Small packages are joined in, too: they are devDependencies. Users install `dependencies`.
  */
 
-const { dependencies, peerDependencies, exports } = JSON.parse(
+const { version, dependencies, peerDependencies, exports } = JSON.parse(
   readFileSync('package.json', 'utf8'),
 ) as {
+  readonly version: string;
   readonly dependencies: object;
   readonly peerDependencies: object;
   readonly exports: Readonly<Record<string, { readonly default?: string }>>;
@@ -60,16 +62,6 @@ const HELPERS = [
   'src/topics/algorithms/isolation/external/relay.ts',
 ];
 
-/** The library's `check` and `draw` load the program, of which the package needs only one copy. */
-const SHARED_PROGRAM: Plugin = {
-  name: 'shared program',
-  setup: ({ onResolve }) =>
-    onResolve({ filter: /\/cli\/index\.js$/ }, () => ({
-      path: 'sameview/commands',
-      external: true,
-    })),
-};
-
 /** Commander is CommonJS, and needs `require` for Node's built-in modules. */
 const DEFINE_REQUIRE =
   "import { createRequire as requireFrom } from 'node:module';" +
@@ -77,9 +69,22 @@ const DEFINE_REQUIRE =
 
 export async function buildCode(): Promise<void> {
   // The names of shared files depend on their content, so those of an older build would stay.
-  rmSync('dist/shared', { recursive: true, force: true });
+  for (const folder of ['dist/shared', 'dist/browser'])
+    rmSync(folder, { recursive: true, force: true });
   const builds = await Promise.all([
-    build({ ...OPTIONS, entryPoints: LIBRARY, plugins: [SHARED_PROGRAM] }),
+    build({ ...OPTIONS, entryPoints: LIBRARY }),
+    build({
+      ...OPTIONS,
+      entryPoints: ['src/app/library/portable.ts'],
+      platform: 'browser',
+      target: 'es2022',
+      external: [],
+      outbase: 'src/app/library',
+      outdir: 'dist/browser',
+      define: { 'import.meta.url': '"/"', PACKAGE: JSON.stringify({ version }) },
+      plugins: [standIns({ ...STAND_INS, 'node:module': 'validator-only.ts' })],
+      minify: true,
+    }),
     build({
       ...OPTIONS,
       entryPoints: PROGRAM,

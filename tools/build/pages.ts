@@ -1,5 +1,4 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { playgroundPage } from '../../src/app/playground/html.js';
@@ -8,47 +7,12 @@ import { hashesOf } from '../../src/explorer/html.js';
 import { algorithmSources } from './algorithm-sources.js';
 import { licensesIn } from './licenses.js';
 import { origin } from './origin.js';
+import { STAND_INS, standIns } from './stand-ins.js';
 
 /*
  * Writes the scripts and the style sheet of the explorer's page, and the playground: one page in
  * which the whole program runs.
  */
-
-/**
- * Stand-ins for Node's built-in modules, in src/app/playground/node. `nothing.ts` stands for a
- * module whose users never run in a page, or check for it first. The scenarios test that in a
- * browser.
- */
-const STAND_INS: Readonly<Record<string, string>> = {
-  'node:buffer': 'nothing.ts',
-  'node:crypto': 'crypto.ts',
-  'node:events': 'commander.ts',
-  'node:fs': '../../../topics/algorithms/isolation/browser/worker-context.ts',
-  'node:module': 'module.ts',
-  'node:path': 'path.ts',
-  'node:path/posix': 'path.ts',
-  'node:process': 'commander.ts',
-  'node:url': 'nothing.ts',
-  'node:util': 'values.ts',
-  'node:vm': 'nothing.ts',
-  'node:zlib': 'nothing.ts',
-};
-
-/** Any other built-in module fails the build, unless a package such as commander imports it. */
-const standIns = (files = STAND_INS): Plugin => ({
-  name: 'stand-ins for Node',
-  setup: ({ onLoad, onResolve }) => {
-    onResolve({ filter: /^node:/ }, ({ path, importer }) => {
-      const file = files[path] ?? (importer.includes('node_modules') && 'nothing.ts');
-      if (!file) return { errors: [{ text: `${path} is not available in a browser` }] };
-      return { path: resolve('src/app/playground/node', file), namespace: 'node' };
-    });
-    onLoad({ filter: /./, namespace: 'node' }, ({ path }) => ({
-      contents: `module.exports = require(${JSON.stringify(path)})`,
-      resolveDir: dirname(path),
-    }));
-  },
-});
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
 

@@ -1,7 +1,7 @@
 import type { Hover, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import type { Path } from '../../kernel/model/model.js';
-import { missedSenders } from '../../model/missed-senders.js';
+import { listedDelivery } from '../../model/message-delivery.js';
 import { briefExecution } from '../../model/notation/notation.js';
 import { viewOf } from '../../model/view.js';
 import { describeByzantine } from '../../proof/byzantine/explain.js';
@@ -67,8 +67,8 @@ async function chainText(
     return `${instance}${name} = ${briefExecution(execution, first)}${reading}`;
   const process = processAt(written, character);
   if (process === undefined) return undefined;
-  const missed = await runTimeSliced(missedSenders(model, execution), signal);
-  const view = processView(viewOf(model, execution, process, missed), execution);
+  const delivery = await runTimeSliced(listedDelivery(model, execution), signal);
+  const view = processView(viewOf(model, execution, process, delivery), execution);
   return renderProcessView(view, model, first);
 }
 

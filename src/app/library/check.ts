@@ -1,11 +1,16 @@
 import { CommandError } from '../../commands/framework/command-error.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
+import type { CheckReport, CheckVerdict } from '../../report/chain/check-report.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { isIncomplete } from '../../support/input/code-kinds.js';
 import type { Diagnostic, Position } from '../../support/input/diagnostic.js';
-import { runOnProof } from './run-command.js';
-import type { ModelSettings } from './settings.js';
+import { jsonDocument } from '../../support/text/json.js';
+import { proofInput } from './given-proof.js';
+import { memoryContext } from './memory-context.js';
+import { inProgramWords } from './options/program-words.js';
+import { parsedOptions } from './options/read.js';
+import { assertKnownOptions } from './options/unknown.js';
+import type { ModelSettings, SharedSettings } from './settings.js';
 
 export interface CheckSettings extends ModelSettings {
   /** With `bound`, anything but a finished proof of the lower bound is rejected. */
@@ -27,62 +32,79 @@ export interface CheckSettings extends ModelSettings {
 }
 
 /** The verdict on a proof. Apart from `provesBound`, these are the fields of `check --json`. */
-export interface CheckResult {
+export interface CheckResult extends CheckVerdict {
   /** Whether this proves the lower bound for `model`. Always false with the claim `similar`. */
   readonly provesBound: boolean;
-  /**
-   * - `accepted`: every link is valid, although the ends may not prove the bound.
-   * - `sketch`: every step holds, but links were left out.
-   * - `rejected`: a step is false, or a requirement is not met.
-   * - `invalid`: the text or the options could not be read. With `all`, a line that cannot be read
-   * is one more error of a rejected chain.
-   * - `incomplete`: a limit was reached before there was a verdict.
-   */
-  readonly verdict: 'accepted' | 'sketch' | 'rejected' | 'invalid' | 'incomplete';
-  /** What a valid chain shows: the lower bound, or only that its ends have the same decision. */
-  readonly claim?: 'bound' | 'set-agreement' | 'similar';
-  /** The errors. There are none if the verdict is `accepted` or `sketch`. */
-  readonly diagnostics: readonly Diagnostic[];
   /** Has an entry if the proof is unfinished, unless an option such as `to` asked for less. */
   readonly warnings: readonly Diagnostic[];
   /** The corrections and guesses that were made while reading the text. */
   readonly notes: readonly { readonly at: Position; readonly message: string }[];
-  /** A proof that Byzantine agreement needs n > 3f holds for any number of rounds. */
-  readonly model?: Pick<Model, 'n' | 'f'> &
-    Partial<Omit<Model, 'failures'>> & { readonly failures?: string };
-  /** The number of valid links, as a decimal string if it is too large for a number. */
-  readonly links?: number | string;
-  /** The first execution, such as `0000`. */
-  readonly start?: string;
-  /** The last execution. */
-  readonly end?: string;
-  /** What has been proven, in sentences. */
-  readonly conclusion?: string;
+  /**
+   * For a range, the verdict for each size. The other fields are then those of the first size with
+   * the worst verdict or, if every size is proven, of the last one.
+   */
+  readonly files?: readonly CheckVerdict[];
 }
 
 /**
  * Checks a `Chain`, or a proof's text in any form that `sameview check` reads, such as `000 ~p1 000
  * p0@1-p2 ≈ α^1` (docs/reference/notation.md). The text needs no header, and no model line if the
- * options give n and f. Bad input gets a verdict too.
+ * options give n and f. Either may be a range, such as `'3..20'`. Bad input gets a verdict too.
  */
 export async function check(
   proof: string | Chain,
-  options: CheckSettings = {},
+  options: SharedSettings<Omit<CheckSettings, 'n' | 'f'>> & {
+    readonly n?: number | string | undefined;
+    readonly f?: number | string | undefined;
+  } = {},
 ): Promise<CheckResult> {
   try {
-    const { data, notes, warnings = [] } = await runOnProof('check', proof, options);
-    const { file: _file, source: _source, ...report } = data!;
-    const provesBound = report['verdict'] === 'accepted' && report['claim'] !== 'similar';
-    return {
-      ...(report as Omit<CheckResult, 'provesBound' | 'notes'>),
-      provesBound,
-      warnings,
-      notes,
-    };
+    return await checked(proof, options);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    const { diagnostic } = error;
+    const diagnostic = inProgramWords(error.diagnostic);
     const verdict = isIncomplete(diagnostic.code) ? 'incomplete' : 'invalid';
     return { verdict, provesBound: false, diagnostics: [diagnostic], warnings: [], notes: [] };
   }
+}
+
+async function checked(
+  proof: string | Chain,
+  settings: Pick<CheckSettings, 'strict'>,
+): Promise<CheckResult> {
+  const { checkProofs } = await import('../../commands/check/check-proofs.js');
+  const { operands, text, options } = proofInput('check', proof, settings);
+  const context = memoryContext(text, settings);
+  const parsed = { ...parsedOptions('check', options), strict: settings.strict || undefined };
+  let verdicts: readonly CheckVerdict[] = [];
+  try {
+    const { reports, warnings = [] } = await checkProofs(context, operands, parsed);
+    verdicts = reports.map(verdictOf);
+    const [worst] = WORST_FIRST.flatMap((verdict) =>
+      verdicts.filter((it) => it.verdict === verdict && !provesBound(it)),
+    );
+    return {
+      ...(worst ?? verdicts.at(-1)!),
+      ...(verdicts.length > 1 && { files: verdicts }),
+      provesBound: verdicts.every(provesBound),
+      warnings: warnings.map(inProgramWords),
+      notes: context.notes(),
+    };
+  } finally {
+    // Only now is it known whether a misspelled option agrees with the proof's own model.
+    assertKnownOptions('check', settings, verdicts.length === 1 ? verdicts[0]!.model : undefined);
+  }
+}
+
+const WORST_FIRST = ['invalid', 'rejected', 'incomplete', 'sketch', 'accepted'] as const;
+
+function provesBound({ verdict, claim }: CheckVerdict): boolean {
+  return verdict === 'accepted' && claim !== 'similar';
+}
+
+/** Copies a report, so that it has plain data and no undefined fields, as in `check --json`. */
+function verdictOf({ file: _, ...report }: CheckReport): CheckVerdict {
+  return JSON.parse(
+    jsonDocument({ ...report, diagnostics: report.diagnostics.map(inProgramWords) }),
+  );
 }

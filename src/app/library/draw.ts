@@ -1,59 +1,15 @@
-import { CommandError, usageError } from '../../commands/framework/command-error.js';
+import { usageError } from '../../commands/framework/command-error.js';
 import { textOf } from '../../commands/options/execution.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { isExecution } from '../../model/notation/parse.js';
 import type { Chain } from '../../similarity/chain/chain.js';
-import type { Diagnostic } from '../../support/input/diagnostic.js';
-import { assertOneOf, optionWords } from './command-options.js';
-import { runCommand, runOnProof } from './run-command.js';
-import type { ModelSettings } from './settings.js';
-
-/** The options of `sameview draw`. In place of a flag such as `--no-legend`, pass `false`. */
-export interface DrawSettings extends Omit<ModelSettings, 'values'> {
-  /** The default is `text`. */
-  readonly format?: 'text' | 'ascii' | 'svg' | 'tikz' | 'beamer' | 'mermaid' | undefined;
-  /** Draws only this execution: its index, counted from 0, or its name. */
-  readonly at?: number | bigint | string | undefined;
-  /** Draws only this link, counted from 1. */
-  readonly link?: number | bigint | undefined;
-  /** Draws only this range, such as `0..7` or `α^1..α^2`. */
-  readonly strip?: string | undefined;
-  /** Draws a row for each statement, or for each level of the recursion. */
-  readonly levels?: boolean | undefined;
-  /** Draws the outline of the chain's lemmas, with their numbers of links. */
-  readonly outline?: boolean | undefined;
-  /** Draws only the first and last executions. */
-  readonly ends?: boolean | undefined;
-  /** Makes an SVG that shows the chain link by link. */
-  readonly animate?: boolean | undefined;
-  /** The process whose view is highlighted. */
-  readonly highlight?: number | undefined;
-  readonly messages?: 'all' | 'silenced' | undefined;
-  readonly lost?: 'show' | 'hide' | undefined;
-  /** Draws only the process lines. */
-  readonly blank?: boolean | undefined;
-  /** The executions to leave empty: indices, names, or ranges such as `2..4`. */
-  readonly blankExecutions?: string | readonly (number | string)[] | undefined;
-  readonly blankWitnesses?: boolean | undefined;
-  readonly title?: string | undefined;
-  readonly caption?: string | false | undefined;
-  readonly legend?: boolean | undefined;
-  readonly labels?: boolean | undefined;
-  readonly marks?: boolean | undefined;
-  readonly decisions?: boolean | undefined;
-  /** The number of possible inputs, or `false` to omit the inputs. */
-  readonly values?: number | false | undefined;
-  /** A length such as `12cm`. A number means pixels, or columns for text. */
-  readonly width?: number | string | undefined;
-  readonly scale?: number | undefined;
-  readonly theme?: 'light' | 'dark' | 'auto' | undefined;
-  /** Writes a complete LaTeX document. */
-  readonly standalone?: boolean | undefined;
-  readonly processNames?: readonly string[] | undefined;
-  readonly valueNames?: readonly string[] | undefined;
-  /** The number of the first process in the figure. */
-  readonly firstProcess?: 0 | 1 | undefined;
-}
+import type { DrawSettings } from './draw-settings.js';
+import { type CommandInput, proofInput } from './given-proof.js';
+import { memoryContext } from './memory-context.js';
+import { rethrow } from './options/program-words.js';
+import { ownOptions, parsedOptions } from './options/read.js';
+import { assertKnownOptions } from './options/unknown.js';
+import type { SharedSettings } from './settings.js';
 
 /**
  * Draws a proof (its text or a `Chain`), an execution, or several executions side by side. An
@@ -62,14 +18,23 @@ export interface DrawSettings extends Omit<ModelSettings, 'values'> {
  */
 export async function draw(
   subject: string | Chain | Execution | readonly (string | Execution)[],
-  options: DrawSettings = {},
+  options: SharedSettings<DrawSettings> = {},
 ): Promise<string> {
-  assertOneOf('format', options.format, ['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid']);
-  const { exit, stdout, data } = await (isProof(subject)
-    ? runOnProof('draw', subject, options)
-    : drawExecutions([subject].flat(), options));
-  if (exit === 0) return stdout;
-  throw new CommandError((data!['diagnostics'] as readonly Diagnostic[])[0]!);
+  const { drawFigure } = await import('../../commands/draw/draw-figure.js');
+  const { renderedFigure } = await import('../../commands/framework/output/rendered-figure.js');
+  try {
+    assertKnownOptions('draw', options, Object(subject).model);
+    const input = isProof(subject)
+      ? proofInput('draw', subject, options)
+      : executionsInput([subject].flat(), options);
+    const parsed = parsedOptions('draw', input.options);
+    const answer = await drawFigure(memoryContext(input.text, options), input.operands, parsed);
+    return answer.document === undefined
+      ? renderedFigure(answer.picture(), parsed)
+      : answer.document;
+  } catch (error) {
+    return rethrow(error);
+  }
 }
 
 function isProof(subject: unknown): subject is string | Chain {
@@ -78,11 +43,11 @@ function isProof(subject: unknown): subject is string | Chain {
     : 'derivation' in Object(subject);
 }
 
-function drawExecutions(
+function executionsInput(
   executions: readonly (string | Execution)[],
-  options: DrawSettings,
-): ReturnType<typeof runCommand> {
+  options: SharedSettings<DrawSettings>,
+): CommandInput {
   if (executions.length === 0) throw usageError('the list of executions is empty');
-  const texts = executions.map((it) => textOf(it, options.first ?? 0));
-  return runCommand(['draw', ...optionWords(options), '--', ...texts]);
+  const operands = executions.map((it) => textOf(it, options.first ?? 0));
+  return { operands, text: [], options: ownOptions('draw', options) };
 }

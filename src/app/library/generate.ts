@@ -6,13 +6,13 @@ import { modelOf } from '../../commands/model/model-of.js';
 import { withRequiredProblem } from '../../commands/model/question.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Failures } from '../../kernel/model/model.js';
-import { FAILURES } from '../../model/failures/failure-kinds.js';
 import { type IterableChain, iterable } from '../../similarity/chain/chain.js';
-import { STRATEGY_NAMES } from '../../similarity/generate/strategy.js';
 import { runToEnd } from '../../support/work.js';
-import { assertOneOf, parsedOptions } from './command-options.js';
-import { asConstructed } from './run-command.js';
-import type { ModelSettings } from './settings.js';
+import { asConstructed } from './given-proof.js';
+import { rethrow } from './options/program-words.js';
+import { ownOptions, parsedOptions } from './options/read.js';
+import { assertKnownOptions } from './options/unknown.js';
+import type { ModelSettings, SharedSettings } from './settings.js';
 
 export interface GenerateSettings extends ModelSettings {
   readonly n: number;
@@ -30,14 +30,23 @@ export interface GenerateSettings extends ModelSettings {
  * `countLinks(chain.derivation)` gives that length.
  * @throws CommandError if the options are invalid, or there is no such chain
  */
-export function generate(options: GenerateSettings): IterableChain {
-  const { n, f, failures, strategy, between, first } = options;
-  assertOneOf('failures', failures, FAILURES);
-  assertOneOf('strategy', strategy, [...STRATEGY_NAMES, 'shortest']);
-  const parsed = parsedOptions(options);
-  const model = withRequiredProblem(modelOf({ ...parsed, processes: n, faulty: f }), parsed);
+export function generate(options: SharedSettings<GenerateSettings>): IterableChain {
+  try {
+    assertKnownOptions('generate', options);
+    return chainFor(options);
+  } catch (error) {
+    return rethrow(error);
+  }
+}
+
+function chainFor(options: SharedSettings<GenerateSettings>): IterableChain {
+  const { between } = options;
+  const own = ownOptions('generate', options);
+  const parsed = parsedOptions('generate', own);
+  const { processes = options.n, faulty = options.f, strategy, first } = parsed;
+  const model = withRequiredProblem(modelOf({ ...parsed, processes, faulty }), parsed);
   if (between) return iterable(runToEnd(betweenChain(model, between, { strategy, first })).chain);
   const constructed = chainWithoutSearch(model, parsed);
-  if (constructed) return asConstructed(iterable(constructed), options);
+  if (constructed) return asConstructed(iterable(constructed), own);
   return iterable(runToEnd(model.problem ? problemChain(model, strategy) : shortestChain(model)));
 }

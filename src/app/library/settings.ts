@@ -28,3 +28,11 @@ export interface ModelSettings {
   /** The round by which to decide if 0, 1, … processes fail. */
   readonly deadline?: readonly number[] | undefined;
 }
+
+/**
+ * The settings `S` as a function takes them. A process may be written as `'p1'`, and `values` may
+ * be `false` for `draw`, so that one object can be passed to all five functions.
+ */
+export type SharedSettings<S> = Omit<S, 'values' | 'process' | 'highlight'> & {
+  readonly values?: number | boolean | undefined;
+} & { readonly [Key in keyof S & ('process' | 'highlight')]?: number | string | undefined };

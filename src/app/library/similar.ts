@@ -2,8 +2,9 @@ import { relationsOf } from '../../commands/inspect/compare.js';
 import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { executionsFor, parsedOptions } from './command-options.js';
-import type { ModelSettings } from './settings.js';
+import { executionsFor, numberOfProcess } from './executions.js';
+import { rethrow } from './options/program-words.js';
+import type { ModelSettings, SharedSettings } from './settings.js';
 
 export interface SimilarSettings extends ModelSettings {
   /** Asks whether this process is a witness. */
@@ -34,10 +35,17 @@ export interface SimilarResult {
 export function similar(
   one: string | Execution,
   other: string | Execution,
-  options: SimilarSettings = {},
+  options: SharedSettings<SimilarSettings> = {},
 ): SimilarResult {
-  const relations = relationsOf(executionsFor([one, other], options), parsedOptions(options));
-  const { connected, model, compared } = relations;
-  const { witnesses, standings: processes } = compared;
-  return { similar: relations.similar, witnesses, connected, model, processes };
+  try {
+    const { inspected, options: parsed } = executionsFor('similar', [one, other], options);
+    const asked = options.process ?? undefined;
+    const process = asked === undefined ? undefined : numberOfProcess(asked);
+    const relations = relationsOf(inspected, { ...parsed, process });
+    const { connected, model, compared } = relations;
+    const { witnesses, standings: processes } = compared;
+    return { similar: relations.similar, witnesses, connected, model, processes };
+  } catch (error) {
+    return rethrow(error);
+  }
 }

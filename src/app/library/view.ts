@@ -3,8 +3,9 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Event, Run } from '../../model/events/run.js';
 import { view as eventsSeen } from '../../model/events/view.js';
 import { type View, viewOf } from '../../model/view.js';
-import { executionsFor } from './command-options.js';
-import type { ModelSettings } from './settings.js';
+import { executionsFor, numberOfProcess } from './executions.js';
+import { rethrow } from './options/program-words.js';
+import type { ModelSettings, SharedSettings } from './settings.js';
 
 /**
  * α|p, the view of a process in an execution such as `α_1^2` or `0000 p0@1-p3`. Two views are
@@ -12,17 +13,30 @@ import type { ModelSettings } from './settings.js';
  * an execution ends with its last failure, so give one of them if you compare views.
  * @throws CommandError if the execution, the process or the model is invalid
  */
-export function view(execution: string | Execution, process: number, options?: ModelSettings): View;
+export function view(
+  execution: string | Execution,
+  process: number | string,
+  options?: SharedSettings<ModelSettings>,
+): View;
 /** The events that a process sees in a run: its initial state, computations and receive events. */
 export function view(run: Run, process: number): readonly Event[];
 export function view(
   subject: string | Execution | Run,
-  process: number,
-  options: ModelSettings = {},
+  process: number | string,
+  options: SharedSettings<ModelSettings> = {},
 ): View | readonly Event[] {
-  if (isRun(subject)) return eventsSeen(subject, process);
-  const inspected = executionsFor([subject], options);
-  return viewOf(inspected.model, inspected.executions[0]!.execution, processIn(inspected, process));
+  const number = numberOfProcess(process);
+  if (isRun(subject)) return eventsSeen(subject, number);
+  try {
+    const { inspected } = executionsFor('view', [subject], options);
+    return viewOf(
+      inspected.model,
+      inspected.executions[0]!.execution,
+      processIn(inspected, number),
+    );
+  } catch (error) {
+    return rethrow(error);
+  }
 }
 
 function isRun(subject: unknown): subject is Run {

@@ -5,6 +5,7 @@ import {
   type Option,
 } from '@commander-js/extra-typings';
 import { CommandError, usageError } from '../../commands/framework/command-error.js';
+import { checkOptions } from '../../commands/framework/declare/check-options.js';
 import type {
   CommandAnswer,
   Declare,
@@ -15,7 +16,6 @@ import type {
 import { quotedFor } from '../../commands/framework/declare/examples.js';
 import { ignoredOptionNotes } from '../../commands/framework/declare/ignored-options.js';
 import { option, pathsOf, traitsOf } from '../../commands/framework/declare/option.js';
-import { checkOptions } from '../../commands/framework/declare/option-rules.js';
 import type { Context } from '../../commands/framework/host/context.js';
 import { type CommandHost, needsShell } from '../../commands/framework/host/host.js';
 import { versionText } from '../../commands/framework/host/version.js';

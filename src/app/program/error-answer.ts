@@ -1,7 +1,7 @@
 import type { CommandError } from '../../commands/framework/command-error.js';
 import type { CommandAnswer } from '../../commands/framework/declare/declaration.js';
 import { DIAGNOSTICS, reportFields } from '../../commands/framework/declare/result.js';
-import { isReporter, type Reporter } from '../../commands/reporters/report.js';
+import { isReporter, type Reporter } from '../../commands/options/specs/reporter.js';
 import type { Answer } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { isIncomplete } from '../../support/input/code-kinds.js';

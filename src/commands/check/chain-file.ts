@@ -1,7 +1,7 @@
 import { checkChain } from '../../proof/check/check-chain.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import type { CheckPool } from '../../proof/check/parallel/task.js';
-import type { Answer } from '../../report/answer.js';
+import type { CheckAnswer } from '../../report/answer.js';
 import { withWarnings } from '../../report/answer.js';
 import { faultAnswer, provenAnswer, withSizeNamed } from '../../report/chain/check-answer.js';
 import { sketchAnswer } from '../../report/chain/sketch.js';
@@ -53,7 +53,7 @@ async function answerFor(
   source: InputFile,
   checked: CheckedChain,
   options: CheckOptions,
-): Promise<Answer> {
+): Promise<CheckAnswer> {
   const file = source.name;
   const { shard, question } = options;
   const { statements } = checked;

@@ -15,7 +15,7 @@ import {
 import { StretchCheck } from '../../proof/check/shard/stretch-check.js';
 import { explainRejection } from '../../proof/faults/explain-rejection.js';
 import { claimOf } from '../../proof/requirements/requirements.js';
-import { type Answer, withWarnings } from '../../report/answer.js';
+import { type CheckAnswer, withWarnings } from '../../report/answer.js';
 import { firstFaultAnswer, GENERATED, provenAnswer } from '../../report/chain/check-answer.js';
 import type { ProvenChain } from '../../report/chain/conclusion.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
@@ -49,7 +49,7 @@ export const MANY_LINKS = 10n ** 5n;
 export async function checkGeneratedChain(
   context: Context,
   options: CheckOptions & GeneratorOptions,
-): Promise<Answer> {
+): Promise<CheckAnswer> {
   const chain = await generatedChain(context, options);
   assertApplicable(options, 'generated');
   const { strategy = 'textbook', shard = WHOLE } = options;

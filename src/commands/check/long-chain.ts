@@ -3,7 +3,7 @@ import { isPlainConsensus } from '../../model/problem/question.js';
 import { type Corollary, corollaryFor } from '../../proof/lemmas/corollary.js';
 import { readProof } from '../../proof/lemmas/format/read.js';
 import { claimOf } from '../../proof/requirements/requirements.js';
-import { type Answer, withWarnings } from '../../report/answer.js';
+import { type CheckAnswer, withWarnings } from '../../report/answer.js';
 import { faultAnswer, GENERATED, provenAnswer } from '../../report/chain/check-answer.js';
 import { abbreviated } from '../../support/text/count.js';
 import { type GeneratorOptions, hasProofWithLemmas } from '../chain/generated-chain.js';
@@ -24,7 +24,7 @@ export async function checkInstead(
   model: Model,
   links: bigint,
   options: CheckOptions & GeneratorOptions,
-): Promise<Answer | undefined> {
+): Promise<CheckAnswer | undefined> {
   const { shard, result, jobs, question, strategy = 'textbook' } = options;
   const length = `this ${shard ? 'shard' : 'chain'} has ${abbreviated(links)} links`;
   const wantsLinks = strategy !== 'textbook' || (shard ?? result ?? jobs) !== undefined;
@@ -53,7 +53,7 @@ async function checkCorollary(
   context: Context,
   { proof, crashModel, transfer }: Corollary,
   options: CheckOptions & GeneratorOptions,
-): Promise<Answer> {
+): Promise<CheckAnswer> {
   const { claim = 'bound', question, first, why } = options;
   const read = await readProof(proof);
   if (read.kind === 'invalid') throw new Error('a generated proof cannot be read');

@@ -2,13 +2,13 @@ import type { Claim } from '../../kernel/chain/verdict.js';
 import type { CheckPool } from '../../proof/check/parallel/task.js';
 import type { Shard } from '../../proof/check/shard/shard.js';
 import type { Hints } from '../../proof/faults/explain-fault.js';
-import type { Answer } from '../../report/answer.js';
+import type { CheckAnswer } from '../../report/answer.js';
 import type { Strategy } from '../../similarity/generate/strategy.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { ModelOptions } from '../model/model-of.js';
 import type { RequirementOptions } from '../options/requirements.js';
-import type { Reporter } from '../reporters/report.js';
+import type { Reporter } from '../options/specs/reporter.js';
 
 export interface CheckOptions extends Partial<ModelOptions>, RequirementOptions {
   /** One n of a range. It replaces the n of a chain's model line. */
@@ -39,7 +39,7 @@ export type CheckFile = (
   file: InputFile,
   options: CheckOptions,
   context: Context,
-) => Promise<Answer>;
+) => Promise<CheckAnswer>;
 
 /**
  * Whether the gaps of a sketch are filled instead of rejected. Anyone can write α^0 ≈ α^n, so a

@@ -5,7 +5,7 @@ import { adviseOn, type ChainAdvice, withFix } from '../../proof/advice/advise.j
 import { checkAgain } from '../../proof/advice/pieces.js';
 import type { RejectedChain } from '../../proof/check/checked-chain.js';
 import { codeOf, isUnparsed, positionOf } from '../../proof/faults/faults.js';
-import type { Answer } from '../../report/answer.js';
+import type { CheckAnswer } from '../../report/answer.js';
 import { allFaultsAnswer, faultAnswer, firstFaultAnswer } from '../../report/chain/check-answer.js';
 import { NEEDS_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
@@ -24,7 +24,7 @@ export async function rejectedAnswer(
   { name: file, input }: InputFile,
   checked: RejectedChain,
   options: CheckOptions,
-): Promise<Answer> {
+): Promise<CheckAnswer> {
   const { hints, all } = options;
   const advice = await adviseOn(checked, hints);
   const { faulty, gaps, model, first, statements } = advice.shown;

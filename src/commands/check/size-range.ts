@@ -1,4 +1,3 @@
-import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { MAX_PROCESSES } from '../../kernel/model/model.js';
 import {
   type CheckedSize,
@@ -12,6 +11,7 @@ import { openInput } from '../../support/input/input.js';
 import { MAX_LINE_BYTES, tooLong } from '../../support/input/lines.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { CommandError, usageError } from '../framework/command-error.js';
+import { InvalidValue } from '../framework/declare/option-spec.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../model/model-of.js';
@@ -68,7 +68,7 @@ export function faultCountOrRange(text: string): number | SizeRange {
   const range = parseSizeRange(text);
   if (range === undefined) return parseWholeNumber(text);
   const fault = sizeRangeFault(range, { from: 0, to: MAX_PROCESSES - 2 });
-  if (fault) throw new InvalidArgumentError(`${capitalize(fault)}.`);
+  if (fault) throw new InvalidValue(`${capitalize(fault)}.`);
   return range;
 }
 
@@ -77,7 +77,7 @@ export function processCountOrRange(text: string): number | SizeRange {
   const range = parseSizeRange(text);
   if (range === undefined) return processCount(text);
   const fault = sizeRangeFault(range);
-  if (fault) throw new InvalidArgumentError(`${capitalize(fault)}.`);
+  if (fault) throw new InvalidValue(`${capitalize(fault)}.`);
   return range;
 }
 

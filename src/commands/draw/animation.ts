@@ -2,13 +2,13 @@ import { type ChainAnimation, layOutAnimation } from '../../draw/layout/animatio
 import { withCaption } from '../../draw/model/picture.js';
 import { animatedSvg } from '../../draw/render/animated-svg.js';
 import { chainAnimation } from '../../report/figure-content/chain-animation.js';
-import { PICTURE_FORMATS } from '../../report/figure-content/render.js';
+import { PICTURE_FORMATS } from '../../report/figure-content/formats.js';
 import { pixels } from '../../report/figure-content/width.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { usageError } from '../framework/command-error.js';
 import { tooLarge } from '../framework/output/drawable.js';
-import { formatOf } from '../options/output.js';
 import type { PictureSize } from '../options/picture.js';
+import { formatOf } from '../options/specs/output.js';
 import type { DrawOptions } from './options.js';
 
 /** An animation of this many links takes more than two minutes. */
@@ -19,7 +19,7 @@ export function assertAnimatable(options: Pick<DrawOptions, 'format' | 'output'>
   if (formatOf(PICTURE_FORMATS, options) !== 'svg')
     throw usageError(
       '--animate requires SVG output',
-      'add -o FILE.svg; for slides, use --format beamer without --animate',
+      'add --format svg; for slides, use --format beamer without --animate',
     );
 }
 

@@ -24,7 +24,7 @@ import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
-import { highlightedProcess } from '../options/picture.js';
+import { highlightedProcess } from '../options/highlight.js';
 import { animationOf } from './animation.js';
 import { blankIndicesIn, withAskedNames } from './named.js';
 import { type DrawOptions, drawnNames } from './options.js';

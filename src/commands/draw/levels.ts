@@ -33,7 +33,7 @@ import { type DescribedChain, describedChain } from '../chain/described-chain.js
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { assertChainDrawable } from '../framework/output/drawable.js';
-import { highlightedProcess } from '../options/picture.js';
+import { highlightedProcess } from '../options/highlight.js';
 import type { ProofFile } from '../proof/find-proof.js';
 import type { Drawn } from './draw-excerpt.js';
 import { blankIndicesIn } from './named.js';

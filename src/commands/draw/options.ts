@@ -6,7 +6,7 @@ import type {
   Arrangement,
   ChainPictureOptions,
 } from '../../report/figure-content/chain-picture.js';
-import type { PictureFormat } from '../../report/figure-content/render.js';
+import type { PictureFormat } from '../../report/figure-content/formats.js';
 import type { Strategy } from '../../similarity/generate/strategy.js';
 import type { Names } from '../../support/text/names.js';
 import { usageError } from '../framework/command-error.js';

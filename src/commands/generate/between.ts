@@ -8,7 +8,7 @@ import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
 import { modelOf, type OrByzantine } from '../model/model-of.js';
 import { withRequiredProblem } from '../model/question.js';
-import { formatOf } from '../options/output.js';
+import { formatOf } from '../options/specs/output.js';
 import { FORMATS, type GenerateOptions } from './options.js';
 
 /**

@@ -1,12 +1,10 @@
 import type { Command, OptionValues } from '@commander-js/extra-typings';
-import { type Failures, MAX_VALUES } from '../../kernel/model/model.js';
 import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
 import type { AlgorithmFailures } from '../../model/failures/adversary.js';
 import { ALGORITHM_FAILURES, FAILURES } from '../../model/failures/failure-kinds.js';
-import { type CommandError, usageError } from '../framework/command-error.js';
-import { option } from '../framework/declare/option.js';
-import { WITH_OWN_SIZE } from '../framework/declare/subjects.js';
-import { parseWholeNumber, processCount } from './number.js';
+import { option, optionFrom } from '../framework/declare/option.js';
+import { parseWholeNumber } from './number.js';
+import { failuresAmong, failuresOrByzantine, SIZE_OPTIONS, VALUES } from './specs/model.js';
 
 /** Adds the model options to a command. Both n and f are required. */
 export function withModel<A extends unknown[], O extends OptionValues, G extends OptionValues>(
@@ -34,45 +32,20 @@ export function withExecutionModel<
     .addOption(valuesOption());
 }
 
-export function processesOption(description = 'number of processes') {
-  return option('-n, --processes <count>', description, {
-    group: 'model',
-    common: true,
-    notFor: WITH_OWN_SIZE,
-  }).argParser(processCount);
+export function processesOption(description: string = SIZE_OPTIONS.n.description) {
+  return optionFrom({ ...SIZE_OPTIONS.n, description });
 }
 
-export function faultyOption(
-  description = 'maximum number of faulty processes (message-loss: lost messages per round)',
-) {
-  return option('-f, --faulty <count>', description, {
-    group: 'model',
-    common: true,
-    notFor: WITH_OWN_SIZE,
-  }).argParser(parseWholeNumber);
+export function faultyOption(description: string = SIZE_OPTIONS.f.description) {
+  return optionFrom({ ...SIZE_OPTIONS.f, description });
 }
 
-export function roundsOption(description = 'number of rounds (default: same as -f)') {
-  return option('-r, --rounds <count>', description, {
-    group: 'model',
-    common: true,
-    notFor: WITH_OWN_SIZE,
-  }).argParser(parseWholeNumber);
+export function roundsOption(description: string = SIZE_OPTIONS.rounds.description) {
+  return optionFrom({ ...SIZE_OPTIONS.rounds, description });
 }
 
-/** The `--failures` option with these choices. If `clean-crash` is missing, the error says why. */
 function failuresOptionWith<Name extends AlgorithmFailures>(names: readonly Name[]) {
-  const declared = option('--failures <kind>', 'failure model (default: crash)', {
-    group: 'model',
-    common: true,
-    notFor: ['proofFile', 'simplicesFile', 'runFile'],
-  }).choices(names);
-  const parseChoice = declared.parseArg!;
-  return declared.argParser((text): Name => {
-    if (text !== 'clean-crash' || names.includes(text as Name))
-      return parseChoice(text, undefined) as never;
-    throw cleanCrashError('this command does not support --failures clean-crash');
-  });
+  return optionFrom(failuresAmong(names));
 }
 
 /** The `--failures` option with the choices that a chain file can state. */
@@ -80,26 +53,8 @@ export function chainFailuresOption() {
   return failuresOptionWith(FAILURES);
 }
 
-export function cleanCrashError(message: string): CommandError {
-  return usageError(
-    message,
-    'one round solves consensus with clean crashes, so there is no chain; ' +
-      'use refute, run, valence or graph',
-  );
-}
-
-/**
- * The `--failures` option for chains, with `byzantine` and any `others`. The parsed value of
- * `byzantine` is `lying`, which is the name in files and JSON and remains a hidden alias.
- */
-export function failuresOrByzantineOption<Other extends AlgorithmFailures = never>(
-  ...others: Other[]
-) {
-  const option = failuresOptionWith([...FAILURES, 'byzantine', ...others]);
-  const parseChoice = option.parseArg!;
-  return option.argParser((text): Failures | 'lying' | Other =>
-    text === 'byzantine' || text === 'lying' ? 'lying' : (parseChoice(text, undefined) as never),
-  );
+export function failuresOrByzantineOption() {
+  return optionFrom(failuresOrByzantine());
 }
 
 /**
@@ -120,14 +75,7 @@ export function algorithmFailuresOption(
 }
 
 export function valuesOption() {
-  return option(
-    '--values <count>',
-    `number of possible input values, from 2 to ${MAX_VALUES} (default: 2)`,
-    {
-      group: 'model',
-      notFor: ['proofFile', 'simplicesFile', 'runFile', 'simplices', 'windowsText'],
-    },
-  ).argParser(parseWholeNumber);
+  return optionFrom(VALUES);
 }
 
 export function agreementOption() {

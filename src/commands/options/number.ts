@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { InvalidValue } from '../framework/declare/option-spec.js';
 
 /** A whole number, 0 or more. */
 export function parseWholeNumber(text: string): number {
@@ -7,22 +7,21 @@ export function parseWholeNumber(text: string): number {
 }
 
 function assertWhole(text: string, digits: number): void {
-  if (/^-\d+$/.test(text)) throw new InvalidArgumentError('It must be at least 0.');
-  if (!/^\d+$/.test(text)) throw new InvalidArgumentError('It must be a whole number.');
-  if (text.length > digits)
-    throw new InvalidArgumentError(`It must have at most ${digits} digits.`);
+  if (/^-\d+$/.test(text)) throw new InvalidValue('It must be at least 0.');
+  if (!/^\d+$/.test(text)) throw new InvalidValue('It must be a whole number.');
+  if (text.length > digits) throw new InvalidValue(`It must have at most ${digits} digits.`);
 }
 
 /** Parses the number of processes. Zero is allowed here, because model validation reports it. */
 export function processCount(text: string): number {
-  if (/^-\d+$/.test(text)) throw new InvalidArgumentError('It must be at least 1.');
+  if (/^-\d+$/.test(text)) throw new InvalidValue('It must be at least 1.');
   return parseWholeNumber(text);
 }
 
 /** A process number, with or without the "p". */
 export function processNumber(text: string): number {
   const [, number] = /^p?(\d{1,4})$/.exec(text) ?? [];
-  if (number === undefined) throw new InvalidArgumentError('It must be a process, such as p2.');
+  if (number === undefined) throw new InvalidValue('It must be a process, such as p2.');
   return Number(number);
 }
 
@@ -31,7 +30,7 @@ export function numberBetween(min: number, max: number): (text: string) => numbe
   return (text) => {
     const number = parseWholeNumber(text);
     if (number >= min && number <= max) return number;
-    throw new InvalidArgumentError(`It must be from ${min} to ${max}.`);
+    throw new InvalidValue(`It must be from ${min} to ${max}.`);
   };
 }
 
@@ -45,6 +44,6 @@ export function parseBigInt(text: string): bigint {
 export function positiveNumber(text: string): number {
   const value = Number(text);
   if (!/^\d+(\.\d+)?$/.test(text) || value < 0.01 || value > 1e6)
-    throw new InvalidArgumentError('It must be a positive number.');
+    throw new InvalidValue('It must be a positive number.');
   return value;
 }

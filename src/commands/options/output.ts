@@ -3,65 +3,33 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { visible } from '../../support/text/escape.js';
 import { list } from '../../support/text/list.js';
 import { usageError } from '../framework/command-error.js';
-import { option } from '../framework/declare/option.js';
+import { option, optionFrom } from '../framework/declare/option.js';
 import type { Context } from '../framework/host/context.js';
-
-/** The formats that each file extension selects. A command supports at most one of them. */
-const EXTENSIONS: Readonly<Record<string, string | readonly string[]>> = {
-  '.svg': 'svg',
-  '.tex': ['tikz', 'latex'],
-  '.tikz': 'tikz',
-  '.mmd': 'mermaid',
-  '.mermaid': 'mermaid',
-  '.json': 'json',
-  '.ndjson': 'ndjson',
-  '.jsonl': 'ndjson',
-  '.chain': 'chain',
-  '.proof': 'proof',
-  '.v': 'coq',
-  '.dot': 'dot',
-  '.gv': 'dot',
-  '.run': 'run',
-  '.csv': 'csv',
-  '.png': 'png',
-  '.pdf': 'pdf',
-  '.md': 'markdown',
-  '.html': 'html',
-  '.xml': 'moodle',
-};
+import {
+  EXTENSIONS,
+  type Formats,
+  formatByExtension,
+  formatOf,
+  formatsAmong,
+  OUTPUT,
+  selects,
+} from './specs/output.js';
+import { REPORTER } from './specs/reporter.js';
 
 export function outputOption() {
-  return option('-o, --output <file>', 'write to this file', {
-    group: 'output',
-    common: true,
-    path: 'output',
-  }).default('-', 'standard output');
+  return optionFrom(OUTPUT);
+}
+
+export function reporterOption() {
+  return optionFrom(REPORTER);
 }
 
 export function jsonOption() {
   return option('--json', 'print the result as JSON', { group: 'output' });
 }
 
-/** The formats that a command writes, the default first. */
-type Formats<F extends string> = readonly [F, ...F[]];
-
 export function formatOption<const F extends string>(formats: Formats<F>) {
-  return option(
-    '--format <format>',
-    `output format (default: from the file extension, or ${formats[0]})`,
-    { group: 'output', common: ['draw', 'worksheet'], notFor: ['simplices', 'windowsText'] },
-  ).choices<Formats<F>>(formats);
-}
-
-/**
- * The format given by `--format`, or else by the output file's extension, or else the default.
- * `checkExtension` reports an extension that selects no format.
- */
-export function formatOf<const F extends string>(
-  formats: Formats<F>,
-  { format, output }: { readonly format?: F | undefined; readonly output: string },
-): F {
-  return format ?? formatByExtension(formats, output) ?? formats[0];
+  return optionFrom(formatsAmong(formats));
 }
 
 /** Like `formatOf`, using the formats that a command declares, or text if it declares none. */
@@ -78,14 +46,6 @@ export function formatIn(
 
 function formatsOf(command: CommandUnknownOpts): readonly string[] | undefined {
   return command.options.find(({ long }) => long === '--format')?.argChoices;
-}
-
-function formatByExtension<F extends string>(formats: readonly F[], output: string): F | undefined {
-  return formats.find((it) => selects(extname(output).toLowerCase(), it));
-}
-
-function selects(extension: string, format: string): boolean {
-  return [EXTENSIONS[extension]].flat().includes(format);
 }
 
 /** Extensions that imply no format, or a format that other options select. */

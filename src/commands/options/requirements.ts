@@ -1,17 +1,12 @@
-import type { Command, OptionValues } from '@commander-js/extra-typings';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { readExecution } from '../../proof/read/execution.js';
 import type { ModelOrigins } from '../../proof/requirements/model-hint.js';
 import type { ChainRequest, ChainRequirements } from '../../proof/requirements/requirements.js';
 import { Reading } from '../../support/input/reading.js';
-import { option, withTraits } from '../framework/declare/option.js';
-import { ALL_BUT_CHAIN_FILES } from '../framework/declare/subjects.js';
 import { type ModelOptions, modelOf } from '../model/model-of.js';
 import { type QuestionOptions, requiredProblem } from '../model/question.js';
 import { parseEndpoint } from './execution.js';
-import { firstOption } from './naming.js';
-import { parseWholeNumber } from './number.js';
 
 /** Command-line requirements on a chain, besides its model and its claim. */
 export interface RequirementOptions extends QuestionOptions {
@@ -20,40 +15,6 @@ export interface RequirementOptions extends QuestionOptions {
   readonly to?: string | undefined;
   readonly requireWitnesses?: true | undefined;
   readonly minLinks?: number | undefined;
-}
-
-export function withRequirements<
-  A extends unknown[],
-  O extends OptionValues,
-  G extends OptionValues,
->(command: Command<A, O, G>) {
-  return command
-    .addOption(withTraits(firstOption(), { notFor: ['shard', 'proofFile', 'simplicesFile'] }))
-    .addOption(
-      option('--from <execution>', 'require the chain to start at this execution', {
-        group: 'requirements',
-        notFor: ALL_BUT_CHAIN_FILES,
-      }),
-    )
-    .addOption(
-      option('--to <execution>', 'require the chain to end at this execution', {
-        group: 'requirements',
-        notFor: ALL_BUT_CHAIN_FILES,
-      }),
-    )
-    .addOption(
-      option('--require-witnesses', 'require every link to name its witness', {
-        group: 'requirements',
-        notFor: ALL_BUT_CHAIN_FILES,
-      }),
-    )
-    .addOption(
-      option(
-        '--min-links <count>',
-        'minimum number of links, not counting links between equal executions',
-        { group: 'requirements', notFor: ALL_BUT_CHAIN_FILES },
-      ).argParser(parseWholeNumber),
-    );
 }
 
 /** Converts the options. @throws CommandError if `--from` or `--to` is invalid in the model */

@@ -2,20 +2,20 @@ import type { Report } from '../../report/answer.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { EARLIER_CODES } from '../../support/input/earlier-codes.js';
 import { jsonDocument } from '../../support/text/json.js';
-import { option } from '../framework/declare/option.js';
+import type { Reporter } from '../options/specs/reporter.js';
 import { github } from './github.js';
 import { gradescope } from './gradescope.js';
 import { junit } from './junit.js';
 import { sarif } from './sarif.js';
 
-/** All report formats. A format added here is available in every command with `--reporter`. */
+/** All report formats. Every command with `--reporter` has each of them. */
 const REPORTERS = {
   json: ({ data }: Report) => jsonDocument(withLegacyCodes(data)),
   github,
   sarif,
   junit,
   gradescope,
-} as const;
+} satisfies Record<Exclude<Reporter, 'human'>, (report: Report) => string>;
 
 /** The diagnostics in a JSON report, for one file or for several. */
 interface ReportData {
@@ -36,21 +36,6 @@ function withLegacyCodes(data: ReportData): ReportData {
 function withLegacyCode({ code, ...diagnostic }: Diagnostic): Diagnostic {
   const earlierCode = EARLIER_CODES.get(code);
   return { code, ...(earlierCode && { earlierCode }), ...diagnostic };
-}
-
-/** `human` is the ordinary text output. */
-export type Reporter = 'human' | keyof typeof REPORTERS;
-
-const NAMES = ['human', ...(Object.keys(REPORTERS) as (keyof typeof REPORTERS)[])] as const;
-
-export function isReporter(name: string): name is Reporter {
-  return NAMES.some((it) => it === name);
-}
-
-export function reporterOption() {
-  return option('--reporter <reporter>', 'report format', { group: 'output' })
-    .choices(NAMES)
-    .default('human' as const);
 }
 
 export function formatReport(report: Report, reporter: Exclude<Reporter, 'human'>): string {

@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { CausalPast } from '../../similarity/link/causal-past.js';
+import type { CausalPast } from '../../model/causal-past.js';
 import type { ComparedExecution, Comparison } from '../../similarity/link/comparison.js';
 import { type LinkMarks, messageNumber } from '../../similarity/link/link-marks.js';
 import type { Column, Spot } from '../layout/grid.js';

@@ -1,4 +1,4 @@
-import { CausalPast } from '../../similarity/link/causal-past.js';
+import { CausalPast } from '../../model/causal-past.js';
 import type { Comparison } from '../../similarity/link/comparison.js';
 import { earlyDecision } from '../../similarity/link/deadline-witness.js';
 import { type LinkMarks, linkMarks } from '../../similarity/link/link-marks.js';
@@ -37,7 +37,7 @@ export function linkDiagrams(drawing: LinkDrawing): readonly [Diagram, Diagram] 
   const marks = drawing.reason && linkMarks(drawing.reason, model.n);
   const draw = (side: 'first' | 'second', decided: DecisionMarks | undefined): Diagram => {
     const shown = comparison[side];
-    const past = viewer === undefined ? undefined : new CausalPast(model, shown, viewer);
+    const past = viewer === undefined ? undefined : new CausalPast(shown.delivery, viewer);
     const plain = executionDiagram({ model, shown, marks, past, viewport, decisions: decided });
     const diagram = marks ? { ...plain, rows: comparedRows(plain, comparison) } : plain;
     return messages === 'all' ? diagram : withEssentials(diagram, viewer, marks);

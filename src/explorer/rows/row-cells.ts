@@ -3,12 +3,12 @@ import { type DrawnRelation, namedCell, type PictureCell } from '../../draw/mode
 import { sentBy, silencedIn } from '../../draw/model/silenced.js';
 import { type Viewport, viewportOf, type Zoom } from '../../draw/model/viewport.js';
 import type { Execution, Model } from '../../kernel/index.js';
+import { CausalPast } from '../../model/causal-past.js';
 import { faultyIn, isFailureFree } from '../../model/failures/omissions.js';
 import { actionBetween } from '../../proof/levels/level-action.js';
 import { failureCount } from '../../proof/levels/level-words.js';
 import { changesBetween } from '../../similarity/chain/changes-between.js';
 import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
-import { CausalPast } from '../../similarity/link/causal-past.js';
 import { type Comparison, compare } from '../../similarity/link/comparison.js';
 import { type LinkMarks, marksOf } from '../../similarity/link/link-marks.js';
 import { count } from '../../support/text/count.js';
@@ -57,7 +57,7 @@ export function rowCells({ executions, signs }: ShownRow, drawing: RowDrawing): 
     const step = steps[i - 1];
     const shown = step?.second ?? ends.first;
     const marks = step && changesIn(step, signs[i - 1]!);
-    const past = viewer === undefined ? undefined : new CausalPast(model, shown, viewer);
+    const past = viewer === undefined ? undefined : new CausalPast(shown.delivery, viewer);
     return executionDiagram({ model, shown, marks, past, viewport });
   });
   const senders = diagrams.flatMap(silencedIn);

@@ -24,7 +24,7 @@ export function oneChangeProof(model: Model, process: End): string {
 `;
 }
 
-function upToTheorem({ n, f, rounds }: Model): string {
+function upToTheorem({ n, f, rounds = f }: Model): string {
   return `sameview/proof 1
 n=${n} f=${f} rounds=${rounds}
 

@@ -2,6 +2,7 @@ import type { Crash, Execution, Omission } from '../../kernel/model/execution.js
 import type { Model } from '../../kernel/model/model.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { isFault } from '../../model/failures/omissions.js';
+import { withRounds } from '../../model/variant.js';
 import { ByteWriter } from './byte-writer.js';
 
 const HEADER = `(* "sameview generate --format coq" wrote this. Coq checks the chain. *)
@@ -22,7 +23,7 @@ export class CoqWriter extends ByteWriter {
   #isFirst = true;
 
   begin(model: Model): void {
-    this.#model = modelTerm(model);
+    this.#model = modelTerm(withRounds(model));
     this.text(HEADER);
   }
 

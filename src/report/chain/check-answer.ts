@@ -11,9 +11,10 @@ import { type Diagnostic, namingInstance } from '../../support/input/diagnostic.
 import { count } from '../../support/text/count.js';
 import { visible } from '../../support/text/escape.js';
 import { exactNumber } from '../../support/text/json.js';
-import type { Answer, Screen } from '../answer.js';
+import type { CheckAnswer, Screen } from '../answer.js';
 import { renderAdvice, renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
+import type { CheckReport } from './check-report.js';
 import {
   byzantineCorollary,
   conclusion,
@@ -41,7 +42,7 @@ export function verdictHead(verdict: string, file: string, screen: Screen): stri
 }
 
 /** Makes a verdict name the size for which its file was read. */
-export function withSizeNamed(answer: Answer, { n, f }: CheckedSize): Answer {
+export function withSizeNamed(answer: CheckAnswer, { n, f }: CheckedSize): CheckAnswer {
   const size = f === undefined ? `n=${n}` : `n=${n}, f=${f}`;
   return {
     ...answer,
@@ -59,7 +60,11 @@ export function withOrigin(result: string, file: string): string {
 }
 
 /** The answer for an accepted file of any format: what it proves, one sentence per line. */
-export function acceptedAnswer(file: string, sentences: readonly string[], data: object): Answer {
+export function acceptedAnswer(
+  file: string,
+  sentences: readonly string[],
+  data: Partial<CheckReport>,
+): CheckAnswer {
   const lines = sentences.with(0, withOrigin(sentences[0]!, file));
   return {
     outcome: 'holds',
@@ -72,14 +77,18 @@ export function acceptedAnswer(file: string, sentences: readonly string[], data:
 
 /** Why a file of any format proves nothing. */
 export type NotAccepted = { readonly file: string; readonly diagnostic: Diagnostic } & (
-  | { readonly kind: 'rejected'; readonly model: object; readonly links?: number }
+  | {
+      readonly kind: 'rejected';
+      readonly model: NonNullable<CheckReport['model']>;
+      readonly links?: number;
+    }
   /** The file could not be parsed as the format that `expected` names. */
   | { readonly kind: 'invalid'; readonly expected: string }
   /** A limit was reached before an answer, or parts of the chain have not been checked yet. */
   | { readonly kind: 'incomplete' }
 );
 
-export function faultAnswer(result: NotAccepted): Answer {
+export function faultAnswer(result: NotAccepted): CheckAnswer {
   const { kind: verdict, file, diagnostic, ...details } = result;
   const lastLine = (screen: Screen): string => {
     const { style } = screen;
@@ -103,7 +112,12 @@ export function faultAnswer(result: NotAccepted): Answer {
  * @param first the number of the first process in the file
  * @param why whether to add the argument and its corollary to the verdict
  */
-export function provenAnswer(file: string, proven: ProvenChain, first = 0, why = false): Answer {
+export function provenAnswer(
+  file: string,
+  proven: ProvenChain,
+  first = 0,
+  why = false,
+): CheckAnswer {
   const { claim, model, links, start, end, shard, statements } = proven;
   const [result, ...meaning] = [
     ...conclusion(proven, { first }),
@@ -151,7 +165,7 @@ export function firstFaultAnswer(
   { form = 'chain', ...result }: FirstFault & { readonly form?: keyof typeof UNNUMBERED | 'chain' },
   rejected: RejectedStep | undefined,
   first = 0,
-): Answer {
+): CheckAnswer {
   const { file, diagnostic, links } = result;
   const several = `links 1 ${links === 2 ? 'and' : 'to'} ${links} are`;
   const valid = ` (${links === 1 ? 'link 1 is' : several} valid)`;
@@ -214,7 +228,7 @@ export function allFaultsAnswer(
   file: string,
   { model, more, links, right }: FaultyChain,
   diagnostics: readonly Diagnostic[],
-): Answer {
+): CheckAnswer {
   const others = more === 0 ? '' : `… and ${count(more, 'more error')}\n`;
   const errors = count(diagnostics.length + more, 'error');
   const share = links === 0 ? '' : ` (${right} of ${count(links, 'link')} valid)`;
@@ -224,7 +238,7 @@ export function allFaultsAnswer(
     text: (screen) =>
       diagnostics.map((it) => `${renderDiagnostic(it, file, screen.style)}\n`).join('') +
       `${others}${rejectedHead(file, screen)}${errors}${share}\n`,
-    data: { verdict: 'rejected', file, model, ...extent, diagnostics },
+    data: { verdict: 'rejected', file, ...(model && { model }), ...extent, diagnostics },
     findings: diagnostics.map((diagnostic) => ({ source: file, diagnostic })),
   };
 }

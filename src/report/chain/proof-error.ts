@@ -3,7 +3,7 @@ import { briefExecution, formatExecution } from '../../model/notation/notation.j
 import type { ProofError } from '../../proof/lemmas/errors/explain.js';
 import { describePropagation } from '../../similarity/link/explain-difference.js';
 import { count } from '../../support/text/count.js';
-import type { Answer } from '../answer.js';
+import type { CheckAnswer } from '../answer.js';
 import { renderAdvice, renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
 import { faultAnswer, verdictHead } from './check-answer.js';
@@ -23,7 +23,7 @@ export function proofErrorAnswer(
   file: string,
   model: Model,
   { diagnostic, details }: ProofError,
-): Answer {
+): CheckAnswer {
   const answer = faultAnswer({ kind: 'rejected', file, diagnostic, model, links: 0 });
   if (details === undefined) return answer;
   const { code, at } = diagnostic;

@@ -5,23 +5,13 @@ import { deadlineWithin } from '../../model/problem/problem.js';
 import type { ProblemQuestion } from '../../model/problem/question.js';
 import type { CheckedSize } from '../../model/size-range.js';
 import { groupBy } from '../../support/collections/groups.js';
-import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { abbreviated, count } from '../../support/text/count.js';
+import type { CheckAnswer } from '../answer.js';
 import { type Answer, combineAnswers, type Screen } from '../answer.js';
 import { verdictHead, withOrigin, withSizeNamed } from './check-answer.js';
+import type { CheckReport } from './check-report.js';
 import { askedModel, byzantineCorollary, impossibility } from './conclusion.js';
-
-/** The fields of `check`'s JSON that say what a file shows for one size. */
-interface SizeReport {
-  readonly verdict: string;
-  readonly file: string;
-  readonly claim?: string;
-  readonly model?: Model;
-  readonly links?: number | string;
-  readonly instance?: object;
-  readonly diagnostics: readonly Diagnostic[];
-}
 
 /**
  * Combines the answers for one file and each size of a range. If all have the same result, the text
@@ -29,17 +19,17 @@ interface SizeReport {
  * @param why whether the text gives every verdict, each with its argument
  */
 export function sizesAnswer(
-  answers: readonly Answer[],
+  answers: readonly CheckAnswer[],
   sizes: readonly CheckedSize[],
   { question, why }: { readonly question: ProblemQuestion; readonly why?: true | undefined },
 ): Answer {
   const named = answers.map((answer, i) =>
     withSizeNamed(withoutRepetition(answer, answers[i - 1]), sizes[i]!),
   );
-  const [head, ...others] = named as [Answer, ...Answer[]];
+  const [head, ...others] = named as [CheckAnswer, ...CheckAnswer[]];
   const combined = withWarningsMerged(combineAnswers([head, ...others]));
-  const reports = answers.map((it) => it.data as SizeReport);
-  const [first] = reports as [SizeReport];
+  const reports = answers.map((it) => it.data);
+  const first = reports[0]!;
   // A proof with windows has no links, and its verdict covers any number of rounds.
   const isAlike = reports.every(
     (it) => it.verdict === first.verdict && it.claim === first.claim && it.links !== undefined,
@@ -54,7 +44,7 @@ export function sizesAnswer(
     if (first.claim !== 'bound')
       return `${head.text?.(screen)}The verdict is the same for ${each}.\n`;
     const [fewest, most] = [first, reports.at(-1)!].map((it) => abbreviated(BigInt(it.links!)));
-    const models = reports.map((it) => askedModel({ model: it.model!, question }));
+    const models = reports.map((it) => askedModel({ model: it.model as Model, question }));
     const lines = [
       withOrigin(`a proof for ${each}, with ${fewest} to ${most} links`, first.file),
       capitalize(theoremFor(models)),
@@ -90,12 +80,14 @@ function theoremFor(models: readonly Model[]): string {
 }
 
 /** An error with an instance is long, so it is not printed again for the next size. */
-function withoutRepetition(answer: Answer, previous: Answer | undefined): Answer {
-  const errorOf = (report: SizeReport | undefined): string | undefined =>
-    report?.instance && report.diagnostics.map(({ code, at }) => `${code} on line ${at?.line}`)[0];
-  const report = answer.data as SizeReport;
+function withoutRepetition(answer: CheckAnswer, previous: CheckAnswer | undefined): CheckAnswer {
+  const errorOf = (report: CheckReport | undefined): string | undefined =>
+    report?.['instance']
+      ? report.diagnostics.map(({ code, at }) => `${code} on line ${at?.line}`)[0]
+      : undefined;
+  const report = answer.data;
   const error = errorOf(report);
-  if (error === undefined || error !== errorOf(previous?.data as SizeReport)) return answer;
+  if (error === undefined || error !== errorOf(previous?.data)) return answer;
   const text = (screen: Screen): string =>
     `${verdictHead(screen.style.bad('rejected'), report.file, screen)}${error} again\n`;
   return { ...answer, text };

@@ -6,7 +6,7 @@ import type { FilledGap, Sketch } from '../../similarity/connect/fill-gaps.js';
 import { groupBy } from '../../support/collections/groups.js';
 import { count, grouped, groupedCount } from '../../support/text/count.js';
 import { exactNumber } from '../../support/text/json.js';
-import type { Answer } from '../answer.js';
+import type { CheckAnswer } from '../answer.js';
 import { columns } from '../table.js';
 import { verdictHead } from './check-answer.js';
 import {
@@ -28,7 +28,7 @@ export function sketchAnswer(
     statements,
     why,
   }: { readonly statements?: StatementsSummary | undefined; readonly why?: true | undefined } = {},
-): Answer {
+): CheckAnswer {
   const { model, links, start, end, gaps } = sketch;
   const [result, ...meaning] = [
     ...sketchConclusion(sketch),

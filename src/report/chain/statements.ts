@@ -3,7 +3,7 @@ import type { StatementValues } from '../../proof/statements/values.js';
 import { variablesText } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { groupedCount } from '../../support/text/count.js';
-import type { Answer } from '../answer.js';
+import type { CheckAnswer } from '../answer.js';
 
 /* What a verdict adds for a file with statements. Each function has nothing to add for another. */
 
@@ -44,10 +44,10 @@ export function statementsData(statements: StatementsSummary | undefined): objec
 
 /** Adds the reading to the answer for a rejected file, in which it may be the cause. */
 export function withReading(
-  answer: Answer,
+  answer: CheckAnswer,
   statements: StatementsSummary | undefined,
   why: boolean | undefined,
-): Answer {
+): CheckAnswer {
   if (!statements?.values().length) return answer;
   const reading = why ? `\n${readingLines(statements).join('\n')}\n` : '';
   return {

@@ -19,6 +19,7 @@ import {
   isAtLeast,
   LEGIBLE_TEXT,
 } from './fit.js';
+import type { PictureFormat } from './formats.js';
 import { characterNotes, shrinkNote, shrinkWarning } from './tex-notes.js';
 import {
   A4_TEXT_HEIGHT,
@@ -28,12 +29,6 @@ import {
   TEXT_COLUMN,
   TEXT_HEIGHT,
 } from './width.js';
-
-/** The formats of every command that draws. */
-export const FIGURE_FORMATS = ['svg', 'tikz', 'beamer', 'png', 'pdf'] as const;
-
-export const PICTURE_FORMATS = ['text', 'ascii', ...FIGURE_FORMATS, 'mermaid'] as const;
-export type PictureFormat = (typeof PICTURE_FORMATS)[number];
 
 /**
  * Rendering options. PNG and PDF are rendered as SVG here and converted later. `width` is the

@@ -1,11 +1,11 @@
 import type { SimplicesAccepted } from '../../kernel/set-agreement/verdict.js';
 import { count } from '../../support/text/count.js';
-import type { Answer } from '../answer.js';
+import type { CheckAnswer } from '../answer.js';
 import { acceptedAnswer } from '../chain/check-answer.js';
 import { modelPhrase } from '../chain/conclusion.js';
 
 /** What accepted simplices prove. */
-export function simplicesAnswer(file: string, verdict: SimplicesAccepted): Answer {
+export function simplicesAnswer(file: string, verdict: SimplicesAccepted): CheckAnswer {
   const { claim, model, simplices, views } = verdict;
   const k = model.agreement;
   const task = k === 1 ? 'consensus' : `${k}-set agreement`;

@@ -3,7 +3,7 @@ import { failuresName } from '../../model/failures/adversary.js';
 import type { Bound } from '../../model/failures/failure-kind.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { isPlainConsensus } from '../../model/problem/question.js';
-import { describeModel } from '../../model/variant.js';
+import { describeModel, withRounds } from '../../model/variant.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { count } from '../../support/text/count.js';
 
@@ -16,7 +16,8 @@ export function provableRounds(model: Model): number {
 }
 
 /** Explains why the model has no chain from α^0 to α^n. Returns undefined if it has one. */
-export function notProvable(model: Model): Diagnostic | undefined {
+export function notProvable(given: Model): Diagnostic | undefined {
+  const model = withRounds(given);
   const words = describeModel({ ...model, failures: failuresName(model) as Failures });
   return beyondBound(failuresOf(model).consensus, model, `chain for ${words}`, 2);
 }

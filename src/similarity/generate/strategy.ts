@@ -1,4 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
+import { withRounds } from '../../model/variant.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import type { Chain } from '../chain/chain.js';
 import { notProvable, whyNotBuildable } from './provable.js';
@@ -19,7 +20,8 @@ export type Strategy = keyof typeof STRATEGIES;
 export const STRATEGY_NAMES = Object.keys(STRATEGIES) as readonly Strategy[];
 
 /** Explains why a strategy cannot build a chain in this model. Returns undefined if it can. */
-export function notBuilt(strategy: Strategy | 'shortest', model: Model): Diagnostic | undefined {
+export function notBuilt(strategy: Strategy | 'shortest', given: Model): Diagnostic | undefined {
+  const model = withRounds(given);
   return (
     notProvable(model) ?? (strategy === 'shortest' ? undefined : whyNotBuildable(strategy, model))
   );

@@ -2,6 +2,7 @@ import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { FailureModel } from '../../model/failures/failure-kind.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
+import { withRounds } from '../../model/variant.js';
 import { sparseRows } from '../../support/collections/sparse-rows.js';
 import { UnionFind } from '../../support/collections/union-find.js';
 import type { Work } from '../../support/work.js';
@@ -30,7 +31,7 @@ export function* similarityGraph(
   failures: FailureModel = failuresOf(model),
   limit?: number,
 ): Work<SimilarityGraph> {
-  const tree = yield* executionTree(model, failures, limit);
+  const tree = yield* executionTree(withRounds(model), failures, limit);
   const { n } = model;
   const facetCount = tree.facets.states.size;
   const views = new Int32Array(facetCount * n);

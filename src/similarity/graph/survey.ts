@@ -2,7 +2,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../model/failures/adversary.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { allPropose } from '../../model/failures/omissions.js';
-import { isBinaryCrashModel } from '../../model/variant.js';
+import { isBinaryCrashModel, withRounds } from '../../model/variant.js';
 import { binomial } from '../../support/collections/binomial.js';
 import { LimitReached, scaleProgress, type Work } from '../../support/work.js';
 import type { Step } from '../chain/chain.js';
@@ -84,7 +84,8 @@ export interface SurveyOptions {
 }
 
 /** The sizes from closed formulas, which exist only for crashes with binary inputs. */
-export function sizesOf(model: Model): Sizes | undefined {
+export function sizesOf(given: Model): Sizes | undefined {
+  const model = withRounds(given);
   return isBinaryCrashModel(model) ? sizesByFormula(model) : undefined;
 }
 
@@ -152,7 +153,8 @@ function isTrivial(model: Model): boolean {
  * Computes the statistics of the whole graph, for up to MAX_PROCESSES processes.
  * @throws LimitReached if the limit is exceeded
  */
-export function* survey(model: Model, options: SurveyOptions = {}): Work<Survey> {
+export function* survey(given: Model, options: SurveyOptions = {}): Work<Survey> {
+  const model = withRounds(given);
   if (isTrivial(model)) return trivialSurvey(model, options);
   if (!isBinaryCrashModel(model)) return yield* otherSurvey(model, options);
   const states = statesOf(model, options);
@@ -187,9 +189,10 @@ export function* survey(model: Model, options: SurveyOptions = {}): Work<Survey>
  * @throws LimitReached if the limit is exceeded
  */
 export function* shortest(
-  model: Model,
+  given: Model,
   options: SurveyOptions = {},
 ): Work<readonly Step[] | undefined> {
+  const model = withRounds(given);
   // Extra values never shorten a chain, since mapping every non-zero value to 1 preserves it.
   const binary: Model = { ...model, values: 2 };
   if (isTrivial(binary))

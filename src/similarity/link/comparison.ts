@@ -5,11 +5,13 @@ import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { lostBy, omittedBy } from '../../model/failures/omissions.js';
+import { deliveryOf, type MessageDelivery } from '../../model/message-delivery.js';
 
 /** One execution of a comparison, with the lookups that its diagram needs. */
 export interface ComparedExecution {
   readonly execution: Execution;
   readonly pattern: PackedExecution;
+  readonly delivery: MessageDelivery;
   readonly crashOf: (process: number) => Crash | undefined;
   /** The kinds of omissions that a process has: send, receive or both. */
   readonly omitsOf: (process: number) => readonly OmissionKind[];
@@ -60,6 +62,7 @@ function prepared(model: Model, execution: Execution): ComparedExecution {
   return {
     execution,
     pattern,
+    delivery: deliveryOf(pattern),
     crashOf: (process) => crashes.get(process),
     omitsOf: (process) => omittedBy(process, execution),
     omitted: (from, to, round) => {

@@ -9,7 +9,7 @@ export function closest(typed: string, words: Iterable<string>): string | undefi
 }
 
 /** Computes the edit distance, in which swapping two neighbours is one edit. */
-function editDistance(typed: string, other: string): number {
+export function editDistance(typed: string, other: string): number {
   const one = typed.slice(0, 100);
   let [before, row] = [[0], Array.from({ length: other.length + 1 }, (_, i) => i)];
   for (let k = 0; k < one.length; k++) {

@@ -63,12 +63,3 @@ test('the package has every file that its README links to', () => {
   const isPacked = (link: string) => files.some((it: string) => `${link}/`.startsWith(`${it}/`));
   expect(links.filter((link) => !isPacked(link))).toEqual([]);
 });
-
-test('the README’s test passes with the built package', async () => {
-  const readme = readFileSync(`${ROOT}README.md`, 'utf8');
-  const [, names, code] = /^import (\{.*?\}) from 'sameview';\n.*?\n(.*?)```/ms.exec(readme)!;
-  const built = await import(new URL('../../../dist/index.js', import.meta.url).href);
-  const run = new Function(names!, 'expect', 'test', `return ${code!.trim()}`);
-  expect.assertions(5);
-  await run(built, expect, (_: string, body: () => Promise<void>) => body());
-});

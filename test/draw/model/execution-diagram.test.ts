@@ -6,9 +6,9 @@ import { executionDiagram } from '../../../src/draw/model/execution-diagram.js';
 import { defaultZoom, viewportOf } from '../../../src/draw/model/viewport.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
+import { CausalPast } from '../../../src/model/causal-past.js';
 import { causalPast } from '../../../src/model/events/causal.js';
 import { unfold } from '../../../src/model/events/unfold.js';
-import { CausalPast } from '../../../src/similarity/link/causal-past.js';
 import { compare } from '../../../src/similarity/link/comparison.js';
 import { linkMarks } from '../../../src/similarity/link/link-marks.js';
 import { linkReason } from '../../../src/similarity/link/link-reason.js';
@@ -44,7 +44,7 @@ function drawn(
     model,
     shown,
     marks: linkMarks(linkReason(comparison), model.n),
-    past: new CausalPast(model, shown, process),
+    past: new CausalPast(shown.delivery, process),
     viewport: viewportOf(comparison, defaultZoom(model)),
   });
 }
@@ -82,7 +82,7 @@ describe('the diagram of an execution on the page', () => {
       const process = p % model.n;
       const run = unfold(one, model.rounds);
       const past = causalPast(run, process);
-      const lit = new CausalPast(model, compare(model, one, one).first, process);
+      const lit = new CausalPast(compare(model, one, one).first.delivery, process);
       for (let q = 0; q < model.n; q++)
         for (let round = 1; round <= model.rounds; round++) {
           const index = run.events[q]!.findIndex(

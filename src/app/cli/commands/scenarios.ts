@@ -8,7 +8,8 @@ import type { Context } from '../../../commands/framework/host/context.js';
 import type { Stream } from '../../../commands/framework/host/host.js';
 import { withCompletions } from '../../../commands/options/completions.js';
 import { numberBetween } from '../../../commands/options/number.js';
-import { type Reporter, reporterOption } from '../../../commands/reporters/report.js';
+import { reporterOption } from '../../../commands/options/output.js';
+import type { Reporter } from '../../../commands/options/specs/reporter.js';
 import type { Answer } from '../../../report/answer.js';
 import type { Warning } from '../../../report/warning.js';
 import {

@@ -28,7 +28,11 @@ export function executions(
   setting: Omit<Model, 'failures'> & { readonly failures?: AlgorithmFailures | undefined },
   messages?: readonly string[],
 ): Arbitrary<Execution> {
-  const model = { ...setting, ...failureFields(failuresName(setting)) } as AlgorithmModel;
+  const model = {
+    ...setting,
+    rounds: setting.rounds ?? setting.f,
+    ...failureFields(failuresName(setting)),
+  } as AlgorithmModel;
   const { n, rounds, values = 2 } = model;
   const { allowed, lossOf, mostFailing } = failuresOf(model);
   const fc = loadFastCheck();

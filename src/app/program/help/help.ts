@@ -1,7 +1,8 @@
 import type { EventEmitter } from 'node:events';
 import { type CommandUnknownOpts, Help, type HelpConfiguration } from '@commander-js/extra-typings';
 import { examplesSection } from '../../../commands/framework/declare/examples.js';
-import { GROUPS, traitsOf } from '../../../commands/framework/declare/option.js';
+import { traitsOf } from '../../../commands/framework/declare/option.js';
+import { GROUPS } from '../../../commands/framework/declare/option-traits.js';
 
 /** Opens the main help, and is printed when no command is given. */
 export const GET_STARTED = `Get started:

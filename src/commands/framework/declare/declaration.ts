@@ -1,7 +1,7 @@
 import type { Command } from '@commander-js/extra-typings';
 import type { Answer } from '../../../report/answer.js';
 import type { PictureSize } from '../../options/picture.js';
-import type { Reporter } from '../../reporters/report.js';
+import type { Reporter } from '../../options/specs/reporter.js';
 import type { Context } from '../host/context.js';
 import type { GivenPath } from './option.js';
 import type { ResultOf } from './result.js';

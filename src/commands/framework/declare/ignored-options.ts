@@ -5,12 +5,10 @@
 
 import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { list } from '../../../support/text/list.js';
-import { type OptionUse, traitsOf } from './option.js';
+import { LAID_OUT } from './diagram-formats.js';
+import { traitsOf } from './option.js';
 import { inapplicableOptionNotes } from './option-rules.js';
-
-export const IMAGES = ['svg', 'png', 'pdf'];
-export const LATEX = ['tikz', 'beamer'];
-export const LAID_OUT = ['text', 'ascii', ...IMAGES, ...LATEX];
+import type { OptionUse } from './option-traits.js';
 
 const DIAGRAM_FORMATS = [...LAID_OUT, 'mermaid'];
 

@@ -1,59 +1,6 @@
 import { Argument, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import type { Answer } from '../../../report/answer.js';
-import type { CommandSubject } from './subjects.js';
-
-/** The headings of a command's help, in order. */
-export const GROUPS = {
-  model: 'Model options:',
-  problem: 'Problem options:',
-  byzantine: 'Byzantine options:',
-  cluster: 'Cluster options:',
-  chain: 'Chain options:',
-  requirements: 'Requirements:',
-  exercise: 'Exercise options:',
-  class: 'Class options:',
-  page: 'Page options:',
-  algorithm: 'Algorithm options:',
-  recovery: 'Recovery options:',
-  search: 'Search options:',
-  simulation: 'Simulation options:',
-  debugging: 'Debugging options:',
-  long: 'Long chains:',
-  log: 'Log options:',
-  input: 'Input options:',
-  diagram: 'Diagram options:',
-  output: 'Output options:',
-  other: 'Other options:',
-} as const;
-
-/** A file or folder that is read or written, or a module or shell command that is run. */
-export type PathKind = 'input' | 'output' | 'code';
-
-/** What help, usage errors and scenarios need to know about an option. */
-export interface OptionTraits {
-  readonly group: keyof typeof GROUPS;
-  /** Whether `-h` lists it: in every command that has it, or in the named ones. */
-  readonly common?: true | readonly string[];
-  readonly path?: PathKind;
-  /** The subjects for which giving it is an error. */
-  readonly notFor?: readonly CommandSubject[];
-  /** The subjects for which it only causes a note, because a release ignored it there. */
-  readonly ignoredFor?: readonly CommandSubject[];
-  /** Giving it without one of these options is an error. */
-  readonly requires?: readonly string[];
-  /** For a diagram option, the formats in which it has an effect, unless that is all of them. */
-  readonly formats?: readonly string[];
-  /** Completes the note "… has no effect", or returns undefined if it has had one. */
-  readonly whyIgnored?: (use: OptionUse) => string | undefined;
-}
-
-/** A command that has run, with its main answer. */
-export interface OptionUse {
-  readonly command: string;
-  readonly options: Readonly<Record<string, unknown>>;
-  readonly answer: Answer;
-  readonly form: { readonly format?: string | undefined; readonly reporter?: string | undefined };
-}
+import type { OptionSpec } from './option-spec.js';
+import type { OptionTraits, PathKind } from './option-traits.js';
 
 const TRAITS = new WeakMap<object, Partial<OptionTraits>>();
 
@@ -64,6 +11,27 @@ export function option<Flags extends string>(
   traits: OptionTraits,
 ): Option<Flags> {
   return withTraits(new Option(flags, description), traits);
+}
+
+/** Commander's form of a specification, for a command that adds its options one by one. */
+export function optionFrom<Flags extends string, Value = undefined, Default = undefined>(
+  spec: OptionSpec & {
+    readonly flags: Flags;
+    readonly parse?: (text: string) => Value;
+    readonly default?: Default;
+  },
+): Option<Flags, undefined, Default, Value> {
+  const { flags, description, parse, choices, conflicts = [], field } = spec;
+  const declared = option(flags, description, spec).conflicts([...conflicts]);
+  if (choices) declared.choices(choices);
+  if (parse) declared.argParser((text) => parse(text));
+  if (field) declared.attributeName = () => field;
+  return declared.default(spec.default, spec.defaultDescription) as Option<
+    Flags,
+    undefined,
+    Default,
+    Value
+  >;
 }
 
 /** Declares an argument that may be a path. */

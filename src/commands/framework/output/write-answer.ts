@@ -1,20 +1,19 @@
-import { SlidesTooLarge } from '../../../draw/layout/slides-too-large.js';
 import type { Answer, Content, Pieces, Screen } from '../../../report/answer.js';
 import { answerData } from '../../../report/answer.js';
 import { colourText } from '../../../report/figure-content/colour-text.js';
-import type { Drawable, PictureFormat } from '../../../report/figure-content/render.js';
+import type { PictureFormat } from '../../../report/figure-content/formats.js';
+import type { Drawable } from '../../../report/figure-content/render.js';
 import { PLAIN } from '../../../report/style.js';
 import { byteSize } from '../../../support/text/count.js';
 import { jsonDocument } from '../../../support/text/json.js';
 import type { AsyncWork } from '../../../support/work.js';
-import type { Reporter } from '../../reporters/report.js';
+import type { Reporter } from '../../options/specs/reporter.js';
 import { usageError } from '../command-error.js';
 import type { CommandAnswer, OutputForm } from '../declare/declaration.js';
 import { type Sink, unwritable } from '../host/files.js';
 import { type CommandHost, needsShell, type Stream } from '../host/host.js';
 import { perform } from '../host/perform.js';
 import { Sources } from '../input/sources.js';
-import { tooLarge } from './drawable.js';
 
 /** The one place that writes answers: text, reports, documents and diagrams. */
 export async function writeAnswer(
@@ -161,17 +160,13 @@ async function renderDrawable(
   screen: Screen,
   stderr: Stream,
 ): Promise<string> {
-  const { render } = await import('../../../report/figure-content/render.js');
+  const { renderedFigure } = await import('./rendered-figure.js');
   const format = form.format as PictureFormat;
   const width = form.width ?? (format === 'text' || format === 'ascii' ? screen.width : undefined);
-  try {
-    const notes: string[] = [];
-    const text = render(picture, { ...form, format, width, note: (it) => notes.push(it) });
-    for (const it of notes) await stderr.write(await wrapped(`note: ${it}\n`, stderr.screen, []));
-    return format === 'text' ? colourText(text, screen.style) : text;
-  } catch (error) {
-    throw error instanceof SlidesTooLarge ? tooLarge(error.message, error.hint) : error;
-  }
+  const notes: string[] = [];
+  const text = renderedFigure(picture, { ...form, format, width, note: (it) => notes.push(it) });
+  for (const it of notes) await stderr.write(await wrapped(`note: ${it}\n`, stderr.screen, []));
+  return format === 'text' ? colourText(text, screen.style) : text;
 }
 
 function writeContent(host: CommandHost, sink: Sink, content: Content | Uint8Array): Promise<void> {

@@ -8,18 +8,26 @@ import type {
   Statement,
   Sum,
 } from '../../../kernel/proof/proof.js';
+import { withRounds } from '../../../model/variant.js';
 import { firstLine } from '../../../support/input/format.js';
 
 /** Serialises a proof as JSON. */
 export function writeProofJson(proof: Proof<string>, model?: Model): string {
   const { lemmas, theorem } = proof;
-  const value = { format: 'sameview/proof', version: 1, model, lemmas, theorem };
+  const value = {
+    format: 'sameview/proof',
+    version: 1,
+    model: model && withRounds(model),
+    lemmas,
+    theorem,
+  };
   return `${JSON.stringify(value, (_, part) => (isSum(part) ? sum(part) : part), 2)}\n`;
 }
 
 /** Serialises a proof as text. The model line is omitted if no model is given. */
 export function writeProof(proof: Proof<string>, model?: Model): string {
-  const header = model === undefined ? '' : `n=${model.n} f=${model.f} rounds=${model.rounds}\n`;
+  const header =
+    model === undefined ? '' : `n=${model.n} f=${model.f} rounds=${withRounds(model).rounds}\n`;
   const parts = [...proof.lemmas.map(lemma), ['theorem:', ...block(proof.theorem)]];
   const texts = parts.map((lines) => `${lines.join('\n')}\n`);
   return `${firstLine('proof')}\n${header}\n${texts.join('\n')}`;

@@ -3,8 +3,8 @@ import { type DecisionMarks, executionDiagram } from '../../../draw/model/execut
 import { namedCell } from '../../../draw/model/picture.js';
 import type { TableCell } from '../../../draw/table/chain-table.js';
 import type { Model } from '../../../kernel/index.js';
+import { CausalPast } from '../../../model/causal-past.js';
 import { changesBetween } from '../../../similarity/chain/changes-between.js';
-import { CausalPast } from '../../../similarity/link/causal-past.js';
 import { type Comparison, compare } from '../../../similarity/link/comparison.js';
 import { earlyDecision } from '../../../similarity/link/deadline-witness.js';
 import { executionTitle } from '../../../similarity/link/execution-summary.js';
@@ -105,7 +105,7 @@ export class CellBuilder {
       past:
         options.highlight === undefined
           ? undefined
-          : new CausalPast(model, shown, options.highlight),
+          : new CausalPast(shown.delivery, options.highlight),
       decisions: this.#earlyDecisions(i),
       isDrawn: (from, round) => !isSparse || this.senders[i]!.has({ from, round }),
     });

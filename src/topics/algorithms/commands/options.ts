@@ -1,6 +1,7 @@
-import { type Command, InvalidArgumentError, type OptionValues } from '@commander-js/extra-typings';
+import type { Command, OptionValues } from '@commander-js/extra-typings';
 import { usageError } from '../../../commands/framework/command-error.js';
 import { option, pathArgument } from '../../../commands/framework/declare/option.js';
+import { InvalidValue } from '../../../commands/framework/declare/option-spec.js';
 import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import type { QuestionOptions } from '../../../commands/model/question.js';
 import { withCompletions } from '../../../commands/options/completions.js';
@@ -234,7 +235,7 @@ export function coinOption(otherwise: string) {
     { group: 'algorithm', notFor: ['proofPage'] },
   ).argParser((text) => {
     if (/^\d*\.?\d+(e-\d+)?$/.test(text) && Number(text) < 1) return Number(text);
-    throw new InvalidArgumentError('It must be at least 0 and less than 1, such as 0.25.');
+    throw new InvalidValue('It must be at least 0 and less than 1, such as 0.25.');
   });
 }
 

@@ -16,9 +16,9 @@ import {
 } from '../../../commands/options/model.js';
 import { decisionNamesOption, firstOption } from '../../../commands/options/naming.js';
 import { parseWholeNumber } from '../../../commands/options/number.js';
+import { reporterOption } from '../../../commands/options/output.js';
 import { withOptionalPicture } from '../../../commands/options/picture.js';
 import { randomSeed, seedOption } from '../../../commands/options/random.js';
-import { reporterOption } from '../../../commands/reporters/report.js';
 import { svg } from '../../../draw/render/svg.js';
 import { provableRounds } from '../../../similarity/generate/provable.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';

@@ -22,11 +22,11 @@ import {
 } from '../../../commands/options/model.js';
 import { decisionNamesOption, firstOption } from '../../../commands/options/naming.js';
 import { numberBetween } from '../../../commands/options/number.js';
+import { reporterOption } from '../../../commands/options/output.js';
 import { withOptionalPicture } from '../../../commands/options/picture.js';
 import { randomSeed, seedOption } from '../../../commands/options/random.js';
-import { reporterOption } from '../../../commands/reporters/report.js';
 import type { Execution } from '../../../kernel/model/execution.js';
-import { PICTURE_FORMATS } from '../../../report/figure-content/render.js';
+import { PICTURE_FORMATS } from '../../../report/figure-content/formats.js';
 import { diagnose } from '../algorithm/diagnose.js';
 import type { Replayed, ReplaySetting } from '../analyses/replay.js';
 import { replayIsolated } from '../isolation/isolate.js';

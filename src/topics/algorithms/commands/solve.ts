@@ -27,7 +27,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import { isByzantine } from '../../../model/failures/adversary.js';
 import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { statedProblem } from '../../../model/problem/question.js';
-import { PICTURE_FORMATS } from '../../../report/figure-content/render.js';
+import { PICTURE_FORMATS } from '../../../report/figure-content/formats.js';
 import { DEFAULT_SEARCH_LIMIT } from '../../../similarity/problem-search/search.js';
 import { evidenceAsAsked } from '../analyses/solve/as-asked.js';
 import { Budget } from '../analyses/solve/budget.js';

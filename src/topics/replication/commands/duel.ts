@@ -4,11 +4,12 @@ import { type HelpExample, withExamples } from '../../../commands/framework/decl
 import { option } from '../../../commands/framework/declare/option.js';
 import { NO_RESULT } from '../../../commands/framework/declare/result.js';
 import { perform } from '../../../commands/framework/host/perform.js';
-import { type NamingOptions, namingOf } from '../../../commands/options/naming.js';
+import { type NamingOptions, namingOf } from '../../../commands/options/figure-names.js';
 import { numberBetween } from '../../../commands/options/number.js';
 import { withPicture } from '../../../commands/options/picture.js';
 import type { Answer } from '../../../report/answer.js';
-import { type Drawable, FIGURE_FORMATS } from '../../../report/figure-content/render.js';
+import { FIGURE_FORMATS } from '../../../report/figure-content/formats.js';
+import type { Drawable } from '../../../report/figure-content/render.js';
 import type { Names } from '../../../support/text/names.js';
 import { duelRun, duelText } from '../report/duel.js';
 import type { MessagesChoice } from '../report/picture.js';

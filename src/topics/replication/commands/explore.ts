@@ -3,12 +3,12 @@ import type { Declare } from '../../../commands/framework/declare/declaration.js
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import { perform } from '../../../commands/framework/host/perform.js';
-import { type NamingOptions, namingOf } from '../../../commands/options/naming.js';
-import { formatOf } from '../../../commands/options/output.js';
+import { type NamingOptions, namingOf } from '../../../commands/options/figure-names.js';
+import { reporterOption } from '../../../commands/options/output.js';
 import { withPicture } from '../../../commands/options/picture.js';
-import { reporterOption } from '../../../commands/reporters/report.js';
+import { formatOf } from '../../../commands/options/specs/output.js';
 import type { Answer } from '../../../report/answer.js';
-import { FIGURE_FORMATS } from '../../../report/figure-content/render.js';
+import { FIGURE_FORMATS } from '../../../report/figure-content/formats.js';
 import { jsonDocument } from '../../../support/text/json.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { startOf } from '../protocol/instance.js';

@@ -2,8 +2,7 @@ import type { Declare } from '../../../commands/framework/declare/declaration.js
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import { perform } from '../../../commands/framework/host/perform.js';
-import { formatOption, outputOption } from '../../../commands/options/output.js';
-import { reporterOption } from '../../../commands/reporters/report.js';
+import { formatOption, outputOption, reporterOption } from '../../../commands/options/output.js';
 import { livenessText } from '../report/exploration.js';
 import { livenessFinding } from '../report/findings.js';
 import { stableLeader } from '../search/stable-leader.js';

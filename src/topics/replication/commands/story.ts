@@ -4,12 +4,12 @@ import { type HelpExample, withExamples } from '../../../commands/framework/decl
 import { option, pathArgument } from '../../../commands/framework/declare/option.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import { type InputFile, openFor, sourceName } from '../../../commands/framework/input/input.js';
-import { namingOf } from '../../../commands/options/naming.js';
-import { formatOf } from '../../../commands/options/output.js';
+import { namingOf } from '../../../commands/options/figure-names.js';
+import { reporterOption } from '../../../commands/options/output.js';
 import { withPicture } from '../../../commands/options/picture.js';
-import { reporterOption } from '../../../commands/reporters/report.js';
+import { formatOf } from '../../../commands/options/specs/output.js';
 import type { Answer } from '../../../report/answer.js';
-import { FIGURE_FORMATS } from '../../../report/figure-content/render.js';
+import { FIGURE_FORMATS } from '../../../report/figure-content/formats.js';
 import { count, groupedCount } from '../../../support/text/count.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { lastSlot } from '../protocol/server.js';

@@ -1,8 +1,8 @@
-import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { CommandError } from '../../../commands/framework/command-error.js';
 import type { Declare, OutputForm } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
 import { option, pathArgument } from '../../../commands/framework/declare/option.js';
+import { InvalidValue } from '../../../commands/framework/declare/option-spec.js';
 import {
   DIAGNOSTICS,
   type ResultOf,
@@ -13,12 +13,12 @@ import type { Context } from '../../../commands/framework/host/context.js';
 import { type InputFile, openFile } from '../../../commands/framework/input/input.js';
 import { assertNoOutputAmong, JoinedLogs } from '../../../commands/framework/input/joined-input.js';
 import { otherCommand } from '../../../commands/framework/input/other-command.js';
-import { namingOf } from '../../../commands/options/naming.js';
+import { namingOf } from '../../../commands/options/figure-names.js';
+import { reporterOption } from '../../../commands/options/output.js';
 import { withPicture } from '../../../commands/options/picture.js';
-import { reporterOption } from '../../../commands/reporters/report.js';
 import type { Answer } from '../../../report/answer.js';
 import { withWarnings } from '../../../report/answer.js';
-import { FIGURE_FORMATS } from '../../../report/figure-content/render.js';
+import { FIGURE_FORMATS } from '../../../report/figure-content/formats.js';
 import { toInvalid } from '../../../support/input/diagnostic.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import type { MessagesChoice } from '../report/picture.js';
@@ -159,10 +159,10 @@ function collectParser(source: string, before: readonly string[] = []): readonly
   try {
     new RegExp(source);
   } catch (error) {
-    throw new InvalidArgumentError(`${(error as SyntaxError).message}.`);
+    throw new InvalidValue(`${(error as SyntaxError).message}.`);
   }
   if (/\(\?<[^=!]/.test(source)) return [...before, source];
-  throw new InvalidArgumentError('Use named groups, such as (?<server>…) and (?<event>…).');
+  throw new InvalidValue('Use named groups, such as (?<server>…) and (?<event>…).');
 }
 
 /** Maximum number of slides. Only the most recent changes are shown. */

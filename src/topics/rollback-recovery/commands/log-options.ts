@@ -1,10 +1,6 @@
-import {
-  type Command,
-  InvalidArgumentError,
-  type Option,
-  type OptionValues,
-} from '@commander-js/extra-typings';
+import type { Command, Option, OptionValues } from '@commander-js/extra-typings';
 import { option } from '../../../commands/framework/declare/option.js';
+import { InvalidValue } from '../../../commands/framework/declare/option-spec.js';
 import { ONLY_FOR_FILES } from '../../../commands/framework/declare/subjects.js';
 import type { LogOptions } from '../format/log/read-log.js';
 
@@ -13,7 +9,7 @@ function regularExpression(text: string): RegExp {
   try {
     return new RegExp(text);
   } catch (error) {
-    throw new InvalidArgumentError(error instanceof Error ? `${error.message}.` : String(error));
+    throw new InvalidValue(error instanceof Error ? `${error.message}.` : String(error));
   }
 }
 
@@ -21,7 +17,7 @@ function regularExpression(text: string): RegExp {
 function eventExpression(text: string): RegExp {
   const missing = ['event', 'host', 'clock'].filter((group) => !text.includes(`(?<${group}>`));
   if (missing.length > 0)
-    throw new InvalidArgumentError(
+    throw new InvalidValue(
       `It must contain the group ${missing.map((group) => `(?<${group}>…)`).join(' and ')}.`,
     );
   return regularExpression(text);

@@ -1,16 +1,17 @@
-import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { usageError } from '../../../commands/framework/command-error.js';
 import type { Declare } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
 import { option } from '../../../commands/framework/declare/option.js';
+import { InvalidValue } from '../../../commands/framework/declare/option-spec.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { perform } from '../../../commands/framework/host/perform.js';
 import { withCompletions } from '../../../commands/options/completions.js';
 import { itemsOf } from '../../../commands/options/list.js';
 import { numberBetween, parseWholeNumber } from '../../../commands/options/number.js';
-import { formatOf, formatOption, outputOption } from '../../../commands/options/output.js';
+import { formatOption, outputOption } from '../../../commands/options/output.js';
 import { themeOption } from '../../../commands/options/picture.js';
+import { formatOf } from '../../../commands/options/specs/output.js';
 import { type SvgOptions, svg } from '../../../draw/render/svg.js';
 import type { Answer } from '../../../report/answer.js';
 import { type ComparisonOptions, compare } from '../compare.js';
@@ -108,7 +109,7 @@ function policyOption() {
 function parsePolicies(listed: string): PolicyName[] {
   return itemsOf(listed).map((name) => {
     const policy = ALL_POLICIES.find((it) => it === name);
-    if (policy === undefined) throw new InvalidArgumentError(`Unknown policy ${name}.`);
+    if (policy === undefined) throw new InvalidValue(`Unknown policy ${name}.`);
     return policy;
   });
 }

@@ -1,7 +1,8 @@
-import { InvalidArgumentError, type Option } from '@commander-js/extra-typings';
+import type { Option } from '@commander-js/extra-typings';
 import { chainFor } from '../../../commands/chain/strategy-chain.js';
 import { usageError } from '../../../commands/framework/command-error.js';
 import { option } from '../../../commands/framework/declare/option.js';
+import { InvalidValue } from '../../../commands/framework/declare/option-spec.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { perform } from '../../../commands/framework/host/perform.js';
 import { type ModelOptions, modelOf } from '../../../commands/model/model-of.js';
@@ -104,7 +105,7 @@ function exerciseNames(listed: string): readonly ExerciseName[] {
   return itemsOf(listed).flatMap((name) => {
     const found = Object.keys(EXERCISES).filter((it) => it === name) as ExerciseName[];
     const all = Object.hasOwn(SUBJECTS, name) ? SUBJECTS[name]! : found;
-    if (all.length === 0) throw new InvalidArgumentError(`Unknown exercise ${name}.`);
+    if (all.length === 0) throw new InvalidValue(`Unknown exercise ${name}.`);
     return all;
   });
 }
@@ -112,7 +113,7 @@ function exerciseNames(listed: string): readonly ExerciseName[] {
 function pointsOf(listed: string): readonly number[] {
   const all = itemsOf(listed);
   if (all.every((it) => /^\d{1,4}(?:\.\d\d?)?$/.test(it))) return all.map(Number);
-  throw new InvalidArgumentError('Expected numbers below 10000, such as 3,2,2.5.');
+  throw new InvalidValue('Expected numbers below 10000, such as 3,2,2.5.');
 }
 
 /** Maximum number of exercises across all worksheets of a class. */

@@ -6,17 +6,17 @@ import { option, withTraits } from '../../../commands/framework/declare/option.j
 import { OWN_FACTS } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { modelOf } from '../../../commands/model/model-of.js';
+import { type NamingOptions, namingOf } from '../../../commands/options/figure-names.js';
 import { faultyOption, processesOption, roundsOption } from '../../../commands/options/model.js';
 import {
   firstOption,
   firstProcessOption,
-  type NamingOptions,
-  namingOf,
   processNamesOption,
   valueNamesOption,
 } from '../../../commands/options/naming.js';
-import { formatOf, formatOption, outputOption } from '../../../commands/options/output.js';
+import { formatOption, outputOption } from '../../../commands/options/output.js';
 import { randomSeed, seedOption } from '../../../commands/options/random.js';
+import { formatOf } from '../../../commands/options/specs/output.js';
 import { strategyOption } from '../../../commands/options/strategy.js';
 import type { Facts } from '../../../report/answer.js';
 import { groupBy } from '../../../support/collections/groups.js';

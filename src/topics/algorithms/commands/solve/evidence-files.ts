@@ -4,12 +4,9 @@ import { usageError } from '../../../../commands/framework/command-error.js';
 import type { Reply } from '../../../../commands/framework/declare/declaration.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { type FigureNameOptions, figureNames } from '../../../../commands/options/figure-names.js';
-import { formatOf } from '../../../../commands/options/output.js';
-import {
-  type ExecutionStyle,
-  highlightedProcess,
-  type PictureSize,
-} from '../../../../commands/options/picture.js';
+import { highlightedProcess } from '../../../../commands/options/highlight.js';
+import type { ExecutionStyle, PictureSize } from '../../../../commands/options/picture.js';
+import { formatOf } from '../../../../commands/options/specs/output.js';
 import { proofAsJson } from '../../../../commands/proof/proof-json.js';
 import { namesFor } from '../../../../model/problem/describe.js';
 import { namedWindows } from '../../../../proof/byzantine/construction.js';
@@ -17,7 +14,8 @@ import { formatWindows } from '../../../../proof/byzantine/format.js';
 import type { Answer, Content } from '../../../../report/answer.js';
 import { chainFigure } from '../../../../report/figure-content/chain-figure.js';
 import { lemmasOf, MAX_STRIP_LINKS } from '../../../../report/figure-content/chain-picture.js';
-import type { Drawable, PictureFormat } from '../../../../report/figure-content/render.js';
+import type { PictureFormat } from '../../../../report/figure-content/formats.js';
+import type { Drawable } from '../../../../report/figure-content/render.js';
 import { length } from '../../../../similarity/chain/derivation.js';
 import { excerpt } from '../../../../similarity/chain/excerpt.js';
 import { inNames } from '../../../../similarity/chain/name.js';

@@ -15,7 +15,7 @@ import { binomial } from '../../../../../support/collections/binomial.js';
 
 /** Lazily yields all canonical executions of a model, fewest crashes first. */
 export function* canonicalExecutions(model: Model): Generator<Execution> {
-  const { n, f, rounds, values = 2 } = model;
+  const { n, f, rounds = f, values = 2 } = model;
   const all = Array.from({ length: n }, (_, p) => p);
   for (let crashes = 0; crashes <= f; crashes++) {
     for (const pattern of patterns(all, 1, rounds, crashes)) {
@@ -25,7 +25,7 @@ export function* canonicalExecutions(model: Model): Generator<Execution> {
 }
 
 /** The number of canonical executions. */
-export function countCanonical({ n, f, rounds, values = 2 }: Model): bigint {
+export function countCanonical({ n, f, rounds = f, values = 2 }: Model): bigint {
   let count = 0n;
   for (let crashes = 0; crashes <= f; crashes++)
     count += countPatterns(n, 1, rounds, crashes, new Map());

@@ -1,0 +1,38 @@
+import type { Context } from '../../commands/framework/host/context.js';
+import { MemoryFiles } from '../../commands/framework/host/memory-files.js';
+import { performOnStream } from '../../commands/framework/host/perform.js';
+import type { Chunks } from '../../support/input/input.js';
+import { Reading, type ReadingNote } from '../../support/input/reading.js';
+
+interface MemoryContext extends Context {
+  /** The corrections and guesses that were made while reading. */
+  readonly notes: () => readonly ReadingNote[];
+}
+
+const ignore = async (): Promise<void> => undefined;
+
+/** What a command sees of a program: one text, and neither files nor a terminal. */
+export function memoryContext(text: Chunks, settings: object): MemoryContext {
+  const isStrict = 'strict' in settings && Boolean(settings.strict);
+  const readings: (readonly [source: string, reading: Reading])[] = [];
+  const context: MemoryContext = {
+    files: new MemoryFiles([]),
+    signal: new AbortController().signal,
+    // A long check pauses now and then, so that a page or a server stays responsive.
+    progress: () => ({ at: () => new Promise((resume) => setTimeout(resume)), end: ignore }),
+    holdInterrupts: () => ignore,
+    pageAssets: () => Promise.reject(new Error('the library writes no pages')),
+    argv: [],
+    stdin: () => performOnStream(context, text),
+    stdinIsTerminal: false,
+    reading(source) {
+      const reading = new Reading(isStrict);
+      readings.push([source, reading]);
+      return reading;
+    },
+    addSource: ignore,
+    note: ignore,
+    notes: () => readings.flatMap(([source, { notes }]) => notes.map((it) => ({ source, ...it }))),
+  };
+  return context;
+}

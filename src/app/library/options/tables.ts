@@ -1,0 +1,80 @@
+import { CHECK_OPTIONS } from '../../../commands/check/option-table.js';
+import { DRAW_OPTIONS } from '../../../commands/draw/option-table.js';
+import type { DrawOptions } from '../../../commands/draw/options.js';
+import type {
+  OptionSpec,
+  OptionTable,
+  ParsedOptions,
+} from '../../../commands/framework/declare/option-spec.js';
+import {
+  FIRST,
+  failuresAmong,
+  SIZE_OPTIONS,
+  strategies,
+  VALUES,
+} from '../../../commands/options/specs/model.js';
+import { formatsAmong } from '../../../commands/options/specs/output.js';
+import { PROBLEM_OPTIONS } from '../../../commands/options/specs/problem.js';
+import { FAILURES } from '../../../model/failures/failure-kinds.js';
+import type { DrawSettings } from '../draw-settings.js';
+
+export const MODEL_OPTIONS = {
+  ...SIZE_OPTIONS,
+  failures: failuresAmong([...FAILURES, 'clean-crash']),
+  values: VALUES,
+  ...PROBLEM_OPTIONS,
+} as const;
+
+/** The options of `draw` that `DrawSettings` does not document, or that `DrawOptions` lacks. */
+type Forgotten =
+  | Exclude<
+      keyof typeof DRAW_OPTIONS,
+      keyof DrawSettings | 'strategy' | 'output' | 'noCaption' | 'noValues'
+    >
+  | Exclude<
+      keyof ParsedOptions<typeof DRAW_OPTIONS>,
+      keyof DrawOptions | keyof typeof PROBLEM_OPTIONS
+    >;
+
+/** The options of each of the five functions. */
+export const TABLES = {
+  view: { ...MODEL_OPTIONS, first: FIRST },
+  similar: { ...MODEL_OPTIONS, first: FIRST },
+  generate: {
+    ...MODEL_OPTIONS,
+    failures: failuresAmong(FAILURES),
+    first: FIRST,
+    strategy: strategies('shortest'),
+  },
+  check: CHECK_OPTIONS,
+  draw: {
+    ...(DRAW_OPTIONS satisfies Partial<
+      Record<Forgotten, 'Add it to DrawSettings and DrawOptions'>
+    >),
+    format: {
+      ...formatsAmong(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid']),
+      default: 'text',
+    },
+  },
+} as const satisfies Record<string, OptionTable>;
+
+export type FunctionName = keyof typeof TABLES;
+
+/** The options that a function reads itself, because they are not parsed from a word. */
+export const UNPARSED: Readonly<Record<FunctionName, readonly string[]>> = {
+  view: [],
+  similar: ['process'],
+  generate: ['between'],
+  check: ['strict', 'json', 'verbose', 'force'],
+  draw: ['strict', 'force'],
+};
+
+/** `--min-links`. */
+export function longFlag({ flags }: OptionSpec): string {
+  return /--[\w-]+/.exec(flags)![0];
+}
+
+/** These two have always rejected an unknown option, while the others ignore it. */
+export function isStrict(name: FunctionName): boolean {
+  return name === 'check' || name === 'draw';
+}

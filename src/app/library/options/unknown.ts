@@ -1,0 +1,57 @@
+import { usageError } from '../../../commands/framework/command-error.js';
+import type { OptionSpec } from '../../../commands/framework/declare/option-spec.js';
+import { closest, editDistance } from '../../../support/text/closest.js';
+import { quote } from '../../../support/text/json.js';
+import { type NamedValues, nameInTable, ownOptions } from './read.js';
+import { type FunctionName, isStrict, TABLES, UNPARSED } from './tables.js';
+
+const FUNCTIONS = Object.keys(TABLES) as readonly FunctionName[];
+
+const DEFAULTS = { failures: 'crash', values: 2, first: 0, strategy: 'textbook', uniform: false };
+
+/**
+ * A key that none of the five functions has must not silently change the question.
+ * @param model the model that has been used, if it is known
+ * @throws CommandError for a misspelled option whose value is not in effect
+ */
+export function assertKnownOptions(name: FunctionName, settings: object, model?: object): void {
+  const names = [...Object.keys(TABLES[name]), ...UNPARSED[name]];
+  for (const [key, value] of Object.entries({ ...settings })) {
+    if (value === undefined || value === null || isOption(key)) continue;
+    const meant = names.find((it) => isNear(key, it));
+    // `check` and `draw` have always taken `false` for the absence of any flag.
+    const isHarmless = meant
+      ? String(value) === String(inEffect(name, settings, model)[meant] ?? false)
+      : !isStrict(name) || value === false;
+    if (isHarmless) continue;
+    const suggestion = meant ?? closest(key, names);
+    throw usageError(`unknown option ${quote(key)}${suggestion ? `; use ${suggestion}` : ''}`);
+  }
+}
+
+function isOption(key: string): boolean {
+  return FUNCTIONS.some((it) => nameInTable(it, key) || UNPARSED[it].includes(key));
+}
+
+/** Any letter is one edit away from `n`, so a short name must have the same letters. */
+function isNear(key: string, option: string): boolean {
+  const typed = key.toLowerCase();
+  if (typed === 'r') return option === 'rounds';
+  return editDistance(typed, option.toLowerCase()) <= (option.length > 3 ? 1 : 0);
+}
+
+function inEffect(name: FunctionName, settings: object, model: object | undefined): NamedValues {
+  const own = ownOptions(name, settings);
+  const defaults = Object.entries<OptionSpec>(TABLES[name]).map(([key, it]) => [
+    key,
+    it.flags.startsWith('--no-') || it.default,
+  ]);
+  const given = Object.entries(settings).filter(([, value]) => value !== undefined);
+  return {
+    ...Object.fromEntries(defaults),
+    ...DEFAULTS,
+    rounds: own['f'],
+    ...model,
+    ...Object.fromEntries(given),
+  };
+}

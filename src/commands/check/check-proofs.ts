@@ -1,0 +1,145 @@
+import type { CheckedSize } from '../../model/size-range.js';
+import type { CheckAnswer } from '../../report/answer.js';
+import { type Answer, combineAnswers } from '../../report/answer.js';
+import { faultAnswer } from '../../report/chain/check-answer.js';
+import type { CheckReport } from '../../report/chain/check-report.js';
+import { shellWord } from '../../support/text/shell.js';
+import { CommandError, usageError } from '../framework/command-error.js';
+import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
+import { unreadable } from '../framework/host/files.js';
+import type { InputFile } from '../framework/input/input.js';
+import type { OrByzantine } from '../model/model-of.js';
+import { type FoundProof, findProof, proofIn } from '../proof/find-proof.js';
+import { withUnreadInputNote } from '../proof/standard-input.js';
+import { checkChainFile } from './chain-file.js';
+import type { CheckOptions } from './options.js';
+import {
+  noteUncheckedFaults,
+  type RangeOptions,
+  rereadable,
+  sizesOf,
+  withSize,
+} from './size-range.js';
+
+type GivenOptions = Omit<OrByzantine<CheckOptions>, keyof RangeOptions> & RangeOptions;
+
+/** The answer for everything that was checked, with one report for each file and size. */
+interface CheckedProofs extends Answer {
+  readonly reports: readonly CheckReport[];
+}
+
+/**
+ * The command `check`, which the library calls too. Without a path, it checks a generated chain.
+ * @throws CommandError
+ */
+export async function checkProofs(
+  context: Context,
+  paths: readonly string[],
+  given: GivenOptions,
+): Promise<CheckedProofs> {
+  assertShardable(paths, given);
+  const sizes = sizesOf(given);
+  await noteUncheckedFaults(context, given, sizes);
+  const options = {
+    ...given,
+    processes: sizes?.[0]?.n ?? given.processes,
+    faulty: sizes?.[0]?.f ?? given.faulty,
+  } as OrByzantine<CheckOptions>;
+  const answers: Answer[] = [];
+  const reports: CheckReport[] = [];
+  for (const path of paths.length > 0 ? paths : [undefined]) {
+    if (path !== undefined) await prepareForFile(context, options, path);
+    const found = await findProof(context, 'check', path, options);
+    if (path === undefined && found.file) await prepareForFile(context, options);
+    const answer = await (sizes
+      ? checkSizes(context, found.file, sizes, options)
+      : checkFound(context, found, options).then((it) => ({ ...it, reports: [it.data] })));
+    reports.push(...answer.reports);
+    answers.push(found.file ? answer : withUnreadInputNote(answer, context));
+  }
+  return { ...combineAnswers(answers as [Answer, ...Answer[]]), reports };
+}
+
+/** @throws CommandError if --shard or --result does not fit the rest of the command line */
+function assertShardable(paths: readonly string[], options: GivenOptions): void {
+  if ((options.shard ?? options.result) === undefined) return;
+  if (sizesOf(options))
+    throw usageError('--shard and --result accept only one number of processes and failures');
+  if (options.result === '-')
+    throw usageError(
+      '--result needs a file, not standard output',
+      'name the file after the shard, as in --result out/3.json',
+    );
+  assertApplicable(options, 'shard');
+  if (paths.length > 1) throw usageError('--shard and --result accept only one input file');
+}
+
+async function prepareForFile(
+  { files, shell }: Context,
+  options: GivenOptions,
+  path = '-',
+): Promise<void> {
+  assertApplicable(options, 'file');
+  if (path !== '-' && (await files.status(path).catch(() => undefined))?.kind === 'folder') {
+    const replay = `sameview scenarios ${shellWord(path, shell)}`;
+    const hint = `name the files in it, or if it holds scenarios, run: ${replay}`;
+    throw new CommandError({ ...unreadable(path, 'it is a folder').diagnostic, hint });
+  }
+  if (options.result === undefined) return;
+  await files.assertWritable(options.result);
+  // Opening it now reveals whether another command writes to it during this check.
+  await files.resultFile(options.result);
+}
+
+async function checkSizes(
+  context: Context,
+  opened: InputFile | undefined,
+  sizes: readonly CheckedSize[],
+  options: OrByzantine<CheckOptions>,
+): Promise<CheckedProofs> {
+  const reopen = opened && (await rereadable(opened));
+  const answers: CheckAnswer[] = [];
+  const noted = new Set<unknown>();
+  const note: Context['note'] = async (text) => {
+    if (!noted.has(text)) await context.note(text);
+    noted.add(text);
+  };
+  for (const size of sizes) {
+    const file = await reopen?.();
+    const sized = withSize(options, size, proofIn(file, 'check', options));
+    answers.push(await checkFound({ ...context, note }, proofIn(file, 'check', sized), sized));
+  }
+  const { sizesAnswer } = await import('../../report/chain/sizes-answer.js');
+  return { ...sizesAnswer(answers, sizes, options), reports: answers.map((it) => it.data) };
+}
+
+/** Each kind of proof has its own checker, which is loaded only if it is needed. */
+async function checkFound(
+  context: Context,
+  found: FoundProof<OrByzantine<CheckOptions>>,
+  given: OrByzantine<CheckOptions>,
+): Promise<CheckAnswer> {
+  switch (found.kind) {
+    case 'chain':
+      return checkChainFile(found.file, found.options, context);
+    case 'lemmas':
+      return (await import('./proof-file.js')).check(found.file, found.options, context);
+    case 'simplices':
+      return (await import('./simplices-file.js')).check(found.file, found.options, context);
+    case 'windows':
+      return (await import('../byzantine.js')).check(found.file, given);
+    case 'generated':
+      return (await import('./generated-chain.js')).checkGeneratedChain(context, found.options);
+    case 'other': {
+      const { file, diagnostic } = found;
+      const expected = 'a chain, a proof, simplices or windows';
+      return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
+    }
+    case 'none':
+      throw usageError(
+        'nothing to check: pass a file, or -n and -f',
+        'try "sameview check FILE", or "sameview check -n 3 -f 1" for a generated chain',
+      );
+  }
+}

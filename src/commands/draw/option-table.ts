@@ -1,0 +1,109 @@
+import { PICTURE_FORMATS } from '../../report/figure-content/formats.js';
+import type { OptionTable } from '../framework/declare/option-spec.js';
+import { parseBigInt } from '../options/number.js';
+import { DIAGRAM_OPTIONS, STYLE_OPTIONS } from '../options/specs/diagram.js';
+import {
+  FIRST,
+  failuresOrByzantine,
+  SIZE_OPTIONS,
+  strategies,
+  VALUES,
+} from '../options/specs/model.js';
+import { formatsAmong, OUTPUT } from '../options/specs/output.js';
+import { PROBLEM_OPTIONS } from '../options/specs/problem.js';
+import { parsePlace } from './options.js';
+
+/** The options of `draw`, for the command line and the library. */
+export const DRAW_OPTIONS = {
+  ...SIZE_OPTIONS,
+  failures: failuresOrByzantine('clean-crash'),
+  values: { ...VALUES, field: 'valueCount' },
+  strategy: strategies('shortest'),
+  first: { ...FIRST, notFor: [] },
+  at: {
+    flags: '--at <execution>',
+    description: 'draw only this execution: its index (counted from 0) or its name',
+    group: 'chain',
+    notFor: ['executions', 'windows'],
+    parse: (text: string) => parsePlace(text) ?? parseBigInt(text),
+    conflicts: ['link', 'strip'],
+  },
+  link: {
+    flags: '--link <index>',
+    description: 'draw only this link (counted from 1)',
+    group: 'chain',
+    notFor: ['executions', 'windows'],
+    parse: parseBigInt,
+    conflicts: ['strip'],
+  },
+  strip: {
+    flags: '--strip <from..to>',
+    description: 'draw only this range, such as 0..7 or alpha^1..alpha^2',
+    group: 'chain',
+    common: true,
+    notFor: ['executions', 'windows'],
+  },
+  levels: {
+    flags: '--levels',
+    description:
+      'draw a row for each statement, or each level of the recursion (--link picks the path)',
+    group: 'chain',
+    common: true,
+    notFor: ['executions', 'windows'],
+    conflicts: ['at', 'strip', 'ends', 'animate'],
+  },
+  outline: {
+    flags: '--outline',
+    description: 'draw the lemmas of a chain with their numbers of links',
+    group: 'chain',
+    notFor: ['executions', 'windows'],
+    conflicts: ['at', 'link', 'strip', 'levels', 'ends', 'animate'],
+  },
+  ends: {
+    flags: '--ends',
+    description: 'draw only the first and last executions, joined by ≈',
+    group: 'chain',
+    conflicts: ['at', 'link'],
+  },
+  animate: {
+    flags: '--animate',
+    description: 'write an animated SVG that shows a chain link by link',
+    group: 'chain',
+    conflicts: ['at', 'link', 'ends', 'blank'],
+  },
+  ...PROBLEM_OPTIONS,
+  ...STYLE_OPTIONS,
+  format: formatsAmong(PICTURE_FORMATS),
+  ...DIAGRAM_OPTIONS,
+  output: OUTPUT,
+  decisions: {
+    flags: '--no-decisions',
+    description: 'omit the forced decisions below a chain',
+    group: 'diagram',
+  },
+  noValues: {
+    flags: '--no-values',
+    description: 'omit the inputs',
+    group: 'diagram',
+    field: 'values',
+  },
+  blank: {
+    flags: '--blank',
+    description: 'draw only the process lines, for filling in by hand',
+    group: 'diagram',
+    notFor: ['windows'],
+  },
+  blankExecutions: {
+    flags: '--blank-executions <list>',
+    description:
+      'leave these executions empty: names, indices counted from 0, or ranges such as 2..4',
+    group: 'diagram',
+    conflicts: ['at', 'link', 'ends', 'animate'],
+  },
+  blankWitnesses: {
+    flags: '--blank-witnesses',
+    description: 'leave a gap for each witness, or for the sign of a pair',
+    group: 'diagram',
+    conflicts: ['at', 'ends', 'animate'],
+  },
+} as const satisfies OptionTable;

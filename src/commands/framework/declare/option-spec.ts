@@ -1,0 +1,71 @@
+import type { OptionTraits } from './option-traits.js';
+
+/** An option as plain data, from which both commander and the library learn how to read it. */
+export interface OptionSpec extends OptionTraits {
+  /** Such as `-n, --processes <count>`. */
+  readonly flags: string;
+  readonly description: string;
+  /** @throws InvalidValue or CommandError */
+  readonly parse?: (text: string) => unknown;
+  /** The values that help and shell completion list. */
+  readonly choices?: readonly string[];
+  readonly default?: unknown;
+  readonly defaultDescription?: string;
+  /** The fields of the options that it cannot be combined with. */
+  readonly conflicts?: readonly string[];
+  /** Where its parsed value goes, if that is not its name in its table. */
+  readonly field?: string;
+}
+
+/** An option whose choices depend on its command. */
+export interface ChoiceSpec<Flags extends string, Value> extends Omit<OptionSpec, 'default'> {
+  readonly flags: Flags;
+  readonly parse: (text: string) => Value;
+}
+
+/** A command's options in the order of its help, by the names that a program uses for them. */
+export type OptionTable = Readonly<Record<string, OptionSpec>>;
+
+type OptionValue<Spec> = Spec extends { readonly parse: (text: string) => infer Value }
+  ? Value
+  : Spec extends { readonly flags: `${string}<${string}` }
+    ? string
+    : Spec extends { readonly flags: `--no-${string}` }
+      ? false
+      : true;
+
+type FieldOf<Spec, Name> = Spec extends { readonly field: infer Field extends string }
+  ? Field
+  : Name;
+
+/** What a command gets for the options in a table. Those with a default are always there. */
+export type ParsedOptions<Table> = {
+  readonly [Name in keyof Table as FieldOf<Table[Name], Name>]?: OptionValue<Table[Name]>;
+} & {
+  readonly [Name in keyof Table as Table[Name] extends { readonly default: unknown }
+    ? Name
+    : never]: OptionValue<Table[Name]>;
+};
+
+/** Says in a sentence why an option cannot have a value. Commander recognises it by its code. */
+export class InvalidValue extends Error {
+  readonly code = 'commander.invalidArgument';
+}
+
+/** The part of a specification that allows only these words. */
+export function oneOf<const Choice extends string>(
+  choices: readonly Choice[],
+): {
+  readonly choices: readonly Choice[];
+  readonly parse: (text: string) => Choice;
+} {
+  return {
+    choices,
+    parse(text) {
+      const choice = choices.find((it) => it === text);
+      if (choice === undefined)
+        throw new InvalidValue(`Allowed choices are ${choices.join(', ')}.`);
+      return choice;
+    },
+  };
+}

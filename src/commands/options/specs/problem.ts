@@ -1,0 +1,56 @@
+import { type AgreementProblem, VALIDITIES } from '../../../kernel/model/model.js';
+import { PROBLEM_NAMES, type ProblemName } from '../../../model/problem/question.js';
+import { usageError } from '../../framework/command-error.js';
+import { type OptionTable, oneOf } from '../../framework/declare/option-spec.js';
+import { itemsOf } from '../list.js';
+import { parseWholeNumber } from '../number.js';
+
+export const VALIDITY_HELP =
+  'validity condition: proposed (decide some input), unanimous (if all inputs are equal, ' +
+  'decide that value), commit (as in atomic commit), weak (like unanimous, but only in ' +
+  "failure-free executions), or sender (decide p0's input if p0 is correct)";
+
+/** The options that select the problem of a chain. */
+export const PROBLEM_OPTIONS = {
+  problem: {
+    flags: '--problem <name>',
+    description: "the problem to solve (a broadcast delivers p0's input)",
+    group: 'problem',
+    common: ['solve', 'refute'],
+    choices: PROBLEM_NAMES,
+    parse: problemNamed,
+  },
+  validity: {
+    flags: '--validity <kind>',
+    description: `${VALIDITY_HELP}. The default is weak, or proposed with --uniform or --deadline`,
+    group: 'problem',
+    choices: VALIDITIES,
+    parse: validityNamed,
+  },
+  uniform: {
+    flags: '--uniform',
+    description: 'require agreement among faulty processes too',
+    group: 'problem',
+  },
+  deadline: {
+    flags: '--deadline <rounds>',
+    description:
+      'the round by which to decide if 0, 1, … processes fail, such as 1,2 (default: the last)',
+    group: 'problem',
+    parse: (text: string) => itemsOf(text).map((round) => parseWholeNumber(round)),
+  },
+} as const satisfies OptionTable;
+
+function problemNamed(text: string): ProblemName {
+  if (text !== 'trb') return oneOf(PROBLEM_NAMES).parse(text);
+  throw usageError(
+    'only refute and run check the integrity of terminating reliable broadcast',
+    'use --problem broadcast, whose lower bounds hold for TRB too',
+  );
+}
+
+function validityNamed(text: string): AgreementProblem['validity'] {
+  if (text === 'commit' || !PROBLEM_NAMES.some((name) => name === text))
+    return oneOf(VALIDITIES).parse(text);
+  throw usageError(`${text} is a problem, not a validity condition`, `use --problem ${text}`);
+}

@@ -1,0 +1,36 @@
+import type { Model } from '../../kernel/model/model.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+
+/** What `check` says about a proof of any kind. */
+export interface CheckVerdict {
+  /**
+   * - `accepted`: every link is valid, although the ends may not prove the bound.
+   * - `sketch`: every step holds, but links were left out.
+   * - `rejected`: a step is false, or a requirement is not met.
+   * - `invalid`: the text or the options could not be read. With `all`, a line that cannot be read
+   * is one more error of a rejected chain.
+   * - `incomplete`: a limit was reached before there was a verdict.
+   */
+  readonly verdict: 'accepted' | 'sketch' | 'rejected' | 'invalid' | 'incomplete';
+  /** What a valid chain shows: the lower bound, or only that its ends have the same decision. */
+  readonly claim?: 'bound' | 'set-agreement' | 'similar';
+  /** The errors. There are none if the verdict is `accepted` or `sketch`. */
+  readonly diagnostics: readonly Diagnostic[];
+  /** A proof that Byzantine agreement needs n > 3f holds for any number of rounds. */
+  readonly model?: Pick<Model, 'n' | 'f'> &
+    Partial<Omit<Model, 'failures'>> & { readonly failures?: string };
+  /** The number of valid links, as a decimal string if it is too large for a number. */
+  readonly links?: number | string;
+  /** The first execution, such as `0000`. */
+  readonly start?: string;
+  /** The last execution. */
+  readonly end?: string;
+  /** What has been proven, in sentences. */
+  readonly conclusion?: string;
+}
+
+/** The JSON for one file and size. Each kind of proof adds fields of its own. */
+export interface CheckReport extends CheckVerdict {
+  readonly file: string;
+  readonly [detail: string]: unknown;
+}
