@@ -65,7 +65,7 @@ test('only check and draw reject a key that is like no option', async () => {
 test('messages name options as a program writes them', async () => {
   expect((await check('α^0 ~ α_1^0', model)).warnings[0]!.hint).toContain("add claim: 'bound' to");
   expect((await check(PROOF, { minLinks: -1 })).diagnostics[0]!.message).toBe(
-    'minLinks cannot be -1',
+    'minLinks cannot be -1. It must be at least 0.',
   );
   await expect(draw('000', { at: 0, link: 1 })).rejects.toThrow('at cannot be used with link');
   await expect(draw('000', { blankWitnesses: true })).rejects.toThrow(/^blankExecutions and/);

@@ -90,7 +90,7 @@ function parsedValue(
   } catch (error) {
     if (!(error instanceof InvalidValue)) throw error;
     const shown = typeof value === 'string' ? quote(value) : String(value);
-    throw usageError(`${key} cannot be ${shown}`, error.message);
+    throw usageError(`${key} cannot be ${shown}. ${error.message}`);
   }
 }
 

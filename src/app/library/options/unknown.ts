@@ -25,7 +25,9 @@ export function assertKnownOptions(name: FunctionName, settings: object, model?:
       : !isStrict(name) || value === false;
     if (isHarmless) continue;
     const suggestion = meant ?? closest(key, names);
-    throw usageError(`unknown option ${quote(key)}${suggestion ? `; use ${suggestion}` : ''}`);
+    const unknown = `unknown option ${quote(key)}`;
+    if (suggestion) throw usageError(`${unknown}; use ${suggestion}`);
+    throw usageError(unknown, `the options of ${name} are ${names.join(', ')}`);
   }
 }
 
