@@ -17,24 +17,25 @@ import {
 /** The limit on the states of a round. This many take about a gigabyte. */
 const BETWEEN_LIMIT = 4_000_000;
 
-/** The limit on the states of all rounds together. */
-const TOTAL_LIMIT = 4 * BETWEEN_LIMIT;
+/** All rounds together may have this many times the limit. */
+const TOTAL_FACTOR = 4;
 
 /**
  * The graph of all executions of a model.
  * @throws LimitReached, at once if the executions with crashes alone are too many
  */
-export function* searchableGraph(model: Model): Work<SimilarityGraph> {
+export function* searchableGraph(model: Model, limit = BETWEEN_LIMIT): Work<SimilarityGraph> {
   const { n, rounds, values = 2 } = model;
-  if (values ** n > BETWEEN_LIMIT) throw new LimitReached();
+  if (values ** n > limit) throw new LimitReached();
   const { blamesProcesses, mostAtOnce } = failuresOf(model);
   const f = blamesProcesses ? Math.min(model.f, mostAtOnce) : 0;
   const facets = Number(facetCount({ n, f, rounds }));
   // The number of states is a polynomial of degree f in the round.
-  if (facets > BETWEEN_LIMIT || (facets * rounds) / (f + 1) > TOTAL_LIMIT) throw new LimitReached();
-  if (model.failures === 'one-per-round' && onePerRoundFacets(model) > BETWEEN_LIMIT)
+  if (facets > limit || (facets * rounds) / (f + 1) > TOTAL_FACTOR * limit)
     throw new LimitReached();
-  return yield* similarityGraph(model, undefined, BETWEEN_LIMIT);
+  if (model.failures === 'one-per-round' && onePerRoundFacets(model) > limit)
+    throw new LimitReached();
+  return yield* similarityGraph(model, undefined, limit);
 }
 
 /**

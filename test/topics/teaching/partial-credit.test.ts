@@ -51,8 +51,12 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
 
   test('the start of a proof earns about its share, in either direction', async () => {
     const points = await pointsFor({ model }, starts);
-    for (const [k, i] of places.entries())
-      expect(Math.abs(points[k]! / 100 - i / links)).toBeLessThan(0.09);
+    for (const [k, i] of places.entries()) {
+      const surplus = points[k]! / 100 - i / links;
+      expect(surplus).toBeGreaterThan(-0.02);
+      // What is missing may have a shorter chain than the textbook's, and that one is counted.
+      expect(surplus).toBeLessThan(0.14);
+    }
     const reversed = starts.map((it) => it.toReversed());
     expect(await pointsFor({ model }, reversed)).toEqual(points);
   });
@@ -82,6 +86,26 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
     const allOrNothing = await pointsFor({ model, partial: false }, typos);
     expect(Math.min(...points)).toBeGreaterThanOrEqual(70);
     expect(points.map((it) => it === 100)).toEqual(allOrNothing.map((it) => it === 100));
+  });
+
+  test('the order and direction of pieces do not change the points', async () => {
+    const cuts = [0, ...new Set(places.slice(0, 4).sort((a, b) => a - b)), links];
+    const pieces = cuts
+      .slice(1)
+      .map((cut, i) => proof.slice(cuts[i], cut + 1))
+      .slice(1);
+    const turned = fc.tuple(...pieces.map((it) => fc.constantFrom(it, it.toReversed())));
+    const orders = turned.chain((it) => fc.shuffledSubarray(it, { minLength: it.length }));
+    const texts = fc.sample(orders, 6).map((all) => [all.map((it) => it.join(' ~ ')).join('\n')]);
+    const [whole, ...others] = await pointsFor({ model }, [proof.slice(cuts[1]), ...texts]);
+    expect(whole).toEqual(expect.any(Number));
+    expect(others).toEqual(texts.map(() => whole));
+  });
+
+  test('a right proof with rounds counted from 0 stays open', async () => {
+    const fromZero = proof.map((it) => it.replace(/(?<=@)\d/g, (round) => `${Number(round) - 1}`));
+    for (const partial of [true, false])
+      expect(await pointsFor({ model, partial }, [fromZero])).toEqual([null]);
   });
 
   test('a chain that runs past the required ends has one mistake', async () => {
@@ -130,12 +154,64 @@ test.each(['commit', 'broadcast'] as const)(
   },
 );
 
+test.each([
+  ['broadcast', 7, 28],
+  ['commit', 0, 21],
+] as const)('for %s, links %i to %i of the textbook earn nothing', async (problem, from, to) => {
+  const model = SIZES[1]!;
+  const chain = proofFor(model).slice(from, to + 1);
+  const part = { model, problem, validity: undefined };
+  expect(await pointsFor(part, [chain, chain.toReversed()])).toEqual([0, 0]);
+});
+
+test('the shortest proof without any one line earns 70%, in either direction', async () => {
+  const model = SIZES[1]!;
+  const proof = [...generate({ ...model, strategy: 'shortest' })].map((it) =>
+    formatExecution(it.execution),
+  );
+  const answers = proof.map((_, i) => proof.toSpliced(i, 1));
+  const points = await pointsFor({ model }, answers);
+  expect(Math.min(...points)).toBeGreaterThanOrEqual(70);
+  expect(
+    await pointsFor(
+      { model },
+      answers.map((it) => it.toReversed()),
+    ),
+  ).toEqual(points);
+});
+
+test('a conclusion on a line of its own does not change the points for a slip', async () => {
+  const model = SIZES[0]!;
+  const draft = proofFor(model).toSpliced(3, 1);
+  const [plain, concluded] = await pointsFor({ model }, [draft, draft.with(-1, '111\n000 ≈ 111')]);
+  expect(plain).toBeGreaterThan(70);
+  expect(concluded).toBe(plain);
+});
+
+test('a right proof stays open if it states other rounds, or lacks a ~', async () => {
+  const proof = proofFor(SIZES[1]!);
+  expect(await pointsFor({ model: { n: 4, f: 2, rounds: 1 } }, [proof, ['0000', '1111']])).toEqual([
+    null,
+    0,
+  ]);
+  const lacking = proof.toSpliced(3, 2, `${proof[3]}\n${proof[4]}`);
+  expect(await pointsFor({ model: SIZES[1]! }, [lacking])).toEqual([null]);
+});
+
 test('the grade stays open if the task has no ends, or the answer too many stretches', async () => {
   const model = SIZES[0]!;
   const stretch = ['000', '000 p0@1-p1', '111'];
   expect(await pointsFor({ model, links: 5 }, [stretch])).toEqual([null]);
-  const repeated = [50, 51].map((times) => Array(times).fill(stretch).flat());
-  expect(await pointsFor({ model }, repeated)).toEqual([6.67, null]);
+  const stretches = Array.from({ length: 51 }, (_, i) => i.toString(2).padStart(6, '0')).map(
+    (inputs) => [inputs, `${inputs} p0@1-p1`],
+  );
+  const many = [50, 51].map((count) => [
+    stretches
+      .slice(0, count)
+      .map((it) => it.join(' ~ '))
+      .join('\n'),
+  ]);
+  expect(await pointsFor({ model: { ...model, n: 6 } }, many)).toEqual([expect.any(Number), null]);
 });
 
 test('rounding never gives a wrong answer all points', () => {

@@ -3,7 +3,13 @@ import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { ChainSink } from '../../../proof/check/chain-sink.js';
 import { readChain } from '../../../proof/check/library.js';
-import { bytesOf } from '../../../support/input/bytes.js';
+import { codeIn } from '../../../proof/fix/draft.js';
+import { lookAhead } from '../../../proof/read/look-ahead.js';
+import { plainNotation } from '../../../proof/read/markup.js';
+import { readSteps } from '../../../proof/read/read.js';
+import type { StepConsumer } from '../../../proof/read/step.js';
+import type { Position } from '../../../support/input/diagnostic.js';
+import { editedLines } from '../../../support/input/fix.js';
 import { openInput } from '../../../support/input/input.js';
 import type { Reading } from '../../../support/input/reading.js';
 
@@ -13,6 +19,8 @@ export interface AnswerStep {
   readonly execution: Execution | undefined;
   /** Whether the link from the previous execution is valid, with the witness that it names. */
   readonly isLinked: boolean;
+  /** Set if it starts a piece, but may just lack the ~ that would make it a valid link. */
+  readonly mayLackSign?: boolean;
 }
 
 /** Reads a faulty chain to its end, including the lines whose witness is not filled in. */
@@ -37,6 +45,40 @@ export async function answerSteps(
       void steps.push({ execution, isLinked: !gap?.isEllipsis && isValidLink(execution, witness) }),
     continueAfterError: () => steps.push({ execution: undefined, isLinked: false }) > 0,
   };
-  await readChain(await openInput([bytesOf(text.replace(/p\?/gi, '  '))], reading), sink, model);
-  return steps;
+  const lines = text.replace(/p\?/gi, '  ').split(/\r\n?|\n/);
+  const pieces = await pieceStarts(lines.join('\n'), model, reading);
+  const signs = [...pieces.values()].map((at) => ({ ...at, length: 0, text: '~ ' }));
+  const joined = editedLines(lines, signs).join('\n');
+  await readChain(await openInput(joined, reading.withoutNotes()), sink, model);
+  return steps.map((step, i) => {
+    const at = pieces.get(i);
+    if (at === undefined) return step;
+    const isAlone = !/[~≈]/.test(plainNotation(codeIn(lines[at.line - 1])));
+    return { ...step, isLinked: false, mayLackSign: isAlone && step.isLinked };
+  });
+}
+
+/** The executions that do not continue the chain above them, by their indices. */
+async function pieceStarts(
+  text: string,
+  model: Model,
+  reading: Reading,
+): Promise<ReadonlyMap<number, Position>> {
+  const starts = new Map<number, Position>();
+  const { input, hasStatements } = await lookAhead(
+    await openInput(text, reading.withoutNotes()),
+    model,
+  );
+  if (hasStatements || reading.isStrict) return starts;
+  let index = 0;
+  const consumer: StepConsumer = {
+    labels: 'none',
+    take(step) {
+      if (step.kind === 'invalid' && step.startsPiece) starts.set(index, step.diagnostic.at!);
+      if (step.kind === 'invalid' || step.sign !== '=') index++;
+      return true;
+    },
+  };
+  await readSteps(input, { supplied: model, start: () => consumer });
+  return starts;
 }

@@ -2,8 +2,8 @@ import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import type { Marking } from './grade.js';
 
 /*
- * A convention is the numbering of processes (from 0 or from 1) or the direction of a chain. An
- * answer that would earn more under another convention never gets a final lower grade.
+ * A convention is the numbering of processes or rounds (from 0 or from 1) or the direction of a
+ * chain. An answer that would earn more under another convention never gets a final lower grade.
  */
 
 /** The ways to read one answer. */

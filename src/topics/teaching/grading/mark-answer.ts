@@ -6,6 +6,7 @@ import { hasFault, type Marking, startsElsewhere } from './grade.js';
 import { markChain, markReversedChain } from './mark-chain.js';
 import { codeIn, markForm } from './mark-form.js';
 import { markEachSize } from './mark-sizes.js';
+import { roundConventions } from './round-conventions.js';
 
 /**
  * Marks a written answer under every convention that it may follow.
@@ -47,6 +48,9 @@ function chainConventions(
     for (const from of isSettled ? [first] : [first, other])
       others.push(doubted(task, from, ENDS_DOUBT));
   }
+  const markCorrected = (corrected: Attempt): Promise<Marking> =>
+    markInEitherDirection(corrected, part, new Reading(isStrict, first));
+  others.push(...roundConventions(attempt, part, markCorrected));
   return { mark: () => markInEitherDirection(attempt, part, reading), others };
 }
 

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Accepted } from '../../../kernel/chain/verdict.js';
 import { briefExecution } from '../../../model/notation/notation.js';
 import { parseTyped } from '../../../model/notation/parse.js';
+import { asPieces } from '../../../proof/advice/pieces.js';
 import type { RejectedChain } from '../../../proof/check/checked-chain.js';
 import type { FaultyChain } from '../../../proof/faults/faults.js';
 import { codeOf } from '../../../proof/faults/faults.js';
@@ -52,6 +53,8 @@ export async function markReversedChain(
 ): Promise<Marking | undefined> {
   if (task.requirements.claim !== 'bound') return undefined;
   const checked = await judgeReversedAnswer(bytes, task.requirements, { reading, all: false });
+  // The direction of pieces does not matter, so they have been marked already.
+  if (checked?.status === 'rejected' && checked.source?.hasPieces) return undefined;
   return checked && markJudged(checked, text, { ...task, isPartial: false }, reading);
 }
 
@@ -106,7 +109,7 @@ async function markFaulty(
   const isOpen =
     needsJudgement ||
     mayFailByGuess(faulty, reading.guesses) ||
-    (!reading.isStrict && isUnreadable(faulty, text));
+    (!reading.isStrict && isUnreadable(faulty, text, task));
   const { witnesses = false } = requirements;
   const credit =
     isPartial && !isOpen && model && !codes.includes('claim.model')
@@ -114,7 +117,7 @@ async function markFaulty(
       : {};
   return {
     status: isOpen ? 'open' : 'wrong',
-    ...chainFeedback(checked, requirements),
+    ...chainFeedback((isPartial && (await asPieces(checked))) || checked, requirements),
     isResized,
     tally: { unit: 'links', right, of: links },
     isIncomplete: codes.every((it) => INCOMPLETE.test(it)),
@@ -150,10 +153,13 @@ function tooShort({ links = 0 }: ChainRequirements): Marking {
 }
 
 /** A leftover question mark counts as unanswered, not as unreadable. */
-function isUnreadable({ faults }: FaultyChain, text: string): boolean {
+function isUnreadable({ faults }: FaultyChain, text: string, task: ChainTask): boolean {
+  // Credit for distance measures separate pieces too, but a form's lines have a fixed order.
+  const allowsPieces =
+    task.isPartial && (task.formLinks ?? task.requirements.mostLinks) === undefined;
   const lines = text.split('\n');
   return faults.some((it) => {
-    if (it.kind !== 'unreadable') return false;
+    if (it.kind !== 'unreadable' || (it.startsPiece && allowsPieces)) return false;
     const { code, at } = it.diagnostic;
     return code.startsWith('format.') && !isUnfilled(lines[(at?.line ?? 0) - 1] ?? '');
   });

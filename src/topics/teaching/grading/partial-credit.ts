@@ -1,14 +1,11 @@
-import { forcedValue } from '../../../kernel/chain/problem.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { executionFault } from '../../../model/failures/execution-fault.js';
-import { allPropose } from '../../../model/failures/omissions.js';
 import { formatExecution } from '../../../model/notation/notation.js';
 import { hasSameMessages, isSame } from '../../../model/notation/same-execution.js';
 import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
 import type { AnswerStep } from './answer-steps.js';
 import type { ChainTask } from './assignment.js';
-import { coveredShare, type TaskEnds } from './covered-distance.js';
+import { coveredShare } from './covered-distance.js';
 import type { Marking } from './grade.js';
 
 type ChainCredit = Partial<Pick<Marking, 'status' | 'share' | 'tally' | 'review'>>;
@@ -30,40 +27,9 @@ export function partialCredit(
   const fitsForm = formLinks !== undefined && steps.length - 1 <= formLinks;
   if (fitsForm || requirements.mostLinks !== undefined)
     return creditForLines(steps, model, requirements);
-  const ends = possibleEnds(requirements, model, steps);
-  const share = coveredShare(steps, model, ends, requirements.links);
+  if (steps.some((it) => it.mayLackSign)) return { status: 'open' };
+  const share = coveredShare(steps, model, requirements);
   return share === undefined ? { status: 'open', review: NOT_MEASURABLE } : { share };
-}
-
-/** The pairs of ends between which a chain solves the task. */
-function possibleEnds(
-  { claim, from, to }: ChainRequirements,
-  model: Model,
-  steps: readonly AnswerStep[],
-): readonly TaskEnds[] {
-  if (claim !== 'bound') return from && to ? [{ from, to }] : [];
-  const isFromOne = from ? forcedValue(model, from) === 1 : to && forcedValue(model, to) === 0;
-  const starts = from ? [from] : endsThatForce(isFromOne ? 1 : 0, model, steps);
-  const ends = to ? [to] : endsThatForce(isFromOne ? 0 : 1, model, steps);
-  return starts.flatMap((start) => ends.map((end) => ({ from: start, to: end })));
-}
-
-/**
- * α^0 or α^n, and the nearer ends that a problem such as atomic commit allows: the answer's own
- * ends, as they are, with unanimous inputs or without failures, if validity forces the value there.
- */
-function endsThatForce(
-  value: 0 | 1,
-  model: Model,
-  steps: readonly AnswerStep[],
-): readonly Execution[] {
-  const unanimous = allPropose(model.n, value);
-  const own = [steps[0], steps.at(-1)]
-    .flatMap((it) => it?.execution ?? [])
-    .filter((it) => !executionFault(model, it))
-    .flatMap((it) => [it, { ...it, inputs: unanimous.inputs }, { inputs: it.inputs, crashes: [] }])
-    .filter((it) => forcedValue(model, it) === value);
-  return [...new Map([unanimous, ...own].map((it) => [formatExecution(it), it])).values()];
 }
 
 /** Counts the valid links that reach a new execution between the required ends. */

@@ -3,7 +3,7 @@ import { bytesOf, readableText } from '../../../support/input/bytes.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
 import type { Reading } from '../../../support/input/reading.js';
 import { decodeSavedText, notText } from '../class/decode-text.js';
-import { MAX_TEXT_LENGTH, type PartNames, sectionsOf } from './sections.js';
+import { isWholeStatement, MAX_TEXT_LENGTH, type PartNames, sectionsOf } from './sections.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';
 import type { NamedFile } from './submission.js';
 
@@ -45,8 +45,11 @@ export async function attemptsIn(
   const headed = [...new Set(lines.flatMap((it) => names.inHeading(it) ?? []))];
   const found = { ...whole, isAnswer, headed, hasSeveral: sections.length > 1 };
   if (reading.isStrict) return [found];
-  if (isSingleAnswer || sections.length === 0)
-    return [{ ...found, skipped: [...titlesIn(whole.text), ...skipped] }];
+  if (isSingleAnswer || sections.length === 0) {
+    // The file is read as a whole, so a statement on a line of its own is a piece of the answer.
+    const unread = skipped.filter((it) => !isWholeStatement(it.text));
+    return [{ ...found, skipped: [...titlesIn(whole.text), ...unread] }];
+  }
   return sections.map((it) => ({ ...found, ...it, bytes: bytesOf(it.text), skipped }));
 }
 

@@ -1,7 +1,7 @@
 import { NAME_LETTER } from '../../../model/notation/letters.js';
 import { isExecution } from '../../../model/notation/parse.js';
 import { plainNotation, wrapSeparator } from '../../../proof/read/markup.js';
-import { termsOf } from '../../../proof/read/terms.js';
+import { type LineTerm, termsOf } from '../../../proof/read/terms.js';
 import { normalizeLine } from '../../../support/text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';
@@ -166,13 +166,23 @@ function roleOf(
   return { stage, isContinuation: continues(last, stage, heading), isStatement: false };
 }
 
+/** Whether a line consists of several executions and the signs between them. */
+export function isWholeStatement(line: string): boolean {
+  const terms = executionTerms(line);
+  return terms.length >= 2 && terms.every(({ text }) => isExecution(text));
+}
+
+function executionTerms(line: string): readonly LineTerm[] {
+  return [...termsOf(line)].filter(({ sign, text }) => sign !== 'for' && text !== '…');
+}
+
 /**
  * Whether a line is a definition, or a statement of the block above it. A line with a variable may
  * also be a remark, so it only counts directly below a model or among other statements.
  */
 function startsStatement(line: string, above: ChainBlock | undefined): boolean {
-  const terms = [...termsOf(line)].filter(({ sign, text }) => sign !== 'for' && text !== '…');
-  if (terms.length < 2 || !terms.every(({ text }) => isExecution(text))) return false;
+  if (!isWholeStatement(line)) return false;
+  const terms = executionTerms(line);
   if (above?.hasStatements || terms.some(({ sign }) => sign === ':=')) return true;
   const hasVariable = terms.some(({ text }) => /[_^{+-][a-eg-moqs-z]/.test(text));
   return hasVariable && above !== undefined && above.stage < FIRST_EXECUTION;
