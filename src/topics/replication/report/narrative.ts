@@ -97,7 +97,10 @@ class Narrator {
     ];
   }
 
-  #narrateDelivery(message: PaxosMessage, { events, sent }: Transition): readonly string[] {
+  #narrateDelivery(
+    message: PaxosMessage,
+    { events, sent, servers }: Transition,
+  ): readonly string[] {
     const { to, from } = message;
     const promise = sent.find((it) => it.kind === 'promise');
     if (promise) return [`  p${to} promises, reporting that it ${votesText(promise.votes)}.`];
@@ -105,15 +108,27 @@ class Narrator {
       return [
         `  p${to} ignores p${from} because it has promised ballot ${this.#servers[to]?.promised}.`,
       ];
-    if (message.kind === 'promise') this.#recordPromise(message);
-    return [];
+    return message.kind === 'promise' ? this.#narratePromise(message, servers[to]!) : [];
   }
 
-  #recordPromise({ to, from, votes }: MessageOf<'promise'>): void {
+  /** A promise that counts is listed when phase 2 starts, and a repeated one needs no mention. */
+  #narratePromise(
+    { to, from, ballot, votes }: MessageOf<'promise'>,
+    after: Transition['servers'][number],
+  ): readonly string[] {
     const reports = this.#reports.get(to);
-    if (reports === undefined || this.#servers[to]?.leading?.phase !== 1) return;
+    if (reports === undefined || reports.by.includes(from)) return [];
+    const { leading } = this.#servers[to]!;
+    if (after.leading === leading) {
+      const reason =
+        leading?.ballot === ballot
+          ? 'has already started phase 2'
+          : `has given up ballot ${ballot}`;
+      return [`p${from}'s promise arrives too late to count, because p${to} ${reason}.`];
+    }
     reports.by.push(from);
     reports.votes.push(...votes.map((vote) => ({ ...vote, server: from })));
+    return [];
   }
 
   #proposed(proposals: readonly Proposing[]): readonly string[] {

@@ -2,6 +2,7 @@ import { groupBy } from '../../../support/collections/groups.js';
 import { delivered, intervals, type RestorableState } from '../pattern.js';
 import type { Findings } from './findings.js';
 import { messageLabel } from './message-names.js';
+import { labelOf } from './text.js';
 
 /**
  * The rollback-dependency graph for Graphviz. A node is an interval, named after the preceding
@@ -15,7 +16,10 @@ export function recoveryDot({ subject, recovery: { pattern, line } }: Findings):
     '    color=none;',
     ...states
       .slice(0, -1)
-      .map((it, x) => `    ${node(p, x)} [${nodeAttributes(it, x >= line[p]!)}];`),
+      .map(
+        (it, x) =>
+          `    ${node(p, x)} [${nodeAttributes(stateText(subject, p, it), x >= line[p]!)}];`,
+      ),
     '  }',
   ]);
   const [sent, received] = intervals(pattern);
@@ -42,9 +46,17 @@ export function recoveryDot({ subject, recovery: { pattern, line } }: Findings):
   ].join('\n');
 }
 
-function nodeAttributes({ kind, checkpoint }: RestorableState, isUndone: boolean): string {
-  const label =
-    kind === 'initial' ? 'initial' : `${kind === 'replayed' ? 'replayed from ' : ''}${checkpoint}`;
+function stateText(
+  subject: Findings['subject'],
+  process: number,
+  { kind, checkpoint }: RestorableState,
+): string {
+  if (kind === 'initial') return 'initial';
+  const name = `${checkpoint}${labelOf(subject, process, checkpoint)}`;
+  return kind === 'replayed' ? `replayed from ${name}` : name;
+}
+
+function nodeAttributes(label: string, isUndone: boolean): string {
   return `label=${quoted(label)}${isUndone ? ' style=filled fillcolor=gray80' : ''}`;
 }
 

@@ -51,7 +51,11 @@ export function checkpointText(subject: NamedRun, { process, checkpoint }: Check
 }
 
 /** A log has no labels, so its checkpoints are named by their line and their local time. */
-function labelOf({ run, placeOf, timeOf }: NamedRun, process: number, checkpoint: number): string {
+export function labelOf(
+  { run, placeOf, timeOf }: NamedRun,
+  process: number,
+  checkpoint: number,
+): string {
   if (timeOf && checkpoint > 0) {
     let seen = 0;
     const index = run.events[process]!.findIndex(
