@@ -136,7 +136,7 @@ export function combineAnswers(answers: readonly [Answer, ...Answer[]]): Answer 
   const outcome = WORST_FIRST.find((it) => outcomes.includes(it)) ?? 'holds';
   return {
     outcome,
-    warnings: outcome === 'holds' ? answers.flatMap((it) => it.warnings ?? []) : [],
+    warnings: answers.flatMap((it) => it.warnings ?? []),
     text: (screen) =>
       answers.map((it) => it.text?.({ ...screen, isOneOfSeveral: true }) ?? '').join(''),
     data: { files: answers.flatMap(({ data }) => (data && 'files' in data ? data.files : [data])) },

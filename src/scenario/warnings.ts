@@ -19,8 +19,18 @@ export function scenarioWarnings(
   const { expect } = scenario;
   const names = commandsOf(scenario.run).map(([name]) => name!);
   const isLost = update && losesProof(expect, update, names.at(-1)!);
+  // If the result has changed, the recorded rounds may have been enough for an earlier f.
+  const expectsRounds =
+    commandsOf(scenario.run)
+      .flat()
+      .some((it) => /^(-r\d*|--rounds(=.*)?)$/.test(it)) ||
+    (differences.length === 0 && roundsIn(expect).some((it) => it !== undefined));
+  const own = unexpectedWarnings(result, expect).filter(
+    (it) => it.code !== 'claim.few-rounds' || !expectsRounds,
+  );
+  const hasFewerRounds = update && names.at(-1) === 'check' && losesRounds(expect, update);
   return [
-    ...(isLost ? [LOST_PROOF] : unexpectedWarnings(result, expect)),
+    ...(isLost ? [LOST_PROOF] : hasFewerRounds ? [LOST_ROUNDS] : own),
     ...((update ?? expect).exit === 0 ? pipelineWarnings(result, names) : []),
     ...(needsOldEllipses && !update ? [OLD_ELLIPSES] : []),
   ].map((it) => ({ source: manifest, ...it }));
@@ -32,6 +42,11 @@ const LOST_PROOF = diagnosticOf(
   'with this update, the scenario no longer requires a proof of the bound',
   'unless that is intended, fix the proof and update the scenario again',
 );
+
+const LOST_ROUNDS: Diagnostic = {
+  ...LOST_PROOF,
+  message: 'with this update, the scenario requires a proof for fewer rounds',
+};
 
 const OLD_ELLIPSES = diagnosticOf(
   'scenario.old-ellipses',
@@ -57,7 +72,8 @@ function unexpectedWarnings(
       const isKnown = codes.includes(code) || (code === 'claim.unproven' && expectsLess);
       const isLast = i === reports.length - 1;
       if (isKnown && isLast) return [];
-      const advice = isLast && code !== 'claim.unproven' ? withWayToAccept(hint, code) : hint;
+      const hasOption = code === 'claim.unproven' || code === 'claim.few-rounds';
+      const advice = isLast && !hasOption ? withWayToAccept(hint, code) : hint;
       return diagnosticOf(code, undefined, `${source}: ${message}`, advice);
     }),
   );
@@ -99,4 +115,17 @@ function losesProof(before: Expectation, after: Expectation, command: string): b
   if (expected.flat().every((it) => it['claim'] === undefined && !isUnfinished(it)))
     return command === 'check' && before.exit === 0 && after.exit !== 0;
   return expected.some((all) => all.some((it, i) => isProof(it) && !isProof(now[i])));
+}
+
+/** The number of rounds that is expected for each verdict. */
+function roundsIn({ result, json }: Expectation): readonly (number | undefined)[] {
+  const [recorded, written] = [result, json].map((facts) =>
+    verdictsIn(facts).map((it) => Object(it['model']).rounds),
+  );
+  return recorded!.some((it) => it !== undefined) ? recorded! : written!;
+}
+
+function losesRounds(before: Expectation, after: Expectation): boolean {
+  const now = roundsIn(after);
+  return roundsIn(before).some((rounds = 0, i) => (now[i] ?? rounds) < rounds);
 }

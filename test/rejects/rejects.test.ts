@@ -53,6 +53,7 @@ testMessages(
  */
 const ELSEWHERE: readonly Code[] = [
   'claim.unproven',
+  'claim.few-rounds',
   'claim.late-deadline',
   'chain.not-connected',
   'claim.gap',

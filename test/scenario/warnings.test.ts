@@ -86,3 +86,22 @@ test('the field that a hint suggests accepts its warning', () => {
   const [, field] = /^to accept this warning, add (.*\])/.exec(hint!)!;
   expect(codesOf(scenario.run, { result: JSON.parse(`{${field}}`) }, outcome)).toEqual([]);
 });
+
+test.each([
+  ['check a', {}, true],
+  ['check a', { result: { model: { rounds: 1 } } }, false],
+  ['check a', { json: { files: [{ model: { rounds: 1 } }] } }, false],
+  ['generate -n 4 -f 2 -r 1 | check -', {}, false],
+])('"%s" with the expectation %j warns about too few rounds: %s', (run, expected, warns) => {
+  const result = resultOf({ exit: 0, facts: PROOF, warnings: [warning('claim.few-rounds')] });
+  expect(codesOf(run, expected, { result })).toEqual(warns ? ['claim.few-rounds'] : []);
+});
+
+test.each([
+  [1, ['scenario.lost-proof']],
+  [3, []],
+])('an update from 2 rounds to %i gives the warnings %j', (rounds, codes) => {
+  const proof = (it: number) => ({ exit: 0, result: { ...PROOF, model: { rounds: it } } });
+  const outcome = { result: resultOf({ exit: 0 }), differences: CHANGED, update: proof(rounds) };
+  expect(codesOf('check a', proof(2), outcome)).toEqual(codes);
+});

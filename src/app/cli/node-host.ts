@@ -21,6 +21,7 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
     progress: (task) => new ProgressLine(io, task),
     // A scenario expects the same output on every system.
     shell: permissionsIn(io.env) ? 'posix' : shellOf(io.env),
+    workspace: permissionsIn(io.env) ? undefined : io.env['GITHUB_WORKSPACE'],
     ellipsesAreGaps: io.env[ELLIPSES_VARIABLE] !== undefined,
     stdin: io.stdin,
     stdinIsTerminal: io.stdinIsTerminal,

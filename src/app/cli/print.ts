@@ -46,7 +46,17 @@ async function pdfOf(page: ChromiumPage, svg: string): Promise<Uint8Array> {
 async function printToPdf(page: ChromiumPage, html: string): Promise<Uint8Array> {
   await setContent(page, html);
   const params = { printBackground: true, preferCSSPageSize: true };
-  return decodeData(await page.call('Page.printToPDF', params));
+  return withoutDates(decodeData(await page.call('Page.printToPDF', params)));
+}
+
+/** Makes the same figure give the same file. Spaces keep the offsets of its objects valid. */
+function withoutDates(pdf: Uint8Array): Uint8Array {
+  const text = Buffer.from(pdf).toString('latin1');
+  const dates = /^\/(?:Creation|Mod)Date \(D:[\d+'Z-]+\)/gm;
+  return Buffer.from(
+    text.replace(dates, ({ length }) => ' '.repeat(length)),
+    'latin1',
+  );
 }
 
 async function setContent(page: ChromiumPage, html: string): Promise<void> {

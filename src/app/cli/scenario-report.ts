@@ -22,14 +22,17 @@ export async function scenarioReport({
   const files: readonly { readonly file: string; readonly model?: Model }[] | undefined = Object(
     answer.data,
   ).files;
+  // A scenario that expects an error does not claim that the other files are finished.
+  const warnings = answer.outcome === 'holds' ? (answer.warnings ?? []) : [];
   const report: CommandReport = {
     facts: declared && (await recordedFacts(declared, errors, sources)),
     otherFacts: {
       diagnostics: declared?.['diagnostics'],
       files: declared?.['files'],
-      warnings: answer.warnings?.map((it) => it.code) ?? [],
+      // The rounds are a fact of their own, in `model`.
+      warnings: warnings.map((it) => it.code).filter((it) => it !== 'claim.few-rounds'),
     },
-    warnings: answer.warnings,
+    warnings,
     subjects: files?.map(({ file, model }) => (model ? `${file}, n=${model.n}` : file)),
     numberings: files?.map((it) => numberings.get(it.file) ?? 0) ?? [...numberings.values()],
     failure: own.find((it) => couldNotRun(it.diagnostic.code))?.diagnostic,

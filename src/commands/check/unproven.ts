@@ -1,9 +1,13 @@
 import type { Accepted } from '../../kernel/chain/verdict.js';
+import type { Model } from '../../kernel/model/model.js';
+import { failuresName } from '../../model/failures/adversary.js';
 import { allPropose } from '../../model/failures/omissions.js';
+import { isPlainConsensus } from '../../model/problem/question.js';
 import { describeModel } from '../../model/variant.js';
 import { claimOf } from '../../proof/requirements/requirements.js';
 import type { Warning } from '../../report/warning.js';
 import type { Sketch } from '../../similarity/connect/fill-gaps.js';
+import { count } from '../../support/text/count.js';
 import { type InputFile, STDIN } from '../framework/input/input.js';
 import { lateDeadlineWarnings } from './late-deadline.js';
 import type { CheckOptions } from './options.js';
@@ -13,12 +17,12 @@ type ValidProof = Pick<Accepted, 'model' | 'start' | 'end'> & Partial<Pick<Sketc
 
 /**
  * The warning for a file that is no finished proof of the bound, unless the user asked for less.
- * Any other file may still leave some deadlines unchecked.
+ * Any other file may still have too few rounds, or leave some deadlines unchecked.
  */
 export function unprovenWarnings(
   { path, name }: InputFile,
   { model, start, end, gaps = [] }: ValidProof,
-  { claim, from, to, shard, allowGaps }: CheckOptions,
+  { claim, from, to, shard, allowGaps, rounds }: CheckOptions,
 ): readonly Warning[] {
   // A chain in quotes is the question itself.
   const isQuoted = path === '-' && name !== STDIN;
@@ -29,7 +33,12 @@ export function unprovenWarnings(
   const asksForPart = claim === 'similar' || shard !== undefined || !endsAllowProof;
   const gap = allowGaps ? undefined : gaps[0];
   const isEnough = !gap && (asksForPart || claimOf(model, start, end) === 'bound');
-  if (isQuoted || isEnough) return lateDeadlineWarnings(name, model);
+  const asksForBound = !isQuoted && !asksForPart && rounds === undefined;
+  if (isQuoted || isEnough)
+    return [
+      ...(asksForBound ? fewRoundsWarnings(name, model) : []),
+      ...lateDeadlineWarnings(name, model),
+    ];
   const subject = gap ? 'this sketch' : 'this file';
   return [
     {
@@ -40,6 +49,25 @@ export function unprovenWarnings(
       hint:
         'add --claim bound to make this an error, ' +
         `or ${gap ? '--allow-gaps' : '--claim similar'} if it is intended`,
+    },
+  ];
+}
+
+/** A chain stays valid if only its f is raised, but it then proves less than the theorem. */
+function fewRoundsWarnings(source: string, model: Model): readonly Warning[] {
+  const { n, f, rounds, problem } = model;
+  const most = Math.min(f, n - 2);
+  const isTextbook = failuresName(model) === 'crash' && (!problem || isPlainConsensus(problem));
+  if (!isTextbook || rounds >= most) return [];
+  return [
+    {
+      source,
+      code: 'claim.few-rounds',
+      at: undefined,
+      message:
+        `this file is about ${count(rounds, 'round')}, so it does not rule out ` +
+        `${count(most, 'round')} for n=${n}, f=${f}`,
+      hint: `add -r ${most} to require the whole bound, or -r ${rounds} if this is intended`,
     },
   ];
 }

@@ -27,7 +27,7 @@ export function sarif({ findings, warnings = [] }: Report): string {
   const rules = [...codes].map((id) => {
     const earlier = EARLIER_CODES.get(id);
     const deprecatedIds = earlier === undefined ? {} : { deprecatedIds: [earlier] };
-    return { id, ...deprecatedIds, shortDescription: { text: CODES[id] } };
+    return { id, ...deprecatedIds, shortDescription: messageOf(CODES[id]) };
   });
   const driver = { name: 'sameview', version: version(), rules };
   return jsonDocument({
@@ -57,9 +57,14 @@ function resultOf(
     ruleId: code,
     kind: 'fail',
     level,
-    message: { text: messageWithAdvice(advice) },
+    message: messageOf(messageWithAdvice(advice)),
     locations: [{ physicalLocation: { artifactLocation: { uri: uriOf(source) }, ...region } }],
   };
+}
+
+/** A single brace would start a placeholder (section 3.11.5 of the standard). */
+function messageOf(words: string): { readonly text: string } {
+  return { text: words.replace(/[{}]/g, '$&$&') };
 }
 
 /**

@@ -56,6 +56,7 @@ export const CODES = {
   'claim.links': 'the chain has too few or too many links',
   'claim.gap': 'a step leaves out links that a finished proof needs',
   'claim.unproven': 'warning: every step holds, but the file is no finished proof of the bound',
+  'claim.few-rounds': 'warning: the proof is for fewer rounds than the bound rules out',
   'claim.late-deadline': 'warning: a deadline is after the last round, so it was not checked',
   'chain.empty': 'the chain has no executions',
   'chain.strategy': 'the strategy cannot build a chain in this model',

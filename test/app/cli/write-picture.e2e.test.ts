@@ -24,6 +24,7 @@ test('Chromium makes a PNG and a PDF, of the same size as the diagram', async (c
     [width!, height!].map((it) => 2 * Math.ceil(it)),
   );
   const pdf = readFileSync(join(folder, 'a.pdf'), 'latin1');
+  expect(pdf).not.toMatch(/Date \(D:/);
   expect(pdf.match(/\/Type *\/Page\b/g)?.length).toBe(1);
   const [, points] = /MediaBox *\[0 0 ([\d.]+)/.exec(pdf) ?? [];
   expect(Number(points)).toBeCloseTo(width! * 0.75, -0.5);

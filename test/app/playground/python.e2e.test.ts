@@ -131,7 +131,7 @@ describe('Python on the site', () => {
     expect(new Set(downloads(visit)).size).toBe(downloads(visit).length);
   });
 
-  thoroughTest('a student’s code is never lost during a full homework session', async () => {
+  test('a student’s code is never lost during a full homework session', async () => {
     const visit = await open({
       line: 'refute mine.py -n 3 -f 1 --timeout 600',
       files: { 'mine.py': '' },

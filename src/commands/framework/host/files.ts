@@ -60,18 +60,22 @@ export function exists(files: Files, path: string): Promise<boolean> {
 }
 
 export function unreadable(path: string, reason: string): CommandError {
-  return new CommandError({
-    code: 'file.unreadable',
-    at: undefined,
-    message: `cannot read ${path}: ${reason}`,
-  });
+  const isPattern = reason === NO_SUCH_FILE && /^[^\s@]*[*?][^\s@]*$/.test(path);
+  const hint = isPattern
+    ? 'this pattern matches no file, or no shell has expanded it; in a scenario, name each file'
+    : undefined;
+  return new CommandError(
+    diagnosticOf('file.unreadable', undefined, `cannot read ${path}: ${reason}`, hint),
+  );
 }
+
+const NO_SUCH_FILE = 'no such file or folder';
 
 /** Describes an operating system error. */
 export function reasonOf(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
   const reasons: Readonly<Record<string, string>> = {
-    ENOENT: 'no such file or folder',
+    ENOENT: NO_SUCH_FILE,
     EACCES: 'permission denied',
     EISDIR: 'it is a folder',
     ENOTDIR: 'part of the path is not a folder',

@@ -11,6 +11,8 @@ export interface CommandHost extends System {
   readonly stdinIsTerminal: boolean;
   readonly stdout: Stream;
   readonly stderr: Stream;
+  /** The root of the repository in a GitHub workflow. */
+  readonly workspace?: string | undefined;
   /** The free bytes on the disk, if standard output is redirected to a file. */
   readonly spaceForStdout?: (() => bigint | undefined) | undefined;
   /** Converts an SVG or a web page to PNG or PDF. Absent if no browser can be started. */

@@ -29,7 +29,7 @@ export async function writeAnswer(
   const content =
     reporter === 'human'
       ? await contentOf(host, answer, form, sources, argv)
-      : await reportOf(answered, reporter, notes);
+      : await reportOf(host, answered, reporter, notes);
   if (content !== undefined) {
     await assertFits(host, output, content);
     const produce = (sink: Sink) => writeContent(host, sink, content);
@@ -87,22 +87,19 @@ function withPageFile(form: OutputForm, { stdout }: CommandHost): OutputForm {
 }
 
 async function reportOf(
+  host: CommandHost,
   { command, answer }: CommandAnswer,
   reporter: Exclude<Reporter, 'human'>,
   notes: readonly object[],
 ): Promise<string> {
   const { formatReport } = await import('../../reporters/report.js');
   const data = { ...answerData(answer), ...(notes.length > 0 && { notes }) };
-  return formatReport(
-    {
-      command,
-      findings: answer.findings ?? [],
-      warnings: answer.warnings ?? [],
-      data,
-      total: answer.total,
-    },
-    reporter,
-  );
+  const { findings = [], warnings = [], total } = answer;
+  const report = { command, findings, warnings, data, total };
+  const isForGitHub = reporter === 'github' || (reporter === 'sarif' && host.workspace);
+  if (!isForGitHub) return formatReport(report, reporter);
+  const { withWorkspacePaths } = await import('../../reporters/workspace.js');
+  return formatReport(await withWorkspacePaths(report, host), reporter);
 }
 
 /**

@@ -101,9 +101,12 @@ function noResultError({ result, differences }: ScenarioOutcome): CommandError {
   const failure = result?.reports.find((it) => it.failure)?.failure;
   const reason = failure ? `${failure.code}: ${failure.message}` : difference;
   const needsTrust = failure?.code === 'scenario.forbidden' && failure.hint !== undefined;
+  const ownHint = failure?.code === 'file.unreadable' ? failure.hint : undefined;
   return usageError(
     `the command gave no result to record: ${reason}`,
-    needsTrust ? 'add --trust before the "--"' : 'run the command on its own, and correct it',
+    needsTrust
+      ? 'add --trust before the "--"'
+      : (ownHint ?? 'run the command on its own, and correct it'),
   );
 }
 
