@@ -97,6 +97,7 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
     const turned = fc.tuple(...pieces.map((it) => fc.constantFrom(it, it.toReversed())));
     const orders = turned.chain((it) => fc.shuffledSubarray(it, { minLength: it.length }));
     const texts = fc.sample(orders, 6).map((all) => [all.map((it) => it.join(' ~ ')).join('\n')]);
+    texts.push([pieces.map((it) => it.join('\n~ ')).join('\n\n')]);
     const [whole, ...others] = await pointsFor({ model }, [proof.slice(cuts[1]), ...texts]);
     expect(whole).toEqual(expect.any(Number));
     expect(others).toEqual(texts.map(() => whole));
@@ -105,7 +106,17 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
   test('a right proof with rounds counted from 0 stays open', async () => {
     const fromZero = proof.map((it) => it.replace(/(?<=@)\d/g, (round) => `${Number(round) - 1}`));
     for (const partial of [true, false])
-      expect(await pointsFor({ model, partial }, [fromZero])).toEqual([null]);
+      expect(await pointsFor({ model, partial }, [fromZero, [fromZero.join('\n')]])).toEqual([
+        null,
+        null,
+      ]);
+  });
+
+  test('a right proof without ~ at its line breaks stays open', async () => {
+    const wrapped = [2, 3, 4].map((width) => [
+      proof.map((it, i) => `${i % width === 0 ? '\n' : ' ~ '}${it}`).join(''),
+    ]);
+    expect(await pointsFor({ model }, wrapped)).toEqual([null, null, null]);
   });
 
   test('a chain that runs past the required ends has one mistake', async () => {

@@ -1,6 +1,7 @@
 import { similarity } from '../../../kernel/chain/similarity.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { isSame } from '../../../model/notation/same-execution.js';
 import type { ChainSink } from '../../../proof/check/chain-sink.js';
 import { readChain } from '../../../proof/check/library.js';
 import { codeIn } from '../../../proof/fix/draft.js';
@@ -50,11 +51,16 @@ export async function answerSteps(
   const signs = [...pieces.values()].map((at) => ({ ...at, length: 0, text: '~ ' }));
   const joined = editedLines(lines, signs).join('\n');
   await readChain(await openInput(joined, reading.withoutNotes()), sink, model);
+  const continuesChain = (i: number): boolean =>
+    steps[i]?.isLinked === true &&
+    !isSame(steps[i - 1]!.execution!, steps[i].execution!, model.rounds);
+  // Pieces repeat their ends, unlike the lines of a chain that has no ~ at its line breaks.
+  const isWrapped = [...pieces.keys()].every(continuesChain);
   return steps.map((step, i) => {
     const at = pieces.get(i);
     if (at === undefined) return step;
     const isAlone = !/[~≈]/.test(plainNotation(codeIn(lines[at.line - 1])));
-    return { ...step, isLinked: false, mayLackSign: isAlone && step.isLinked };
+    return { ...step, isLinked: false, mayLackSign: isWrapped || (isAlone && continuesChain(i)) };
   });
 }
 

@@ -32,6 +32,20 @@ function chainConventions(
   reading: Reading,
   statedFirst: number | undefined,
 ): Conventions {
+  const { mark, others } = numberingConventions(attempt, part, reading, statedFirst);
+  const markCorrected = (corrected: Attempt): Promise<Marking> => {
+    const fresh = new Reading(reading.isStrict, reading.first);
+    return markUnderConventions(numberingConventions(corrected, part, fresh, statedFirst), part);
+  };
+  return { mark, others: [...others, ...roundConventions(attempt, part, markCorrected)] };
+}
+
+function numberingConventions(
+  attempt: Attempt,
+  part: ChainTask,
+  reading: Reading,
+  statedFirst: number | undefined,
+): Conventions {
   const { isStrict, first } = reading;
   const other = 1 - first;
   const doubted = (task: ChainTask, from: number, doubt: string): OtherConvention => ({
@@ -48,9 +62,6 @@ function chainConventions(
     for (const from of isSettled ? [first] : [first, other])
       others.push(doubted(task, from, ENDS_DOUBT));
   }
-  const markCorrected = (corrected: Attempt): Promise<Marking> =>
-    markInEitherDirection(corrected, part, new Reading(isStrict, first));
-  others.push(...roundConventions(attempt, part, markCorrected));
   return { mark: () => markInEitherDirection(attempt, part, reading), others };
 }
 

@@ -17,21 +17,29 @@ export function roundConventions(
   { requirements: { model } }: ChainTask,
   mark: (corrected: Attempt) => Promise<Marking>,
 ): readonly OtherConvention[] {
-  const markText = (text: string): Promise<Marking> =>
-    mark({ ...attempt, text, bytes: bytesOf(text) });
+  const rounds = model?.rounds;
+  const markCorrected = async (given: string, soFar: Marking): Promise<Marking> => {
+    const text = rounds === undefined ? given : withRounds(given, rounds);
+    const marking = await mark({ ...attempt, text, bytes: bytesOf(text) });
+    // Whatever leaves the corrected answer open, it may still earn all points.
+    const opens = marking.status === 'open' && soFar.status === 'wrong';
+    return opens ? { status: 'open', faults: () => [] } : marking;
+  };
   const { text } = attempt;
   const fromZero: OtherConvention = {
-    mark: async () =>
+    mark: async (soFar) =>
       text.match(ROUND)?.includes('0')
-        ? markText(text.replace(ROUND, (round) => `${Number(round) + 1}`))
+        ? markCorrected(
+            text.replace(ROUND, (round) => `${Number(round) + 1}`),
+            soFar,
+          )
         : undefined,
     doubt: 'the chain does better if its rounds count from 0, but they must count from 1',
   };
-  const rounds = model?.rounds;
   if (rounds === undefined) return [fromZero];
   const header: OtherConvention = {
     mark: async (soFar) =>
-      hasFault(soFar, 'claim.model') ? markText(withRounds(text, rounds)) : undefined,
+      hasFault(soFar, 'claim.model') ? markCorrected(text, soFar) : undefined,
     doubt: `the chain does better with the required ${count(rounds, 'round')} than with its own`,
   };
   return [fromZero, header];
