@@ -35,7 +35,7 @@ export interface CheckSettings extends ModelSettings {
 export interface CheckResult extends CheckVerdict {
   /** Whether this proves the lower bound for `model`. Always false with the claim `similar`. */
   readonly provesBound: boolean;
-  /** Has an entry if the proof is unfinished, unless an option such as `to` asked for less. */
+  /** Has an entry if the proof is unfinished or has too few rounds, unless that was asked for. */
   readonly warnings: readonly Diagnostic[];
   /** The corrections and guesses that were made while reading the text. */
   readonly notes: readonly { readonly at: Position; readonly message: string }[];
@@ -43,7 +43,7 @@ export interface CheckResult extends CheckVerdict {
    * For a range, the verdict for each size. The other fields are then those of the first size with
    * the worst verdict or, if every size is proven, of the last one.
    */
-  readonly files?: readonly CheckVerdict[];
+  readonly files?: readonly (CheckVerdict & Pick<CheckResult, 'provesBound'>)[];
 }
 
 /**
@@ -85,9 +85,14 @@ async function checked(
     );
     return {
       ...(worst ?? verdicts.at(-1)!),
-      ...(verdicts.length > 1 && { files: verdicts }),
+      ...(verdicts.length > 1 && {
+        files: verdicts.map((it) => ({ ...it, provesBound: provesBound(it) })),
+      }),
       provesBound: verdicts.every(provesBound),
-      warnings: warnings.map(inProgramWords),
+      // The program that built a chain has chosen its rounds.
+      warnings: warnings
+        .filter(({ code }) => typeof proof === 'string' || code !== 'claim.few-rounds')
+        .map(inProgramWords),
       notes: context.notes(),
     };
   } finally {

@@ -1,3 +1,4 @@
+import { usageError } from '../../commands/framework/command-error.js';
 import type { Context } from '../../commands/framework/host/context.js';
 import { MemoryFiles } from '../../commands/framework/host/memory-files.js';
 import { performOnStream } from '../../commands/framework/host/perform.js';
@@ -13,7 +14,8 @@ const ignore = async (): Promise<void> => undefined;
 
 /** What a command sees of a program: one text, and neither files nor a terminal. */
 export function memoryContext(text: Chunks, settings: object): MemoryContext {
-  const isStrict = 'strict' in settings && Boolean(settings.strict);
+  const isStrict = ('strict' in settings ? settings.strict : undefined) ?? false;
+  if (typeof isStrict !== 'boolean') throw usageError('strict must be true or false');
   const readings: (readonly [source: string, reading: Reading])[] = [];
   const context: MemoryContext = {
     files: new MemoryFiles([]),
