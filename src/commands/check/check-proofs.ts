@@ -15,6 +15,7 @@ import { withUnreadInputNote } from '../proof/standard-input.js';
 import { checkChainFile } from './chain-file.js';
 import type { CheckOptions } from './options.js';
 import {
+  noteImpliedProcesses,
   noteUncheckedFaults,
   type RangeOptions,
   rereadable,
@@ -55,6 +56,7 @@ export async function checkProofs(
     const answer = await (sizes
       ? checkSizes(context, found.file, sizes, options)
       : checkFound(context, found, options).then((it) => ({ ...it, reports: [it.data] })));
+    await noteImpliedProcesses(context, given, found);
     reports.push(...answer.reports);
     answers.push(found.file ? answer : withUnreadInputNote(answer, context));
   }

@@ -20,10 +20,10 @@ export const check: CheckFile = async (source, options, context) => {
   const model = await proofModel(context, read.model, options, file);
   const result = await checkProof(context, read, model, options.claim);
   if (result.kind !== 'accepted') {
-    const { kind, diagnostic } = result;
+    const { kind, diagnostic, symptom = diagnostic } = result;
     if (kind === 'incomplete') return faultAnswer({ kind, file, diagnostic });
     await saveResult(context, options, model, diagnostic);
-    if (options.hints === 'few') return proofErrorAnswer(file, model, { diagnostic });
+    if (options.hints === 'few') return proofErrorAnswer(file, model, { diagnostic: symptom });
     const fixed = await withLemmaFix(diagnostic, read, model, options.claim);
     return proofErrorAnswer(file, model, { ...result, diagnostic: fixed });
   }

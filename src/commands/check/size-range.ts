@@ -43,7 +43,10 @@ export function sizesOf({ processes, faulty }: RangeOptions): readonly CheckedSi
       .map((n) => ({ n, f })),
   );
   if (sizes.length === 0)
-    throw usageError('no size in this range has n ≥ f+2', 'leave out -n to check n=f+2');
+    throw usageError(
+      'no size in this range has n ≥ f+2',
+      'check each f by itself, or leave out -n to check n=f+2',
+    );
   if (sizes.length > MAX_SIZES)
     throw usageError(
       `these ranges have ${sizes.length} sizes, but the limit is ${MAX_SIZES}`,
@@ -60,12 +63,26 @@ export async function noteUncheckedFaults(
 ): Promise<void> {
   const largest = sizes?.at(-1)?.f;
   if (typeof faulty === 'object' && largest !== faulty.to)
-    await context.note(`note: f > ${largest} is not checked, because the bound needs n ≥ f+2\n`);
+    await context.note(
+      `note: f > ${largest} is not checked, because a range of -f covers only n ≥ f+2\n`,
+    );
+}
+
+/** A chain is usually written for one n, so it may fail for an n that nobody has typed. */
+export async function noteImpliedProcesses(
+  context: Context,
+  { processes, faulty }: RangeOptions,
+  { kind }: FoundProof<unknown>,
+): Promise<void> {
+  if (kind === 'chain' && typeof faulty === 'object' && processes === undefined)
+    await context.note('note: a range of -f implies n=f+2; add -n to check another size\n');
 }
 
 /** Parses a number of failures, or a range of them such as `1..8`. */
 export function faultCountOrRange(text: string): number | SizeRange {
   const range = parseSizeRange(text);
+  if (range === undefined && text.includes('..'))
+    throw new InvalidValue('A range has a whole number at each end, as in 1..8.');
   if (range === undefined) return parseWholeNumber(text);
   const fault = sizeRangeFault(range, { from: 0, to: MAX_PROCESSES - 2 });
   if (fault) throw new InvalidValue(`${capitalize(fault)}.`);

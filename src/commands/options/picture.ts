@@ -54,7 +54,7 @@ export interface OptionalPicture<F extends string = string> extends PictureSize,
   readonly output?: string | undefined;
 }
 
-/** Like `withPicture` and `withExecutionStyle`, for a command whose main output is a verdict. */
+/** Like `withPicture` plus `ExecutionStyle`, for a command whose main output is a verdict. */
 export function withOptionalPicture<
   A extends unknown[],
   O extends OptionValues,
@@ -79,14 +79,6 @@ export type ExecutionStyle = Pick<
   PictureOptions,
   'highlight' | 'lost' | 'messages' | 'labels' | 'marks'
 >;
-
-export function withExecutionStyle<
-  A extends unknown[],
-  O extends OptionValues,
-  G extends OptionValues,
->(command: Command<A, O, G>): Command<A, O & ExecutionStyle, G> {
-  return withOptions(command, styleOptions());
-}
 
 function diagramOptions(valueNames = valueNamesOption()): readonly Option[] {
   return Object.values<OptionSpec>(DIAGRAM_OPTIONS).map(

@@ -29,6 +29,8 @@ export function positionLines(
   width: number,
 ): readonly ScreenLine[] {
   const { subject, level } = state;
+  if (wholeOf(level).to === 0n)
+    return prose([modelText(subject.model), ...verdictOf(subject)].join(' | '), width, 'hint');
   const status = [
     modelText(subject.model),
     ...(state.hasExtraRound ? ['with an extra round'] : []),

@@ -107,7 +107,7 @@ function longerLines(
   const sentences = [
     ...propagationSentences(reason, names),
     endText(comparison, names),
-    ...(isLimit && comparison.witnesses.length === 0 ? [noCrashLeft(model.f)] : []),
+    ...(isLimit && comparison.witnesses.length === 0 ? [noCrashLeft(model)] : []),
   ];
   return prose(sentences.join(' '), width, 'warning');
 }

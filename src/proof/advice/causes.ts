@@ -1,5 +1,6 @@
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
+import { failuresName } from '../../model/failures/adversary.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { indicesOf } from '../../model/notation/definitions.js';
 import { formatName } from '../../model/notation/pattern.js';
@@ -148,8 +149,9 @@ function newInputHint({ fault }: Rejected, { model, first }: RejectedChain): str
   if (!changed.faulty && faulty.length >= model!.f)
     return (
       `the input of ${name} changes, but it is p${faulty[0]!.process + first} that fails; ` +
-      'only the input of a silent process can change unnoticed'
+      'an input can change only if the witness does not hear of it'
     );
+  if (failuresName(model!) === 'message-loss') return undefined;
   return `the others hear ${name}'s new input, so silence ${name} first, with one change per link`;
 }
 

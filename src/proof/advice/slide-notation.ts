@@ -15,7 +15,7 @@ const SLIDE_NOTATION: readonly (readonly [RegExp, string])[] = [
     'to say that α|p0 = β|p0, write the link "α ~p0 β", which also requires p0 to be correct',
   ],
   [
-    /(?:\b|\\[bp])mod\b/,
+    /(?:[\s)]|\\[bp]?|[({])mod[\s({}\\]/,
     'an index cannot use mod; leave out the witness, or state the last value on its own line, ' +
       'and restrict this one with a clause such as "for i < n-1"',
   ],

@@ -145,7 +145,7 @@ function followsTextbook(level: ProofLevel): boolean {
 
 /** Why the proof stops at f rounds, if the path to this link takes one crash for each round. */
 export function crashPerRound(link: ProofLevel, names: Names): string | undefined {
-  const { f, rounds } = link.chain.model;
+  const { n, f, rounds } = link.chain.model;
   const silencings = link.path.flatMap(({ action, spent }) =>
     spent.length === 1 && 'round' in action && !('to' in action) ? [action] : [],
   );
@@ -155,7 +155,7 @@ export function crashPerRound(link: ProofLevel, names: Names): string | undefine
   const examples = rounds > 4 ? `${all[0]}, then ${all[1]}, and so on` : all.join(', then ');
   return (
     'Each round takes one crash, because whoever knows of a change must be silenced before it ' +
-    `can tell the others (here ${examples}). ${noCrashLeft(f)}`
+    `can tell the others (here ${examples}). ${noCrashLeft({ n, f })}`
   );
 }
 

@@ -24,8 +24,13 @@ export function processesNeeded(model?: Pick<Model, 'f' | 'rounds'>): string {
   return `We need n ≥ ${least} processes, to leave a receiver and a witness.`;
 }
 
-/** Why the argument stops at f rounds. */
-export function noCrashLeft(f: number): string {
+/** Why the argument stops at min(f, n−2) rounds. */
+export function noCrashLeft({ n, f }: Pick<Model, 'n' | 'f'>): string {
+  if (n < f + 2)
+    return (
+      `With ${n - 1} ${plural(n - 1, 'round', 'rounds')}, the argument would take ${n + 1} ` +
+      `processes, but there are only ${n}.`
+    );
   return (
     `With ${f + 1} rounds, the argument would take ${f + 1} crashes in one execution, but ` +
     `only ${f} ${plural(f, 'is', 'are')} allowed.`

@@ -44,9 +44,10 @@ export function sizesAnswer(
     if (first.claim !== 'bound')
       return `${head.text?.(screen)}The verdict is the same for ${each}.\n`;
     const [fewest, most] = [first, reports.at(-1)!].map((it) => abbreviated(BigInt(it.links!)));
+    const links = fewest === most ? most : `${fewest} to ${most}`;
     const models = reports.map((it) => askedModel({ model: it.model as Model, question }));
     const lines = [
-      withOrigin(`a proof for ${each}, with ${fewest} to ${most} links`, first.file),
+      withOrigin(`a proof for ${each}, with ${links} links`, first.file),
       capitalize(theoremFor(models)),
       ...byzantineCorollary({ question }),
     ];
@@ -72,7 +73,10 @@ function theoremFor(models: readonly Model[]): string {
   if (first.f === last.f) return impossibility(first, { from: first.n, to: last.n });
   const rounds = first.rounds === last.rounds ? count(first.rounds, 'round') : 'f rounds';
   const kind = failuresName(first);
-  const failures = kind === 'crash' ? 'with up to f crashes' : `in the ${kind} model`;
+  const failures =
+    kind === 'crash'
+      ? 'with up to f crashes'
+      : `with up to f ${kind === 'byzantine' ? 'Byzantine' : kind} failures`;
   const deadline = deadlineWithin(last);
   const condition = deadlineClause(deadline && { deadline });
   const solves = `solves ${problemName(first)} in ${rounds} ${failures}${condition}`;

@@ -75,6 +75,7 @@ test('a range has one verdict, which is that of its worst size', async () => {
   const proven = await check(PROOF, { n: '3..5', f: 1 });
   expect(proven).toMatchObject({ verdict: 'accepted', provesBound: true, diagnostics: [] });
   expect(proven.files!.map((it) => it.links)).toEqual([15, 28, 45]);
+  expect(proven.files!.map((it) => it.provesBound)).toEqual([true, true, true]);
   for (const [range, n] of [
     [{ n: '2..4', f: 1 }, 2],
     [{ f: '1..2', claim: 'bound' }, 4],
@@ -105,4 +106,18 @@ test.each<(model: library.Model) => unknown>([
   (it) => library.writeProof({ lemmas: [], theorem: [] }, it),
 ])('a model without rounds has f rounds in %s', (call) => {
   expect(call({ n: 4, f: 2 } as library.Model)).toEqual(call({ n: 4, f: 2, rounds: 2 }));
+});
+
+test('strict takes only true or false', async () => {
+  expect((await check(PROOF, { n: 3, f: 1, strict: 'no' as never })).verdict).toBe('invalid');
+});
+
+test('a program that has chosen fewer rounds for its chain is not warned about them', async () => {
+  const chain = generate({ n: 4, f: 2, rounds: 1, strategy: 'shortest' });
+  expect((await check(chain)).warnings).toEqual([]);
+});
+
+test('the argument names the lack of processes if that is what stops it', async () => {
+  const text = await draw(generate({ n: 4, f: 3, rounds: 2 }));
+  expect(text.replace(/\s+/g, ' ')).toContain('would take 5 processes, but there are only 4');
 });

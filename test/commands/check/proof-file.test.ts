@@ -18,6 +18,24 @@ test.each([
   expect((await check(text)).stdout).toMatch(cause);
 });
 
+test('--hints few shows neither executions, nor the cause, nor a hint', async () => {
+  for (const text of [TALKATIVE, PROOF.replace(/.*undo silence\(p\).*/, '')]) {
+    const { exit, stdout } = await check(text, '--hints few');
+    expect(exit).toBe(1);
+    expect(stdout).not.toMatch(/000|restored|still tell|hint/);
+  }
+});
+
+test('a range of f says which n it has assumed for a chain', async () => {
+  const { stdout: chain } = await sameview('generate -n 4 -f 1');
+  expect((await check(chain, '-f 1..1')).stderr).toContain('implies n=f+2');
+  expect(await check(chain, '-f 1..1 -n 4')).toMatchObject({ exit: 0, stderr: '' });
+});
+
+test.each(['mod', 'hw-mod-3'])('the missing file %s is not read as a chain', async (name) => {
+  expect((await sameview(`check ${name}`)).stderr).toContain('file.unreadable');
+});
+
 test('an instance is found in a chain that is far too long to walk', async () => {
   const deep = PROOF.replace('k ≤ rounds', 'k < rounds');
   const { instance } = JSON.parse((await check(deep, '-n 40 -f 38 --json')).stdout);

@@ -19,6 +19,8 @@ import { type Locate, locator } from './locate.js';
 export interface ProofError {
   /** Its message names the innermost call and the executions, so it needs no other context. */
   readonly diagnostic: Diagnostic;
+  /** The same without the instance, the cause and the hint, which may give away the solution. */
+  readonly symptom?: Diagnostic;
   /** The same in parts, for a report with more room. */
   readonly details?: {
     readonly cause: string;
@@ -49,26 +51,23 @@ export function* explainVerdict(
   const first = read.source?.reading.first ?? 0;
   const processName = (p: number): string =>
     instance ? `p${p + first}` : (names[fault.named.indexOf(p)] ?? 'another process');
-  const { message: cause, hint } = causeOf({
-    ...read,
-    fault,
-    instance,
-    model,
-    locate,
-    processName,
-  });
-  const saying = (message: string): Diagnostic => ({
-    ...diagnosticOf(fault.code, at, message, whyNoProof(model) ?? hint),
+  const known = { ...read, fault, model, locate, processName };
+  const { message: cause, hint } = causeOf({ ...known, instance });
+  const saying = (message: string, advice?: string): Diagnostic => ({
+    ...diagnosticOf(fault.code, at, message, whyNoProof(model) ?? advice),
     ...asFound(verdict.fault, fault, locate),
   });
-  if (instance === undefined) return { diagnostic: saying(`${caseName(fault.case)}: ${cause}`) };
+  const brief = `${caseName(fault.case)}: ${causeOf({ ...known, instance: undefined }).message}`;
+  const symptom = saying(brief);
+  if (instance === undefined) return { diagnostic: saying(brief, hint), symptom };
   const calls = instance.calls.map((call) => ({
     line: locate(call.statement).at.line,
     text: callText(call, first),
   }));
   const place = calls.at(-1)?.text ?? 'the theorem';
   return {
-    diagnostic: saying(`in ${place}, ${executionsText(instance, first)}: ${cause}`),
+    diagnostic: saying(`in ${place}, ${executionsText(instance, first)}: ${cause}`, hint),
+    symptom,
     details: { cause, instance, trail: [...calls, ...lastLine(instance, locate, first)], first },
   };
 }

@@ -4,7 +4,7 @@ import type { Position } from '../../../support/input/diagnostic.js';
 import type { ReadProof } from '../format/result.js';
 
 /** Where a part of a proof is written. */
-export interface PartLocation {
+interface PartLocation {
   readonly at: Position;
   /** The names of the processes in scope, in the order in which they are introduced. */
   readonly names: readonly string[];

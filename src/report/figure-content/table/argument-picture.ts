@@ -42,9 +42,9 @@ export function argumentPicture(whole: ProofLevel, options: ProofTableOptions): 
 }
 
 /** With three or more rounds, the link with all crashes has already given the reasons. */
-function limitText({ f, rounds }: Model): string {
+function limitText(model: Model): string {
   const reason = 'Each further round lets one more receiver tell the others, so it must crash too.';
-  return [...(rounds < 3 ? [processesNeeded({ f, rounds }), reason] : []), noCrashLeft(f)].join(
+  return [...(model.rounds < 3 ? [processesNeeded(model), reason] : []), noCrashLeft(model)].join(
     ' ',
   );
 }
