@@ -191,6 +191,14 @@ test('the shortest proof without any one line earns 70%, in either direction', a
   ).toEqual(points);
 });
 
+test('a proof with one link per line earns points if any one line is missing', async () => {
+  const model = SIZES[0]!;
+  const proof = proofFor(model);
+  const lines = proof.slice(1).map((it, i) => `${proof[i]} ~ ${it}`);
+  const answers = lines.map((_, i) => [lines.toSpliced(i, 1).join('\n')]);
+  expect(Math.min(...(await pointsFor({ model }, answers)))).toBeGreaterThan(70);
+});
+
 test('a conclusion on a line of its own does not change the points for a slip', async () => {
   const model = SIZES[0]!;
   const draft = proofFor(model).toSpliced(3, 1);

@@ -47,7 +47,7 @@ export async function answerSteps(
     continueAfterError: () => steps.push({ execution: undefined, isLinked: false }) > 0,
   };
   const lines = text.replace(/p\?/gi, '  ').split(/\r\n?|\n/);
-  const pieces = await pieceStarts(lines.join('\n'), model, reading);
+  const { starts: pieces, repeatsEnds } = await piecesIn(lines.join('\n'), model, reading);
   const signs = [...pieces.values()].map((at) => ({ ...at, length: 0, text: '~ ' }));
   const joined = editedLines(lines, signs).join('\n');
   await readChain(await openInput(joined, reading.withoutNotes()), sink, model);
@@ -55,7 +55,7 @@ export async function answerSteps(
     steps[i]?.isLinked === true &&
     !isSame(steps[i - 1]!.execution!, steps[i].execution!, model.rounds);
   // Pieces repeat their ends, unlike the lines of a chain that has no ~ at its line breaks.
-  const isWrapped = [...pieces.keys()].every(continuesChain);
+  const isWrapped = !repeatsEnds && [...pieces.keys()].every(continuesChain);
   return steps.map((step, i) => {
     const at = pieces.get(i);
     if (at === undefined) return step;
@@ -64,27 +64,31 @@ export async function answerSteps(
   });
 }
 
-/** The executions that do not continue the chain above them, by their indices. */
-async function pieceStarts(
-  text: string,
-  model: Model,
-  reading: Reading,
-): Promise<ReadonlyMap<number, Position>> {
+interface AnswerPieces {
+  /** The executions that do not continue the chain above them, by their indices. */
+  readonly starts: ReadonlyMap<number, Position>;
+  /** Whether some line continues the chain by repeating its last execution. */
+  readonly repeatsEnds: boolean;
+}
+
+async function piecesIn(text: string, model: Model, reading: Reading): Promise<AnswerPieces> {
   const starts = new Map<number, Position>();
   const { input, hasStatements } = await lookAhead(
     await openInput(text, reading.withoutNotes()),
     model,
   );
-  if (hasStatements || reading.isStrict) return starts;
+  if (hasStatements || reading.isStrict) return { starts, repeatsEnds: false };
+  let repeatsEnds = false;
   let index = 0;
   const consumer: StepConsumer = {
     labels: 'none',
     take(step) {
       if (step.kind === 'invalid' && step.startsPiece) starts.set(index, step.diagnostic.at!);
       if (step.kind === 'invalid' || step.sign !== '=') index++;
+      else if (step.text?.term.sign === undefined) repeatsEnds = true;
       return true;
     },
   };
   await readSteps(input, { supplied: model, start: () => consumer });
-  return starts;
+  return { starts, repeatsEnds };
 }

@@ -15,6 +15,11 @@ const NOT_MEASURABLE = {
   action: 'enter the points in the grade table',
 };
 
+const MAY_LACK_SIGN = {
+  title: 'two lines have no ~ between them, although that link would be valid',
+  action: 'add the ~ and grade again, or enter the points in the grade table',
+};
+
 /**
  * What a wrong chain earns. The lines of a worksheet's form are counted. If the student has chosen
  * the length, the credit is for the distance that the chain covers.
@@ -27,7 +32,7 @@ export function partialCredit(
   const fitsForm = formLinks !== undefined && steps.length - 1 <= formLinks;
   if (fitsForm || requirements.mostLinks !== undefined)
     return creditForLines(steps, model, requirements);
-  if (steps.some((it) => it.mayLackSign)) return { status: 'open' };
+  if (steps.some((it) => it.mayLackSign)) return { status: 'open', review: MAY_LACK_SIGN };
   const share = coveredShare(steps, model, requirements);
   return share === undefined ? { status: 'open', review: NOT_MEASURABLE } : { share };
 }
