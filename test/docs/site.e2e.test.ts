@@ -236,7 +236,7 @@ test('the search ranks guides above diagnostics, unless it is given a code', asy
     return results.evaluateAll((all) => all.map((it) => it.getAttribute('href')!));
   };
   for (const [query, first] of [
-    ['lemma', /how-to\/(proofs|proof-forms)/],
+    ['lemma', /tutorials\/every-f|how-to\/proof-forms/],
     ['witness', /tutorials|how-to/],
     ['share link', /how-to\/playground.*#share-a-link/],
     ['notation', /reference\/notation/],

@@ -279,7 +279,9 @@ describe('the page of a chain that the user wrote', () => {
     await visit.sees('All 3 links were just checked in your browser.');
     await visit.page.getByLabel('as seen by').selectOption('p3');
     await visit.press('v');
-    expect(await visit.text('.process-view h3')).toBe('p3’s viewsame view in both');
+    expect(await visit.text('.process-view h3')).toBe(
+      'p3’s viewfaulty, but the same while it runs in both',
+    );
     expect(await visit.violations()).toEqual([]);
   });
 
