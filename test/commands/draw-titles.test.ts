@@ -50,3 +50,20 @@ test.each([
   );
   expect(parts).toEqual(expected);
 });
+
+test.each(['text', 'svg'])('the outline of a sketch says in %s that it is one', async (format) => {
+  const stdin = 'n=3 f=1\n000\n≈ 111\n';
+  expect((await sameview(`draw - --outline --format ${format}`, { stdin })).stdout).toContain(
+    'sketch',
+  );
+});
+
+test('a link with a caption still has the notation of its executions', async () => {
+  expect((await sameview('draw -n 4 -f 2 --link 3 --caption hi')).stdout).toContain(
+    'execution 2 =',
+  );
+});
+
+test('the hint for an animation does not put SVG into a PNG file', async () => {
+  expect((await sameview('draw -n 3 -f 1 --animate -o x.png')).stderr).toContain('-o FILE.svg');
+});

@@ -19,7 +19,8 @@ export function assertAnimatable(options: Pick<DrawOptions, 'format' | 'output'>
   if (formatOf(PICTURE_FORMATS, options) !== 'svg')
     throw usageError(
       '--animate requires SVG output',
-      'add --format svg; for slides, use --format beamer without --animate',
+      `${(options.output ?? '-') === '-' ? 'add --format svg' : 'use -o FILE.svg'}; ` +
+        'for slides, use --format beamer without --animate',
     );
 }
 

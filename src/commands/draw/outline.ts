@@ -11,15 +11,21 @@ import type { Drawn } from './draw-excerpt.js';
 import { type DrawOptions, drawnNames } from './options.js';
 
 /** A chain as the outline of its lemmas. Unless the user asked for that, a note explains it. */
-export function drawOutline(chain: Chain, options: DrawOptions): Drawn {
+export function drawOutline(
+  chain: Chain,
+  options: DrawOptions,
+  { isSketch }: { readonly isSketch?: boolean } = {},
+): Drawn {
   const { model, derivation } = chain;
   const names = drawnNames(model, options);
   const lemmas = lemmasOf(derivation, names);
   const part = fewerExecutionsOption(model);
   const advice = part ? `add an option such as ${part}` : 'use "sameview explore"';
   const note = `note: this long chain is drawn as an outline; to see executions, ${advice}\n`;
+  const outline = lemmas.title ? lemmas : levelsOf(new ProofLevel(chain), names);
+  const status = isSketch ? ' (a sketch, whose gaps sameview has filled)' : '';
   return {
-    picture: lemmas.title ? lemmas : levelsOf(new ProofLevel(chain), names),
+    picture: { ...outline, title: outline.title + status },
     facts: () => ({ model, links: exactNumber(length(derivation)) }),
     note: options.outline ? '' : note,
   };

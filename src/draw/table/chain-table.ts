@@ -108,7 +108,8 @@ export function withTableCaption<T extends ChainTable | ProofTable>(
     ...table,
     claim: undefined,
     lead: [],
-    definitions: [],
+    // In a chain's table, these lines give the notation of its executions.
+    definitions: caption !== false && table.kind === 'chain-table' ? (table.definitions ?? []) : [],
     contradiction: undefined,
     caption: caption || undefined,
     notes: caption === false ? [] : table.notes,

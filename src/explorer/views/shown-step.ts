@@ -3,6 +3,7 @@ import type { ProofLevel } from '../../proof/levels/level.js';
 import type { NumberedStep } from '../../similarity/chain/excerpt.js';
 import { type Comparison, compare } from '../../similarity/link/comparison.js';
 import { type LinkReason, linkReason } from '../../similarity/link/link-reason.js';
+import { capitalize } from '../../support/text/capitalize.js';
 import type { Names } from '../../support/text/names.js';
 import { refutedIn, rejectionOf } from '../embedded-chain.js';
 import { endsOf } from '../indexed-chain.js';
@@ -68,5 +69,7 @@ function faultIn(level: ChainSpan, subject: ChainSubject): string | undefined {
   const { link, reason, hint } = rejectionOf(subject) ?? {};
   if (link !== Number(level.to)) return undefined;
   if (!level.isLink) return `This part proves nothing, because link ${link} is invalid.`;
-  return hint === undefined ? `${reason}.` : `${reason}. Hint: ${hint}.`;
+  // The name of a process or an execution keeps its case.
+  const sentence = `${reason}.`.replace(/^[a-z]+ /, capitalize);
+  return hint === undefined ? sentence : `${sentence} Hint: ${hint}.`;
 }

@@ -60,6 +60,6 @@ export function undrawnNotes(model: Model, options: PictureOptions): readonly st
   if (model.failures === 'message-loss') return ['undrawn messages arrive'];
   return [
     'undrawn messages between running processes arrive, ' +
-      'but a crash without arrows sends nothing',
+      'but a crash without arrows reaches none of them',
   ];
 }
