@@ -161,7 +161,7 @@ test('a verdict names the n that has replaced the one in the file', async () => 
   expect(await sameview('check - -n 5', { stdin })).toEqual(range);
 });
 
-test.each(['--jobs 1', '--failures send-omission'])(
+test.each(['--jobs 1', '--strategy short'])(
   'with %s, a very long chain is checked link by link, after a note on its length',
   async (options) => {
     const stop = new AbortController();
