@@ -24,7 +24,19 @@ test('the package includes the license of every bundled dependency', () => {
       (name) => `@jridgewell/${name}`,
     ),
   ];
-  const names = new Set([...held.map(([, name]) => name), ...inMinifiedCode]);
+  const onlyInBrowserEntry = [
+    '@noble/hashes',
+    'ajv',
+    'fast-deep-equal',
+    'fast-uri',
+    'json-schema-traverse',
+    'pathe',
+  ];
+  const names = new Set([
+    ...held.map(([, name]) => name),
+    ...inMinifiedCode,
+    ...onlyInBrowserEntry,
+  ]);
   expect(titlesIn('licenses.txt')).toEqual([...names].sort());
   expect(titlesIn('licenses-of-pages.txt')).toContain('@codemirror/view');
 });

@@ -42,7 +42,7 @@ await sameview(`check -n 4 -f 2 --shard 1/3 --result ${shard}`);
 /** Command lines, and the codes of what they find. */
 const grades = 'grade scenarios/grade-a-class/homework.json';
 const COMMANDS: readonly (readonly [line: string, codes: readonly string[]])[] = [
-  [`check ${right} ${wrong}`, ['link.view-differs']],
+  [`check ${right} ${wrong} --claim similar`, ['link.view-differs']],
   [`check ${file('right.proof', proof)} ${file('wrong.proof', slip)}`, ['proof.still-speaks']],
   [`merge ${shard}`, ['merge.missing']],
   ['valence floodset -n 3 -f 1', []],

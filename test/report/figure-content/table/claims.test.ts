@@ -209,7 +209,8 @@ test.each([
   });
   expect(counted.length).toBeGreaterThan(rounds);
   for (const [claimed, actual] of counted) expect(claimed).toBe(actual);
-  expect(table.description).toMatch(/Contradiction.*but only \d (is|are) allowed/);
+  const limit = n < f + 2 ? `there are only ${n}` : `only ${f} (is|are) allowed`;
+  expect(table.description).toMatch(new RegExp(`Contradiction.*but ${limit}`));
   expect(tableText(table, { ascii: true })).not.toContain('<U+');
 });
 
