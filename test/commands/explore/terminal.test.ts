@@ -11,7 +11,7 @@ test.each([
   ['a sketch', chain('α^0 ≈ α^3'), /\| sketch/],
   ['a single execution', chain('000'), /no link yet/],
   ['a wrong link', chain('000 ~ 000 p0@1-p2 ~p1 100 p0@1-p2'), /link 2 of 2.*≁p1/s],
-  ['a witness that does not exist', chain('000 ~p7 000 p0@1-p2'), /there\sis\sno\sp7/],
+  ['a witness that does not exist', chain('000 ~p7 000 p0@1-p2'), /There\sis\sno\sp7/],
   ['a wrong link after a gap', chain('000 ≈ 100\n~ 110'), /≁.*link\.no-witness/s],
   ['an invalid execution', chain('000 ~ 000 p0@1-p2 ~ 000 p0@1 p1@1'), /too-many-crashes/],
 ])('%s on standard input gives one screen and a note', async (_, stdin, screen) => {
