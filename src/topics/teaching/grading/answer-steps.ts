@@ -9,10 +9,12 @@ import { lookAhead } from '../../../proof/read/look-ahead.js';
 import { plainNotation } from '../../../proof/read/markup.js';
 import { readSteps } from '../../../proof/read/read.js';
 import type { StepConsumer } from '../../../proof/read/step.js';
+import { claimOf } from '../../../proof/requirements/requirements.js';
 import type { Position } from '../../../support/input/diagnostic.js';
 import { editedLines } from '../../../support/input/fix.js';
 import { openInput } from '../../../support/input/input.js';
 import type { Reading } from '../../../support/input/reading.js';
+import { executionKey } from './written-links.js';
 
 /** One execution of an answer, together with the link that leads to it. */
 export interface AnswerStep {
@@ -54,14 +56,34 @@ export async function answerSteps(
   const continuesChain = (i: number): boolean =>
     steps[i]?.isLinked === true &&
     !isSame(steps[i - 1]!.execution!, steps[i].execution!, model.rounds);
-  // Pieces repeat their ends, unlike the lines of a chain that has no ~ at its line breaks.
-  const isWrapped = !repeatsEnds && [...pieces.keys()].every(continuesChain);
+  const breaks = [...pieces.keys()];
+  const isWrapped =
+    breaks.length > 0 &&
+    !repeatsEnds &&
+    breaks.every(continuesChain) &&
+    isOneChain(steps, breaks, model);
   return steps.map((step, i) => {
     const at = pieces.get(i);
     if (at === undefined) return step;
     const isAlone = !/[~≈]/.test(plainNotation(codeIn(lines[at.line - 1])));
     return { ...step, isLinked: false, mayLackSign: isWrapped || (isAlone && continuesChain(i)) };
   });
+}
+
+/**
+ * Tells a chain without ~ at its line breaks from pieces, which share their ends. A long proof may
+ * also visit an execution twice, but it starts and ends where a proof must.
+ */
+function isOneChain(
+  steps: readonly AnswerStep[],
+  breaks: readonly number[],
+  model: Model,
+): boolean {
+  const indices = new Set([0, ...breaks.flatMap((i) => [i - 1, i]), steps.length - 1]);
+  const ends = [...indices].flatMap((i) => steps[i]?.execution ?? []);
+  if (new Set(ends.map((it) => executionKey(it, model))).size === ends.length) return true;
+  const [first, last] = [ends[0]!, ends.at(-1)!];
+  return claimOf(model, first, last) === 'bound' || claimOf(model, last, first) === 'bound';
 }
 
 interface AnswerPieces {
