@@ -1,7 +1,8 @@
 import { similarity } from '../../../kernel/chain/similarity.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { isSame } from '../../../model/notation/same-execution.js';
+import { formatExecution } from '../../../model/notation/notation.js';
+import { canonical, isSame } from '../../../model/notation/same-execution.js';
 import type { ChainSink } from '../../../proof/check/chain-sink.js';
 import { readChain } from '../../../proof/check/library.js';
 import { codeIn } from '../../../proof/fix/draft.js';
@@ -14,7 +15,6 @@ import type { Position } from '../../../support/input/diagnostic.js';
 import { editedLines } from '../../../support/input/fix.js';
 import { openInput } from '../../../support/input/input.js';
 import type { Reading } from '../../../support/input/reading.js';
-import { executionKey } from './written-links.js';
 
 /** One execution of an answer, together with the link that leads to it. */
 export interface AnswerStep {
@@ -84,6 +84,11 @@ function isOneChain(
   if (new Set(ends.map((it) => executionKey(it, model))).size === ends.length) return true;
   const [first, last] = [ends[0]!, ends.at(-1)!];
   return claimOf(model, first, last) === 'bound' || claimOf(model, last, first) === 'bound';
+}
+
+/** The same text for every way to write an execution. */
+export function executionKey(execution: Execution, { rounds }: Model): string {
+  return formatExecution(canonical(execution, rounds));
 }
 
 interface AnswerPieces {

@@ -4,7 +4,7 @@ import { modelText } from '../../../model/variant.js';
 import { length } from '../../../similarity/chain/derivation.js';
 import { Connector } from '../../../similarity/connect/connector.js';
 import { commonNeighbourTest, type PairTest } from '../../../similarity/graph/common-neighbour.js';
-import { executionKey } from './written-links.js';
+import { executionKey } from './answer-steps.js';
 
 /** The search's graph is built once for a whole class, and is released with its task's model. */
 const SEARCHES = new WeakMap<object, Map<string, PairTest>>();

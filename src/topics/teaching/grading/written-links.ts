@@ -1,8 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { formatExecution } from '../../../model/notation/notation.js';
-import { canonical } from '../../../model/notation/same-execution.js';
-import type { AnswerStep } from './answer-steps.js';
+import { type AnswerStep, executionKey } from './answer-steps.js';
 
 /** Whether a solution may start or end at an execution. */
 export type EndRole = 'start' | 'end' | undefined;
@@ -39,10 +37,6 @@ export function stretchEnds(
   }
   for (const walk of walks.flatMap(splitAtEnds)) addWithoutLoops(walk);
   return [...written.values()].filter(isStretchEnd);
-}
-
-export function executionKey(execution: Execution, { rounds }: Model): string {
-  return formatExecution(canonical(execution, rounds));
 }
 
 /** The number of written links from one execution to each one that they connect it with. */
