@@ -109,7 +109,10 @@ test.each<(model: library.Model) => unknown>([
 });
 
 test('strict takes only true or false', async () => {
-  expect((await check(PROOF, { n: 3, f: 1, strict: 'no' as never })).verdict).toBe('invalid');
+  const { diagnostics } = await check(PROOF, { n: 3, f: 1, strict: 'no' as never });
+  expect(diagnostics).toMatchObject([
+    { code: 'usage', message: expect.stringContaining('strict') },
+  ]);
 });
 
 test('a program that has chosen fewer rounds for its chain is not warned about them', async () => {

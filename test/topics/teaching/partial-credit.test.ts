@@ -201,9 +201,13 @@ test('a proof with one link per line earns points if any one line is missing', a
 
 test('a conclusion on a line of its own does not change the points for a slip', async () => {
   const model = SIZES[0]!;
-  const draft = proofFor(model).toSpliced(3, 1);
-  const [plain, concluded] = await pointsFor({ model }, [draft, draft.with(-1, '111\n000 ≈ 111')]);
+  const draft = proofFor(model).toSpliced(1, 1);
+  const [plain, concluded] = await pointsFor({ model }, [
+    draft,
+    draft.with(-1, '111\n\n000 ≈ 111'),
+  ]);
   expect(plain).toBeGreaterThan(70);
+  expect(plain).toBeLessThan(100);
   expect(concluded).toBe(plain);
 });
 
