@@ -56,7 +56,7 @@ export async function checkProofs(
     const answer = await (sizes
       ? checkSizes(context, found.file, sizes, options)
       : checkFound(context, found, options).then((it) => ({ ...it, reports: [it.data] })));
-    await noteImpliedProcesses(context, given, found);
+    await noteImpliedProcesses(context, given, found, answer.reports);
     reports.push(...answer.reports);
     answers.push(found.file ? answer : withUnreadInputNote(answer, context));
   }

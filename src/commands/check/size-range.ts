@@ -6,6 +6,7 @@ import {
   sizeRangeFault,
   sizesIn,
 } from '../../model/size-range.js';
+import type { CheckReport } from '../../report/chain/check-report.js';
 import { GrowingBuffer } from '../../support/input/bytes.js';
 import { openInput } from '../../support/input/input.js';
 import { MAX_LINE_BYTES, tooLong } from '../../support/input/lines.js';
@@ -73,8 +74,10 @@ export async function noteImpliedProcesses(
   context: Context,
   { processes, faulty }: RangeOptions,
   { kind }: FoundProof<unknown>,
+  reports: readonly CheckReport[],
 ): Promise<void> {
-  if (kind === 'chain' && typeof faulty === 'object' && processes === undefined)
+  const isImplied = kind === 'chain' && typeof faulty === 'object' && processes === undefined;
+  if (isImplied && reports.some((it) => it.verdict === 'rejected'))
     await context.note('note: a range of -f implies n=f+2; add -n to check another size\n');
 }
 

@@ -30,6 +30,8 @@ test('a range of f says which n it has assumed for a chain', async () => {
   const { stdout: chain } = await sameview('generate -n 4 -f 1');
   expect((await check(chain, '-f 1..1')).stderr).toContain('implies n=f+2');
   expect(await check(chain, '-f 1..1 -n 4')).toMatchObject({ exit: 0, stderr: '' });
+  for (const text of ['', (await sameview('generate -n 3 -f 1')).stdout])
+    expect((await check(text, '-f 1..1')).stderr).not.toContain('implies');
 });
 
 test.each(['mod', 'hw-mod-3'])('the missing file %s is not read as a chain', async (name) => {
