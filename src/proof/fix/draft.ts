@@ -25,6 +25,7 @@ export interface FixCandidate {
 
 /** A longer text was not written by hand. */
 export const MAX_DRAFT_LINES = 2000;
+const MAX_LINE_LENGTH = 10_000;
 const MAX_BYTES = 200_000;
 
 /** Undefined if the text is too long to search, or has no valid model. */
@@ -40,7 +41,9 @@ export function linesIn(
 ): readonly string[] | undefined {
   if (source === undefined || source.text.length > MAX_BYTES) return undefined;
   const lines = readableText(source.text).split('\n');
-  return lines.length <= MAX_DRAFT_LINES ? lines : undefined;
+  const isTooLong =
+    lines.length > MAX_DRAFT_LINES || lines.some((it) => it.length > MAX_LINE_LENGTH);
+  return isTooLong ? undefined : lines;
 }
 
 /** A line without its comment. */

@@ -2,11 +2,11 @@ import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { fixOf } from '../../support/input/fix.js';
 import type { RejectedChain } from '../check/checked-chain.js';
 import { type ChainFault, codeOf } from '../faults/faults.js';
-import { draftOf, type FixCandidate, lineNamingPn } from './draft.js';
+import { draftOf, type FaultyDraft, type FixCandidate, lineNamingPn } from './draft.js';
 import { missingLinks } from './missing-links.js';
 import { nameLetters, slipsOn } from './slips.js';
 import { otherConventions, otherSpellings } from './spellings.js';
-import { mayMatter, suspectLines } from './suspects.js';
+import { relevanceTest, suspectLines } from './suspects.js';
 import { FixTrials, OutOfWork } from './trials.js';
 import { otherWitnesses } from './witnesses.js';
 
@@ -33,7 +33,7 @@ const CANDIDATES: readonly CandidateKind[] = [
 ];
 
 /** No slip in a step causes these errors. */
-const NOT_SLIPS = ['claim.model', 'claim.witness', 'claim.links', 'chain.empty'];
+const NOT_SLIPS = ['claim.model', 'claim.witness', 'claim.links', 'chain.empty', 'format.too-long'];
 
 interface TriedFix extends Required<Pick<Diagnostic, 'hint' | 'fix'>> {
   readonly addsLinks: boolean;
@@ -86,10 +86,15 @@ async function tryKind({ find, repairs }: CandidateKind, trials: FixTrials): Pro
 }
 
 async function singleSlips(trials: FixTrials): Promise<Iterable<FixCandidate>> {
-  const { lines, checked } = trials.draft;
-  const text = checked.statements && (await trials.statements([]));
-  const letters = nameLetters(lines);
-  return suspectLines(trials.draft, text?.groups.flat() ?? [])
-    .flatMap((it) => slipsOn(it, lines, letters))
-    .filter(({ edits }) => mayMatter(edits[0]!, trials.draft));
+  const { draft } = trials;
+  const text = draft.checked.statements && (await trials.statements([]));
+  return relevantSlips(draft, suspectLines(draft, text?.groups.flat() ?? []));
+}
+
+function* relevantSlips(draft: FaultyDraft, suspects: readonly number[]): Generator<FixCandidate> {
+  const letters = nameLetters(draft.lines);
+  const isRelevant = relevanceTest(draft);
+  for (const line of suspects)
+    for (const slip of slipsOn(line, draft.lines, letters))
+      if (isRelevant(slip.edits[0]!)) yield slip;
 }

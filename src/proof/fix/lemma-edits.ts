@@ -51,7 +51,7 @@ function copiedSlips(
   const copy = code.findIndex((it, i) => i >= line && it.trimStart() === reverse) + 1;
   if (copy === 0) return [];
   const shift = code[copy - 1]!.length - code[line - 1]!.length;
-  return slipsOn(line, code, names, LEMMA_SLIPS).map(({ edits: [edit] }) => ({
+  return Array.from(slipsOn(line, code, names, LEMMA_SLIPS), ({ edits: [edit] }) => ({
     edits: [edit!, { ...edit!, line: copy, column: Math.max(1, edit!.column + shift) }],
     question: `should lines ${line} and ${copy} be as below?`,
   }));

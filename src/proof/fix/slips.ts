@@ -22,7 +22,11 @@ const VARIABLE = /(?<=[_^{,+-])[a-moq-z](?![a-z])/g;
 /** Inputs such as `1^k 0^{n-k}`. */
 const TWO_RUNS = new RegExp(String.raw`(\d\^(?:${INDEX}))( ?)(\d\^(?:${INDEX}))`, 'g');
 
-type Replacements = (match: RegExpExecArray, names: readonly string[]) => readonly string[];
+type Replacements = (
+  match: RegExpExecArray,
+  names: readonly string[],
+  variables: readonly string[],
+) => readonly string[];
 
 /** What may have slipped, and what may have been meant instead. The smallest edits come first. */
 export type SlipTable = readonly (readonly [RegExp, Replacements])[];
@@ -43,32 +47,32 @@ const SLIPS: SlipTable = [
   [/(?<=[{,=<≤≥>+-] ?)[a-oq-z](?= ?[},]|$)/g, ([it]) => [`${it}+1`, `${it}-1`]],
   [/(?<=[_^@])[a-oq-z](?![a-z])/g, ([it]) => [`{${it}+1}`, `{${it}-1}`]],
   [/(?<=@\d+)[:-]/g, () => [':', '-']],
-  [VARIABLE, ({ input }) => [...new Set(input.match(VARIABLE))]],
+  [VARIABLE, (_match, _letters, variables) => variables],
   [TWO_RUNS, ([, one, space, other]) => [`${other}${space}${one}`]],
   [BOTH_INDICES, (match) => [swapped(match)]],
 ];
 
-/** Every single slip on a line, undone. */
-export function slipsOn(
+/** Every single slip on a line, undone. A long line has far more than a search can try. */
+export function* slipsOn(
   line: number,
   lines: readonly string[],
   names: readonly string[],
   table = SLIPS,
-): readonly FixCandidate[] {
+): Generator<FixCandidate> {
   const code = codeIn(lines[line - 1]);
-  const edits = table.flatMap(([pattern, others]) =>
-    [...code.matchAll(pattern)].flatMap((match) =>
-      others(match, names)
-        .filter((it) => it !== match[0] && !addsZero(match, it))
-        .map((it) => replacing(line, match, it)),
-    ),
-  );
-  return edits.map((edit) => ({
-    edits: [edit],
-    get question() {
-      return questionAbout(edit, code);
-    },
-  }));
+  const variables = [...new Set(code.match(VARIABLE))];
+  for (const [pattern, others] of table)
+    for (const match of code.matchAll(pattern))
+      for (const text of others(match, names, variables)) {
+        if (text === match[0] || addsZero(match, text)) continue;
+        const edit = replacing(line, match, text);
+        yield {
+          edits: [edit],
+          get question() {
+            return questionAbout(edit, code);
+          },
+        };
+      }
 }
 
 /** `j+0` is better written as `j`, which is another candidate. */

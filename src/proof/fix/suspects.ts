@@ -70,10 +70,12 @@ function hasIdleStep({ statement, instances }: InstanceList, rounds: number): bo
 }
 
 /** On the line of a false link, only an edit to that link or to a clause can make it true. */
-export function mayMatter({ line, column }: FixEdit, { lines, at, fault }: FaultyDraft): boolean {
-  const code = codeIn(lines[line - 1]);
-  if (line !== at.line || !codeOf(fault).startsWith('link.') || /…|\.\.\.|dots|for/.test(code))
-    return true;
-  const signsUpTo = (end: number): number => code.slice(0, end).split(/[~≈]/).length;
-  return [0, 1].includes(signsUpTo(at.column) - signsUpTo(column));
+export function relevanceTest({ lines, at, fault }: FaultyDraft): (edit: FixEdit) => boolean {
+  const code = codeIn(lines[at.line - 1]);
+  if (!codeOf(fault).startsWith('link.') || /…|\.\.\.|dots|for/.test(code)) return () => true;
+  const signs = [...code.matchAll(/[~≈]/g)].map((it) => it.index + 1);
+  const own = signs.findLastIndex((it) => it <= at.column);
+  const start = signs[own - 1] ?? 0;
+  const end = signs[own + 1] ?? Infinity;
+  return ({ line, column }) => line !== at.line || (start <= column && column < end);
 }

@@ -15,6 +15,9 @@ import { mayHold } from './spot-check.js';
 /** Reading a text costs this much, and one more unit for every few characters of statements. */
 const READING = { base: 100, characters: 8 };
 
+/** Any other text costs at least one unit for this many characters, however few links it has. */
+const CHARACTERS_PER_LINK = 32;
+
 /** Charging for the pauses of a check also stops one that an edit has made very long. */
 const PAUSE_COST = 16;
 
@@ -138,7 +141,10 @@ export class FixTrials {
     const text = editedLines(lines, edits).join('\n');
     // A plain chain is checked without pauses, and each of its ellipses may be many links.
     const links = Math.max(lines.length, checked.faulty.links) * this.#weight;
-    this.#spend(READING.base + (checked.statements ? text.length / READING.characters : links));
+    const cost = checked.statements
+      ? text.length / READING.characters
+      : Math.max(links, text.length / CHARACTERS_PER_LINK);
+    this.#spend(READING.base + cost);
     return openInput(text, source.reading.withoutNotes());
   }
 

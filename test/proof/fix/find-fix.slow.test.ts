@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Diagnostic, Fix } from '../../../src/support/input/diagnostic.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { draws, law } from '../../law.js';
@@ -121,3 +121,34 @@ test.each(['human', 'github', 'sarif', 'junit', 'json'])(
     expect(stdout).not.toContain('are different executions');
   },
 );
+
+/** Counts the work of a check in characters that it splits or matches, which needs no clock. */
+async function scannedCharacters(text: string, options = ''): Promise<number> {
+  const spies = [vi.spyOn(String.prototype, 'split'), vi.spyOn(String.prototype, 'match')];
+  try {
+    expect(await errorsIn(text, options)).toHaveLength(1);
+    return spies
+      .flatMap((it) => it.mock.contexts)
+      .reduce<number>((sum, it) => sum + String(it).length, 0);
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+  }
+}
+
+test.each([
+  ['α^0', ' ~ α^1'],
+  ['α^{i+1}', ' ~ α^i'],
+])('the search does not rescan a long line for each candidate: %s%s …', async (start, step) => {
+  const work = (steps: number) => scannedCharacters(`n=3 f=1\n${start}${step.repeat(steps)}`);
+  const short = await work(200);
+  expect(await work(800)).toBeLessThan(6 * short);
+});
+
+test.each([
+  ['too many steps', `α^i${' ~ α^i'.repeat(100)}\n`.repeat(101)],
+  ['a very long line', `α^0${' ~ α^1'.repeat(2000)}`],
+])('a text with %s is rejected without a search', async (_, body) => {
+  const text = `n=3 f=1\n${body}`;
+  const withoutSearch = await scannedCharacters(text, '--hints few');
+  expect(await scannedCharacters(text)).toBeLessThan(2 * withoutSearch);
+});
