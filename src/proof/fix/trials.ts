@@ -141,9 +141,11 @@ export class FixTrials {
     const text = editedLines(lines, edits).join('\n');
     // A plain chain is checked without pauses, and each of its ellipses may be many links.
     const links = Math.max(lines.length, checked.faulty.links) * this.#weight;
+    // The count of links ends at the error, but a trial may read all that are written.
+    const written = text.match(/[~≈]/g)?.length ?? 0;
     const cost = checked.statements
       ? text.length / READING.characters
-      : Math.max(links, text.length / CHARACTERS_PER_LINK);
+      : Math.max(links, written, text.length / CHARACTERS_PER_LINK);
     this.#spend(READING.base + cost);
     return openInput(text, source.reading.withoutNotes());
   }

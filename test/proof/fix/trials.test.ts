@@ -1,0 +1,42 @@
+import { assert, expect, test } from 'vitest';
+import { checkChain } from '../../../src/proof/check/check-chain.js';
+import { draftOf } from '../../../src/proof/fix/draft.js';
+import { FixTrials, OutOfWork } from '../../../src/proof/fix/trials.js';
+
+const BUDGET = 1200;
+
+/** How often a draft can be checked before the budget is spent. */
+async function affordableTrials(body: string): Promise<number> {
+  const checked = await checkChain(`n=3 f=1\n${body}`, { gaps: 'decide' });
+  assert(checked.status === 'rejected');
+  const trials = new FixTrials(draftOf(checked, checked.faulty.faults[0])!, BUDGET);
+  for (let count = 0; ; count++) {
+    try {
+      await trials.completesProof({ edits: [], question: '' });
+    } catch (error) {
+      if (error instanceof OutOfWork) return count;
+      throw error;
+    }
+  }
+}
+
+const DRAFTS = {
+  'a false link': '000 ~ 111',
+  'a false statement': 'α^i ~ α^{i+1}',
+  'an undefined name': 'α^i ~ X_i',
+};
+
+const PADDINGS = {
+  'a long comment': ` # ${'remark '.repeat(1400)}`,
+  'many links on one line': ' ~ 111'.repeat(300),
+  'many lines': '\n~ 111'.repeat(300),
+};
+
+for (const [fault, draft] of Object.entries(DRAFTS))
+  test.each(Object.entries(PADDINGS))(
+    `a draft with ${fault} gets fewer trials if it also has %s`,
+    async (_, padding) => {
+      const short = await affordableTrials(draft);
+      expect(await affordableTrials(draft + padding)).toBeLessThan(short / 2);
+    },
+  );
