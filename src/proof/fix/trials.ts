@@ -1,15 +1,17 @@
 import type { FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines } from '../../support/input/fix.js';
 import { type Input, openInput } from '../../support/input/input.js';
+import { normalizeLine } from '../../support/text/lookalike.js';
 import type { Work } from '../../support/work.js';
 import { checkChain } from '../check/check-chain.js';
 import type { CheckedChain } from '../check/checked-chain.js';
 import { type ChainCheckOptions, run } from '../check/options.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
+import { SIMILAR } from '../read/markup-rules.js';
 import { claimOf, suppliedModel } from '../requirements/requirements.js';
 import { readStatements, type StatementText } from '../statements/read-statements.js';
 import { isOnLine } from '../statements/statement.js';
-import { bodyLines, type FaultyDraft, type FixCandidate } from './draft.js';
+import { bodyLines, codeIn, type FaultyDraft, type FixCandidate } from './draft.js';
 import { mayHold } from './spot-check.js';
 
 /** Reading a text costs this much, and one more unit for every few characters of statements. */
@@ -17,6 +19,8 @@ const READING = { base: 100, characters: 8 };
 
 /** Any other text costs at least one unit for this many characters, however few links it has. */
 const CHARACTERS_PER_LINK = 32;
+
+const STEP_SIGN = new RegExp(`${SIMILAR}|=`, 'g');
 
 /** Charging for the pauses of a check also stops one that an edit has made very long. */
 const PAUSE_COST = 16;
@@ -29,6 +33,8 @@ export class FixTrials {
   #left: number;
   /** Larger executions take longer to build and to compare. */
   readonly #weight: number;
+  /** The draft's count of links ends at its error, but a trial may read the whole text. */
+  readonly #writtenSteps: number;
 
   /** @param budget for one round, in units of work, each of which is about one step with n=4 */
   constructor(
@@ -39,6 +45,9 @@ export class FixTrials {
     // A proof with several rounds has more statements, and far more instances.
     this.#left = rounds > 1 ? 4 * budget : budget;
     this.#weight = Math.max(1, (n * n * rounds) / 64);
+    this.#writtenSteps = draft.lines.flatMap(
+      (it) => normalizeLine(codeIn(it), () => undefined).match(STEP_SIGN) ?? [],
+    ).length;
   }
 
   /** A plain chain needs no such shortcut, because its check stops at the first error. */
@@ -141,11 +150,9 @@ export class FixTrials {
     const text = editedLines(lines, edits).join('\n');
     // A plain chain is checked without pauses, and each of its ellipses may be many links.
     const links = Math.max(lines.length, checked.faulty.links) * this.#weight;
-    // The count of links ends at the error, but a trial may read all that are written.
-    const written = text.match(/[~≈]/g)?.length ?? 0;
     const cost = checked.statements
       ? text.length / READING.characters
-      : Math.max(links, written, text.length / CHARACTERS_PER_LINK);
+      : Math.max(links, this.#writtenSteps, text.length / CHARACTERS_PER_LINK);
     this.#spend(READING.base + cost);
     return openInput(text, source.reading.withoutNotes());
   }

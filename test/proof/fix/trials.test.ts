@@ -26,10 +26,14 @@ const DRAFTS = {
   'an undefined name': 'α^i ~ X_i',
 };
 
+const SIGNS = ['~', '≈', '=', '∼', '\\sim', 'tilde'];
+
 const PADDINGS = {
   'a long comment': ` # ${'remark '.repeat(1400)}`,
-  'many links on one line': ' ~ 111'.repeat(300),
   'many lines': '\n~ 111'.repeat(300),
+  ...Object.fromEntries(
+    SIGNS.map((sign) => [`many steps with ${sign} on one line`, ` ${sign} 111`.repeat(300)]),
+  ),
 };
 
 for (const [fault, draft] of Object.entries(DRAFTS))
