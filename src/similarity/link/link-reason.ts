@@ -13,7 +13,8 @@ import { type ComparedExecution, type Comparison, wasSent } from './comparison.j
  *
  * - `messages`: lost in the same round for the same reason. `process` crashes, omits or sends them.
  * - `crash`: the process crashes differently, which changes messages in several rounds.
- * - `fault`: the process is faulty in only one of the executions, but this changes no message.
+ * - `fault`: the process is faulty in only one of the executions, but any message that it loses
+ *   there is not received in the other one either.
  */
 export type LinkChange =
   | {
@@ -41,6 +42,8 @@ export type LinkChange =
       readonly process: number;
       /** Whether the process is faulty in the second execution. */
       readonly isFaulty: boolean;
+      /** The messages that running processes miss because of it, where it is faulty. */
+      readonly missed: readonly MessageSlot[];
     };
 
 /**
@@ -127,10 +130,11 @@ function faultChanges(p: number, comparison: Comparison): readonly LinkChange[] 
       ...omitted,
     ];
   if (groups.length > 0) return groups;
-  const isFaulty = first.pattern.isFaulty(p);
-  return isFaulty === second.pattern.isFaulty(p)
-    ? []
-    : [{ kind: 'fault', process: p, isFaulty: !isFaulty }];
+  const isFaulty = second.pattern.isFaulty(p);
+  if (isFaulty === first.pattern.isFaulty(p)) return [];
+  const whereFaulty = isFaulty ? second : first;
+  const missed = [...candidates(p, comparison)].filter((it) => lossBy(p, it, whereFaulty));
+  return [{ kind: 'fault', process: p, isFaulty, missed }];
 }
 
 type MessageChange = Extract<LinkChange, { kind: 'messages' }>;
@@ -139,21 +143,30 @@ type MessageChange = Extract<LinkChange, { kind: 'messages' }>;
 function changedMessages(p: number, comparison: Comparison): readonly MessageChange[] {
   const groups = new Map<string, MessageChange & { readonly messages: MessageSlot[] }>();
   for (const message of candidates(p, comparison)) {
-    const { from, to, round } = message;
     const isLost = isReceived(comparison.first, message);
     if (isLost === isReceived(comparison.second, message)) continue;
-    const whereLost = isLost ? comparison.second : comparison.first;
-    // If the receiver has crashed, that is a change of the receiver, and not a lost message.
-    if (!whereLost.pattern.computes(to, round)) continue;
-    const cause = whereLost.omitted(from, to, round) ?? 'crash';
-    // A receive omission is attributed to the receiver, and any other loss to the sender.
-    if ((cause === 'receive' ? to : from) !== p) continue;
-    const key = `${round} ${cause} ${isLost}`;
+    const cause = lossBy(p, message, isLost ? comparison.second : comparison.first);
+    if (cause === undefined) continue;
+    const key = `${message.round} ${cause} ${isLost}`;
     const group = groups.get(key) ?? { kind: 'messages', process: p, cause, isLost, messages: [] };
     group.messages.push(message);
     groups.set(key, group);
   }
   return [...groups.values()];
+}
+
+/** The failure of `p` that keeps a message from a running receiver, if there is one. */
+function lossBy(
+  p: number,
+  message: MessageSlot,
+  execution: ComparedExecution,
+): MessageChange['cause'] | undefined {
+  const { from, to, round } = message;
+  // If the receiver has crashed, that is a change of the receiver, and not a lost message.
+  if (isReceived(execution, message) || !execution.pattern.computes(to, round)) return undefined;
+  const cause = execution.omitted(from, to, round) ?? 'crash';
+  // A receive omission is attributed to the receiver, and any other loss to the sender.
+  return (cause === 'receive' ? to : from) === p ? cause : undefined;
 }
 
 /** The messages that `p` might lose in just one execution: those that it sends or receives. */

@@ -61,12 +61,18 @@ function changeText(change: LinkChange, names: Names): string {
     case 'crash':
       return `${name} ${crashChangeText(change, names)}.`;
     case 'fault':
-      return `${name} ${faultText(change.isFaulty)}, but this changes no message.`;
+      return `${name} ${faultText(change)}.`;
   }
 }
 
-function faultText(isFaulty: boolean): string {
-  return isFaulty ? 'fails' : 'no longer fails';
+function faultText({ isFaulty, missed }: Extract<LinkChange, { kind: 'fault' }>): string {
+  if (missed.length === 0)
+    return isFaulty
+      ? 'fails, but this keeps no message from a running process'
+      : 'no longer fails, but its failure kept no message from a running process';
+  return isFaulty
+    ? 'fails, but the messages that it loses were not received before either'
+    : 'no longer fails, but the messages that it lost are still not received';
 }
 
 function messageText(

@@ -3,8 +3,10 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { compare } from '../../../src/similarity/link/comparison.js';
 import { type Informed, linkReason } from '../../../src/similarity/link/link-reason.js';
+import { changeSentences } from '../../../src/similarity/link/reason-sentences.js';
 import { type Pair, pairs, smallVariant } from '../../arbitraries.js';
 import { draws, law } from '../../law.js';
+import { x } from '../../notation.js';
 import { allProcesses, firstDifferences } from '../../oracle/similar.js';
 import { isDelivered, isOmitted, isUp } from '../../oracle/views.js';
 
@@ -28,6 +30,19 @@ describe('the explanation of a link agrees with the views', () => {
         expect(allProcesses(model).filter((q) => tells(q, p, round))).toEqual([]);
     },
   );
+
+  law([pairs(smallVariant)], {
+    numRuns: draws(2000),
+    examples: [[{ model: { n: 3, f: 1, rounds: 1 }, a: x('000 p0@1-p1'), b: x('000 p1@1-p0') }]],
+  })('a crash is said to keep no message from anyone only if that is so', ({ model, a, b }) => {
+    const sentences = changeSentences(linkReason(compare(model, a, b)), {}).join(' ');
+    for (const [, p, before] of sentences.matchAll(/p(\d+) (no longer )?fails[^.]* no message/g)) {
+      const execution = before ? a : b;
+      const { round = 0, reaches } = execution.crashes.find((it) => `${it.process}` === p) ?? {};
+      const running = allProcesses(model).filter((to) => isUp(execution, to, round));
+      expect(running.filter((to) => reaches?.includes(to) === false)).toEqual([]);
+    }
+  });
 
   law([pairs(smallVariant)], { numRuns: 500 })(
     'a process described as silent is heard by no process, for the stated reason',

@@ -43,11 +43,15 @@ describe('the sentence that describes the change between two executions', () => 
     [
       '0000 p0!1-p3',
       '0000 p3?1-p0',
-      'p0 no longer fails, but this changes no message. p3 fails, but this changes no ' +
-        'message.',
+      'p0 no longer fails, but the messages that it lost are still not received. p3 fails, but ' +
+        'the messages that it loses were not received before either.',
     ],
-    ['0000', '0000 p0!1-', 'p0 fails, but this changes no message.'],
-    ['0000 p0?1-', '0000', 'p0 no longer fails, but this changes no message.'],
+    ['0000', '0000 p0!1-', 'p0 fails, but this keeps no message from a running process.'],
+    [
+      '0000 p0?1-',
+      '0000',
+      'p0 no longer fails, but its failure kept no message from a running process.',
+    ],
     [
       '0000',
       '2000 p0@3-p1 p0!1-p2',

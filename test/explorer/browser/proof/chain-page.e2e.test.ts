@@ -274,7 +274,7 @@ describe('the page of a chain that the user wrote', () => {
     expect(names).toEqual(['p0!', 'p1', 'p2', 'p3', 'p0', 'p1', 'p2', 'p3?']);
     expect(await visit.text('.board-legend')).toContain('! omits to send? omits to receive');
     expect(await visit.text('.gist')).toContain(
-      'p0 no longer fails, but this changes no message. p3 fails, but this changes no message.',
+      'p0 no longer fails, but the messages that it lost are still not received. p3 fails, but',
     );
     await visit.sees('All 3 links were just checked in your browser.');
     await visit.page.getByLabel('as seen by').selectOption('p3');
