@@ -51,6 +51,14 @@ describe.each(Object.values(COMMANDS))('%s', (command) => {
     }
   });
 
+  test('the mono theme has only greys', async () => {
+    for (const format of ['svg', 'tikz']) {
+      const { stdout } = await sameview(`${command} --format ${format} --theme mono`);
+      const colours = stdout.match(/(?<=(?:fill|stroke)="#|\{HTML\}\{)\w{6}/g)!;
+      expect(colours.filter((it) => !/^(..)\1\1$/.test(it))).toEqual([]);
+    }
+  });
+
   test('each format shows the title and the caption as typed, or says why not', async () => {
     for (const format of ['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid']) {
       const { stdout, stderr } = await sameview(

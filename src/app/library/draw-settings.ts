@@ -38,7 +38,7 @@ export interface DrawSettings extends Omit<ModelSettings, 'values'> {
   /** A length such as `12cm`. A number means pixels, or columns for text. */
   readonly width?: number | string | undefined;
   readonly scale?: number | undefined;
-  readonly theme?: 'light' | 'dark' | 'auto' | undefined;
+  readonly theme?: 'light' | 'dark' | 'auto' | 'mono' | undefined;
   /** Writes a complete LaTeX document. */
   readonly standalone?: boolean | undefined;
   readonly processNames?: readonly string[] | undefined;

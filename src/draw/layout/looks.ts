@@ -1,32 +1,32 @@
 import type { LineItem, Role, SimpleItem, TextItem } from './figure.js';
 
 /**
- * Every colour, for the light and dark themes. Black shows what happens, blue (`lit`, `band`) shows
- * a process's view, and orange (`lost`, `change`) shows differences. The tints distinguish ballots
- * and terms, and each has a shade for lines.
+ * Every colour, for the light, dark and mono themes. Black shows what happens, blue (`lit`, `band`)
+ * shows a process's view, and orange (`lost`, `change`) shows differences. The tints distinguish
+ * ballots and terms, and each has a shade for lines.
  */
 export const COLOURS = {
-  paper: ['#ffffff', '#15181c'],
-  ink: ['#1b1b1b', '#f0f0f0'],
-  line: ['#555555', '#b9b9b9'],
-  muted: ['#8a8a8a', '#808080'],
-  faint: ['#a5a5a5', '#737373'],
-  lit: ['#005a9e', '#7cc0f5'],
-  band: ['#d9ebf9', '#163650'],
-  lost: ['#b94700', '#ff9d57'],
-  change: ['#ffdcc2', '#59300f'],
-  tint0: ['#d5ead0', '#28432a'],
-  tint1: ['#f6e9ae', '#4b4218'],
-  tint2: ['#e3d6f0', '#3d3054'],
-  tint3: ['#c6e9e8', '#1c4446'],
-  tint4: ['#f5d3df', '#52293a'],
-  tint5: ['#e2ddd3', '#403c35'],
-  shade0: ['#2e7031', '#8fd18a'],
-  shade1: ['#7a6200', '#e0c95c'],
-  shade2: ['#65409b', '#c0a3ee'],
-  shade3: ['#0b6a6e', '#72d0d0'],
-  shade4: ['#a02f5b', '#f09ab9'],
-  shade5: ['#66583c', '#c4b79e'],
+  paper: ['#ffffff', '#15181c', '#ffffff'],
+  ink: ['#1b1b1b', '#f0f0f0', '#000000'],
+  line: ['#555555', '#b9b9b9', '#555555'],
+  muted: ['#8a8a8a', '#808080', '#8a8a8a'],
+  faint: ['#a5a5a5', '#737373', '#a5a5a5'],
+  lit: ['#005a9e', '#7cc0f5', '#000000'],
+  band: ['#d9ebf9', '#163650', '#e2e2e2'],
+  lost: ['#b94700', '#ff9d57', '#000000'],
+  change: ['#ffdcc2', '#59300f', '#f0f0f0'],
+  tint0: ['#d5ead0', '#28432a', '#e8e8e8'],
+  tint1: ['#f6e9ae', '#4b4218', '#d4d4d4'],
+  tint2: ['#e3d6f0', '#3d3054', '#f4f4f4'],
+  tint3: ['#c6e9e8', '#1c4446', '#c8c8c8'],
+  tint4: ['#f5d3df', '#52293a', '#dedede'],
+  tint5: ['#e2ddd3', '#403c35', '#eeeeee'],
+  shade0: ['#2e7031', '#8fd18a', '#202020'],
+  shade1: ['#7a6200', '#e0c95c', '#606060'],
+  shade2: ['#65409b', '#c0a3ee', '#303030'],
+  shade3: ['#0b6a6e', '#72d0d0', '#707070'],
+  shade4: ['#a02f5b', '#f09ab9', '#404040'],
+  shade5: ['#66583c', '#c4b79e', '#505050'],
 } as const;
 
 export type ColourName = keyof typeof COLOURS;

@@ -2,8 +2,8 @@ import type { SimpleItem } from '../layout/figure.js';
 import { COLOURS, type ColourName, lookName, lookOf } from '../layout/looks.js';
 import { decimal } from '../layout/plane.js';
 
-/** A colour theme; `auto` follows the reader's system theme. */
-export type PictureTheme = 'light' | 'dark' | 'auto';
+/** A colour theme; `auto` follows the reader's system theme, and `mono` has only greys. */
+export type PictureTheme = 'light' | 'dark' | 'auto' | 'mono';
 
 /** Where colours come from: a theme, or a page that defines the CSS `properties`. */
 export type Palette = PictureTheme | 'page';
@@ -52,6 +52,8 @@ export function properties(theme: 'light' | 'dark'): string {
     .join(';');
 }
 
+const COLUMNS = { light: 0, auto: 0, dark: 1, mono: 2 } as const;
+
 export function colour(name: ColourName, palette: Palette): string {
-  return palette === 'page' ? `var(--sv-${name})` : COLOURS[name][palette === 'dark' ? 1 : 0];
+  return palette === 'page' ? `var(--sv-${name})` : COLOURS[name][COLUMNS[palette]];
 }

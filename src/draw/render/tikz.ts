@@ -1,7 +1,7 @@
 import type { Figure, Item, LineItem, Point, SimpleItem, TextItem } from '../layout/figure.js';
-import { COLOURS, type ItemLook, lookName, lookOf } from '../layout/looks.js';
+import { COLOURS, type ColourName, type ItemLook, lookName, lookOf } from '../layout/looks.js';
 import { arrowHead, decimal } from '../layout/plane.js';
-import type { PictureTheme } from './svg-style.js';
+import { colour, type PictureTheme } from './svg-style.js';
 import { tex } from './tex.js';
 
 export interface TikzOptions {
@@ -64,10 +64,12 @@ function pictureOf(figure: Figure, { scale = 1, within, theme }: TikzOptions): r
   const frame = `(0,0) rectangle ${point({ x: figure.width, y: figure.height })};`;
   if (theme === 'dark') body.unshift(`\\fill[sameviewpaper] ${frame}`);
   const options = writer.options();
-  const colours = Object.entries(COLOURS)
-    .filter(([name]) => name === 'paper' || options.includes(`sameview${name}`))
-    .map(([name, [light, dark]]) => {
-      const digits = (theme === 'dark' ? dark : light).slice(1).toUpperCase();
+  const colours = (Object.keys(COLOURS) as readonly ColourName[])
+    .filter((name) => name === 'paper' || options.includes(`sameview${name}`))
+    .map((name) => {
+      const digits = colour(name, theme ?? 'light')
+        .slice(1)
+        .toUpperCase();
       return `\\definecolor{sameview${name}}{HTML}{${digits}}`;
     });
   const drawn = [

@@ -53,10 +53,12 @@ export const DIAGRAM_OPTIONS = {
   },
   theme: {
     flags: '--theme <theme>',
-    description: 'colour theme; auto makes an SVG follow the system theme (default: light)',
+    description:
+      'colour theme; auto makes an SVG follow the system theme, and mono has no colours ' +
+      '(default: light)',
     group: 'diagram',
     formats: [...IMAGES, ...LATEX],
-    ...oneOf(['light', 'dark', 'auto']),
+    ...oneOf(['light', 'dark', 'auto', 'mono']),
   },
   processNames: {
     flags: '--process-names <names>',
