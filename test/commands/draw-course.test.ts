@@ -22,7 +22,9 @@ test.each([
 ])('%s can be drawn without words', async (line) => {
   const bare = `${line} --title '' --no-caption --no-legend --no-decisions --no-labels`;
   for (const format of ['tikz', 'beamer']) {
-    const nodes = (await drawn(`${bare} --format ${format}`)).match(/(?<=^\\node.*\) )\{.*/gm)!;
+    const nodes = (await drawn(`${bare} --format ${format}`)).match(
+      /(?<=^\\node.*\) |\\sameviewtext\([-\d.,]+\).)\{[^%\n]*/gm,
+    )!;
     expect(nodes.join().match(/(?<![\\a-z])[a-z]{3,}/gi)).toBeNull();
   }
   expect(await drawn(bare)).not.toMatch(/[a-z]{3}/);

@@ -7,7 +7,8 @@ const TWO_CRASHES = 'examples/slides/two-crashes.chain';
 
 /** Every kind of figure, in the sizes that the manual uses. */
 const COMMANDS: Record<keyof typeof FIGURE_KINDS, readonly string[]> = {
-  diagrams: [
+  'chain-table': [
+    'draw -n 5 -f 1 --strip 3..14',
     "draw '0110 p0@1-p3' -r 2 --highlight p3",
     'draw alpha^0 alpha_1^0 -n 4',
     'draw alpha_j^1 -n 4',
@@ -17,12 +18,13 @@ const COMMANDS: Record<keyof typeof FIGURE_KINDS, readonly string[]> = {
     'draw -n 6 -f 4 --link 20000',
     'draw examples/slides/general.chain',
     `draw ${TWO_CRASHES}`,
+  ],
+  diagrams: [
     'refute floodset -n 4 -f 2 -r 2',
     'recover examples/starters/domino.run',
     'recover examples/starters/domino.run --steps',
     `replicate ${STORY} --messages all`,
   ],
-  'chain-table': ['draw -n 5 -f 1 --strip 3..14'],
   outline: ['draw -n 4 -f 2 --outline', 'draw -n 6 -f 4 --outline'],
   argument: ['draw -n 4 -f 2', 'draw -n 5 -f 3', 'draw -n 6 -f 4', 'draw -n 10 -f 5'],
   ring: ['draw -n 3 -f 1 --failures byzantine', 'draw -n 6 -f 2 --failures byzantine'],
@@ -46,14 +48,15 @@ async function measured(line: string) {
 }
 
 /** A process's line, an edge or a tree's node. */
-const DRAWING = /\[sv (?:process line|process muted line|edge line|lemma box)/;
-const LABEL = /\\node\[sv (?!note|caption)/;
+const DRAWING = /% sv (?:process line|process muted line|edge line|lemma box)/;
+const LABEL = /\\sameviewtext\(.*% sv (?!note|caption)/;
 
 const TEXT_NODE = /\\node\[sv (?!relation).*?scale=([\d.]+)\] .*?\{.+\};/g;
+const SLIDE_TEXT = /\\sameviewtext\(.*?\).\{([\d.]+)\}\{.+\}% sv (?!relation)/g;
 
 /** The size in points of the smallest text other than a relation's index. */
 function smallestText(tikz: string): number {
-  const texts = [...tikz.matchAll(TEXT_NODE)];
+  const texts = [...tikz.matchAll(TEXT_NODE), ...tikz.matchAll(SLIDE_TEXT)];
   return 10 * Math.min(...texts.map((it) => Number(it[1])));
 }
 

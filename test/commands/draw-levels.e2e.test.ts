@@ -41,14 +41,16 @@ test('a chain file, a proof and a one-line sketch give the same levels as -n and
 /** The size in points of the smallest text in TikZ, which is scaled from ten points. */
 function smallestText(tikz: string): number {
   return Math.min(
-    ...[...tikz.matchAll(/\\node.*?scale=([\d.]+)/g)].map((it) => 10 * Number(it[1])),
+    ...[...tikz.matchAll(/(?:\\node.*?scale=|\\sameviewtext\(.*?\).\{)([\d.]+)/g)].map(
+      (it) => 10 * Number(it[1]),
+    ),
   );
 }
 
 const SIZES = ['-n 4 -f 1', '-n 4 -f 2 --value-names retreat,attack', '-n 5 -f 3'];
 
 test.each(SIZES)('%s fits an A4 page with margins, with no text under 7 pt', async (line) => {
-  const svg = await levels(`${line} --format svg`);
+  const svg = await levels(`${line} --format svg --width 17cm`);
   const [, width, height] = /viewBox="0 0 (\S+) (\S+)"/.exec(svg)!;
   const millimetres = (pixels: string) => (Number(pixels) * 25.4) / 96;
   expect(millimetres(width!)).toBeLessThan(210 - 30);
@@ -67,8 +69,9 @@ test.each(SIZES)('the slides for %s fill the frame, with no text under 8 pt', as
   const overlays = beamer.split('\\only<').filter((it) => it.includes('Level'));
   expect(overlays.length).toBeGreaterThan(2);
   for (const overlay of overlays) {
-    const ys = [...overlay.matchAll(/shift=\{\([\d.]+,([\d.]+)\)/g)].map((it) => Number(it[1]));
-    expect(Math.max(...ys)).toBeGreaterThan(0.8 * 273);
+    // A slide is 205 points high, and its coordinates count from the bottom.
+    const ys = [...overlay.matchAll(/text\([\d.]+,([\d.]+)\)/g)].map((it) => Number(it[1]));
+    expect(Math.min(...ys)).toBeLessThan(0.2 * 205);
   }
 });
 

@@ -19,6 +19,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   replication: () => import('./replication.js'),
   sizes: () => import('./sizes.js'),
   sketch: () => import('./sketch.js'),
+  slides: () => import('./slides.js'),
   terminal: () => import('./terminal.js'),
   trace: () => import('./replication-trace.js'),
 };

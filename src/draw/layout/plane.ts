@@ -1,4 +1,4 @@
-import type { LineItem, Point } from './figure.js';
+import type { Item, LineItem, Point, SimpleItem } from './figure.js';
 import { lookOf } from './looks.js';
 
 export function moved({ x, y }: Point, right: number, down = 0): Point {
@@ -31,4 +31,15 @@ export function arrowHead(arrow: LineItem, stroke: number): readonly Point[] {
 /** Formats a number with at most two decimals and no trailing zeros. */
 export function decimal(value: number): string {
   return String(Math.round(value * 100) / 100 || 0);
+}
+
+/** The items in drawing order, with absolute coordinates. */
+export function flattened(items: readonly Item[], origin = { x: 0, y: 0 }): readonly SimpleItem[] {
+  const placed = (point: Point): Point => moved(point, origin.x, origin.y);
+  return items.flatMap((it) => {
+    if (it.kind === 'group') return flattened(it.items, placed(it.at));
+    return it.kind === 'line'
+      ? { ...it, from: placed(it.from), to: placed(it.to) }
+      : { ...it, at: placed(it.at) };
+  });
 }

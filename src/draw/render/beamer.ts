@@ -3,8 +3,9 @@ import type { Figure } from '../layout/figure.js';
 import type { Room } from '../layout/geometry.js';
 import { group } from '../layout/items.js';
 import { SlidesTooLarge } from '../layout/slides-too-large.js';
+import { PGF_MACROS, pgf } from './pgf.js';
 import { tex } from './tex.js';
-import { type TikzOptions, tikz, UNIT } from './tikz.js';
+import { type TikzOptions, UNIT } from './tikz.js';
 
 /** The space below a slide's title, in units, for 4:3 and for 16:9. */
 const NARROW: Room = { width: 409, height: 273 };
@@ -33,7 +34,9 @@ export function beamer(
     sizeOf(narrow) + (wide === narrow ? 0 : sizeOf(wide)) <= ONE_FRAME
       ? frame(title, byAspectRatio(numbered(narrow), numbered(wide)))
       : byAspectRatio(frames(title, narrow), frames(title, wide));
-  const lines = standalone ? [...PREAMBLE, body, '\\end{document}'] : [body];
+  const lines = standalone
+    ? [...PREAMBLE, PGF_MACROS, body, '\\end{document}']
+    : [PGF_MACROS, body];
   return `${lines.join('\n')}\n`;
 }
 
@@ -101,10 +104,10 @@ function overlays(
   const length = typeof maxWidth === 'number' ? `${maxWidth.toFixed(1)}pt` : maxWidth;
   return figures.map((figure) => {
     const items = [group(figure.items, { x: (width - figure.width) / 2, y: 0 })];
-    const picture = tikz({ ...figure, width, height, items }, { scale: fitScale, theme });
+    const picture = pgf({ ...figure, width, height, items }, { scale: fitScale, theme });
     if (picture.length > ONE_OVERLAY || Math.max(width, height) > MAX_COORDINATE)
       throw new SlidesTooLarge(
-        `the figure is too large for a slide: TeX can handle ${ONE_OVERLAY / 1000} kB of TikZ, ` +
+        `the figure is too large for a slide: TeX can handle ${ONE_OVERLAY / 1000} kB of source, ` +
           `and ${grouped(MAX_COORDINATE)} pixels in each direction`,
         'use --format svg or --format pdf',
       );

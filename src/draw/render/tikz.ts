@@ -64,22 +64,35 @@ function pictureOf(figure: Figure, { scale = 1, within, theme }: TikzOptions): r
   const frame = `(0,0) rectangle ${point({ x: figure.width, y: figure.height })};`;
   if (theme === 'dark') body.unshift(`\\fill[sameviewpaper] ${frame}`);
   const options = writer.options();
-  const colours = (Object.keys(COLOURS) as readonly ColourName[])
-    .filter((name) => name === 'paper' || options.includes(`sameview${name}`))
-    .map((name) => {
-      const digits = colour(name, theme ?? 'light')
-        .slice(1)
-        .toUpperCase();
-      return `\\definecolor{sameview${name}}{HTML}{${digits}}`;
-    });
   const drawn = [
     `\\begin{tikzpicture}[${options}]`,
-    ...colours,
+    ...colourDefinitions(`sameviewpaper ${options}`, theme),
     `\\useasboundingbox ${frame}`,
     ...body,
     '\\end{tikzpicture}%',
   ];
   return within === undefined ? drawn : fitted(drawn, within);
+}
+
+/**
+ * Defines the colours that this source uses.
+ * @internal
+ */
+export function colourDefinitions(
+  source: string,
+  theme: PictureTheme = 'light',
+): readonly string[] {
+  return (Object.keys(COLOURS) as readonly ColourName[])
+    .filter((name) => source.includes(`sameview${name}`))
+    .map(
+      (name) =>
+        `\\definecolor{sameview${name}}{HTML}{${colour(name, theme).slice(1).toUpperCase()}}`,
+    );
+}
+
+/** @internal */
+export function texText(item: TextItem): string {
+  return lookOf(item).isBold ? `\\textbf{${tex(item.text)}}` : tex(item.text);
 }
 
 function fitted(picture: readonly string[], width: string): readonly string[] {
@@ -175,12 +188,11 @@ class Writer {
 
   /** Text is scaled from ten points, so its size does not depend on the document. */
   #text(item: TextItem, style: string): string {
-    const { at, anchor, text, size } = item;
+    const { at, anchor, size } = item;
     const side = { start: 'mid west', middle: 'mid', end: 'mid east' }[anchor];
     const scale = Number(((size * UNIT * this.scale) / 10).toFixed(3));
     const middle = point({ x: at.x, y: at.y + 0.1 * size });
-    const content = lookOf(item).isBold ? `\\textbf{${tex(text)}}` : tex(text);
-    return `\\node[${style},anchor=${side},scale=${scale}] at ${middle} {${content}};`;
+    return `\\node[${style},anchor=${side},scale=${scale}] at ${middle} {${texText(item)}};`;
   }
 
   #style(item: SimpleItem, { pen, fill, width = 1, dash }: ItemLook): string {
