@@ -42,7 +42,7 @@ test('a heading says what its links change, unless that reveals a blank', async 
   const line = '-n 4 -f 2 --strip 1..3';
   expect(await drawn(line)).toContain('lose p0’s messages');
   const asked = await drawn(`${line} --blank-executions 2`);
-  expect(asked).toMatch(/2: \? +~p2 +3$/m);
+  expect(asked).toMatch(/γ_2 +~p2 +γ_3$/m);
   expect(asked).not.toMatch(/lose/);
 });
 
@@ -67,7 +67,7 @@ test.each(['alpha_j^1 -n 4', '-n 4 -f 2 --strip 0..7'])(
 
 test('a blank execution loses a title that spells it out', async () => {
   const text = await drawn("000 '000 p0@1-p2' '000 p0@1' --blank-executions 1");
-  expect(text).toContain('1: ?');
+  expect(text).toContain('γ_1');
   expect(text).not.toContain('p0@1-p2');
 });
 
@@ -80,7 +80,7 @@ test.each(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid'])(
         .stdout;
     };
     const valid = await figureWith('p1', '');
-    expect(valid).toContain('round 1');
+    expect(valid).toContain('lost');
     expect(valid).not.toMatch(/[∼≁]|~p|\\sim|same view|differs|decides|changed/);
     expect(await figureWith('p2', '--link 1')).toBe(valid);
   },

@@ -97,7 +97,7 @@ test.each([
 });
 
 test.each([
-  ["'E_{1,2}^0 p3@2 ~ E_{1,2}^0 p3@2:p1'", 'p3’s round-2 message to p1 is now sent, but p1 has'],
+  ["'E_{1,2}^0 p3@2 ~ E_{1,2}^0 p3@2:p1'", 'Only messages to crashed processes change'],
   ["'D_{2,0}^1 ~ E_{2,4}^1'", 'These are two names for the same execution.'],
 ])('the link %s, whose diagrams look the same, says what differs', async (line, words) => {
   expect((await drawn(`${line} --width 300`, TWO_CRASHES)).stdout).toContain(words);

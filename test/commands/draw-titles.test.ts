@@ -59,9 +59,7 @@ test.each(['text', 'svg'])('the outline of a sketch says in %s that it is one', 
 });
 
 test('a link with a caption still has the notation of its executions', async () => {
-  expect((await sameview('draw -n 4 -f 2 --link 3 --caption hi')).stdout).toContain(
-    'execution 2 =',
-  );
+  expect((await sameview('draw -n 4 -f 2 --link 3 --caption hi')).stdout).toContain('γ_2 =');
 });
 
 test('the hint for an animation does not put SVG into a PNG file', async () => {

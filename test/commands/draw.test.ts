@@ -35,7 +35,7 @@ describe('draw shows', () => {
       /^ *0120 p0!1-p3\n.*\np0! 0 .*\n.*\np1 {2}1 .*\n.*\np2 {2}2 .*\n.*\np3 {2}0 .*!/,
     );
     expect(await drawn('0000 p0!1-p3', '0000 p3?1-p0')).toContain(
-      '! omits to send   ? omits to receive   * changed',
+      '! omits to send   ? omits to receive\n* changed',
     );
     expect(await drawn('0000 p0!1-p3', '--format', 'svg')).toContain(
       'p0 omits to send to p3 in round 1.',
@@ -47,8 +47,8 @@ describe('draw shows', () => {
       'α^0 ~p1 α_1^0: p0’s round-1 message to p2 is lost. Only p2 notices it, but no',
     );
     const far = await drawn('-n', '6', '-f', '4', '--link', '20000');
-    expect(far).toContain('execution 19999 ~p2 execution 20000: ');
-    expect(far.replaceAll('\n', ' ')).toContain('Execution 20000 is a step in β^4 · restore p4');
+    expect(far).toContain('γ_19999 ~p2 γ_20000: ');
+    expect(far.replaceAll('\n', ' ')).toContain('γ_20000 is a step in β^4 · restore p4');
   });
 
   test('one execution of a chain, a range of executions, or the whole chain', async () => {

@@ -7,7 +7,7 @@ searchInTestProcess();
 
 const STORY = 'scenarios/replicate-slides/slides.json';
 const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {
-  diagrams: 'draw -n 4 -f 2 --strip 0..1',
+  diagrams: 'refute floodset -n 4 -f 2 -r 2',
   'chain-table': 'draw -n 3 -f 1 --strip 0..3',
   outline: 'draw -n 4 -f 2 --outline',
   argument: 'draw -n 4 -f 2',
@@ -18,7 +18,8 @@ const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {
   phases: `replicate ${STORY}`,
   levels: 'draw -n 3 -f 1 --levels',
 };
-const TABLES = [COMMANDS['chain-table'], COMMANDS.argument, COMMANDS.levels];
+const PAIR = 'draw -n 4 -f 2 --strip 0..1';
+const TABLES = [PAIR, COMMANDS['chain-table'], COMMANDS.argument, COMMANDS.levels];
 const ARGUMENTS: Record<string, string> = {
   '--title': 'Mine',
   '--caption': 'Mine',
@@ -34,7 +35,7 @@ const ARGUMENTS: Record<string, string> = {
 };
 const FLAGS = new Set([...Object.keys(ARGUMENTS), ...KIND_OPTIONS]);
 
-describe.each(Object.values(COMMANDS))('%s', (command) => {
+describe.each([...Object.values(COMMANDS), PAIR])('%s', (command) => {
   test('each option changes the figure, causes a note, or is rejected', async () => {
     const plain = await sameview(`${command} --format svg`);
     expect(plain.stdout).toContain('<svg');

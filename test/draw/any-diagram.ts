@@ -1,12 +1,13 @@
 import fc from 'fast-check';
-import type { Item, Point, SimpleItem } from '../../src/draw/layout/figure.js';
-import { moved } from '../../src/draw/layout/plane.js';
 import { changes } from '../../src/draw/model/changes.js';
 import { type Diagram, diagram } from '../../src/draw/model/diagram.js';
+import { linkDiagrams } from '../../src/draw/model/link-diagrams.js';
+import { defaultZoom, viewportOf } from '../../src/draw/model/viewport.js';
 import { unfold } from '../../src/model/events/unfold.js';
-import { linkPicture } from '../../src/report/figure-content/chain-picture.js';
+import { compare } from '../../src/similarity/link/comparison.js';
+import { linkReason } from '../../src/similarity/link/link-reason.js';
 import { stageDiagram } from '../../src/topics/rollback-recovery/report/rollback-diagram.js';
-import { pairs, smallVariant } from '../arbitraries.js';
+import { type Pair, pairs, smallVariant } from '../arbitraries.js';
 import { anyRun } from '../model/events/any-run.js';
 import { run } from './examples.js';
 
@@ -14,10 +15,20 @@ const ofChain = pairs(smallVariant).map(({ model: { rounds }, a, b }) =>
   diagram(unfold(b, rounds), { changes: changes(unfold(b, rounds), unfold(a, rounds)) }),
 );
 
-const ofLink = pairs(smallVariant).map(({ model, a, b }) => {
-  const relation = { kind: 'different', witness: 0 } as const;
-  return linkPicture({ model, executions: [a, b], names: ['a', 'b'], relation }).cells[1]!.diagram;
-});
+/** Both executions as the web page draws them. */
+export function pageDiagrams({ model, a, b }: Pair, viewer?: number) {
+  const comparison = compare(model, a, b);
+  const viewport = viewportOf(comparison, defaultZoom(model));
+  return linkDiagrams({
+    comparison,
+    reason: linkReason(comparison),
+    viewer,
+    viewport,
+    messages: 'all',
+  });
+}
+
+const ofLink = pairs(smallVariant).map((pair) => pageDiagrams(pair, 0)[1]);
 
 const ofCrowd = fc
   .tuple(fc.integer({ min: 7, max: 45 }), fc.nat(), fc.constantFrom('@', '!', '?'))
@@ -37,14 +48,3 @@ export const anyDiagram: fc.Arbitrary<Diagram> = fc.oneof(
   anyRun.map((it) => diagram(it)),
   ofRollback,
 );
-
-/** The items in drawing order, with absolute coordinates. */
-export function flattened(items: readonly Item[], origin = { x: 0, y: 0 }): readonly SimpleItem[] {
-  const placed = (point: Point) => moved(point, origin.x, origin.y);
-  return items.flatMap((it) => {
-    if (it.kind === 'group') return flattened(it.items, placed(it.at));
-    return it.kind === 'line'
-      ? { ...it, from: placed(it.from), to: placed(it.to) }
-      : { ...it, at: placed(it.at) };
-  });
-}

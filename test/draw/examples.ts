@@ -8,17 +8,17 @@ import {
   single,
   strip,
 } from '../../src/draw/model/picture.js';
+import { tablePicture } from '../../src/draw/table/table-picture.js';
+import type { Execution, Model } from '../../src/kernel/index.js';
 import type { Event, Run } from '../../src/model/events/run.js';
 import { unfold } from '../../src/model/events/unfold.js';
-import {
-  chainPicture,
-  lemmasOf,
-  shownSteps,
-} from '../../src/report/figure-content/chain-picture.js';
+import { lemmasOf } from '../../src/report/figure-content/lemma-outline.js';
+import { chainTable } from '../../src/report/figure-content/table/chain-table.js';
 import { excerpt } from '../../src/similarity/chain/excerpt.js';
 import { textbook } from '../../src/similarity/generate/textbook.js';
 import { runToEnd } from '../../src/support/work.js';
 import { stageDiagram } from '../../src/topics/rollback-recovery/report/rollback-diagram.js';
+import { drawnSteps } from '../../src/topics/teaching/exercises/chain-steps.js';
 import { x } from '../notation.js';
 
 export const run = (execution: string, rounds: number): Run => unfold(x(execution), rounds);
@@ -28,7 +28,19 @@ export const run = (execution: string, rounds: number): Run => unfold(x(executio
  * a path, by their number.
  */
 export function stretch(n: number, rounds: number, count: number): readonly DrawnStep[] {
-  return shownSteps(excerpt(textbook({ n, f: rounds, rounds }), 0n, BigInt(count - 1)), 'strip');
+  const { model, steps } = excerpt(textbook({ n, f: rounds, rounds }), 0n, BigInt(count - 1));
+  return drawnSteps(model, steps);
+}
+
+/** Unnamed executions as a chain, whose links all claim this witness. */
+export function excerptOf(model: Model, executions: readonly Execution[], witness?: number) {
+  const steps = executions.map((execution, i) => ({
+    execution,
+    index: BigInt(i),
+    witness,
+    name: undefined,
+  }));
+  return { model, steps };
 }
 
 /** The domino effect, with a message under way and one that is lost. */
@@ -136,8 +148,10 @@ export const PICTURES = {
     differ: [],
   }),
   strip: strip(stretch(4, 1, 8)),
-  contradiction: runToEnd(
-    chainPicture(excerpt(textbook({ n: 3, f: 1, rounds: 1 }), 13n, 15n), 'strip'),
+  contradiction: tablePicture(
+    runToEnd(
+      chainTable(excerpt(textbook({ n: 3, f: 1, rounds: 1 }), 13n, 15n), { messages: 'all' }),
+    ),
   ),
   'strip-to-fill-in': strip(
     stretch(3, 1, 4).map((step, i) => ({

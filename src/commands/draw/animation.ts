@@ -1,6 +1,6 @@
-import { type ChainAnimation, layOutAnimation } from '../../draw/layout/animation.js';
-import { withCaption } from '../../draw/model/picture.js';
 import { animatedSvg } from '../../draw/render/animated-svg.js';
+import { type ChainAnimation, layOutAnimation } from '../../draw/table/animation.js';
+import { tableWords } from '../../draw/table/chain-table.js';
 import { chainAnimation } from '../../report/figure-content/chain-animation.js';
 import { PICTURE_FORMATS } from '../../report/figure-content/formats.js';
 import { pixels } from '../../report/figure-content/width.js';
@@ -46,7 +46,9 @@ export function animationOf(
 export function drawAnimation(animation: ChainAnimation, options: PictureSize): string {
   const { scale = 1, theme, legend, width, title, caption } = options;
   const scenes = animation.scenes.map((scene) =>
-    caption === undefined ? scene : { ...scene, picture: withCaption(scene.picture, caption) },
+    caption === undefined
+      ? scene
+      : { ...scene, row: { ...scene.row, remark: tableWords(caption || '') } },
   );
   const heading = title && { title, showsTitle: true };
   const figure = layOutAnimation({ ...animation, scenes, ...heading }, legend);

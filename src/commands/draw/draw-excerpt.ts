@@ -1,14 +1,8 @@
-import type { ChainAnimation } from '../../draw/layout/animation.js';
+import type { ChainAnimation } from '../../draw/table/animation.js';
 import type { Facts } from '../../report/answer.js';
 import { asksSimilarity } from '../../report/figure-content/blanks.js';
-import { chainFigure } from '../../report/figure-content/chain-figure.js';
-import {
-  type Arrangement,
-  brokenLink,
-  endsPicture,
-  isMereList,
-  whyBroken,
-} from '../../report/figure-content/chain-picture.js';
+import { type Arrangement, chainFigure } from '../../report/figure-content/chain-figure.js';
+import { brokenLink, isMereList, whyBroken } from '../../report/figure-content/chain-links.js';
 import type { Drawable } from '../../report/figure-content/drawable.js';
 import { excerptFacts } from '../../report/figure-content/facts.js';
 import { asClaimed, withHighlightedWitness } from '../../report/figure-content/shown-links.js';
@@ -18,7 +12,7 @@ import {
   withLabels,
   withoutStaleLabels,
 } from '../../report/figure-content/step-titles.js';
-import { textExcerpt } from '../../report/figure-content/text-excerpt.js';
+import { endsTable } from '../../report/figure-content/table/small-tables.js';
 import { isWordless, withWordlessTitles } from '../../report/figure-content/wordless.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { usageError } from '../framework/command-error.js';
@@ -91,16 +85,13 @@ export async function drawExcerpt(
   if (broken !== undefined)
     throw usageError(`--ends: link ${broken} is invalid`, 'draw it without --ends to see why');
   if (options.animate) return { animation: animationOf(excerpt, style), facts };
-  if (options.ends) return { picture: endsPicture(excerpt, style), facts };
+  if (options.ends) return { picture: endsTable(excerpt, style), facts };
   const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
   const listed = options.blankExecutions;
   const blankIndices = listed === undefined ? undefined : blankIndicesIn(excerpt, listed);
-  const work = chainFigure(excerpt, arrangement, { ...style, blankIndices });
-  const figure = await perform(context, task, work);
-  const picture =
-    figure.kind === 'diagrams' && (options.link ?? options.at) !== undefined
-      ? { ...figure, inText: () => textExcerpt(figure, excerpt, { ...style, blankIndices }) }
-      : figure;
+  const showsNotation = (options.link ?? options.at) !== undefined;
+  const work = chainFigure(excerpt, arrangement, { ...style, blankIndices, showsNotation });
+  const picture = await perform(context, task, work);
   const isQuestion = asksSimilarity(excerpt, { ...options, blankIndices });
   return { picture, takesBlanks: arrangement === 'strip' || isQuestion, facts };
 }

@@ -102,7 +102,7 @@ export const DRAW_OPTIONS = {
   },
   blankWitnesses: {
     flags: '--blank-witnesses',
-    description: 'leave a gap for each witness, or for the sign of a pair',
+    description: 'leave a box for each witness, or for the sign of a pair',
     group: 'diagram',
     conflicts: ['at', 'ends', 'animate'],
   },

@@ -2,11 +2,9 @@ import type { Failures } from '../../kernel/model/model.js';
 import type { AlgorithmModel } from '../../model/failures/adversary.js';
 import { namesFor } from '../../model/problem/describe.js';
 import type { ChainPlace } from '../../proof/check/places.js';
-import type {
-  Arrangement,
-  ChainPictureOptions,
-} from '../../report/figure-content/chain-picture.js';
+import type { Arrangement } from '../../report/figure-content/chain-figure.js';
 import type { PictureFormat } from '../../report/figure-content/formats.js';
+import type { TableOptions } from '../../report/figure-content/table/planned-row.js';
 import type { Strategy } from '../../similarity/generate/strategy.js';
 import type { Names } from '../../support/text/names.js';
 import { usageError } from '../framework/command-error.js';
@@ -19,7 +17,7 @@ export interface DrawOptions
   extends Omit<Partial<ModelOptions>, 'values'>,
     SelectionOptions,
     QuestionOptions,
-    ChainPictureOptions,
+    Omit<TableOptions, keyof PictureSize>,
     PictureSize {
   readonly animate?: true | undefined;
   readonly levels?: true | undefined;

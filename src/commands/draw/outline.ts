@@ -1,7 +1,7 @@
 import type { DrawnOutline } from '../../draw/model/outline.js';
 import { ProofLevel } from '../../proof/levels/level.js';
 import { levelTitle } from '../../proof/levels/level-words.js';
-import { lemmasOf } from '../../report/figure-content/chain-picture.js';
+import { lemmasOf } from '../../report/figure-content/lemma-outline.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
 import { exactNumber } from '../../support/text/json.js';

@@ -114,7 +114,7 @@ export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntr
     outside: faded,
     ...(!violation && {
       decided: marks.some(({ kind }) => kind === 'decide') ? 'decision' : '',
-      changed: board.marks === 'zero' ? 'first brings the 0' : 'differs from before',
+      ...(board.marks === 'zero' && { changed: 'first brings the 0' }),
     }),
   });
   if (handles?.some(({ kind }) => kind === 'message'))

@@ -9,8 +9,8 @@ import {
   symbolOf,
 } from '../model/picture.js';
 import { flow, proseBlock, row, space, stack } from './arrange.js';
-import type { Block } from './figure.js';
-import { box, group, line, text } from './items.js';
+import type { Block, Item } from './figure.js';
+import { box, group, text } from './items.js';
 import { type ItemCache, layOut } from './layout.js';
 import { METRICS, type Metrics, type Size } from './metrics.js';
 import { asRows } from './pages.js';
@@ -220,7 +220,7 @@ function relationWidths(
   return { sign, whole: sign + measure(witness, sizes.witness) };
 }
 
-/** The relation symbol, with the witness or a blank for filling it in as a subscript. */
+/** The relation symbol with the witness as its subscript. A blank for either is a box. */
 export function relationBlock(
   relation: DrawnRelation,
   size: Size | SignSizes,
@@ -228,28 +228,28 @@ export function relationBlock(
   height: number,
 ): Block {
   const sizes = signSizes(size);
-  if (relation.kind === 'asked' && relation.isSignBlank) {
-    const y = (height + sizes.relation) / 2;
-    return { width, height, items: [line({ x: 2, y }, { x: width - 4, y }, 'blank')] };
-  }
   const { sign, witness } = symbolOf(relation);
   const widths = relationWidths(relation, size);
+  const y = height / 2;
+  const symbolBefore = (x: number): Item => {
+    const at = { x: x - 0.1 * sizes.relation, y: y - 0.2 * sizes.relation };
+    return text(at, 'end', sign.replace('~', '∼'), sizes.relation, 'relation');
+  };
+  if (relation.kind === 'asked') {
+    const left = relation.isSignBlank ? 0 : widths.sign;
+    const boxHeight = Math.min(0.8 * height, 1.4 * sizes.relation);
+    const blank = box({ x: (left + width) / 2, y }, width - left, boxHeight, 1, 'value');
+    return { width, height, items: relation.isSignBlank ? [blank] : [symbolBefore(left), blank] };
+  }
   const x = (width - widths.whole) / 2 - 1 + widths.sign;
-  const [y, below] = [height / 2 - 0.2 * sizes.relation, height / 2 + 0.25 * sizes.witness];
-  const blank = below + 0.7 * sizes.witness;
-  const items = [
-    text(
-      { x: x - 0.1 * sizes.relation, y },
-      'end',
-      sign.replace('~', '∼'),
-      sizes.relation,
-      'relation',
-    ),
-    relation.kind === 'asked'
-      ? line({ x: x - 2, y: blank }, { x: width - 1, y: blank }, 'blank')
-      : text({ x, y: below }, 'start', witness, sizes.witness, 'relation'),
-  ];
-  return { width, height, items };
+  const name = text(
+    { x, y: y + 0.25 * sizes.witness },
+    'start',
+    witness,
+    sizes.witness,
+    'relation',
+  );
+  return { width, height, items: [symbolBefore(x), name] };
 }
 
 const [LEADING, INSET] = [1.25, 0.5];
@@ -274,7 +274,7 @@ export function decisionBlock(
 }
 
 /** The ⇒ below a relation symbol, if that link carries the decision into the cell. */
-export function carryBlock({ relation, diagram }: PictureCell, width: number, font: number): Block {
+function carryBlock({ relation, diagram }: PictureCell, width: number, font: number): Block {
   if (relation === undefined || diagram.decision?.reason !== 'link') return space(width);
   const y = (INSET + LEADING / 2) * font;
   return { ...space(width), items: implies({ x: width / 2, y }, 0.55 * width, 0.4 * font) };

@@ -1,5 +1,5 @@
 import { groupBy } from '../../support/collections/groups.js';
-import { type Arrow, type Diagram, type Mark, rowName } from '../model/diagram.js';
+import { type Arrow, type Diagram, discOf, type Mark, rowName } from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import type { CentredBox, Point } from './figure.js';
 import type { Column, Spot } from './grid.js';
@@ -185,7 +185,7 @@ export class Geometry {
     if (this.diagram.isTimed) return this.x(to);
     if (to.side === 'middle')
       return this.edges[to.column]! + 0.65 * this.#spaceBeforeEvent(to.column);
-    return this.x(to) - (this.diagram.hasOneSender ? 0 : this.#barPlace(to).offset);
+    return this.x(to) - (this.metrics.barsAtEnd ? 0 : this.#barPlace(to).offset);
   }
 
   #barPlace(to: Spot): BarPlace {
@@ -196,7 +196,7 @@ export class Geometry {
   /** Half the length of the bar at which a lost message ends. */
   barRadius(to: Spot): number {
     const usual = 1.15 * this.metrics.cross;
-    const isFree = this.diagram.hasOneSender || to.side === 'middle';
+    const isFree = this.metrics.barsAtEnd || to.side === 'middle';
     return isFree ? usual : Math.min(usual, 0.62 * this.#barPlace(to).clearance);
   }
 
@@ -210,7 +210,8 @@ export class Geometry {
   crash(at: Spot): Point {
     if (this.diagram.isTimed) return moved(this.point(at), -this.#spaceBeforeEvent(at.column) / 2);
     const width = this.endOf(at.column) - this.edges[at.column]!;
-    if (this.diagram.isSparse) return moved(this.point(at), 0.65 * width);
+    if (this.diagram.isCell)
+      return moved(this.point(at), Math.max(0.65 * width, width - 3.5 * this.metrics.cross));
     return moved(this.point(at), this.metrics.pad + (at.side === 'start' ? width / 10 : 0));
   }
 
@@ -264,7 +265,7 @@ export class Geometry {
 
   #decisionWidth({ text = '' }: Mark): number {
     const { pill, small } = this.metrics;
-    return Math.max(2 * pill, measure(text, small) + pill);
+    return Math.max(2 * pill, measure(discOf(this.diagram, text).label, small) + pill);
   }
 
   /**
@@ -312,8 +313,10 @@ export class Geometry {
     const last = this.diagram.columns.length - 1;
     const texts = this.diagram.marks.filter((mark) => mark.at.column === last);
     const { small, pill } = this.metrics;
-    const widths = texts.map(
-      (mark) => measure(mark.text ?? '', small) + (this.#isFramed(mark) ? 1.5 * pill : 0),
+    const widths = texts.map((mark) =>
+      this.diagram.isCell && mark.text
+        ? this.#decisionWidth(mark)
+        : measure(mark.text ?? '', small) + (this.#isFramed(mark) ? 1.5 * pill : 0),
     );
     return Math.max(0, ...widths);
   }
@@ -341,10 +344,12 @@ function nameWidthOf({ rows, labels }: Diagram, { font, pill }: Metrics): number
 }
 
 export function valueWidthOf(
-  { rows }: Diagram,
+  diagram: Diagram,
   { small, pill, valueMin = 2 * pill }: Metrics,
 ): number {
-  const values = rows.flatMap(({ value }) => (value === undefined ? [] : [value]));
+  const values = diagram.rows.flatMap(({ value }) =>
+    value === undefined ? [] : discOf(diagram, value).label,
+  );
   if (values.length === 0) return 0;
   return Math.max(valueMin, Math.max(...values.map((value) => measure(value, small))) + pill);
 }

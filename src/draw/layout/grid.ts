@@ -34,7 +34,7 @@ export interface Grid {
 }
 
 /** If there are more rounds than this, uneventful ones are left out. */
-export const MAX_ROUNDS = 16;
+const MAX_ROUNDS = 16;
 
 /**
  * The columns are rounds if all messages and computations have a round, and single events if all
@@ -134,7 +134,8 @@ function middle(row: number, column: number): Spot {
 }
 
 function roundGrid(run: Run, maxRounds: number): Grid {
-  const columns = roundColumns(run, maxRounds);
+  const { last, eventful } = eventfulRounds(run);
+  const columns = roundColumns(last, eventful, maxRounds);
   const columnOf = new Map(
     columns.flatMap((column, i) => (column.kind === 'round' ? [[column.round, i]] : [])),
   );
@@ -179,8 +180,11 @@ function roundOf(run: Run, event: Event): number | undefined {
 /**
  * One column per round. In a long run, three or more consecutive uneventful rounds become a gap.
  */
-function roundColumns(run: Run, maxRounds: number): readonly Column[] {
-  const { last, eventful } = eventfulRounds(run);
+export function roundColumns(
+  last: number,
+  eventful: ReadonlySet<number>,
+  maxRounds = MAX_ROUNDS,
+): readonly Column[] {
   const columns: Column[] = [];
   for (let round = 1; round <= last; round++) {
     const to = last > maxRounds ? lastQuietRound(eventful, round, last) : round;

@@ -2,6 +2,7 @@ import { groupBy } from '../../support/collections/groups.js';
 import {
   type Arrow,
   type Diagram,
+  discOf,
   type Emphasis,
   type Mark,
   type Row,
@@ -198,7 +199,8 @@ export function drawnPart(diagram: Diagram): Diagram {
   const arrows = violation && seen.length === 0 ? diagram.arrows : seen;
   const isTampered = violation !== undefined && arrows.some((it) => it.tampered);
   const isByzantineLabel = (it: Arrow) => violation && it.label && rows[it.from.row]?.isByzantine;
-  const isFaded = arrows.some(isChangedMessage) || hasHalo(diagram) || isTampered;
+  const isFaded =
+    arrows.some(isChangedMessage) || (hasHalo(diagram) && !diagram.isCell) || isTampered;
   const faded = (it: Arrow): Arrow =>
     it.emphasis === 'plain' && !it.tampered && !isByzantineLabel(it)
       ? { ...it, emphasis: 'muted' }
@@ -273,7 +275,7 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
  * True if a message differs from the one in the other execution, or is the first to tell its
  * receiver about a change (`tells`).
  */
-export function isChangedMessage({ changed, tells = false }: Arrow): boolean {
+function isChangedMessage({ changed, tells = false }: Arrow): boolean {
   return changed || tells;
 }
 
@@ -301,8 +303,8 @@ function prominentLast(a: Arrow, b: Arrow): number {
  */
 function band(geometry: Geometry, row: Row, y: number): readonly Item[] {
   const { emphasis, sign, notices, isByzantine, isWitness } = row;
-  if (!isByzantine && !isWitness?.includes(true) && (emphasis !== 'lit' || sign === '≠' || notices))
-    return [];
+  const isViewer = emphasis === 'lit' && sign !== '≠' && !notices && !geometry.diagram.isCell;
+  if (!isByzantine && !isWitness?.includes(true) && !isViewer) return [];
   const role = isByzantine ? 'tint5' : 'witness';
   const { width, metrics, rowHeight } = geometry;
   const height = Math.min(0.92 * rowHeight, 3.1 * metrics.pill);
@@ -337,9 +339,8 @@ export function shownEmphasis(it: Arrow): Emphasis {
 
 function message(geometry: Geometry, it: Arrow): readonly Item[] {
   const [from, tip] = [geometry.point(it.from), geometry.tip(it)];
-  // In a table, a thick arrow is a restored message.
-  if (it.tells && !it.changed && geometry.diagram.isSparse)
-    return wavyArrow(from, tip, geometry.metrics.cross / 3);
+  // A thick arrow would be taken for a restored message.
+  if (it.tells && !it.changed) return wavyArrow(from, tip, geometry.metrics.cross / 3);
   const [role, emphasis] = [roleOf(it), shownEmphasis(it)];
   // A lost message may follow its intended path for the fraction `reach` before turning to its bar.
   const turn = role === 'lost' && it.reach ? [along(from, geometry.point(it.to), it.reach)] : [];
@@ -395,7 +396,7 @@ function lifeline(geometry: Geometry, row: Row, index: number): readonly Item[] 
     lit === undefined ? start : lit === 'end' ? aliveUntil : Math.min(aliveUntil, geometry.x(lit));
   const noticesFrom =
     notices === undefined ? aliveUntil : notices === 'before' ? start : geometry.x(notices);
-  const isFaint = lit || row.emphasis === 'muted' || geometry.diagram.isSparse;
+  const isFaint = lit || row.emphasis === 'muted' || geometry.diagram.isCell;
   // Each entry is [from x, to x, role, emphasis]. Later entries are drawn over earlier ones.
   const stretches = [
     [aliveUntil, end, 'dead', 'plain'],
@@ -425,7 +426,8 @@ function rowLabels(geometry: Geometry, row: Row, y: number): readonly Item[] {
   }
   if (row.value !== undefined && row.changed) items.push(halo(at, valueWidth, 2 * pill));
   if (diagram.labels) items.push(text(end, 'end', name, font, names, emphasis));
-  if (row.value !== undefined) items.push(...disc(at, row.value, metrics, emphasis, valueWidth));
+  if (row.value !== undefined)
+    items.push(...disc(at, discOf(diagram, row.value), metrics, emphasis, valueWidth));
   const step = Math.min(0.45 * pill, (rowHeight - 2 * pill) / 4);
   if (row.dots)
     items.push(...[-step, 0, step].map((it) => dot(moved(at, 0, rowHeight / 2 + it), pill / 8)));
@@ -452,7 +454,7 @@ function mark(geometry: Geometry, it: Mark): readonly Item[] {
       return [contradiction(place), ...disc(place.at, words, metrics, emphasis, discWidth)];
     }
     if (it.at.side !== 'middle' || geometry.diagram.violation)
-      return disc(place.at, words, metrics, emphasis, place.width);
+      return disc(place.at, discOf(geometry.diagram, words), metrics, emphasis, place.width);
     const frame = box(place.at, place.width, place.height, 3, 'decide', emphasis);
     return [frame, text(place.at, 'middle', words, small, 'value')];
   }

@@ -3,25 +3,30 @@ import { omissionLegend } from '../model/describe.js';
 import {
   type Arrow,
   type Diagram,
+  discOf,
   type Emphasis,
   forgedWords,
   type Mark,
 } from '../model/diagram.js';
 import { measure } from '../model/label.js';
-import { flowedRows, stack } from './arrange.js';
+import { MARK_NAMES } from '../model/mark-names.js';
+import { evenFlow, row, stack } from './arrange.js';
 import type { Block, Item } from './figure.js';
 import { box, group, line, text } from './items.js';
-import {
-  drawnPart,
-  hasHalo,
-  isChangedMessage,
-  isCrowded,
-  roleOf,
-  shownEmphasis,
-} from './layout.js';
+import { drawnPart, hasHalo, isCrowded, roleOf, shownEmphasis } from './layout.js';
 import { stepNumber } from './rollback-marks.js';
 import { isBoxed } from './step-box.js';
-import { arrow, bar, contradiction, cross, disc, dot, equality, halo } from './symbols.js';
+import {
+  arrow,
+  bar,
+  contradiction,
+  cross,
+  disc,
+  dot,
+  equality,
+  halo,
+  wavyArrow,
+} from './symbols.js';
 import { hasValueHeadings } from './value-headings.js';
 
 /** The size of a legend symbol. */
@@ -41,14 +46,19 @@ const SYMBOLS = {
   lost: ['lost', ...lost('plain')],
   forged: ['forged', arrow(LEFT, RIGHT, 'plain', 'forged')],
   withheld: ['withheld', ...lost('changed')],
-  unseen: ['not received', line(LEFT, RIGHT, 'unseen')],
-  crash: ['crash', line(MIDDLE, RIGHT, 'dead'), cross({ x: 6, y: 8 }, 4.5)],
+  unseen: [MARK_NAMES.unseen, line(LEFT, RIGHT, 'unseen')],
+  crash: ['crash', line(MIDDLE, RIGHT, 'dead'), cross(MIDDLE, 4)],
   compute: ['local step', dot(MIDDLE, 3)],
   sent: ['the process sends this message', box(MIDDLE, 20, 13, 3, 'link')],
   checkpoint: ['checkpoint', box(MIDDLE, 8, 13, 1, 'checkpoint')],
   decide: ['decision', box(MIDDLE, 18, 13, 3, 'decide')],
   decided: ['decision (right)', ...disc(MIDDLE, '', DISC)],
-  changed: ['differs', line(LEFT, RIGHT, 'process', 'changed')],
+  changed: [
+    MARK_NAMES.changed,
+    line({ x: 0, y: 8 }, MIDDLE, 'process', 'changed'),
+    halo({ x: 19, y: 8 }, 5.5, 5.5),
+  ],
+  tells: [MARK_NAMES.tells, ...wavyArrow(LEFT, RIGHT, 1.2)],
   affected: ['affected', arrow(LEFT, RIGHT, 'lit')],
   wrong: ['wrong decision', contradiction({ at: MIDDLE, width: 13, height: 13 })],
   unchanged: ['other message', arrow(LEFT, RIGHT, 'muted')],
@@ -59,15 +69,14 @@ const SYMBOLS = {
     arrow({ x: 24, y: 8 }, { x: -2, y: 8 }, 'plain', 'process'),
     ...stepNumber({ x: 14, y: 8 }, '1', 11),
   ],
-  seen: ['seen by', box(MIDDLE, 24, 14, 3, 'witness'), line(LEFT, RIGHT, 'process', 'lit')],
-  witness: ['same view', box(MIDDLE, 24, 14, 0, 'witness'), line(LEFT, RIGHT, 'process')],
+  seen: [MARK_NAMES.seen, box(MIDDLE, 24, 12, 0, 'witness'), arrow(LEFT, RIGHT, 'lit')],
   outside: ['not seen', arrow(LEFT, RIGHT, 'muted')],
   kept: ['kept', line(LEFT, RIGHT, 'process', 'lit')],
   undone: ['not kept', arrow(LEFT, RIGHT, 'muted')],
   rolledBack: ['undone', line(LEFT, RIGHT, 'process', 'muted')],
   cut: ['cut', line(LEFT, RIGHT, 'cut')],
-  same: ['same view', ...equality(MIDDLE, '=', 5)],
-  notices: ['notices', ...equality(MIDDLE, '≠', 5)],
+  same: [MARK_NAMES.same, box(MIDDLE, 24, 12, 0, 'witness'), ...equality(MIDDLE, '=', 4)],
+  notices: [MARK_NAMES.notices, ...equality({ x: 17, y: 8 }, '≠', 4)],
 } satisfies Record<string, [string, ...Item[]]>;
 
 function lost(emphasis: Emphasis): readonly Item[] {
@@ -78,35 +87,59 @@ function lost(emphasis: Emphasis): readonly Item[] {
 export type LegendWords = Readonly<Record<string, string>>;
 
 /** The shorter legend of a chain, in which each execution is compared with the previous one. */
-export const CHAIN_WORDS: LegendWords = { unchanged: '', changed: 'changed' };
+export const CHAIN_WORDS: LegendWords = { unchanged: '' };
 
 export interface LegendEntry {
   readonly items: readonly Item[];
   readonly words: string;
 }
 
-/** The legend entries for the symbols that these diagrams use. */
-export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}): LegendEntry[] {
+/**
+ * The legend entries for the symbols that these diagrams use.
+ * @param between the symbols that are drawn between the diagrams
+ */
+export function legendOf(
+  diagrams: readonly Diagram[],
+  given: LegendWords = {},
+  between: readonly (keyof typeof SYMBOLS)[] = [],
+): LegendEntry[] {
   const customWords: LegendWords = {
     forged: forgedWords(diagrams[0]),
     ...cutText(diagrams),
     ...violationText(diagrams[0]),
+    // The band's entry can also be labelled by this key.
+    ...('witness' in given && { same: given['witness']! }),
     ...given,
   };
-  const usedSymbols = new Set(diagrams.flatMap((it) => [...symbolsIn(drawnPart(it))]));
+  const usedSymbols = new Set(diagrams.flatMap((it) => [...symbolsIn(drawnPart(it)), ...between]));
   const viewers = diagrams.flatMap(({ rows }) => rows.filter((it) => it.emphasis === 'lit'));
   const names = [...new Set(viewers.map((it) => it.name ?? `p${it.process}`))].join(', ');
   const entries = Object.entries(SYMBOLS)
     .filter(([name]) => usedSymbols.has(name) && customWords[name] !== '')
-    .map(([name, [words, ...items]]) => ({
-      items: adaptedSymbol(name, diagrams, items),
-      words: (customWords[name] ?? words) + (name === 'seen' ? ` ${names}` : ''),
-    }));
+    .flatMap(([name, [words, ...items]]) => {
+      const entry = {
+        items: adaptedSymbol(name, diagrams, items),
+        words: (customWords[name] ?? words) + (name === 'seen' ? ` ${names}` : ''),
+      };
+      // Under another name, the line marks a path of messages, and not what has changed.
+      const isPath = name === 'changed' && name in customWords && !diagrams.some(hasHalo);
+      if (isPath) return { ...entry, items: [line(LEFT, RIGHT, 'process', 'changed')] };
+      return name === 'input' ? inputEntries(diagrams[0]!, entry) : entry;
+    });
   const faults = omissionLegend(diagrams).map((words) => ({
     items: words.startsWith(FORGERY_SIGN) ? [box(MIDDLE, 24, 14, 3, 'tint5')] : [],
     words,
   }));
   return [...entries, ...faults];
+}
+
+/** One entry for all inputs, or one for each value if the discs show only initials. */
+function inputEntries(diagram: Diagram, usual: LegendEntry): readonly LegendEntry[] {
+  const entries = diagram.shortenedValues?.map((value) => ({
+    items: disc({ x: 15, y: 8 }, discOf(diagram, value), { pill: 7, small: 11 }),
+    words: `${usual.words} ${value}`,
+  }));
+  return entries ?? [usual];
 }
 
 /** A cut is only called the recovery line in a diagram with the `rollbacks` that end there. */
@@ -138,7 +171,7 @@ function violationText(diagram: Diagram | undefined): LegendWords {
   };
 }
 
-/** Adapts a symbol to the way these diagrams draw it. A change is a line, a ring or both. */
+/** Adapts a symbol to the way these diagrams draw it. */
 function adaptedSymbol(
   name: string,
   diagrams: readonly Diagram[],
@@ -146,18 +179,19 @@ function adaptedSymbol(
 ): readonly Item[] {
   if (name === 'message' && diagrams.every(isCrowded))
     return [arrow(LEFT, RIGHT, 'plain', 'crowded')];
+  // Between the cells of a table, the band belongs to the witness.
+  if (name === 'seen' && diagrams[1]?.isCell) return usual.slice(1);
   // Only a digit selects a fill, so named values are all hollow.
   if (
     name === 'input' &&
     !diagrams.some(({ rows }) => rows.some((it) => /^\d$/.test(it.value ?? '')))
   )
     return [box(MIDDLE, 22, 11, 5.5, 'value')];
-  if (name !== 'changed' || !diagrams.some(hasHalo)) return usual;
-  return [...(diagrams.some(hasChangedLine) ? usual : []), halo(MIDDLE, 8, 8)];
+  return usual;
 }
 
 function hasChangedLine({ arrows, rows }: Diagram): boolean {
-  return arrows.some(isChangedMessage) || rows.some((it) => it.notices);
+  return arrows.some((it) => it.changed) || rows.some((it) => it.notices);
 }
 
 /**
@@ -195,11 +229,11 @@ function symbolsIn(diagram: Diagram): ReadonlySet<string> {
     decided: marks.some((it) => it.kind === 'decide' && it.at.side !== 'middle'),
     affected: diagram.violation && !hasViewer && arrows.some((it) => it.emphasis === 'lit'),
     wrong: marks.some((it) => it.isWrong),
-    witness: rows.some((it) => it.isWitness),
+    tells: arrows.some((it) => it.tells && !it.changed),
     cut: hasCut,
     rollback: rollbacks?.length,
     sent: diagram.marks.some((it) => it.kind === 'compute' && isBoxed(diagram, it)),
-    same: rows.some((it) => it.sign === '='),
+    same: rows.some((it) => it.sign === '=' || it.isWitness),
     notices: rows.some((it) => it.sign === '≠'),
   };
   return new Set([
@@ -221,12 +255,15 @@ function isOrphan({ cut }: Diagram, { from, emphasis }: Arrow): boolean {
   return place === 'before' || place.column < from.column;
 }
 
-/** A legend in centred lines of at most `width`. */
+/** A legend in lines of at most `width`. */
 export function legendBlock(
   entries: readonly LegendEntry[],
   width: number,
   size: number,
-  widthOf = measure,
+  {
+    widthOf = measure,
+    align = 'centre',
+  }: { widthOf?: typeof measure; align?: 'left' | 'centre' } = {},
 ): Block {
   const blocks = entries.map(({ items, words }): Block => {
     const x = items.length === 0 ? 0 : KEY_SIZE.width + 3;
@@ -237,5 +274,6 @@ export function legendBlock(
       items: [group(items), label],
     };
   });
-  return stack(flowedRows(blocks, width, size / 2), 2, 'centre');
+  const lines = evenFlow(blocks, width, size / 2).map((it) => row(it, size / 2));
+  return stack(lines, Math.min(2, 1.4 * size - KEY_SIZE.height), align);
 }

@@ -32,6 +32,8 @@ export interface Metrics {
   readonly cross: number;
   /** The factor by which rows grow if some message is in transit for many columns. */
   readonly flat: number;
+  /** Whether lost messages end with their round, where no arrowhead may then be in the way. */
+  readonly barsAtEnd?: boolean;
   /** The space to the right of the lines. */
   readonly tail: number;
   /** Whether process names have subscripts or are bold. */

@@ -2,8 +2,8 @@ import { grouped } from '../../support/text/count.js';
 import type { Diagram } from '../model/diagram.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
 import { type Picture, type PictureCell, signOf } from '../model/picture.js';
-import { row, space, stack, textBlock } from './arrange.js';
-import { carryBlock, decisionBlock, relationBlock, slotWidth } from './cells.js';
+import { space, stack, textBlock } from './arrange.js';
+import { decisionBlock } from './cells.js';
 import type { Block, Figure } from './figure.js';
 import { type Geometry, type Room, stretched } from './geometry.js';
 import { group, text } from './items.js';
@@ -31,87 +31,40 @@ const [FONT, GAP, MIN_ROW_HEIGHT] = [12, 2, 16];
 const MAX_STEPS = 400;
 
 /**
- * Shows a picture step by step, as figures that fill a slide. Text keeps its size, and anything
- * that does not fit moves to another overlay. Only a diagram with very many processes exceeds the
- * available height.
+ * Shows a picture step by step, as figures that fill a slide. Text keeps its size, so each panel
+ * gets its own figure, and so does the caption if the rows would otherwise get too little height.
+ * Only a diagram with very many processes exceeds the available height.
  */
 export function pictureSlides(
   picture: Picture,
   room: Room,
   legend?: SheetOptions['legend'],
 ): readonly Figure[] {
-  return stepSlides(frames(picture), room, legend, picture.cells.length === 1).flat();
-}
-
-/**
- * The figures for each step. A step has one or two cells, each drawn as a heading, a diagram and
- * the forced decision. Two cells are side by side if every diagram fits in half the width;
- * otherwise each panel gets its own figure. The caption goes below. If the rows would then get too
- * little height, it follows in a figure of its own.
- * @param isSingle whether the steps show one growing diagram, of which only the latest panel is
- *   drawn
- */
-export function stepSlides(
-  steps: readonly Picture[],
-  room: Room,
-  legend: SheetOptions['legend'],
-  isSingle = false,
-): readonly (readonly Figure[])[] {
-  const isGrowing = isSingle && steps.length > 1;
-  const cells = steps.flatMap((it) => it.cells);
-  const relationWidth = slotWidth(cells, 'full');
-  const halfWidth = (room.width - relationWidth) / 2;
-  const isSideBySide =
-    cells.length > steps.length &&
-    cells.every(({ diagram }) => panels(diagram, { ...room, width: halfWidth }).length === 1);
-  const width = isSideBySide ? halfWidth : room.width;
-  const headingOf = (cell: PictureCell): Block => heading(cell, width, isSideBySide);
-  const decisionOf = (cell: PictureCell): Block =>
-    decisionBlock(cell.diagram.decision, width, FONT);
-  const captions = steps.map((it) => captionBlock(it, room.width, legend));
+  const { width } = room;
+  const cells = frames(picture);
+  // Of a growing diagram, only the latest panel is drawn.
+  const isGrowing = cells.length > picture.cells.length;
+  const headings = cells.map((it) => heading(it, width));
+  const decisions = cells.map((it) => decisionBlock(it.diagram.decision, width, FONT));
+  const captions = cells.map((it) => captionBlock({ ...picture, cells: [it] }, width, legend));
   // Each part has the same height in every step, so that the diagrams do not move.
-  const [headingHeight, captionHeight] = [
-    maxHeight(cells.map(headingOf)),
-    maxHeight(captions) + GAP,
-  ];
-  const decisionHeight = maxHeight(cells.map(decisionOf));
-  const freeHeight = room.height - headingHeight - decisionHeight;
+  const headingHeight = maxHeight(headings);
+  const freeHeight = room.height - headingHeight - maxHeight(decisions);
   const diagrams = (isGrowing ? cells.slice(-1) : cells).map((it) => it.diagram);
-  const aboveCaption = fittedHeight(diagrams, { width, height: freeHeight - captionHeight });
-  const isCaptionSeparate = !aboveCaption.fits;
-  const { height } = isCaptionSeparate
-    ? fittedHeight(diagrams, { width, height: freeHeight })
-    : aboveCaption;
-  const draw = (cell: PictureCell): readonly Block[] => {
-    const above = { ...headingOf(cell), height: headingHeight };
-    const below = decisionHeight > 0 ? [{ ...decisionOf(cell), height: decisionHeight }] : [];
-    return panels(cell.diagram, { width, height })
+  const shared = fittedHeight(diagrams, { width, height: freeHeight - maxHeight(captions) - GAP });
+  const { height } = shared.fits ? shared : fittedHeight(diagrams, { width, height: freeHeight });
+  const blocks = cells.flatMap(({ diagram }, i) => {
+    const above = { ...headings[i]!, height: headingHeight };
+    const below = diagram.decision ? [decisions[i]!] : [];
+    const caption = captions[i]!;
+    const pages = panels(diagram, { width, height })
       .slice(isGrowing ? -1 : 0)
       .map((it) => stack([above, layOutPanel(it), ...below], 0, 'centre'));
-  };
-  // The relation goes between the names, if there are any, where it cannot pass for a row label.
-  const relationColumn = (cell: PictureCell, signHeight: number): Block => {
-    const { relation } = cell;
-    const sign = relation
-      ? relationBlock(relation, 'full', relationWidth, 1.2 * headingHeight || signHeight)
-      : space(relationWidth);
-    const impliesArrow = { ...carryBlock(cell, relationWidth, FONT), height: decisionHeight };
-    return stack([{ ...sign, height: signHeight }, impliesArrow], 0, 'left');
-  };
-  return steps.map((step, i) => {
-    const all = step.cells.flatMap(draw);
-    const sign = isSideBySide && relationColumn(step.cells[1]!, all[1]!.height - decisionHeight);
-    const pages = sign ? [row([all[0]!, sign, all[1]!], 0)] : all;
-    const blocks = isCaptionSeparate
-      ? [
-          ...pages,
-          ...(captions[i]!.height > 0 && (!isGrowing || i === steps.length - 1)
-            ? [centredOnSlide(captions[i]!, room)]
-            : []),
-        ]
-      : pages.map((it) => stack([it, captions[i]!], GAP, 'centre'));
-    return blocks.map((it) => ({ ...it, title: step.title, description: '', stroke: 0.9 }));
+    if (shared.fits) return pages.map((it) => stack([it, caption], GAP, 'centre'));
+    const hasCaption = caption.height > 0 && (!isGrowing || i === cells.length - 1);
+    return hasCaption ? [...pages, centredOnSlide(caption, room)] : pages;
   });
+  return blocks.map((it) => ({ ...it, title: picture.title, description: '', stroke: 0.9 }));
 }
 
 /** Words that have a slide to themselves. */
@@ -158,9 +111,9 @@ function captionBlock(picture: Picture, width: number, legend: SheetOptions['leg
   return { ...words, width, items: [group(words.items, { x: (width - words.width) / 2, y: 0 })] };
 }
 
-/** If an execution is not next to the previous one, its heading shows the relation. */
-function heading({ name, relation }: PictureCell, width: number, isSideBySide: boolean): Block {
-  const words = `${isSideBySide ? '' : signOf({ relation })} ${name ?? ''}`.trim();
+/** An execution's name, after its relation to the execution on the previous slide. */
+function heading({ name, relation }: PictureCell, width: number): Block {
+  const words = `${signOf({ relation })} ${name ?? ''}`.trim();
   return words ? textBlock(words, width, FONT + 1, 'name') : stack([], 0, 'left');
 }
 
@@ -222,31 +175,12 @@ export function outlineSlides(outline: ChainOutline, { width, height }: Room): r
   });
 }
 
-/**
- * Splits a picture into the steps of a slide show. A chain shows each execution next to the
- * previous one, and a recovery shows one rollback at a time. A single run without rounds grows
- * message by message.
- */
-export function frames(picture: Picture): readonly Picture[] {
-  const { cells } = picture;
-  // A part of a chain may supply its own captioned picture for each link.
-  if (picture.links && cells.length > 1) return picture.links();
-  const [first] = cells;
-  if (first !== undefined && cells.length === 1)
-    return prefixes(first.diagram).map((diagram) => {
-      const name = first.name === picture.title ? undefined : first.name;
-      return { ...picture, cells: [{ ...first, name, diagram }] };
-    });
-  const isRelated = cells.some((cell) => cell.relation !== undefined);
-  // Cells without a relation such as ~ between them, as in a recovery, are shown one by one.
-  if (!isRelated) return cells.map((cell) => ({ ...picture, cells: [cell] }));
-  if (cells.length === 2) return [picture];
-  return cells.slice(1).flatMap((cell, i) => {
-    if (cell.relation === undefined) return [];
-    const before = cells[i]!;
-    const unmarked = { ...before, diagram: withoutChanges(before.diagram), relation: undefined };
-    return { ...picture, cells: [unmarked, cell] };
-  });
+/** The diagrams that a slide show has in turn. A single run without rounds grows step by step. */
+export function frames({ cells, title }: Picture): readonly PictureCell[] {
+  const [first, second] = cells;
+  if (first === undefined || second !== undefined) return cells;
+  const name = first.name === title ? undefined : first.name;
+  return prefixes(first.diagram).map((diagram) => ({ ...first, name, diagram }));
 }
 
 /** The prefixes of a run without rounds, one for each column in which something new appears. */

@@ -1,4 +1,4 @@
-import type { Emphasis } from '../model/diagram.js';
+import type { DiscContent, Emphasis } from '../model/diagram.js';
 import type { CentredBox, Item, Point, Role } from './figure.js';
 import { box, line, text } from './items.js';
 import type { Metrics } from './metrics.js';
@@ -55,19 +55,20 @@ const FILLS = ['value', 'one', 'two', 'tint1', 'tint3', 'tint4', 'tint0', 'tint2
  */
 export function disc(
   at: Point,
-  value: string,
+  value: string | DiscContent,
   { pill, small }: Pick<Metrics, 'pill' | 'small'>,
   emphasis?: Emphasis,
   width = 2 * pill,
 ): Item[] {
-  const fill = FILLS.find((_, i) => `${i}` === value) ?? 'value';
+  const { label, digit } = typeof value === 'string' ? { label: value, digit: value } : value;
+  const fill = FILLS.find((_, i) => `${i}` === digit) ?? 'value';
   // A tint has no outline of its own.
   const roles: readonly Role[] = fill.startsWith('tint') ? [fill, 'blank'] : [fill];
   const frame = roles.map((role) => box(at, width, 2 * pill, pill, role, emphasis));
   const size = Math.max(small, 1.15 * pill);
-  return value === ''
+  return label === ''
     ? frame
-    : [...frame, text(at, 'middle', value, size, fill === 'one' ? 'inverse' : 'value')];
+    : [...frame, text(at, 'middle', label, size, fill === 'one' ? 'inverse' : 'value')];
 }
 
 /** The ring that marks an item of this size as changed. It is filled, so draw it first. */

@@ -14,13 +14,12 @@ export function decisionPhrases(decision: ForcedDecision<string>): string[] {
   return [`decides ${value}`, ...(reason === 'validity' ? ['by validity', ...why] : [])];
 }
 
-/** The same as one sentence, about the execution with this title or number. */
+/** The same as one sentence, about the execution with this title. */
 export function decisionSentence(
   decision: ForcedDecision<string>,
-  title: string | bigint | undefined,
+  title: string | undefined,
 ): string {
   const phrases = decisionPhrases(decision).join(' ');
-  if (typeof title === 'bigint') return `execution ${title} ${phrases}`;
   // A label that has several words may be a sentence, and not a name.
   return title === undefined || title.includes(' ') ? phrases : `${title} ${phrases}`;
 }

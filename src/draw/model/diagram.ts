@@ -113,7 +113,17 @@ export interface Diagram {
   readonly marks: readonly Mark[];
   readonly labels: boolean;
   /**
-   * Set if only the messages of a few senders are drawn, as in the cell of a table.
+   * Set for the cell of a table, which draws the bands itself.
+   * @internal
+   */
+  readonly isCell?: boolean | undefined;
+  /**
+   * The names of the values from 0, if their discs show only the initials.
+   * @internal
+   */
+  readonly shortenedValues?: readonly string[] | undefined;
+  /**
+   * Set if only the messages of a few senders are drawn.
    * @internal
    */
   readonly isSparse?: boolean | undefined;
@@ -143,6 +153,20 @@ export interface Diagram {
   readonly isSigned?: boolean | undefined;
   /** What the diagram leaves out. */
   readonly notes: readonly string[];
+}
+
+/**
+ * The text in the disc of an input or a decision, and the digit that selects its fill.
+ * @internal
+ */
+export function discOf({ shortenedValues = [] }: Diagram, value: string): DiscContent {
+  const digit = shortenedValues.indexOf(value);
+  return digit < 0 ? { label: value, digit: value } : { label: [...value][0]!, digit: `${digit}` };
+}
+
+export interface DiscContent {
+  readonly label: string;
+  readonly digit: string;
 }
 
 /** What to call a message that a Byzantine process sends instead of the algorithm's. */
@@ -397,7 +421,8 @@ class DiagramBuilder {
   }
 }
 
-function gapNotes(columns: readonly Column[]): readonly string[] {
+/** Says which rounds `roundColumns` has left out. */
+export function gapNotes(columns: readonly Column[]): readonly string[] {
   return columns.flatMap((column) =>
     column.kind === 'gap'
       ? [

@@ -3,7 +3,14 @@ import type { CausalPast } from '../../model/causal-past.js';
 import type { ComparedExecution, Comparison } from '../../similarity/link/comparison.js';
 import { type LinkMarks, messageNumber } from '../../similarity/link/link-marks.js';
 import type { Column, Spot } from '../layout/grid.js';
-import type { Arrow, Diagram, Emphasis, Mark, Row } from './diagram.js';
+import {
+  type Arrow,
+  type Diagram,
+  type Emphasis,
+  gapNotes,
+  type Mark,
+  type Row,
+} from './diagram.js';
 import type { Viewport } from './viewport.js';
 
 /**
@@ -31,6 +38,8 @@ export interface ExecutionDrawing {
   readonly past?: CausalPast | undefined;
   /** The processes to draw, and the rounds `from` to `to` (inclusive). */
   readonly viewport: Viewport;
+  /** Replaces the viewport's columns. Nothing may fail in the rounds of their gaps. */
+  readonly columns?: readonly Column[] | undefined;
   readonly decisions?: DecisionMarks | undefined;
   /** Whether to draw a process's messages in a round. By default, all are drawn. */
   readonly isDrawn?: ((sender: number, round: number) => boolean) | undefined;
@@ -58,11 +67,16 @@ export function executionDiagram(drawing: ExecutionDrawing): Diagram {
 class DiagramBuilder {
   readonly rows: readonly (number | OmittedProcesses)[];
   readonly columns: readonly Column[];
+  /** The column of each round that is drawn. */
+  readonly #rounds: ReadonlyMap<number, number>;
 
   constructor(readonly drawing: ExecutionDrawing) {
     const { model, viewport } = drawing;
     this.rows = rowsOf(model.n, viewport.processes);
-    this.columns = columnsOf(model.rounds, viewport);
+    this.columns = drawing.columns ?? columnsOf(model.rounds, viewport);
+    this.#rounds = new Map(
+      this.columns.flatMap((it, i) => (it.kind === 'round' ? [[it.round, i]] : [])),
+    );
   }
 
   row(process: number): Row {
@@ -113,8 +127,10 @@ class DiagramBuilder {
     const { viewport, shown, isDrawn } = this.drawing;
     const last = Math.min(viewport.to, shown.crashOf(process)?.round ?? viewport.to);
     const arrows: Arrow[] = [];
-    for (let round = viewport.from; round <= last; round++)
-      for (const to of isDrawn?.(process, round) === false ? [] : viewport.processes)
+    for (const round of this.#rounds.keys())
+      for (const to of round > last || isDrawn?.(process, round) === false
+        ? []
+        : viewport.processes)
         if (to !== process) arrows.push(this.#arrow(process, to, round));
     return arrows;
   }
@@ -143,7 +159,8 @@ class DiagramBuilder {
     const { viewport, shown, past } = this.drawing;
     const crash = shown.crashOf(process)?.round ?? Number.POSITIVE_INFINITY;
     const marks = [...this.#decision(process, 0)];
-    for (let round = viewport.from; round <= Math.min(viewport.to, crash - 1); round++) {
+    for (const round of this.#rounds.keys()) {
+      if (round >= crash) break;
       const at = this.#spot(process, round, 'end');
       const emphasis = this.#emphasis(past?.has(process, round) ?? false);
       marks.push({ kind: 'compute', at, text: undefined, emphasis, changed: false });
@@ -180,7 +197,8 @@ class DiagramBuilder {
   }
 
   #spot(process: number, round: number, side: Spot['side']): Spot {
-    return { row: this.rows.indexOf(process), column: columnOf(round, this.columns), side };
+    const column = this.#rounds.get(round) ?? columnOf(round, this.columns);
+    return { row: this.rows.indexOf(process), column, side };
   }
 }
 
@@ -237,12 +255,13 @@ function fateOf(
   return pattern.reaches(from, to, round) ? 'received' : 'lost';
 }
 
-function notesOf({ model, viewport }: ExecutionDrawing): readonly string[] {
+function notesOf({ model, viewport, columns = [] }: ExecutionDrawing): readonly string[] {
   const { processes, from, to } = viewport;
   const hidden = model.n - processes.length;
   const isCut = to - from + 1 < model.rounds;
   return [
     ...(hidden > 0 ? [`${hidden} of ${model.n} processes and their messages are not shown`] : []),
+    ...gapNotes(columns),
     ...(isCut ? [`showing rounds ${from} to ${to} of ${model.rounds}`] : []),
   ];
 }

@@ -34,6 +34,11 @@ export function labelParts(label: string): readonly LabelPart[] {
     });
 }
 
+/** Writes the processes in `E_1 p3@2` as symbols, so that they remain so on a line of their own. */
+export function withTypesetFailures(label: string): string {
+  return NAME_WITH_FAILURES.test(label) ? label.replace(/(?<=[-:,. ]p)\d+/g, '_$&') : label;
+}
+
 /** A label for formats that cannot typeset: `$\alpha_1$` becomes `α_1`. */
 export function plainLabel(label: string): string {
   return visible(label).replace(TEX, (source) => formulaOf(source) ?? source);
@@ -69,7 +74,7 @@ function scripts(bare: string): string {
 }
 
 /** A failure in the notation of chain files, such as `p0@1-p2,p3`, which is not mathematics. */
-const FAILURE = `p[0-9]+${FAILURE_SIGN}[0-9]+(?:[-:]p[0-9]+(?:,p[0-9]+)*)?`;
+const FAILURE = `p[0-9]+${FAILURE_SIGN}[0-9]+(?:[-:]p[0-9]+(?:(?:,|[.]{2})p[0-9]+)*)?`;
 
 /**
  * Matches such a letter with optional scripts, a Latin letter with short scripts (so that `a_name`

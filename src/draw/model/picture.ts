@@ -42,7 +42,7 @@ export interface Picture {
   readonly isChain?: boolean | undefined;
   /** Whether small diagrams are enlarged, so that a student can draw in the blank ones. */
   readonly hasRoomToDraw?: boolean | undefined;
-  /** For part of a chain: one briefly captioned picture per link, for slides. */
+  /** @deprecated No function sets or reads this. */
   readonly links?: (() => readonly Picture[]) | undefined;
 }
 
@@ -161,14 +161,17 @@ export interface DrawnStep extends DrawnRun {
  */
 export function strip(steps: readonly DrawnStep[], options: PictureOptions = {}): Picture {
   const cells = steps.map((step, i) => stripCell(step, steps[i - 1], steps[i + 1], options));
-  return stripOf(steps, cells, options);
+  const [first] = steps;
+  const title = stripTitle(steps.map((it) => it.name));
+  const description = `${title}. First: ${first ? describe(first.run, options) : ''}`;
+  return picture(title, description, cells, undefined, options);
 }
 
 /**
  * One execution's diagram in a strip, which is a picture of consecutive executions in a chain.
  * `before` and `after` are its neighbours.
  */
-export function stripCell(
+function stripCell(
   { run, name, relation, blank, decision }: DrawnStep,
   before: DrawnStep | undefined,
   after: DrawnStep | undefined,
@@ -179,18 +182,6 @@ export function stripCell(
   const senders = chosenSenders(run, before ?? after, options);
   const drawn = diagram(run, { ...options, blank, changes: changed, senders });
   return { diagram: decision ? { ...drawn, decision } : drawn, name, relation };
-}
-
-/** Builds a strip from diagrams that have already been made. */
-export function stripOf(
-  steps: readonly DrawnStep[],
-  cells: readonly PictureCell[],
-  options: PictureOptions,
-): Picture {
-  const [first] = steps;
-  const title = stripTitle(steps.map((it) => it.name));
-  const description = `${title}. First: ${first ? describe(first.run, options) : ''}`;
-  return picture(title, description, cells, undefined, options);
 }
 
 /** The title of consecutive executions that have these names. */
@@ -243,14 +234,12 @@ export function namedRelation(relation: DrawnRelation, names: Names): DrawnRelat
   return { ...relation, name: processName(names, relation.witness) };
 }
 
-/** Replaces a picture's caption, also on its slides. `false` removes the notes as well. */
+/** Replaces a picture's caption. `false` removes the notes as well. */
 export function withCaption(original: Picture, caption: string | false): Picture {
-  const { links, notes } = original;
   return {
     ...original,
     caption: caption || undefined,
-    notes: caption === false ? [] : notes,
-    links: links && (() => links().map((it) => withCaption(it, caption))),
+    notes: caption === false ? [] : original.notes,
   };
 }
 

@@ -5,6 +5,7 @@ import { decisionPhrases } from '../model/decision.js';
 import { omissionText } from '../model/describe.js';
 import { type Arrow, type Diagram, forgedWords, type Mark, type Row } from '../model/diagram.js';
 import { plainLabel } from '../model/label-parts.js';
+import { MARK_NAMES } from '../model/mark-names.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
 import { type Picture, type PictureCell, symbolOf } from '../model/picture.js';
 
@@ -120,9 +121,10 @@ function arrowText(arrow: Arrow, diagram: Diagram): string {
     ...(label === undefined ? [] : [escapeMermaid(label)]),
     ...(tampered === 'forged' ? [forgedWords(diagram)] : []),
     ...(fate === 'lost' ? [tampered ?? loss] : []),
-    ...(fate === 'unseen' ? ['never received'] : []),
+    ...(fate === 'unseen' ? [MARK_NAMES.unseen] : []),
     ...(emphasis === 'lit' ? [markedWord('seen', violation)] : []),
     ...(changed ? [markedWord('changed', violation)] : []),
+    ...(arrow.tells ? [MARK_NAMES.tells] : []),
   ];
   return words.length === 0 ? BLANK : words.join(', ');
 }

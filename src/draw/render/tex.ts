@@ -25,7 +25,7 @@ function charactersIn(source: string, pattern: RegExp): readonly string[] {
 }
 
 function texPart(part: LabelPart): string {
-  if (part.kind === 'plain') return escapeTex(part.text);
+  if (part.kind === 'plain') return proseTex(part.text);
   const { base, below, above } = part;
   const index = /^p\d+$/u.test(below) ? `p_{${below.slice(1)}}` : below;
   const [letter = '', mark = ''] = base;
@@ -33,6 +33,25 @@ function texPart(part: LabelPart): string {
   // TeX accepts primes together with a superscript only if they come directly before it.
   const primes = base.replace(/[^′]/g, '').replaceAll('′', "'");
   return `$${accented}${below && `_{${math(index)}}`}${primes}${above && `^{${math(above)}}`}$`;
+}
+
+const VARIABLE = '[fijklmnqr]';
+const TERM = String.raw`(?:\d*${VARIABLE}|\d+)`;
+
+/**
+ * A formula such as `n ≥ f+2`, or the variable in "the first i inputs". Any other single letter
+ * stays text, because it may be a word in the user's language.
+ */
+const FORMULA_IN_PROSE = new RegExp(
+  `(?<=^|[ (])(${VARIABLE}(?: ?[=+−≥≤] ?${TERM})+|` +
+    String.raw`(?<=\b(?:first|last|any|every|each|if) )${VARIABLE})(?=$|[ ),:;…]|\.(?!\w))`,
+);
+
+function proseTex(text: string): string {
+  return text
+    .split(FORMULA_IN_PROSE)
+    .map((piece, i) => (i % 2 === 0 ? escapeTex(piece) : `$${math(piece)}$`))
+    .join('');
 }
 
 /** A space ends a command that a letter would otherwise continue. */

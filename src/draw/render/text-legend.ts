@@ -3,6 +3,7 @@ import { isImplicit } from '../layout/layout.js';
 import { isBoxed } from '../layout/step-box.js';
 import { omissionLegend } from '../model/describe.js';
 import { type Diagram, forgedWords } from '../model/diagram.js';
+import { MARK_NAMES } from '../model/mark-names.js';
 import type { Glyphs } from './glyphs.js';
 
 /** The meaning of each symbol in these text diagrams. */
@@ -22,7 +23,7 @@ export function textLegend(diagrams: readonly Diagram[], glyphs: Glyphs): readon
   );
   const { violation } = diagrams[0] ?? {};
   const isAffected = violation && viewers.size === 0 && arrows.some((it) => it.emphasis === 'lit');
-  const heavy = viewers.size > 0 ? `seen by ${[...viewers].join(' and ')}` : 'kept';
+  const heavy = viewers.size > 0 ? `${MARK_NAMES.seen} ${[...viewers].join(' and ')}` : 'kept';
   const entries: readonly (readonly [isUsed: boolean, ...parts: string[]])[] = [
     [arrows.length > 0, glyphs.send, 'sent'],
     [
@@ -33,7 +34,7 @@ export function textLegend(diagrams: readonly Diagram[], glyphs: Glyphs): readon
     [losses.size > 0, glyphs.lost, [...losses].join(' or ')],
     ...omissionLegend(diagrams).map((entry) => [true, entry] as const),
     [arrows.some((it) => it.tampered === 'forged'), glyphs.forged, forgedWords(diagrams[0])],
-    [arrows.some((it) => it.fate === 'unseen'), glyphs.unseen, 'never received'],
+    [arrows.some((it) => it.fate === 'unseen'), glyphs.unseen, MARK_NAMES.unseen],
     [diagrams.some((it) => it.isTimed), `( )${glyphs.send}`, 'what is sent'],
     [kinds.has('crash'), glyphs.crash, 'crash'],
     [kinds.has('compute'), glyphs.compute, 'local step'],
@@ -43,11 +44,11 @@ export function textLegend(diagrams: readonly Diagram[], glyphs: Glyphs): readon
     [
       [...rows, ...arrows, ...faults].some((it) => it.changed),
       glyphs.changed,
-      violation?.path ?? (cascades.length > 0 ? 'orphan' : 'changed'),
+      violation?.path ?? (cascades.length > 0 ? 'orphan' : MARK_NAMES.changed),
     ],
     [isAffected === true, glyphs.heavy.repeat(2), violation?.path ?? ''],
     [faults.some((it) => it.hides && !it.changed), glyphs.hides, 'hides the change'],
-    [arrows.some((it) => it.tells && !it.changed), glyphs.tells, 'reveals the change'],
+    [arrows.some((it) => it.tells && !it.changed), glyphs.tells, MARK_NAMES.tells],
     [viewers.size > 0 || rows.some((it) => it.lit), glyphs.heavy.repeat(2), heavy],
     [cascades.length > 0, `${glyphs.back}1`, 'rollback'],
     [cascades.some((it) => it.cut), glyphs.cut, 'recovery line'],

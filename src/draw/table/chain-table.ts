@@ -1,18 +1,19 @@
 import { capitalize } from '../../support/text/capitalize.js';
-import { type Picture, type PictureCell, withCaption } from '../model/picture.js';
+import type { Picture, PictureCell } from '../model/picture.js';
 
 /**
- * Executions in rows of equal cells. A chain, the levels of a proof and the argument for any f are
- * three choices of rows for this one layout.
+ * Executions in rows of equal cells. Every figure of the proof, from a single execution to the
+ * argument for any f, is a choice of rows for this one layout.
  */
 export interface Table {
+  readonly kind: 'chain-table' | 'levels' | 'argument';
   readonly title: string;
   readonly description: string;
   /** What the table proves. It comes first, in bold. */
   readonly claim?: string | undefined;
   /** The paragraphs above the rows. */
   readonly lead: readonly string[];
-  /** What the diagrams leave out. The notes continue the lead. */
+  /** What the diagrams leave out. Like the legend, the notes are needed to read them. */
   readonly notes: readonly string[];
   /** The author's definitions, each of which gets a line below the lead. */
   readonly definitions?: readonly string[];
@@ -22,13 +23,17 @@ export interface Table {
   readonly caption: string | undefined;
 }
 
-/** Consecutive executions of a chain. Each row starts with the last execution of the row above. */
+/** One execution or several. In a chain, each row repeats the last cell of the row above. */
 export interface ChainTable extends Table {
   readonly kind: 'chain-table';
   /** Rows of at most `capacity` cells, if the chain may be cut anywhere. */
   readonly rowsWithin?: ((capacity: number) => readonly TableRow[]) | undefined;
-  /** The same chain for slides and Mermaid, and for executions that are too wide for a table. */
-  readonly strip: () => Picture;
+  /** Whether the cells are as large as those of a figure with only four. */
+  readonly hasLargeCells?: boolean | undefined;
+  /** The same chain for slides, with a row for each link. */
+  readonly scenes?: (() => ChainTable) | undefined;
+  /** Replaces the table in the two text formats. */
+  readonly inText?: (() => ChainTable | Picture) | undefined;
 }
 
 /** Selected steps of a proof, with a heading and an explanation for each row. */
@@ -47,9 +52,9 @@ export interface TableWords {
 export interface TableRow {
   /**
    * A `stage` continues the chain in the row above, and a `step` stands on its own. An `aside` is a
-   * step whose words go next to its cells.
+   * step whose words go next to its cells. A `pair` has two cells, and its remark is their caption.
    */
-  readonly role: 'stage' | 'step' | 'aside';
+  readonly role: 'stage' | 'step' | 'aside' | 'pair';
   readonly label?: TableWords | undefined;
   /** How many failures the row uses, also inside its ≈. */
   readonly cost?: TableWords | undefined;
@@ -72,10 +77,14 @@ export interface TableCell extends PictureCell {
   readonly origin?: string | undefined;
   /** What the step changes. Consecutive steps with the same words share one heading. */
   readonly step?: TableWords | undefined;
-  /** The witness, if a band marks its line in both executions. */
+  /** The witness's line, if a band marks it in both executions. */
   readonly band?: number | undefined;
-  /** The processes that are marked because they can distinguish the two executions. */
+  /** The round after which the band ends, if the witness decides before the last round. */
+  readonly bandUntil?: number | undefined;
+  /** The lines of the processes that are marked because they can distinguish the two executions. */
   readonly differ?: readonly number[] | undefined;
+  /** The lines of the other witnesses, if they are marked. */
+  readonly same?: readonly number[] | undefined;
   /** Whether the next row opens the step. */
   readonly isOpened?: boolean | undefined;
   /** Whether the step is a ≈ for which the author states no links. */
@@ -88,32 +97,36 @@ export function tableWords(solution: string, shown = solution): TableWords {
   return { solution, shown };
 }
 
-/** The paragraphs that a reader needs first. */
-export function openingOf({
-  lead,
-  notes,
-  definitions = [],
-}: Pick<Table, 'lead' | 'notes' | 'definitions'>): readonly string[] {
-  const sentences = notes.map((it) => `${it.replace(/^[a-z]+(?=,? )/, capitalize)}.`);
-  const last = [...lead.slice(-1), ...sentences].join(' ');
-  return [...lead.slice(0, -1), last, ...definitions].filter(Boolean);
+type TableProse = Pick<Table, 'kind' | 'lead' | 'notes' | 'definitions'>;
+
+/** The paragraphs that a reader needs first. Those of a proof include the notes. */
+export function openingOf({ kind, lead, notes, definitions = [] }: TableProse): readonly string[] {
+  const last = [...lead.slice(-1), ...(kind === 'chain-table' ? [] : notes.map(sentenceOf))];
+  return [...lead.slice(0, -1), last.join(' '), ...definitions].filter(Boolean);
 }
 
-/** Replaces the argument around a table. `false` removes the notes as well. */
-export function withTableCaption<T extends ChainTable | ProofTable>(
-  table: T,
-  caption: string | false,
-): T {
+/** The notes that follow a chain's legend, where they cannot move the cells of a question. */
+export function footnoteOf({ kind, notes }: TableProse): string {
+  return kind === 'chain-table' ? notes.map(sentenceOf).join(' ') : '';
+}
+
+export function sentenceOf(note: string): string {
+  return `${note.replace(/^[a-z]+(?=,? )/, capitalize)}.`;
+}
+
+/** Replaces the argument around a table. The notes stay, because they belong to the legend. */
+export function withTableCaption<T extends ChainTable | ProofTable>(table: T, caption = ''): T {
+  const scenes = table.kind === 'chain-table' && table.scenes;
   return {
     ...table,
     claim: undefined,
     lead: [],
-    // In a chain's table, these lines give the notation of its executions.
-    definitions: caption !== false && table.kind === 'chain-table' ? (table.definitions ?? []) : [],
+    // In a chain's table, these lines say which executions it shows.
+    definitions: caption && table.kind === 'chain-table' ? (table.definitions ?? []) : [],
+    rows: table.rows.map((row) => (row.role === 'pair' ? { ...row, remark: undefined } : row)),
     contradiction: undefined,
     caption: caption || undefined,
-    notes: caption === false ? [] : table.notes,
-    ...(table.kind === 'chain-table' && { strip: () => withCaption(table.strip(), caption) }),
+    ...(scenes && { scenes: () => withTableCaption(scenes(), caption) }),
   };
 }
 
@@ -126,4 +139,12 @@ export function wordlessRow({ role, column, cells }: TableRow): TableRow {
 /** A row's label and its cost, as one line. */
 export function headingOf({ label, cost }: TableRow): string {
   return (label?.shown ?? '') + (cost?.shown ? ` (${cost.shown})` : '');
+}
+
+/** Which of = and ≠ are drawn between these cells, by their keys in the legend. */
+export function signsBetween(cells: readonly TableCell[]): readonly ('same' | 'notices')[] {
+  return [
+    ...(cells.some((it) => it.band !== undefined || it.same?.length) ? ['same' as const] : []),
+    ...(cells.some((it) => it.differ?.length) ? ['notices' as const] : []),
+  ];
 }

@@ -1,5 +1,5 @@
 import { type DrawnRelation, symbolOf } from '../model/picture.js';
-import { headingOf, openingOf, type Table, type TableCell } from './chain-table.js';
+import { footnoteOf, headingOf, openingOf, type Table, type TableCell } from './chain-table.js';
 
 /** In a larger table, only the rows with blanks have their cells described. */
 const MAX_CELLS = 120;
@@ -13,13 +13,13 @@ export function describeTable(table: Omit<Table, 'description'>): string {
   const isSmall = rows.flatMap((it) => it.cells).length <= MAX_CELLS;
   const body = rows.flatMap((row) => {
     const isDetailed = isSmall || row.cells.some(isQuestion);
-    const cells = row.cells.flatMap((it) => [
-      isDetailed ? cellSentence(it) : undefined,
+    const cells = row.cells.flatMap((it, i) => [
+      isDetailed ? cellSentence(it, i === 0 ? 'The row starts with' : 'Next is') : undefined,
       it.outcome?.shown,
     ]);
     return [headingOf(row), row.explanation?.shown, ...cells, row.remark?.shown];
   });
-  return [title, claim, ...openingOf(table), ...body, contradiction, caption]
+  return [title, claim, ...openingOf(table), ...body, contradiction, caption, footnoteOf(table)]
     .flatMap((it) => (it ? it.replace(/(?<![.!?])$/, '.') : []))
     .join(' ');
 }
@@ -29,22 +29,19 @@ function isQuestion({ summary, relation }: TableCell): boolean {
 }
 
 /** Describes an execution and the step that leads to it, without a final full stop. */
-export function cellSentence({
-  name,
-  summary,
-  relation,
-  step,
-}: Pick<TableCell, 'name' | 'summary' | 'relation' | 'step'>): string {
+function cellSentence({ name, summary, relation, step }: TableCell, unlinked: string): string {
   const action = step?.shown ? ` (${step.shown})` : '';
-  const lead = relation ? `${stepName(relation)}${action} leads to` : 'The row starts with';
-  const subject = name ? `execution ${name.replace(/: \?$/, '')}` : 'an execution';
+  const lead = relation ? `${stepName(relation)}${action} leads to` : unlinked;
+  const subject = name ? `execution ${name}` : 'an execution';
   return `${lead} ${subject}, ${summary ? `in which ${summary}` : 'which is left blank'}`;
 }
 
 function stepName(relation: DrawnRelation): string {
   switch (relation.kind) {
     case 'asked':
-      return 'A link whose witness is left blank';
+      return relation.isSignBlank
+        ? 'A step whose sign is left blank'
+        : 'A link whose witness is left blank';
     case 'connected':
       return 'A chain of links';
     case 'different':

@@ -30,13 +30,15 @@ const TEX_GLYPHS = Object.entries({
   56: 'bdhknpquvxyS',
   84: 'm',
   103: 'MW…→—',
+  // These include the space around them in a formula, and the wider italic letter before them.
+  150: '=+',
 });
 
 const TEX_WIDTHS = new Map(
   TEX_GLYPHS.flatMap(([width, glyphs]) => [...glyphs].map((it) => [it, Number(width) / 100])),
 );
 
-/** Capitals and mathematical signs are at most 0.78 wide. */
+/** Capitals and the other mathematical signs are at most 0.78 wide. */
 function texWidth(plain: string): number {
   return [...plain].reduce((sum, it) => sum + (TEX_WIDTHS.get(it) ?? 0.78), 0);
 }

@@ -3,7 +3,13 @@ import type { Block, Figure } from '../layout/figure.js';
 import { layOutPicture, type SheetOptions } from '../layout/lay-out-picture.js';
 import type { ItemCache } from '../layout/layout.js';
 import { asRows, rowsOf } from '../layout/pages.js';
-import { type ChainTable, openingOf, type ProofTable, type Table } from './chain-table.js';
+import {
+  type ChainTable,
+  footnoteOf,
+  openingOf,
+  type ProofTable,
+  type Table,
+} from './chain-table.js';
 import {
   type TableGrid,
   type TableSpacing,
@@ -13,6 +19,7 @@ import {
   USUAL,
 } from './table-grid.js';
 import { legendBlocks } from './table-legend.js';
+import { tablePicture } from './table-picture.js';
 import { framedParagraph, paragraph } from './table-prose.js';
 import { rowBlocks } from './table-row.js';
 import { columnCount, rowsFor, wrapRows } from './wrap-rows.js';
@@ -28,23 +35,80 @@ const SCREEN = { width: 900, zoom: 1.4, margin: 10 };
 
 const PRINT_MARGIN = 2;
 
-/** Lays out a chain's table, or its strip if two cells do not fit side by side. */
+/** The font sizes of prose in print: 8 points, or else 7 if that keeps a figure on its page. */
+const PROSE_FONTS = [10.7, 9.4];
+
+/** At this zoom, even the smallest text has 8 points. */
+const LARGE_ZOOM = 1.14;
+
+/** Lays out executions in cells, or as plain diagrams if two cells do not fit side by side. */
 export function tableFigure(table: ChainTable, { width, legend }: SheetOptions): Figure {
   const { zoom, margin } = width === undefined ? SCREEN : { zoom: 1, margin: PRINT_MARGIN };
-  const style = { width: (width ?? SCREEN.width) - 2 * margin, zoom, spacing: USUAL };
-  const rows = rowsFor(table, tableGrid(table.rows, style).capacity);
-  const grid = tableGrid(rows, style);
-  if (grid.capacity < 2) return layOutPicture(table.strip(), { width, legend });
-  const body = bodyBlock({ ...table, rows }, grid);
-  const narrowest = Math.min(grid.width, ARTICLE.width * zoom);
+  const usual = { width: (width ?? SCREEN.width) - 2 * margin, zoom, spacing: USUAL };
+  const needed = Math.min(2, columnCount(table.rows));
+  const layOut = (proseFont: number): Figure => {
+    for (const size of table.hasLargeCells ? [largeStyle(table, usual), usual] : [usual]) {
+      const style = { ...size, proseFont };
+      const rows = rowsFor(table, tableGrid(table.rows, style).capacity);
+      const grid = tableGrid(rows, style);
+      if (grid.capacity >= needed)
+        return figureOf(
+          table,
+          padded(chainBlock({ ...table, rows }, grid, legend), margin),
+          grid.zoom,
+        );
+    }
+    return layOutPicture(tablePicture(table), { width, legend });
+  };
+  const large = layOut(PROSE_FONTS[0]!);
+  // A smaller font saves less than a quarter of the height.
+  const page =
+    width && pageHeights(width).find((it) => it < large.height && 0.75 * large.height < it);
+  if (!page) return large;
+  const figures = [large, layOut(PROSE_FONTS[1]!)];
+  return firstOnPage(figures, pageHeights(width)) ?? large;
+}
+
+/**
+ * The size of cells that depends only on the model and the width. Four cells of one round fill the
+ * text block of a page, and so do three of two rounds, or two of more rounds.
+ */
+function largeStyle({ rows }: Table, { width, zoom }: TableStyle): TableStyle {
+  const { diagram } = rows[0]!.cells[0]!;
+  const block = Math.min(width, FULL_PAGE.width * zoom);
+  const share = Math.min(1, block / (0.9 * ARTICLE.width));
+  const cells = Math.max(2, Math.floor(share * (5 - Math.max(1, diagram.columns.length))));
+  const ownZoom = Math.max(zoom, LARGE_ZOOM);
+  // The lines of many processes are closer, so that their arrows do not get too steep.
+  const row = Math.max(ARTICLE.width, block) / ownZoom / Math.max(21, 4 * diagram.rows.length);
+  const spacing = { ...USUAL, row: Math.max(USUAL.row, row), extraRow: 0 };
+  return { width, zoom: ownZoom, spacing, fill: { cells, width: block } };
+}
+
+function chainBlock(table: ChainTable, grid: TableGrid, legend: SheetOptions['legend']): Block {
+  const body = bodyBlock(table, grid);
+  const narrowest = Math.min(grid.width, ARTICLE.width * grid.zoom);
   const prose = { ...grid, width: Math.max(body.width, narrowest) };
+  const key = [
+    ...legendBlocks(table.rows, prose, legend),
+    ...paragraph(footnoteOf(table), prose, 'note'),
+  ];
   const blocks = [
     ...openingBlocks(table, prose),
     body,
     ...closingBlocks(table, prose),
-    ...legendBlocks(rows, prose, legend),
+    ...(key.length > 0 ? [stack(key, 0, 'left')] : []),
   ];
-  return figureOf(table, padded(stack(blocks, USUAL.air * zoom, 'left'), margin), zoom);
+  return stack(blocks, USUAL.air * grid.zoom, 'left');
+}
+
+function pageHeights(width: number): readonly number[] {
+  return (width < FULL_PAGE.width ? ARTICLE : FULL_PAGE).heights;
+}
+
+/** The first of these layouts that fits the lowest page on which any of them fits. */
+function firstOnPage(figures: readonly Figure[], heights: readonly number[]): Figure | undefined {
+  return heights.flatMap((height) => figures.filter((it) => it.height <= height))[0];
 }
 
 /** From the roomiest to the tightest. */
@@ -60,11 +124,17 @@ const SPACINGS: readonly TableSpacing[] = [
  * first, because the last row may still be on another page.
  */
 export function proofFigure(table: ProofTable, options: SheetOptions): Figure {
-  const isEnlarged = options.width === undefined && table.kind === 'argument';
-  const zoom = isEnlarged ? SCREEN.zoom : 1;
+  const zoom = options.width === undefined ? SCREEN.zoom : 1;
   const width = options.width ?? naturalWidth(table);
-  const figures = SPACINGS.map((spacing): Figure => {
-    const grid = tableGrid(table.rows, { width: zoom * (width - 2 * PRINT_MARGIN), zoom, spacing });
+  const fonts = zoom === 1 ? PROSE_FONTS : [undefined];
+  const styles = fonts.flatMap((proseFont) => SPACINGS.map((spacing) => ({ proseFont, spacing })));
+  const figures = styles.map(({ proseFont, spacing }): Figure => {
+    const grid = tableGrid(table.rows, {
+      width: zoom * (width - 2 * PRINT_MARGIN),
+      zoom,
+      spacing,
+      proseFont,
+    });
     const gap = spacing.air * zoom;
     const opening = [
       ...openingBlocks(table, grid),
@@ -74,11 +144,10 @@ export function proofFigure(table: ProofTable, options: SheetOptions): Figure {
     const blocks = [...asRows([...above, bodyBlock(table, grid)]), ...closingBlocks(table, grid)];
     return figureOf(table, padded(stack(blocks, gap, 'left'), zoom * PRINT_MARGIN), zoom);
   });
-  const { heights } = width < FULL_PAGE.width ? ARTICLE : FULL_PAGE;
-  const fitting = heights.flatMap((height) => figures.filter((it) => it.height <= zoom * height));
+  const heights = pageHeights(width).map((it) => zoom * it);
   // On several pages, a tighter spacing only pays if fewer rows wrap.
   const fewest = rowsOf(figures.at(-1)!).length;
-  return fitting[0] ?? figures.find((it) => rowsOf(it).length === fewest)!;
+  return firstOnPage(figures, heights) ?? figures.find((it) => rowsOf(it).length === fewest)!;
 }
 
 /** An argument is as wide as an article, unless its rows would then wrap. */
@@ -98,23 +167,23 @@ function bodyBlock({ rows }: Table, grid: TableGrid): Block {
     rowBlocks(row, {
       grid,
       cache,
-      hasRoundNumbers: i === 0 || (row.role !== 'stage' && grid.spacing !== TIGHT),
+      hasRoundNumbers:
+        i === 0 ||
+        (grid.spacing !== TIGHT &&
+          (row.role !== 'stage' || row.cells.some((it) => it.differ?.length))),
     }),
   );
   return stack(asRows(lines), grid.spacing.air * grid.zoom, 'left');
 }
 
-export function openingBlocks(table: Table, grid: TableGrid): readonly Block[] {
+function openingBlocks(table: Table, grid: TableGrid): readonly Block[] {
   return [
     ...paragraph(table.claim, grid, 'heading'),
     ...openingOf(table).flatMap((it) => paragraph(it, grid)),
   ];
 }
 
-export function closingBlocks(
-  { contradiction, caption }: Table,
-  grid: TableGrid,
-): readonly Block[] {
+function closingBlocks({ contradiction, caption }: Table, grid: TableGrid): readonly Block[] {
   return [...framedParagraph(contradiction, grid), ...paragraph(caption, grid)];
 }
 

@@ -1,11 +1,10 @@
-import { proseBlock } from '../layout/arrange.js';
 import { type SignSizes, slotWidth } from '../layout/cells.js';
-import type { Block } from '../layout/figure.js';
 import { Geometry, valueWidthOf } from '../layout/geometry.js';
 import { METRICS, type Metrics } from '../layout/metrics.js';
 import { type Diagram, rowName } from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import type { PictureCell } from '../model/picture.js';
+import { type TitleStyle, titleBlock } from './cell-title.js';
 import type { TableRow } from './chain-table.js';
 import { proseLines, proseWidth } from './prose-width.js';
 import { columnCount, wrapRows } from './wrap-rows.js';
@@ -13,8 +12,9 @@ import { columnCount, wrapRows } from './wrap-rows.js';
 /** The sizes that all cells of a table share. They never depend on what is blank. */
 export interface TableGrid extends TableStyle {
   readonly metrics: Metrics;
-  /** The font size of an execution's name, and the width of the widest one. */
-  readonly titleFont: number;
+  readonly proseFont: number;
+  readonly titles: TitleStyle;
+  /** The width of the widest title. */
   readonly titleWidth: number;
   readonly signs: SignSizes;
   /** Whether each cell names its processes, because a name also marks a process's omissions. */
@@ -23,6 +23,8 @@ export interface TableGrid extends TableStyle {
   readonly names: number;
   readonly left: number;
   readonly cell: number;
+  /** Where the lines of the processes start within a cell. */
+  readonly start: number;
   /** The distance from one column to the next. */
   readonly pitch: number;
   /** The number of cells that fit side by side. If that is less than 2, the table is too wide. */
@@ -35,6 +37,10 @@ export interface TableStyle {
   /** The factor by which everything is larger than with 7-point text. */
   readonly zoom: number;
   readonly spacing: TableSpacing;
+  /** The minimum font size of sentences, headings and the legend. */
+  readonly proseFont?: number | undefined;
+  /** Makes the cells so large that this many fill this width, whatever they show. */
+  readonly fill?: { readonly cells: number; readonly width: number } | undefined;
 }
 
 export interface TableSpacing {
@@ -52,59 +58,84 @@ export interface TableSpacing {
 export const USUAL: TableSpacing = { row: 14, extraRound: 22, extraRow: 3, air: 6, leading: 1.3 };
 
 /** For a table that would otherwise not fit its page. */
-export const TIGHT: TableSpacing = { row: 11, extraRound: 30, extraRow: 0, air: 5, leading: 1.16 };
+export const TIGHT: TableSpacing = { row: 11, extraRound: 30, extraRow: 0, air: 4, leading: 1.14 };
 
 /** With the smallest gap between cells, eight cells of one round fit a column of 345 points. */
-const GAP = { min: 12, extra: 12 };
+const GAP = { min: 12, extra: 12, filled: 17 };
+
+/** The room that is always kept for the process names next to cells of a fixed size. */
+const NAMES = 16;
 
 /** Chooses the sizes for these rows. */
-export function tableGrid(tableRows: readonly TableRow[], style: TableStyle): TableGrid {
-  const { width, zoom, spacing } = style;
-  const cells = tableRows.flatMap((row) => row.cells.map((it) => it.solution ?? it));
-  const { rows, columns, labels } = cells[0]!.diagram;
-  const hasOwnNames = cells.some((it) => it.diagram.rows.some((row) => row.omits?.kinds.length));
-  const widest = (widthOf: (cell: PictureCell) => number): number =>
-    cells.reduce((most, it) => Math.max(most, widthOf(it)), 0);
-  const busiest = cells.find((it) => !it.diagram.hasOneSender) ?? cells[0]!;
-  const natural = smallestMetrics(busiest.diagram, style);
-  const smallest = { ...natural, valueMin: widest((it) => valueWidthOf(it.diagram, natural)) };
-  const cell = widest(
-    ({ diagram }) => new Geometry({ ...diagram, labels: labels && hasOwnNames }, smallest).width,
-  );
-  const titleFont = 11 * zoom;
-  const titleWidth = widest((it) => titleBlock(it, titleFont).width);
+export function tableGrid(rows: readonly TableRow[], style: TableStyle): TableGrid {
+  const { width, zoom, spacing, fill } = style;
+  const cells = rows.flatMap((row) => row.cells.map((it) => it.solution ?? it));
+  const smallest = smallestCell(cells, style);
+  const { metrics, names } = smallest;
+  const gap = (fill ? GAP.filled : GAP.min) * zoom;
+  const filled = fill ? (fill.width - Math.max(NAMES * zoom, names + 3) + gap) / fill.cells : 0;
+  const cell = Math.max(smallest.cell, filled - gap);
+  const proseFont = Math.max(metrics.small, style.proseFont ?? 0);
   const signs = { relation: 12 * zoom, witness: 9.4 * zoom, slot: 24 * zoom };
-  const pitch = Math.max(
-    cell + GAP.min * zoom,
-    titleWidth + slotWidth(cells, signs),
-    headingWidth(tableRows, smallest.small),
-  );
-  const isNamed = labels && !hasOwnNames;
-  const names = isNamed ? Math.max(...rows.map((it) => measure(rowName(it), smallest.font))) : 0;
+  const slot = slotWidth(cells, signs);
+  const limit = Math.max(cell + gap - slot, (fill ? 50 : 80) * zoom);
+  const nameFont = 11 * zoom;
+  const isWordy = cells.some((it) => proseWidth(it.name ?? '', nameFont) > limit);
+  const titles = { nameFont, wordsFont: isWordy ? metrics.small : nameFont, limit };
+  const titleWidth = widest(cells, (it) => titleBlock(it.name, titles).width);
+  const pitch = Math.max(cell + gap, titleWidth + slot, headingWidth(rows, proseFont));
   const overhang = Math.max(0, titleWidth - cell) / 2;
   const left = Math.max(names + 3, overhang);
   const afterFirst = width - left - cell - overhang;
-  const capacity = Math.floor(afterFirst / pitch) + 1;
-  const used = columnCount(wrapRows(tableRows, Math.max(2, capacity)).flatMap((it) => it.lines));
-  const spare = Math.max(0, afterFirst - (used - 1) * pitch) / used;
-  const rounds = columns.length;
+  const capacity = Math.floor(afterFirst / pitch + 1e-6) + 1;
+  const used = columnCount(wrapRows(rows, Math.max(2, capacity)).flatMap((it) => it.lines));
+  const spare = fill ? 0 : Math.max(0, afterFirst - (used - 1) * pitch) / used;
+  const rounds = cells[0]!.diagram.columns.filter((it) => it.kind === 'round').length;
   const wider = Math.min(rounds * spacing.extraRound * zoom, (rounds > 1 ? 0.9 : 0.6) * spare);
-  const perRound = wider / Math.max(1, rounds);
-  const round = smallest.roundMin + perRound;
-  const row = smallest.row + Math.min(spacing.extraRow * zoom, 0.3 * perRound);
+  const perRound = (cell - smallest.cell + wider) / Math.max(1, rounds);
+  const round = metrics.roundMin + perRound;
+  const row = metrics.row + Math.min(spacing.extraRow * zoom, 0.3 * perRound);
   return {
     ...style,
-    metrics: { ...smallest, row, crowdedRow: row, roundMin: round, roundMax: round },
-    titleFont,
+    ...smallest,
+    metrics: { ...metrics, row, crowdedRow: row, roundMin: round, roundMax: round },
+    proseFont,
+    titles,
     titleWidth,
     signs,
-    hasOwnNames,
-    names,
     left,
     cell: cell + wider,
     pitch: pitch + Math.min(wider + GAP.extra * zoom, spare),
     capacity,
   };
+}
+
+/** The smallest cell that has room for each of these executions. */
+function smallestCell(
+  cells: readonly PictureCell[],
+  style: TableStyle,
+): Pick<TableGrid, 'metrics' | 'hasOwnNames' | 'names' | 'start' | 'cell'> {
+  const diagrams = cells.map((it) => it.diagram);
+  const busiest = diagrams.find((it) => !it.hasOneSender) ?? diagrams[0]!;
+  const { rows, labels } = busiest;
+  const hasOwnNames = diagrams.some((it) => it.rows.some((row) => row.omits?.kinds.length));
+  const natural = smallestMetrics(busiest, style);
+  const metrics = { ...natural, valueMin: widest(diagrams, (it) => valueWidthOf(it, natural)) };
+  const sizes = diagrams.map(
+    (it) => new Geometry({ ...it, labels: labels && hasOwnNames }, metrics),
+  );
+  const start = widest(sizes, (it) => it.start);
+  return {
+    metrics,
+    hasOwnNames,
+    names: labels && !hasOwnNames ? widest(rows, (it) => measure(rowName(it), metrics.font)) : 0,
+    start,
+    cell: start + widest(sizes, (it) => it.width - it.start),
+  };
+}
+
+function widest<T>(items: readonly T[], widthOf: (item: T) => number): number {
+  return items.reduce((most, it) => Math.max(most, widthOf(it)), 0);
 }
 
 /** The room for the longest word in a heading, which matters if the processes have long names. */
@@ -113,16 +144,22 @@ function headingWidth(rows: readonly TableRow[], font: number): number {
     rows.flatMap((row) => row.cells.flatMap((it) => it.step?.solution ?? [])),
   );
   const words = [...headings].flatMap((it) => proseLines(it, 0, font));
-  return words.reduce((most, it) => Math.max(most, proseWidth(it, font) + font / 2), 0);
+  return widest(words, (it) => proseWidth(it, font) + font / 2);
 }
 
-function smallestMetrics(diagram: Diagram, { zoom, spacing }: TableStyle): Metrics {
+function smallestMetrics(diagram: Diagram, { zoom, spacing, fill }: TableStyle): Metrics {
   const { rows, isSparse } = diagram;
   const { compact } = METRICS;
-  const pill = Math.min(5.7, 0.46 * spacing.row);
+  const pill = Math.max(
+    Math.min(5.7, 0.46 * spacing.row),
+    fill ? Math.min(8.5, 0.34 * spacing.row) : 0,
+  );
   // An ellipsis between two inputs needs as much room as an input.
-  const row = rows.some((it) => it.dots) ? 4 * pill : isSparse ? spacing.row : compact.row;
-  const round = narrowestRound(diagram, (rows.length - 1) * row);
+  const row = rows.some((it) => it.dots) ? 4 * pill : isSparse || fill ? spacing.row : compact.row;
+  const height = (rows.length - 1) * row;
+  const round = fill
+    ? Math.max(18, (isSparse ? 0.25 : 0.4) * height)
+    : narrowestRound(diagram, height);
   return {
     ...compact,
     font: 10 * zoom,
@@ -132,10 +169,12 @@ function smallestMetrics(diagram: Diagram, { zoom, spacing }: TableStyle): Metri
     pill: pill * zoom,
     // The table numbers the rounds itself, below the cells.
     header: 0,
-    edge: 2.5 * zoom,
-    pad: isSparse ? 0 : 4 * zoom,
+    edge: (fill ? 4 : 2.5) * zoom,
+    pad: 0,
+    barsAtEnd: diagram.hasOneSender === true && !fill,
+    gap: 12 * zoom,
     dot: 0.6 * zoom,
-    cross: 2.8 * zoom,
+    cross: Math.max(2.8, 0.45 * pill) * zoom,
     roundMin: round * zoom,
     roundMax: round * zoom,
   };
@@ -148,10 +187,6 @@ function narrowestRound({ columns, isSparse, hasOneSender }: Diagram, height: nu
   return columns.length > 1
     ? Math.max(13, Math.min(26, 0.29 * height))
     : Math.max(26, 0.45 * height);
-}
-
-export function titleBlock({ name = '' }: PictureCell, font: number): Block {
-  return proseBlock(name, 7 * font, font, 'name');
 }
 
 export function leftOf({ left, pitch }: TableGrid, column: number): number {

@@ -1,21 +1,25 @@
 import { relationBlock, slotWidth } from '../layout/cells.js';
-import type { Block, Item, Point } from '../layout/figure.js';
+import type { Block, Item } from '../layout/figure.js';
 import { Geometry } from '../layout/geometry.js';
 import { box, group, text } from '../layout/items.js';
 import { drawnPart, type ItemCache, layOutPanel } from '../layout/layout.js';
 import { equality } from '../layout/symbols.js';
 import { type Diagram, rowName } from '../model/diagram.js';
+import { lastRoundOf } from '../model/execution-diagram.js';
 import type { PictureCell } from '../model/picture.js';
+import { titleBlock } from './cell-title.js';
 import type { TableCell } from './chain-table.js';
 import { proseWidth } from './prose-width.js';
-import { leftOf, type TableGrid, titleBlock } from './table-grid.js';
+import { leftOf, type TableGrid } from './table-grid.js';
 import type { TableLine } from './wrap-rows.js';
 
 /** Executions side by side, each in a frame below its name, with the links between them. */
 export function lineBlock({ column, cells }: TableLine, grid: TableGrid, cache: ItemCache): Block {
-  const { metrics, titleFont, titleWidth, cell: width, pitch } = grid;
-  const titleOf = (cell: PictureCell): Block => titleBlock(cell, titleFont);
-  const top = Math.max(...cells.map((it) => titleOf(it.solution ?? it).height)) - 0.2 * titleFont;
+  const { metrics, titles, titleWidth, cell: width, pitch } = grid;
+  const titleOf = (cell: PictureCell): Block => titleBlock(cell.name, titles);
+  const top =
+    Math.max(...cells.map((it) => titleOf(it.solution ?? it).height)) +
+    (grid.fill ? 0.3 : -0.2) * titles.nameFont;
   const geometries = cells.map((it) => geometryOf(it.diagram, grid));
   const first = geometries[0]!;
   const { height } = first;
@@ -28,6 +32,10 @@ export function lineBlock({ column, cells }: TableLine, grid: TableGrid, cache: 
   const links = cells.map((it, i) =>
     placed([...viewItems(it, first, grid), ...signItems(it, height, grid)], i),
   );
+  // Between two executions, a band always marks the witness.
+  const viewer =
+    cells.length > 1 ? -1 : first.diagram.rows.findIndex((it) => it.emphasis === 'lit');
+  const view = viewer < 0 ? [] : [placed([band(0, width, first.y(viewer), grid)], 0)];
   const framed = cells.map((cell, i): Item => {
     const title = titleOf(cell);
     const panel = layOutPanel(geometries[i]!, cell.diagram.hasOneSender ? cache : undefined);
@@ -35,7 +43,7 @@ export function lineBlock({ column, cells }: TableLine, grid: TableGrid, cache: 
       group(title.items, { x: (width - title.width) / 2, y: -title.height }),
       ...originItems(cell, grid),
       box({ x: width / 2, y: height / 2 }, width, height - 1, 3, 'edge'),
-      group(panel.items, { x: grid.hasOwnNames ? width - panel.width : 0, y: 0 }),
+      group(panel.items, { x: grid.start - geometries[i]!.start, y: 0 }),
     ];
     return placed(items, i);
   });
@@ -46,12 +54,13 @@ export function lineBlock({ column, cells }: TableLine, grid: TableGrid, cache: 
       rowName(row),
       metrics.font,
       'process',
+      row.emphasis === 'lit' ? 'lit' : 'plain',
     ),
   );
   return {
     width: leftOf(grid, column + cells.length - 1) + (width + Math.max(width, titleWidth)) / 2,
     height: top + height,
-    items: [...opened, ...links, ...names, ...framed],
+    items: [...opened, ...view, ...links, ...names, ...framed],
   };
 }
 
@@ -62,15 +71,14 @@ export function roundsBlocks(
 ): readonly Block[] {
   const { diagram } = cells[0]!.solution ?? cells[0]!;
   if (!diagram.labels || diagram.columns.length < 2) return [];
-  const { edges, width } = geometryOf(diagram, grid);
+  const { edges, start } = geometryOf(diagram, grid);
   const font = grid.metrics.small;
-  const left = leftOf(grid, column) + (grid.hasOwnNames ? grid.cell - width : 0);
+  const left = leftOf(grid, column) + grid.start - start;
   const y = font / 2;
-  const numbers = edges
-    .slice(1)
-    .map((end, i) =>
-      text({ x: left + (edges[i]! + end) / 2, y }, 'middle', `${i + 1}`, font, 'round'),
-    );
+  const numbers = diagram.columns.map((it, i) => {
+    const at = { x: left + (edges[i]! + edges[i + 1]!) / 2, y };
+    return text(at, 'middle', it.kind === 'round' ? `${it.round}` : '⋯', font, 'round');
+  });
   const word = diagram.roundWord ?? 'round';
   const x = left + edges[0]!;
   const isNamed = !isWordless && proseWidth(word, font) < x;
@@ -89,13 +97,17 @@ function originItems({ origin, name }: TableCell, { metrics, cell }: TableGrid):
   return [text({ x: cell / 2, y: -0.65 * font }, 'middle', origin, font, 'note')];
 }
 
+/** The width of a ∼ together with the box for its witness. */
+const MAX_BLANK_WIDTH = 42;
+
 /**
  * A link's sign goes between the names, and a ≈ between the frames. As in `viewItems`, the origin
  * is the upper left corner of the step's second execution.
  */
 function signItems(cell: TableCell, height: number, grid: TableGrid): readonly Item[] {
   const { relation, isGap } = cell;
-  const { signs, titleFont, zoom } = grid;
+  const { signs, zoom } = grid;
+  const titleFont = grid.titles.nameFont;
   if (relation === undefined) return [];
   const x = (grid.cell - grid.pitch) / 2;
   if (relation.kind === 'connected') {
@@ -103,31 +115,39 @@ function signItems(cell: TableCell, height: number, grid: TableGrid): readonly I
     const frame = isGap ? [box(at, -2 * x, 18 * zoom, 3, 'lost')] : [];
     return [...frame, text(at, 'middle', '≈', signs.relation, 'relation')];
   }
+  if (relation.kind === 'asked') {
+    const width = Math.min(grid.pitch - grid.titleWidth - 2, MAX_BLANK_WIDTH * zoom);
+    const blank = relationBlock(relation, signs, width, (grid.fill ? 1.8 : 1.4) * titleFont);
+    return [group(blank.items, { x: x - width / 2, y: -zoom / 2 - blank.height })];
+  }
   const width = slotWidth([cell], signs);
   const sign = relationBlock(relation, signs, width, 1.5 * titleFont);
-  const frame = box({ x, y: -0.68 * titleFont }, width + 2, 1.3 * titleFont, 3, 'marker');
-  const isAlone = relation.kind !== 'asked' && relation.witness === undefined;
+  const frame = box({ x, y: -0.82 * titleFont }, width + 3, 1.4 * titleFont, 3, 'marker');
+  const isAlone = relation.witness === undefined;
   return [
     ...(relation.kind === 'different' ? [frame] : []),
-    group(sign.items, { x: x - width / 2 + 1, y: (isAlone ? 3 : -1) * zoom - sign.height }),
+    group(sign.items, { x: x - width / 2 + 1, y: (isAlone ? 1.5 : -1) * zoom - sign.height }),
   ];
 }
 
-/**
- * A band over the witness's whole line in both executions, with = between them, and a ≠ for each
- * process that can distinguish them.
- */
-function viewItems(
-  { band, differ = [] }: TableCell,
-  geometry: Geometry,
-  grid: TableGrid,
-): readonly Item[] {
-  const { metrics, cell, pitch } = grid;
-  const between = (process: number): Point => ({ x: (cell - pitch) / 2, y: geometry.y(process) });
-  const radius = 0.58 * metrics.pill;
-  if (band === undefined) return differ.flatMap((it) => equality(between(it), '≠', radius));
-  return [
-    box(between(band), cell + pitch, 2 * metrics.pill, 0, 'witness'),
-    ...equality(between(band), '=', radius),
-  ];
+/** A band over the witness's line in both executions, and the = and ≠ between them. */
+function viewItems(cell: TableCell, geometry: Geometry, grid: TableGrid): readonly Item[] {
+  const { band: witness, bandUntil, differ = [], same = [] } = cell;
+  const { metrics, cell: width, pitch } = grid;
+  const sign = (line: number, symbol: '=' | '≠'): readonly Item[] =>
+    equality({ x: (width - pitch) / 2, y: geometry.y(line) }, symbol, 0.58 * metrics.pill);
+  const signs = [...differ.flatMap((it) => sign(it, '≠')), ...same.flatMap((it) => sign(it, '='))];
+  if (witness === undefined) return signs;
+  const y = geometry.y(witness);
+  const covered = geometry.diagram.columns.filter((it) => lastRoundOf(it) <= (bandUntil ?? 0));
+  const end = grid.start - geometry.start + geometry.edges[covered.length]!;
+  const bands =
+    bandUntil === undefined
+      ? [band(-pitch, width, y, grid)]
+      : [band(-pitch, end - pitch, y, grid), band(width - pitch, end, y, grid)];
+  return [...bands, ...signs, ...sign(witness, '=')];
+}
+
+function band(left: number, right: number, y: number, { metrics }: TableGrid): Item {
+  return box({ x: (left + right) / 2, y }, right - left, 2 * metrics.pill, 0, 'witness');
 }

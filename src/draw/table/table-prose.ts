@@ -19,18 +19,18 @@ const LOOKS = {
   heading: { role: 'name', emphasis: 'lit', stretch: 1.15 },
   label: { role: 'name', emphasis: 'plain', stretch: 1 },
   sentence: { role: 'caption', emphasis: 'plain', stretch: 1 },
+  note: { role: 'note', emphasis: 'plain', stretch: 1 },
 } as const satisfies Record<string, ProseLook>;
 
 /** Left-aligned text in the room that its solution needs, or nothing if there are no words. */
 export function paragraph(
   words: TableWords | string | undefined,
-  { width, metrics, spacing }: TableGrid,
+  { width, proseFont: font, spacing }: TableGrid,
   look: keyof typeof LOOKS = 'sentence',
 ): readonly Block[] {
   const { solution, shown } = typeof words === 'object' ? words : tableWords(words ?? '');
   if (solution === '') return [];
   const { role, emphasis, stretch } = LOOKS[look];
-  const font = metrics.small;
   const leading = spacing.leading * font;
   const whole = proseLines(solution, width, stretch * font);
   const own = shown ? proseLines(shown, width, stretch * font) : [];

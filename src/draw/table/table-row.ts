@@ -15,7 +15,7 @@ export interface RowOptions {
   readonly hasRoundNumbers: boolean;
 }
 
-/** The words of an aside go above its cells if they would be narrower than this next to them. */
+/** The words of an aside or a pair go next to its cells only if they get this much room. */
 const MIN_ASIDE_WIDTH = 170;
 
 /** One block for each line of a row. The first and the last include the row's words. */
@@ -31,10 +31,14 @@ export function rowBlocks(
   });
   const first = lines[0]!;
   const x = first.width + 10 * zoom;
-  const isBeside = row.role === 'aside' && grid.width - x >= MIN_ASIDE_WIDTH * zoom;
-  const headed = isBeside
-    ? beside(first, stack(wordsAbove(row, { ...grid, width: grid.width - x }), zoom, 'left'), x)
-    : stack([...wordsAbove(row, grid), first], zoom, 'left');
+  const aside = { ...grid, width: grid.width - x };
+  const hasRoom = aside.width >= MIN_ASIDE_WIDTH * zoom;
+  if (hasRoom && row.role === 'pair' && row.remark)
+    return [beside(first, stack(paragraph(row.remark, aside), 0, 'left'), x)];
+  const headed =
+    hasRoom && row.role === 'aside'
+      ? beside(first, stack(wordsAbove(row, aside), zoom, 'left'), x)
+      : stack([...wordsAbove(row, grid), first], zoom, 'left');
   const all = lines.with(0, headed);
   return all.with(-1, stack([all.at(-1)!, ...paragraph(row.remark, grid)], 2 * zoom, 'left'));
 }
@@ -50,8 +54,7 @@ function wordsAbove(
   { role, label, cost, explanation }: TableRow,
   grid: TableGrid,
 ): readonly Block[] {
-  const { width, metrics, spacing } = grid;
-  const font = metrics.small;
+  const { width, proseFont: font, spacing } = grid;
   const sentences = paragraph(explanation, grid);
   const look = role === 'stage' ? 'label' : 'heading';
   const room = width - proseWidth(cost?.solution ?? '', font) - font;
@@ -67,7 +70,7 @@ function wordsAbove(
 /** Each heading is above a bracket that leads from the middle of one column to that of another. */
 function headingsBlock({ headings, column, cells }: TableLine, grid: TableGrid): Block {
   const { zoom } = grid;
-  const font = grid.metrics.small;
+  const font = grid.proseFont;
   const leading = 1.15 * font;
   // A heading may reach to the edge of the first or last cell, where it has no neighbour.
   const edgeAt = (at: number): number => {
@@ -100,20 +103,25 @@ function headingsBlock({ headings, column, cells }: TableLine, grid: TableGrid):
   };
 }
 
+/** A decision wraps at the edge of a cell that is at least this wide. */
+const MIN_OUTCOME_WIDTH = 140;
+
 /** The decisions below a line. Each is below its cell, or further down if there is no room. */
 function outcomesBlock({ column, cells }: TableLine, grid: TableGrid): Block {
   const items: Item[] = [];
-  let end = { x: 0, y: 2 * grid.zoom, height: 0 };
+  let end = { x: 0, y: 3 * grid.zoom, height: 0 };
   let width = 0;
+  const room = grid.cell >= MIN_OUTCOME_WIDTH * grid.zoom ? { ...grid, width: grid.cell } : grid;
   for (const [i, { outcome }] of cells.entries()) {
     if (outcome === undefined) continue;
     const { solution, shown, isContradiction } = outcome;
     const block = (
-      isContradiction ? framedParagraph(solution, grid) : paragraph(solution, grid, 'label')
+      isContradiction ? framedParagraph(solution, room) : paragraph(solution, room, 'label')
     )[0]!;
     const own = block.width;
     const start = leftOf(grid, column + i);
-    const aligned = i === 0 ? start : start + grid.cell - own;
+    const spare = grid.cell - own;
+    const aligned = start + (spare > 0 ? spare / 2 : i === 0 ? 0 : spare);
     const x = Math.max(0, Math.min(grid.width - own, Math.max(aligned, Math.min(start, end.x))));
     const y = x < end.x ? end.height : end.y;
     end = { x: x + own + grid.metrics.small, y, height: Math.max(end.height, y + block.height) };

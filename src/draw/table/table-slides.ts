@@ -1,70 +1,163 @@
 import { flow, padded, space, stack } from '../layout/arrange.js';
 import type { Block, Figure } from '../layout/figure.js';
 import type { Room } from '../layout/geometry.js';
-import { centredOnSlide } from '../layout/slides.js';
-import type { ProofTable, TableRow } from './chain-table.js';
-import { closingBlocks, figureOf, openingBlocks } from './table-figure.js';
-import { type TableSpacing, TIGHT, tableGrid, USUAL } from './table-grid.js';
+import { centredOnSlide, pictureSlides } from '../layout/slides.js';
+import { splitLabel } from '../model/label-parts.js';
+import {
+  type ChainTable,
+  footnoteOf,
+  openingOf,
+  type Table,
+  type TableRow,
+  tableWords,
+} from './chain-table.js';
+import { figureOf } from './table-figure.js';
+import { type TableGrid, type TableStyle, TIGHT, tableGrid, USUAL } from './table-grid.js';
 import { legendBlocks } from './table-legend.js';
+import { tablePicture } from './table-picture.js';
+import { framedParagraph, paragraph } from './table-prose.js';
 import { rowBlocks } from './table-row.js';
 import { wrapRows } from './wrap-rows.js';
 
-/** These give text of 8.1 points next to diagrams, and of 9.5 on a slide of its own. */
-const ZOOM = { rows: 1.15, words: 1.35 };
+/** These give text of at least 8 points next to diagrams, and of 10 on a slide of its own. */
+const ZOOM = { rows: 1.15, pairs: 1.18, words: 1.42 };
+
+/** The reason for a link has 9 points if there is room. */
+const REASON_FONT = 12;
 
 const MARGIN = 2;
 const GAP = 8;
 
-/** From the largest diagrams to the smallest. */
-const SPACINGS: readonly TableSpacing[] = [
-  ...[22, 18, 14].map((row) => ({ ...USUAL, row, extraRound: 50, extraRow: 6 })),
-  { ...USUAL, extraRow: 0 },
-  TIGHT,
-];
+/** The maximum number of lines on a slide that has only words, including the empty ones. */
+const MAX_LINES = 10;
+
+/** The slides of a chain, whose caption goes on each. Its notes do so if it has only one row. */
+export function chainSlides(chain: ChainTable, slide: Room, legend: boolean): readonly Figure[] {
+  const table = chain.scenes?.() ?? chain;
+  const notes = [...(table.definitions ?? []), footnoteOf(table)];
+  const isShort = table.rows.length === 1;
+  const rows = table.rows.map((row) => {
+    const words = [row.remark?.shown, table.caption, ...(isShort ? notes : [])];
+    return { ...row, remark: tableWords(words.filter(Boolean).join(' ')) };
+  });
+  const definitions = isShort ? [] : notes;
+  return tableSlides({ ...table, rows, definitions, notes: [], caption: undefined }, slide, legend);
+}
 
 /** One slide for each row, between those for the opening and the closing words. */
-export function tableSlides(table: ProofTable, slide: Room, legend: boolean): readonly Figure[] {
+export function tableSlides(table: Table, slide: Room, legend: boolean): readonly Figure[] {
   const room = { width: slide.width - 2 * MARGIN, height: slide.height - 2 * MARGIN };
-  const grid = tableGrid(table.rows, { width: room.width, zoom: ZOOM.words, spacing: USUAL });
+  const grid = tableGrid(table.rows.slice(0, 1), {
+    width: room.width,
+    zoom: ZOOM.words,
+    spacing: USUAL,
+  });
+  // The cells of a chain stay in place from one link to the next.
+  const series = table.kind === 'chain-table' ? [table.rows] : table.rows.map((row) => [row]);
   const slides = [
-    ...slidesOf(openingBlocks(table, grid), room),
-    ...table.rows.flatMap((row) => rowSlides(row, room, legend)),
-    ...slidesOf(closingBlocks(table, grid), room),
+    ...wordSlides(paragraph(table.claim, grid, 'heading'), openingOf(table), grid),
+    ...series.flatMap((rows) => rowSlides({ ...table, rows }, room, legend)),
+    ...wordSlides(framedParagraph(table.contradiction, grid), [table.caption ?? ''], grid),
   ];
   return slides.map((it) => {
     const wide = stack([space(room.width), centredOnSlide(it, room)], 0, 'left');
-    return figureOf(table, padded(wide, MARGIN), ZOOM.rows);
+    return figureOf(table, padded(wide, MARGIN), ZOOM.words);
   });
 }
 
-/** The text keeps its size, so a row whose lines do not fit together takes several slides. */
-function rowSlides(row: TableRow, { width, height }: Room, legend: boolean): readonly Block[] {
-  const layouts = SPACINGS.map((spacing) => {
-    const grid = tableGrid([row], { width, zoom: ZOOM.rows, spacing });
-    const [wrapped] = wrapRows([{ ...row, role: 'step' }], Math.max(2, grid.capacity));
-    const lines = rowBlocks(wrapped!, { grid, cache: new Map(), hasRoundNumbers: true });
-    const below = legendBlocks([row], grid, legend);
-    const free = below.reduce((rest, it) => rest - it.height - GAP, height);
-    const slides = slidesOf(lines, { width, height: free }).map((it) =>
-      stack([{ ...it, height: Math.max(free, it.height) }, ...below], GAP, 'left'),
+/** Sets the sentences apart. A paragraph that needs several slides is spread evenly over them. */
+function wordSlides(
+  heading: readonly Block[],
+  paragraphs: readonly string[],
+  grid: TableGrid,
+): readonly Block[] {
+  const line = grid.spacing.leading * grid.proseFont;
+  const limits = Array.from({ length: MAX_LINES }, (_, i) => (i + 1.9) * line);
+  const parts = paragraphs.flatMap((words, i) => {
+    const sentences = splitLabel(words, /(?<=\.) (?=[A-Zβ])/).flatMap((it) => paragraph(it, grid));
+    const layouts = limits.map((it) =>
+      pagesOf(i === 0 ? [...heading, ...sentences] : sentences, it, line),
     );
-    return { slides, parts: slides.length + lines.length };
+    const even = layouts.find((it) => it.length === layouts.at(-1)!.length)!;
+    return even.map((it) => stack(it, line, 'left'));
   });
-  const tightest = layouts.at(-1)!;
-  const fits = (it: Block): boolean => it.height <= height + 1 && it.width <= width + 1;
-  const best = layouts.find((it) => it.parts <= tightest.parts && it.slides.every(fits));
-  // The other slides have the legend too, so it gives way before the text shrinks.
-  return best?.slides ?? (legend ? rowSlides(row, { width, height }, false) : tightest.slides);
+  return pagesOf(parts, limits.at(-1)!, line).map((it) => stack(it, line, 'left'));
 }
 
-/** Stacks as many blocks on each slide as fit. */
-function slidesOf(blocks: readonly Block[], { height }: Room): readonly Block[] {
-  const sideways = blocks.map((block) => ({ width: block.height, block }));
-  return flow(sideways, height, GAP).map((slide) =>
-    stack(
-      slide.map((it) => it.block),
-      GAP,
-      'left',
-    ),
+/** The slides for rows that share one size. That is the largest one which needs no extra slide. */
+function rowSlides(table: Table, room: Room, legend: boolean): readonly Block[] {
+  const { rows } = table;
+  const layOut = (style: TableStyle): RowLayout => {
+    const layouts = rows.map((row) => rowLayout(row, style, room, legend));
+    const parts = layouts.reduce((sum, it) => sum + it.parts, 0);
+    return { slides: layouts.flatMap((it) => it.slides), parts };
+  };
+  const styles = stylesFor(table, room);
+  const tightest = layOut(styles.at(-1)!);
+  const isTooWide = (it: Block): boolean => it.width > room.width + 1;
+  if (table.kind === 'chain-table' && tightest.slides.some(isTooWide))
+    return rows.flatMap((row) =>
+      pictureSlides(
+        tablePicture({ ...table, lead: [], definitions: [], rows: [row] }),
+        room,
+        legend,
+      ),
+    );
+  for (const style of styles) {
+    const { slides, parts } = layOut(style);
+    const fit = slides.every((it) => it.height <= room.height + 1 && !isTooWide(it));
+    if (fit && parts <= tightest.parts) return slides;
+  }
+  // The legend gives way before the text shrinks.
+  return legend ? rowSlides(table, room, false) : tightest.slides;
+}
+
+/** From the largest diagrams to the smallest. */
+function stylesFor({ kind, rows }: Table, { width }: Room): readonly TableStyle[] {
+  const hasPairs = kind === 'chain-table' && rows.every((it) => it.cells.length <= 2);
+  const filling = (hasPairs ? [28, 24, 20, 16] : []).map((row) => ({
+    spacing: { ...USUAL, row, extraRow: 0 },
+    fill: { cells: 2, width },
+    proseFont: REASON_FONT,
+  }));
+  const spacings = [
+    ...[22, 18, 14].map((row) => ({ ...USUAL, row, extraRound: 50, extraRow: 6 })),
+    { ...USUAL, extraRow: 0 },
+    TIGHT,
+  ];
+  const sizes = [...filling, ...spacings.map((spacing) => ({ spacing }))];
+  return sizes.map((it) => ({ ...it, width, zoom: hasPairs ? ZOOM.pairs : ZOOM.rows }));
+}
+
+interface RowLayout {
+  readonly slides: readonly Block[];
+  /** The number of slides and of lines, both of which should be small. */
+  readonly parts: number;
+}
+
+/** The text keeps its size, so a row whose parts do not fit together takes several slides. */
+function rowLayout(row: TableRow, style: TableStyle, { height }: Room, legend: boolean): RowLayout {
+  const grid = tableGrid([row], style);
+  const [wrapped] = wrapRows(
+    [{ ...row, role: 'step', remark: undefined }],
+    Math.max(2, grid.capacity),
   );
+  const lines = rowBlocks(wrapped!, { grid, cache: new Map(), hasRoundNumbers: true });
+  const below = legendBlocks([row], { ...grid, proseFont: grid.metrics.small }, legend);
+  const free = below.reduce((rest, it) => rest - it.height - GAP, height);
+  const slides = pagesOf([...lines, ...paragraph(row.remark, grid)], free, GAP).map((page) => {
+    const body = stack(page, GAP, 'left');
+    return stack([{ ...body, height: Math.max(free, body.height) }, ...below], GAP, 'left');
+  });
+  return { slides, parts: slides.length + lines.length };
+}
+
+/** Puts as many blocks on each slide as fit below each other. */
+function pagesOf(
+  blocks: readonly Block[],
+  height: number,
+  gap: number,
+): readonly (readonly Block[])[] {
+  const sideways = blocks.map((block) => ({ width: block.height, block }));
+  return flow(sideways, height, gap).map((slide) => slide.map((it) => it.block));
 }

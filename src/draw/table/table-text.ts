@@ -1,14 +1,18 @@
+import { MARK_NAMES } from '../model/mark-names.js';
 import { picture, signOf } from '../model/picture.js';
 import { ASCII, UNICODE } from '../render/glyphs.js';
 import { type TextOptions, text, wrapped } from '../render/text.js';
 import { textLegend } from '../render/text-legend.js';
 import {
   type ChainTable,
+  footnoteOf,
   headingOf,
   openingOf,
   type ProofTable,
+  signsBetween,
   type TableRow,
 } from './chain-table.js';
+import { tablePicture } from './table-picture.js';
 import { lineText, type TextGrid, textGrid, textLines } from './text-line.js';
 import { rowsFor, type WrappedRow, wrapRows } from './wrap-rows.js';
 
@@ -18,7 +22,8 @@ export function tableText(table: ChainTable | ProofTable, options: TextOptions):
   const glyphs = ascii ? ASCII : UNICODE;
   const rows = rowsFor(table, textGrid(table.rows, glyphs, width).capacity);
   const fitted = textGrid(rows, glyphs, width);
-  if (fitted.capacity < 2 && table.kind === 'chain-table') return text(table.strip(), options);
+  if (fitted.capacity < 2 && table.kind === 'chain-table')
+    return text(tablePicture(table), options);
   const grid = fitted.capacity < 2 ? { ...fitted, shape: undefined } : fitted;
   const prose = (words: string | undefined): readonly string[] => textLines(words, glyphs, width);
   const isListed = table.kind === 'levels';
@@ -33,6 +38,7 @@ export function tableText(table: ChainTable | ProofTable, options: TextOptions):
     ...prose(row.explanation?.shown),
     ...diagrams(row),
     ...(isListed ? sketchLines(row, grid) : []),
+    ...(row.role === 'pair' && row.remark ? [''] : []),
     ...prose(row.remark?.shown),
   ]);
   const symbols = legend === false ? [] : wrapped(legendWords(rows, grid), '   ', width);
@@ -42,7 +48,7 @@ export function tableText(table: ChainTable | ProofTable, options: TextOptions):
     isLegendLast ? [] : symbols,
     ...body,
     prose(table.contradiction),
-    [...prose(table.caption), ...(isLegendLast ? symbols : [])],
+    [...prose(table.caption), ...(isLegendLast ? symbols : []), ...prose(footnoteOf(table))],
   ];
   return parts
     .filter((it) => it.length > 0)
@@ -81,6 +87,7 @@ export function legendWords(
     ...(inputs.size > 0 ? [`${[...inputs].sort().join(',')} input`] : []),
     ...textLegend(diagrams, glyphs),
   ];
-  const hasBands = shape && cells.some((it) => it.band !== undefined);
-  return [...entries.map(glyphs.text), ...(hasBands ? ['╞═╡ same view'] : [])];
+  const symbols = { same: '╞═╡', notices: glyphs.text('≠') };
+  const between = signsBetween(cells).map((it) => `${symbols[it]} ${MARK_NAMES[it]}`);
+  return [...entries.map(glyphs.text), ...between];
 }

@@ -17,6 +17,7 @@ export function cellShape(diagrams: readonly Diagram[], glyphs: Glyphs): CellSha
   const rows = diagrams.flatMap((it) => it.rows);
   const isBrief =
     rows.every((it) => !it.dots && it.emphasis === 'plain') &&
+    diagrams[0]!.columns.every((it) => it.kind === 'round') &&
     diagrams.every((it) => it.isSparse && it.marks.every(({ kind }) => kind !== 'decide'));
   if (!isBrief) return undefined;
   return {

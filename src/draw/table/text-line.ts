@@ -97,16 +97,21 @@ function cellLines({ column, cells }: TableLine, grid: TextGrid): readonly strin
     canvas.put(Math.max(0, x + Math.floor((room - stringWidth(words)) / 2)), y, words);
   for (const [y, name] of grid.names.entries()) canvas.put(column * pitch, top + y, name);
   for (const [i, cell] of cells.entries()) {
-    const { band, differ = [] } = cell;
+    const { band, differ = [], same = [] } = cell;
     const x = grid.left + (column + i) * pitch;
     for (const [y, line] of titleOf(cell).toReversed().entries())
       centre(x, width, top - 1 - y, line);
     centre(x - gap, gap, top - 1, signText(cell, glyphs));
-    for (const [y, line] of diagramLines(cell.diagram, grid).entries())
-      canvas.put(x, top + y, line);
-    if (grid.shape === undefined) continue;
-    if (band !== undefined) canvas.put(x - gap - 1, top + band, `╞${'═'.repeat(gap)}╡`);
-    for (const process of differ) centre(x - gap, gap, top + process, glyphs.text('≠'));
+    const lines = diagramLines(cell.diagram, grid);
+    for (const [y, line] of lines.entries()) canvas.put(x, top + y, line);
+    // A full diagram has a header, and a free line between two processes.
+    const lineOf = (row: number): number =>
+      top + (grid.shape ? row : lines.length + 1 - 2 * (cell.diagram.rows.length - row));
+    const inset = grid.shape ? -1 : 0;
+    if (band !== undefined)
+      canvas.put(x - gap + inset, lineOf(band), `╞${'═'.repeat(gap - 2 - 2 * inset)}╡`);
+    for (const row of same) centre(x - gap, gap, lineOf(row), '=');
+    for (const row of differ) centre(x - gap, gap, lineOf(row), glyphs.text('≠'));
   }
   return canvas.lines();
 }

@@ -34,7 +34,8 @@ export function wrapRows(rows: readonly TableRow[], capacity: number): readonly 
     const column = row.column + row.cells.length <= capacity ? row.column : 0;
     const isStage = row.role === 'stage';
     const lines = parts.map((part, k): TableLine => {
-      const isRepeated = (k > 0 || (isStage && i > 0)) && !row.isWordless;
+      const isContinued = k > 0 ? row.cells.some((it) => it.relation) : isStage && i > 0;
+      const isRepeated = isContinued && !row.isWordless;
       const cells = isRepeated ? part.with(0, { ...part[0]!, outcome: REPEATED }) : part;
       const headings = headingsOf(cells, column);
       const isCovered = isStage && parts.length === 1 && areCovered(headings, above);
@@ -60,16 +61,19 @@ export function columnCount(rows: readonly Pick<TableRow, 'column' | 'cells'>[])
   return Math.max(...rows.map(({ column, cells }) => column + cells.length));
 }
 
-/** An execution that two lines share may have other arrows in each, and could be taken for two. */
-const REPEATED = { ...tableWords('repeated from above'), isContradiction: false };
+/** An execution that two lines share could otherwise be taken for two. */
+const REPEATED = { ...tableWords('end of the previous row'), isContradiction: false };
 
+/** The cells of each line. A list without any links has no need to repeat a cell. */
 function partsOf({ cells }: TableRow, capacity: number): readonly (readonly TableCell[])[] {
-  const steps = cells.length - 1;
-  const length = Math.max(1, Math.ceil(steps / (capacity - 1)));
-  const cut = (i: number): number => Math.ceil((i * steps) / length);
+  const isLinked = cells.some((it) => it.relation);
+  const shared = isLinked ? 1 : 0;
+  const count = cells.length - shared;
+  const length = Math.max(1, Math.ceil(count / (capacity - shared)));
+  const cut = (i: number): number => Math.ceil((i * count) / length);
   return Array.from({ length }, (_, i) => {
-    const part = cells.slice(cut(i), cut(i + 1) + 1);
-    return i === 0 ? part : part.with(0, withoutStep(part[0]!));
+    const part = cells.slice(cut(i), cut(i + 1) + shared);
+    return i === 0 || !isLinked ? part : part.with(0, withoutStep(part[0]!));
   });
 }
 

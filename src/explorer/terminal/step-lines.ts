@@ -5,8 +5,9 @@ import { wrapRows } from '../../draw/table/wrap-rows.js';
 import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import { failuresName } from '../../model/failures/adversary.js';
 import { noCrashLeft } from '../../proof/levels/move-words.js';
-import { notationLine, pairRow } from '../../report/figure-content/table/pair-row.js';
+import { notationLine } from '../../report/figure-content/step-titles.js';
 import type { PlannedStep } from '../../report/figure-content/table/planned-row.js';
+import { tableRow } from '../../report/figure-content/table/table-row.js';
 import type { NumberedStep } from '../../similarity/chain/excerpt.js';
 import { propagationSentences } from '../../similarity/link/reason-sentences.js';
 import { capitalize } from '../../support/text/capitalize.js';
@@ -59,7 +60,8 @@ function diagramLines(
     relation: relationOf(state, shown),
     marks: isOneChange ? 'news' : 'changes',
   } as const;
-  const rows = [pairRow(comparison.model, [before, after].map(titled), step, { names })];
+  const steps = [titled(before), { ...titled(after), ...step }];
+  const rows = [tableRow({ role: 'stage', steps }, comparison.model, { names })];
   const grid = textGrid(rows, UNICODE, width);
   const lines = wrapRows(rows, 2)[0]!.lines.flatMap((it) => lineText(it, grid));
   return [

@@ -48,3 +48,6 @@ export function placeOf(checked: CheckedChain): Position | undefined {
   if (checked.status === 'undecided') return checked.diagnostic.at;
   return checked.status === 'rejected' ? positionOf(checked.faulty.faults[0]) : undefined;
 }
+
+/** For a figure that may show no gap of its chain. */
+export const SKETCH_REMARK = 'The chain is a sketch, because it leaves out links.';

@@ -5,6 +5,7 @@ import { deadlineText, namesFor, problemName, whyForced } from '../../model/prob
 import { deadlineWithin } from '../../model/problem/problem.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { DecisionTracker, type ForcedDecision } from '../../similarity/chain/forced-decision.js';
+import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import { count } from '../../support/text/count.js';
 import { type Names, valueName } from '../../support/text/names.js';
 import { impossibility } from '../chain/conclusion.js';
@@ -29,10 +30,10 @@ export interface ChainDecisions {
   readonly decisions: readonly (ForcedDecision<string> | undefined)[];
   /** The positions of the first contradiction (second) and of the execution it is derived from. */
   readonly contradiction: readonly [from: number, to: number] | undefined;
-  /** Explains the decisions, if there are any. */
-  readonly caption: string | undefined;
-  /** The caption without the supposition that opens it. */
-  readonly argument: string;
+  /** How validity and the links force the decisions, if there are any. */
+  readonly reasoning: string | undefined;
+  /** What follows from the contradiction. */
+  readonly conclusion: string | undefined;
 }
 
 export function chainDecisions(
@@ -66,13 +67,12 @@ export function chainDecisions(
     ...(isBroken && !isList
       ? ['The decision is not carried across ≁, which is an invalid link.']
       : []),
-    ...(to < 0 ? [] : [contradictionText(model, isSketch)]),
   ];
   return {
     decisions,
     contradiction: to < 0 ? undefined : [from, to],
-    caption: decisions.some(Boolean) ? [supposition(model), ...sentences].join(' ') : undefined,
-    argument: sentences.join(' '),
+    reasoning: decisions.some(Boolean) ? sentences.join(' ') : undefined,
+    conclusion: to < 0 ? undefined : contradictionText(model, isSketch),
   };
 }
 
@@ -90,6 +90,17 @@ export function supposition(model: Model): string {
   const when = deadline ? `, and decides ${deadlineText(deadline)}` : '';
   const size = `${count(rounds, 'round')} with ${failuresOf(model).budget(model.f)}`;
   return `Suppose that an algorithm solves ${name} in ${size}${when}.`;
+}
+
+/** Explains the sign ∼ to a reader who has not seen one yet. */
+export function linkReading(model: Model): string {
+  const witness = hasMoreWitnesses(model)
+    ? 'has the same view on both sides until it decides'
+    : 'is correct and has the same view (input and received messages) on both sides';
+  return (
+    `In a link ∼, the process named there ${witness}. ` +
+    'So it decides the same value, and the others must agree.'
+  );
 }
 
 function linkRule({ problem }: Model): readonly string[] {

@@ -1,25 +1,24 @@
-import { MAX_ROUNDS } from '../../draw/layout/grid.js';
-import type { Picture } from '../../draw/model/picture.js';
 import type { ChainTable } from '../../draw/table/chain-table.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import type { Work } from '../../support/work.js';
-import { type Arrangement, brokenLink, chainPicture, isMereList } from './chain-picture.js';
+import { asksSimilarity } from './blanks.js';
 import { chainTable } from './table/chain-table.js';
 import type { TableOptions } from './table/planned-row.js';
+import { executionTable, linkTable, similarityQuestion } from './table/small-tables.js';
 
-/**
- * The figure of an excerpt, which is a table if it is a chain. A single link has room for full
- * diagrams, and so do empty ones to draw in. Only those can leave out some of very many rounds.
- */
+/** How a chain's executions are arranged: a single one, a pair to compare, or a row. */
+export type Arrangement = 'single' | 'link' | 'strip';
+
+/** A chain with more links than this is drawn as its lemmas, unless a part of it is selected. */
+export const MAX_STRIP_LINKS = 63n;
+
+/** The figure of an excerpt. It yields the number of executions drawn so far. */
 export function* chainFigure(
   excerpt: Excerpt,
   arrangement: Arrangement,
   options: TableOptions,
-): Work<ChainTable | Picture> {
-  const { model, steps } = excerpt;
-  const isChain = !isMereList(excerpt) || brokenLink(excerpt) === undefined;
-  const isTable = isChain && steps.length > 2 && model.rounds <= MAX_ROUNDS && !options.blank;
-  return yield* isTable
-    ? chainTable(excerpt, options)
-    : chainPicture(excerpt, arrangement, options);
+): Work<ChainTable> {
+  if (asksSimilarity(excerpt, options)) return similarityQuestion(excerpt, options);
+  if (arrangement === 'strip') return yield* chainTable(excerpt, options);
+  return arrangement === 'link' ? linkTable(excerpt, options) : executionTable(excerpt, options);
 }

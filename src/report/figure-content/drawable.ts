@@ -25,18 +25,16 @@ import {
 } from '../../draw/table/chain-table.js';
 import { proofFigure, tableFigure } from '../../draw/table/table-figure.js';
 import { tableMermaid } from '../../draw/table/table-mermaid.js';
-import { tableSlides } from '../../draw/table/table-slides.js';
+import { tablePicture } from '../../draw/table/table-picture.js';
+import { chainSlides, tableSlides } from '../../draw/table/table-slides.js';
 import { tableText } from '../../draw/table/table-text.js';
 import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
 import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
 
-/**
- * Everything that can be drawn. `FIGURE_KINDS` has a row for each member.
- * `inText` replaces a picture in the two text formats.
- */
+/** Everything that can be drawn. `FIGURE_KINDS` has a row for each member. */
 export type Drawable =
-  | (Picture & { readonly inText?: () => Picture | ChainTable })
+  | Picture
   | ChainTable
   | DrawnOutline
   | Ring
@@ -68,6 +66,8 @@ export interface FigureKind<T = Drawable> {
   /** Completes the note "… has no effect on". */
   readonly noun: string;
   readonly options: readonly (typeof KIND_OPTIONS)[number][];
+  /** Whether the layout chooses its font sizes for the page, so that it should not be scaled. */
+  readonly hasOwnScale?: boolean;
   /** Whether the figure's own title is shown. Otherwise it only names the file or slide. */
   showsTitle?(drawn: T): boolean;
   /** Removes anything else that serves as a title. */
@@ -97,8 +97,8 @@ const SLOTS_WIDTH_FACTOR = 1.1;
 
 const PROOF_TABLE: Omit<FigureKind<ProofTable>, 'noun'> = {
   options: KIND_OPTIONS.filter((it) => it !== '--blank'),
-  // The note on undrawn messages belongs to the legend here, which a caption does not replace.
-  withoutCaption: (it) => withTableCaption(it, ''),
+  hasOwnScale: true,
+  withoutCaption: withTableCaption,
   text: tableText,
   mermaid: tableMermaid,
   figure: (it, { width, legendWords }) => proofFigure(it, { width, legend: legendWords }),
@@ -122,14 +122,21 @@ export const FIGURE_KINDS: {
     slides: (it, room, { legendWords }) => pictureSlides(it, room, legendWords),
   },
   'chain-table': {
-    noun: 'the table of a chain',
+    noun: 'a table of executions',
     options: KIND_OPTIONS,
-    withoutCaption: (it) => withTableCaption(it, false),
+    hasOwnScale: true,
+    withoutTitle: (it) => ({
+      ...it,
+      rows: it.rows.map((row) =>
+        row.cells.length === 1 ? { ...row, cells: [{ ...row.cells[0]!, name: undefined }] } : row,
+      ),
+    }),
+    withoutCaption: withTableCaption,
     withCaption: withTableCaption,
     text: tableText,
-    mermaid: (it) => mermaid(it.strip()),
+    mermaid: (it) => mermaid(tablePicture(it)),
     figure: (it, { width, legendWords }) => tableFigure(it, { width, legend: legendWords }),
-    slides: (it, room, { legendWords }) => pictureSlides(it.strip(), room, legendWords),
+    slides: (it, room, { legend }) => chainSlides(it, room, legend),
   },
   outline: {
     noun: 'an outline',

@@ -5,7 +5,7 @@ import { writtenModel } from '../../model/variant.js';
 import type { ProofLevel } from '../../proof/levels/level.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import type { Facts } from '../answer.js';
-import { linkTo } from './chain-picture.js';
+import { relationTo } from './chain-links.js';
 import { MAX_NAME_LENGTH } from './step-titles.js';
 import { shownRows, witnessOfRun } from './table/levels-picture.js';
 
@@ -18,7 +18,7 @@ export function excerptFacts(
 ): Facts {
   const { model, steps, forced, hasLabels } = excerpt;
   const executions = (ends ? [steps[0]!, steps.at(-1)!] : steps).map(({ execution, name }, i) => {
-    const symbol = i > 0 && !ends && symbolOf(linkTo(excerpt, i).relation);
+    const symbol = i > 0 && !ends && symbolOf(relationTo(excerpt, i));
     const label = hasLabels && name && name.length <= MAX_NAME_LENGTH ? ` # ${name}` : '';
     return (symbol ? `${symbol.sign}${symbol.witness} ` : '') + formatExecution(execution) + label;
   });

@@ -11,6 +11,8 @@ export interface FigureRoom {
   readonly height: number | undefined;
   /** The factor by which the user wants everything to be larger than usual. */
   readonly scale: number;
+  /** Whether to keep that scale, unless the figure would then be too wide or a row too tall. */
+  readonly hasOwnScale?: boolean | undefined;
 }
 
 export interface FittedFigure {
@@ -33,6 +35,7 @@ const STEPS = 4;
 export function fitFigure(layOut: (width: number) => Figure, room: FigureRoom): FittedFigure {
   const at = (scale: number): FittedFigure => fitted(layOut(room.width / scale), scale, room);
   const natural = at(room.scale);
+  if (room.hasOwnScale && isAtLeast(natural.scale, room.scale)) return natural;
   const wanted = LEGIBLE_TEXT * room.scale;
   const smallest = (natural.scale * wanted) / natural.textSize;
   const scales = Array.from(

@@ -10,7 +10,7 @@ import { svg } from '../../draw/render/svg.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
 import { type TextOptions, textTitle } from '../../draw/render/text.js';
 import { tikz, tikzColumn, tikzPages, UNIT } from '../../draw/render/tikz.js';
-import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
+import { type Drawable, type FigureKind, kindOf, type RenderStyle } from './drawable.js';
 import {
   type FigureRoom,
   type FittedFigure,
@@ -61,7 +61,7 @@ export type { Drawable };
 /** Renders a figure in any format for which its kind has a renderer (see `drawable.ts`). */
 export function render(drawn: Drawable, rendering: Rendering): string {
   const isText = rendering.format === 'text' || rendering.format === 'ascii';
-  const inText = isText && drawn.kind === 'diagrams' ? drawn.inText?.() : undefined;
+  const inText = isText && drawn.kind === 'chain-table' ? drawn.inText?.() : undefined;
   const output = renderWithWords(inText ?? drawn, rendering);
   const isTex = rendering.format === 'tikz' || rendering.format === 'beamer';
   for (const note of isTex ? characterNotes(output) : []) rendering.note?.(note);
@@ -108,11 +108,15 @@ function renderFramed(drawn: Drawable, rendering: Rendering): string {
       );
     }
     default:
-      return renderFigure((width) => {
-        const bare = kind.figure(drawn, { ...style, width });
-        const figure = caption ? captioned(bare, caption, width) : bare;
-        return title ? titled(figure, title, width) : figure;
-      }, rendering);
+      return renderFigure(
+        (width) => {
+          const bare = kind.figure(drawn, { ...style, width });
+          const figure = caption ? captioned(bare, caption, width) : bare;
+          return title ? titled(figure, title, width) : figure;
+        },
+        rendering,
+        kind,
+      );
   }
 }
 
@@ -141,12 +145,12 @@ function charactersOf({ width }: Rendering): number | undefined {
 type LayOut = (width?: number) => Figure;
 
 /** A width in pixels is for a screen, on which a figure is never enlarged or cut into pages. */
-function renderFigure(layOut: LayOut, rendering: Rendering): string {
+function renderFigure(layOut: LayOut, rendering: Rendering, { hasOwnScale }: FigureKind): string {
   const { width, format, scale = 1, theme, note } = rendering;
   if (format !== 'tikz' && (width === undefined || width.kind === 'tex'))
     return svg(layOut(), { scale, theme });
   const height = format === 'tikz' ? (rendering.height ?? pageHeight(rendering)) / UNIT : undefined;
-  const room = { width: maxWidthOf(rendering), height, scale };
+  const room = { width: maxWidthOf(rendering), height, scale, hasOwnScale };
   const isForScreen = format !== 'tikz' && width?.kind === 'plain';
   const found = isForScreen
     ? fitted(layOut(room.width / scale), scale, room)

@@ -1,7 +1,7 @@
 import type { Execution, Model } from '../../kernel/index.js';
 import type { Excerpt, NumberedStep } from '../../similarity/chain/excerpt.js';
 import { compare } from '../../similarity/link/comparison.js';
-import { linkTo } from './chain-picture.js';
+import { relationTo } from './chain-links.js';
 
 /* Two options change the signs in a figure. The facts that a scenario records stay as they are. */
 
@@ -38,7 +38,7 @@ export function withHighlightedWitness(
 export function asClaimed(excerpt: Excerpt): Excerpt {
   const steps = excerpt.steps.map((step, i, all): NumberedStep => {
     if (step.gap) return { ...step, gap: 'connected' };
-    if (i === 0 || linkTo(excerpt, i).relation.kind !== 'different') return step;
+    if (i === 0 || relationTo(excerpt, i).kind !== 'different') return step;
     const { witness = likeliestWitness(excerpt.model, all[i - 1]!.execution, step.execution) } =
       step;
     return { ...step, witness, isClaimed: true };

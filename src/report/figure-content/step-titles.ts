@@ -1,14 +1,14 @@
+import { plainLabel } from '../../draw/model/label-parts.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
-import { formatExecution } from '../../model/notation/notation.js';
+import { formatExecution, formatNamed } from '../../model/notation/notation.js';
 import { textbookNameIn } from '../../model/notation/parse.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import type { KeptStep } from '../../proof/check/kept-steps.js';
 import { textbookDefinitions } from '../../proof/levels/textbook-names.js';
 import type { Excerpt, NumberedStep } from '../../similarity/chain/excerpt.js';
-import { compare } from '../../similarity/link/comparison.js';
-import { type LinkChange, type LinkReason, linkReason } from '../../similarity/link/link-reason.js';
+import type { LinkChange, LinkReason } from '../../similarity/link/link-reason.js';
 import { type Names, processName, valueName } from '../../support/text/names.js';
 
 /** A longer name, such as a path through the lemmas, is not used as a title. */
@@ -17,8 +17,8 @@ export const MAX_NAME_LENGTH = 20;
 /** An author's label may be longer, and is wrapped. */
 export const MAX_LABEL_LENGTH = 60;
 
-/** A title describes a change only if that takes a few lines, and is quick to compute. */
-const [MAX_CHANGE_LENGTH, MAX_DESCRIBED_PROCESSES] = [50, 10];
+/** A title describes a change only if that takes a few lines. */
+const MAX_CHANGE_LENGTH = 50;
 
 /** The execution's own name, if it fits above a diagram. */
 export function ownName({ name, index, isLabel }: NumberedStep): string | undefined {
@@ -36,10 +36,6 @@ export function omittedLabels({ steps }: Excerpt): readonly bigint[] {
   return steps
     .filter(({ name = '' }) => name.length > MAX_LABEL_LENGTH && !isGeneratedComment(name))
     .map(({ index }) => index);
-}
-
-export function shortName(step: NumberedStep): string | undefined {
-  return ownName(step) ?? textbookNameOf(step.execution);
 }
 
 /** What decides the meaning of α and β in a figure. */
@@ -75,19 +71,28 @@ export function rowNames(excerpt: Excerpt): readonly (string | undefined)[] {
   return excerpt.steps.map((it) => ownName(it) ?? textbookTitle(excerpt, it.execution));
 }
 
-/**
- * The title of an unnamed execution in a row: its number, and what has changed since `before`.
- * Without `before`, or if much has changed, it is only the number.
- */
-export function numberedTitle(
-  model: Model,
-  before: NumberedStep | undefined,
-  step: NumberedStep,
-  names: Names,
+/** Names executions by their indices, as γ_3, or with a later letter if the author uses γ. */
+export function indexedNames({
+  steps,
+  definitions,
+}: Pick<NameScope, 'definitions'> & {
+  readonly steps: readonly Pick<NumberedStep, 'name'>[];
+}): (index: bigint) => string {
+  const titles = steps.map((it) => plainLabel(it.name ?? '')).join();
+  const letter = [...'γδεζη'].find((it) => !titles.includes(it) && !definitions?.namesWith(it)[0]);
+  return (index) => {
+    // The last digits of a very long index are enough to tell neighbours apart.
+    const digits = String(index).replace(/^\d{7,}(\d{6})$/, '{…$1}');
+    return `${letter ?? 'γ'}_${digits}`;
+  };
+}
+
+/** `γ_4 = 0000 p0@2`, in the form that other commands take. */
+export function notationLine(
+  { name, execution }: Pick<NumberedStep, 'name' | 'execution'>,
+  names: Names | undefined,
 ): string {
-  if (step.index === 0n) return '0: start';
-  const change = before && changeText(model, before, step, names);
-  return change === undefined ? String(step.index) : `${step.index}: ${change}`;
+  return `${name} = ${formatNamed(execution, { first: names?.first })}`;
 }
 
 /** The labels that an author gave and that fit above a diagram, by their executions' notation. */
@@ -138,16 +143,6 @@ export function withoutStaleLabels(excerpt: Excerpt, names: Names, first = 0): E
     isStaleLabel(it.name, names, first) ? { ...it, name: undefined } : it,
   );
   return { ...excerpt, steps };
-}
-
-function changeText(
-  model: Model,
-  before: NumberedStep,
-  step: NumberedStep,
-  names: Names,
-): string | undefined {
-  if (model.n > MAX_DESCRIBED_PROCESSES) return undefined;
-  return briefChanges(linkReason(compare(model, before.execution, step.execution)), model, names);
 }
 
 /** What a link changes, if a few words can say that. */

@@ -1,20 +1,9 @@
-import type { Picture } from '../../draw/model/picture.js';
 import type { Execution, Model } from '../../kernel/index.js';
 import { type IndexSum, modelValues, variablesOf } from '../../model/notation/index-expression.js';
 import { textbookNameIn } from '../../model/notation/parse.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
-import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { list } from '../../support/text/list.js';
 import type { Names } from '../../support/text/names.js';
-
-/** Adds `titleValues` to the notes of a picture, and to those of its slides. */
-export function withTitleValues(picture: Picture, excerpt: Excerpt, names?: Names): Picture {
-  const values = titleValues(excerpt.model, excerpt.steps, names);
-  if (values === undefined) return picture;
-  const noted = (it: Picture): Picture => ({ ...it, notes: [`shown for ${values}`, ...it.notes] });
-  const { links } = picture;
-  return { ...noted(picture), links: links && (() => links().map(noted)) };
-}
 
 interface TitledExecution {
   readonly name: string | undefined;

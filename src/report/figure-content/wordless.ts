@@ -1,5 +1,5 @@
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
-import { isGeneratedComment, textbookTitle } from './step-titles.js';
+import { isGeneratedComment } from './step-titles.js';
 
 export interface WordOptions {
   readonly caption?: string | false | undefined;
@@ -15,12 +15,10 @@ export function isWordless({ caption, legend, labels }: WordOptions): boolean {
   return caption !== undefined && (legend === false || labels === false);
 }
 
-/** Titles each execution by its author's label, its textbook name, or else its number. */
+/** Removes the titles that sameview has worded, and keeps the author's labels. */
 export function withWordlessTitles(excerpt: Excerpt): Excerpt {
-  const steps = excerpt.steps.map((step) => {
-    if (step.isLabel && step.name && !isGeneratedComment(step.name)) return step;
-    const name = textbookTitle(excerpt, step.execution) ? undefined : `(${step.index})`;
-    return { ...step, name };
-  });
+  const steps = excerpt.steps.map((step) =>
+    step.isLabel && !isGeneratedComment(step.name) ? step : { ...step, name: undefined },
+  );
   return { ...excerpt, steps };
 }

@@ -4,6 +4,7 @@ import type {
   Side,
 } from '../../kernel/chain/process-comparison.js';
 import type { Execution } from '../../kernel/model/execution.js';
+import type { MessageSlot } from '../../model/failures/delivery.js';
 import { omittedBy } from '../../model/failures/omissions.js';
 import { plural } from '../../support/text/count.js';
 import { type Names, processName, valueName } from '../../support/text/names.js';
@@ -58,6 +59,18 @@ export function describePropagation(
   const before =
     steps.length > MAX_STEPS ? [steps.at(-1), steps.at(-2), skipped] : earlier.toReversed();
   return before.length === 0 ? last! : `${before.join(', ')}, and ${last}`;
+}
+
+/** The messages by which a difference reaches a process, as `describePropagation` names them. */
+export function tellingMessages(
+  process: number,
+  comparisons: readonly ProcessComparison[],
+): readonly MessageSlot[] {
+  return traceBack(process, comparisons).flatMap(({ process: to, difference }) =>
+    difference && difference.cause.kind !== 'input'
+      ? { from: difference.cause.sender, to, round: difference.round }
+      : [],
+  );
 }
 
 /** The process, then each sender that passed the difference on, back to the first to notice it. */

@@ -97,6 +97,12 @@ export function linkReason(comparison: Comparison): LinkReason {
   };
 }
 
+/** The messages that the sentence about a change refers to. */
+export function messagesOf(change: LinkChange): readonly MessageSlot[] {
+  if (change.kind === 'input') return [];
+  return change.kind === 'fault' ? change.missed : change.messages;
+}
+
 function unseenMessages(p: number, comparison: Comparison): LinkReason['unseen'] {
   const { first, second } = comparison;
   return [...candidates(p, comparison)].flatMap((message) => {

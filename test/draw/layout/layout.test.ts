@@ -7,7 +7,7 @@ import type { Point, SimpleItem } from '../../../src/draw/layout/figure.js';
 import { Geometry, stretched } from '../../../src/draw/layout/geometry.js';
 import { layOut, layOutPanel, panelsOf } from '../../../src/draw/layout/layout.js';
 import { METRICS } from '../../../src/draw/layout/metrics.js';
-import { arrowHead, distance } from '../../../src/draw/layout/plane.js';
+import { arrowHead, distance, flattened } from '../../../src/draw/layout/plane.js';
 import { changes } from '../../../src/draw/model/changes.js';
 import { diagram } from '../../../src/draw/model/diagram.js';
 import { strip } from '../../../src/draw/model/picture.js';
@@ -16,7 +16,7 @@ import { TextDiagram } from '../../../src/draw/render/text-diagram.js';
 import { compare } from '../../../src/similarity/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { draws, law } from '../../law.js';
-import { anyDiagram, flattened } from '../any-diagram.js';
+import { anyDiagram } from '../any-diagram.js';
 import { run, stretch } from '../examples.js';
 
 const room = fc.record({

@@ -5,31 +5,26 @@ import { layOut } from '../../../src/draw/layout/layout.js';
 import { legendOf } from '../../../src/draw/layout/legend.js';
 import { METRICS } from '../../../src/draw/layout/metrics.js';
 import { overview } from '../../../src/draw/layout/overview.js';
+import { flattened } from '../../../src/draw/layout/plane.js';
 import { namedCell } from '../../../src/draw/model/picture.js';
 import { ASCII, UNICODE } from '../../../src/draw/render/glyphs.js';
 import { elements } from '../../../src/draw/render/svg.js';
 import { TextDiagram } from '../../../src/draw/render/text-diagram.js';
 import { textLegend } from '../../../src/draw/render/text-legend.js';
-import { linkPicture } from '../../../src/report/figure-content/chain-picture.js';
 import { render } from '../../../src/report/figure-content/render.js';
-import { type Pair, pairs, smallVariant } from '../../arbitraries.js';
+import { pairs, smallVariant } from '../../arbitraries.js';
 import { draws, law } from '../../law.js';
 import { firstDifferences } from '../../oracle/similar.js';
-import { anyDiagram, flattened } from '../any-diagram.js';
+import { anyDiagram, pageDiagrams } from '../any-diagram.js';
 import { OUTLINES, PICTURES } from '../examples.js';
-
-function diagramsOf({ model, a, b }: Pair) {
-  const relation = { kind: 'different', witness: undefined } as const;
-  const { cells } = linkPicture({ model, executions: [a, b], names: ['a', 'b'], relation });
-  return cells.map((it) => it.diagram);
-}
 
 const DRAWN_AS = {
   input: /<rect class="sv (value|one|two|blank)/,
   message: / head"/,
   lost: /"sv lost/,
   crash: /"sv crash/,
-  differs: / changed/,
+  changed: / changed/,
+  'reveals the change': /ballot2 head/,
   'other message': /message muted head/,
   'same view': /"sv sign lit"/,
   notices: /<path class="sv sign changed"/,
@@ -38,7 +33,7 @@ const DRAWN_AS = {
 law([pairs(smallVariant)], { numRuns: draws(100) })(
   'a legend lists exactly the symbols that are drawn',
   (pair) => {
-    const diagrams = diagramsOf(pair);
+    const diagrams = pageDiagrams(pair);
     const panels = diagrams.flatMap((it) => layOut(it, METRICS.full, 300));
     const drawn = elements(panels.flatMap((it) => it.items));
     const explained = legendOf(diagrams).filter(({ items }) => items.length > 0);
@@ -104,7 +99,7 @@ law([pairs(smallVariant)], { numRuns: draws(100) })(
   (pair) => {
     const differences = firstDifferences(pair.model, pair.a, pair.b);
     const crashed = [...pair.a.crashes, ...pair.b.crashes].map((it) => it.process);
-    for (const { process, sign } of diagramsOf(pair).flatMap((it) => it.rows)) {
+    for (const { process, sign } of pageDiagrams(pair).flatMap((it) => it.rows)) {
       if (crashed.includes(process)) expect(sign).toBeUndefined();
       if (sign) expect(sign).toBe(differences[process] === undefined ? '=' : '≠');
     }

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import type { Item, SimpleItem } from '../../../src/draw/layout/figure.js';
 import { frames, pictureSlides } from '../../../src/draw/layout/slides.js';
 import { tex } from '../../../src/draw/render/tex.js';
-import { chainPicture } from '../../../src/report/figure-content/chain-picture.js';
+import { chainSlides } from '../../../src/draw/table/table-slides.js';
+import { chainTable } from '../../../src/report/figure-content/table/chain-table.js';
 import { excerpt } from '../../../src/similarity/chain/excerpt.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { runToEnd } from '../../../src/support/work.js';
@@ -11,7 +12,7 @@ import { slowTest } from '../../law.js';
 import { PICTURES } from '../examples.js';
 
 const stripOf = (n: number, f: number) =>
-  runToEnd(chainPicture(excerpt(textbook({ n, f, rounds: f }), 2n, 5n), 'strip'));
+  runToEnd(chainTable(excerpt(textbook({ n, f, rounds: f }), 2n, 5n), {}));
 
 const flat = (it: Item): SimpleItem[] => (it.kind === 'group' ? it.items.flatMap(flat) : [it]);
 
@@ -19,24 +20,23 @@ slowTest.each([409, 530])(
   'figures fit a slide %d units wide with a font size of at least 11',
   (width) => {
     const strips = [stripOf(3, 1), stripOf(5, 3), stripOf(10, 7), stripOf(20, 9)];
-    for (const picture of [...Object.values(PICTURES), ...strips])
-      for (const figure of pictureSlides(picture, { width, height: 273 })) {
-        const sizes = figure.items
-          .flatMap(flat)
-          .flatMap((it) => (it.kind === 'text' ? [it.size] : []));
-        expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
-        expect(Math.max(figure.width / width, figure.height / 273), picture.title).toBeLessThan(
-          1.001,
-        );
-      }
+    const room = { width, height: 273 };
+    const shows = [
+      ...Object.values(PICTURES).map((it) => pictureSlides(it, room)),
+      ...strips.map((it) => chainSlides(it, room, true)),
+    ];
+    for (const figure of shows.flat()) {
+      const sizes = figure.items
+        .flatMap(flat)
+        .flatMap((it) => (it.kind === 'text' ? [it.size] : []));
+      expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
+      expect(Math.max(figure.width / width, figure.height / 273), figure.title).toBeLessThan(1.001);
+    }
   },
 );
 
-test('each link’s slide highlights the unchanged view in both executions', () => {
-  const lit = frames(stripOf(4, 1)).map(({ cells }) =>
-    cells.map(({ diagram }) => diagram.rows.findIndex((it) => it.lit === 'end')).join(),
-  );
-  expect(lit).toEqual(['2,2', '1,1', '2,2']);
+test('each link’s slide has the witness’s band', () => {
+  expect(stripOf(4, 1).scenes!().rows.map(({ cells }) => cells[1]!.band)).toEqual([2, 1, 2]);
 });
 
 test.each([
@@ -44,6 +44,9 @@ test.each([
   ['α^{i+1}_j', '$\\alpha_{j}^{i+1}$'],
   ['~p_0 ~p_i', '$\\sim_{p_{0}}$ $\\sim$$p_{i}$'],
   ['0110 p0@1-p2,p3 p1!2:p0: p2', '0110 p0@1{-}p2,p3 p1!2:p0: $p_{2}$'],
+  ['n=4, n ≥ f+2.', '$n=4$, $n \\ge  f+2$.'],
+  ['the first i inputs', 'the first $i$ inputs'],
+  ['Ala i kot, i.e. conf=3', 'Ala i kot, i.e. conf=3'],
   ['a_name is_a_b x_1_y', 'a\\_name is\\_a\\_b x\\_1\\_y'],
   ['p_{\\bye}', 'p\\_\\{\\textbackslash{}bye\\}'],
 ])('the label %s is typeset in TeX as %s', (name, set) => {
@@ -75,23 +78,13 @@ test('a chain’s two ends are drawn as connected (≈) only if every link is va
   });
 });
 
-const namesIn = (name: keyof typeof PICTURES) =>
-  frames(PICTURES[name]).map(({ cells }) => cells.map((cell) => cell.name));
-
-test('each slide of a chain shows an execution next to the previous one', () => {
-  const names = PICTURES.strip.cells.map((cell) => cell.name);
-  expect(namesIn('strip')).toEqual(names.slice(1).map((name, i) => [names[i], name]));
-  expect(frames(PICTURES.strip)[1]!.cells[0]!.diagram.arrows.some((it) => it.changed)).toBe(false);
-});
-
 test('the slides of a rollback show one step of the domino effect each', () => {
-  expect(namesIn('rollback')).toEqual(PICTURES.rollback.cells.map((cell) => [cell.name]));
+  expect(frames(PICTURES.rollback)).toEqual(PICTURES.rollback.cells);
 });
 
 test('a synchronous execution is one slide, and an asynchronous run appears step by step', () => {
   expect(frames(PICTURES.execution).length).toBe(1);
-  const seen = frames(PICTURES.domino).map(({ cells }) => {
-    const { arrows, marks } = cells[0]!.diagram;
+  const seen = frames(PICTURES.domino).map(({ diagram: { arrows, marks } }) => {
     return [...arrows, ...marks].filter((it) => !it.hidden).length;
   });
   const { arrows, marks } = PICTURES.domino.cells[0]!.diagram;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { outlineLevel } from '../../../src/draw/model/outline.js';
-import { lemmasOf } from '../../../src/report/figure-content/chain-picture.js';
+import { lemmasOf } from '../../../src/report/figure-content/lemma-outline.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 
 // With n=6 and f=4, the longest part of "silence p0 from round 1" is not the recursive one.

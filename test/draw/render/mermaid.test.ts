@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { namedCell } from '../../../src/draw/model/picture.js';
-import { linkPicture } from '../../../src/report/figure-content/chain-picture.js';
 import { render } from '../../../src/report/figure-content/render.js';
+import { linkTable } from '../../../src/report/figure-content/table/small-tables.js';
 import { x } from '../../notation.js';
-import { PICTURES } from '../examples.js';
+import { excerptOf, PICTURES } from '../examples.js';
 
 test('custom process names are escaped and numbering applies, but the title is not escaped', () => {
   const names = { processes: ['Ann; end'], first: 1 };
@@ -18,12 +18,8 @@ test('custom process names are escaped and numbering applies, but the title is n
 
 test('if only some processes are drawn, exactly those are participants', () => {
   const inputs = '0'.repeat(30);
-  const picture = linkPicture({
-    model: { n: 30, f: 1, rounds: 1 },
-    executions: [x(inputs), x(`${inputs} p0@1-p29`)],
-    names: ['a', 'b'],
-    relation: { kind: 'similar', witness: 1 },
-  });
+  const pair = excerptOf({ n: 30, f: 1, rounds: 1 }, [x(inputs), x(`${inputs} p0@1-p29`)]);
+  const picture = linkTable(pair, {});
   const drawn = render(picture, { format: 'mermaid' });
   expect(drawn).toContain('  participant p29\n');
   expect(drawn).toContain('Note over p0,p29: round 1');

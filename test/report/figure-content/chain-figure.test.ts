@@ -13,8 +13,8 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import { unfold } from '../../../src/model/events/unfold.js';
 import { chainAnimation } from '../../../src/report/figure-content/chain-animation.js';
 import { chainFigure } from '../../../src/report/figure-content/chain-figure.js';
-import type { ChainPictureOptions } from '../../../src/report/figure-content/chain-picture.js';
 import { fitFigure } from '../../../src/report/figure-content/fit.js';
+import type { TableOptions } from '../../../src/report/figure-content/table/planned-row.js';
 import type { Excerpt } from '../../../src/similarity/chain/excerpt.js';
 import { excerpt as excerptOf } from '../../../src/similarity/chain/excerpt.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
@@ -70,14 +70,8 @@ const excerpts = fc.integer({ min: 3, max: 5 }).chain((n) => {
     });
 });
 
-const figureOf = (excerpt: Excerpt, options: ChainPictureOptions = {}) =>
+const tableOf = (excerpt: Excerpt, options: TableOptions = {}) =>
   runToEnd(chainFigure(excerpt, 'strip', options));
-
-function tableOf(excerpt: Excerpt, options?: ChainPictureOptions): ChainTable {
-  const figure = figureOf(excerpt, options);
-  expect(figure.kind).toBe('chain-table');
-  return figure as ChainTable;
-}
 
 /** All that an execution of one round consists of. */
 function factsOf(execution: Execution) {
@@ -111,7 +105,7 @@ law([excerpts])('a table’s diagrams, labels and note determine every execution
   );
   expect(notes.join()).toContain('no others are lost');
   for (const { label, cells } of rows) {
-    const sender = Number(/p(\d)/.exec(label!.shown)![1]);
+    const sender = Number(/p(\d)/.exec(label?.shown ?? notes.join())![1]);
     for (const { diagram } of cells)
       expect(diagram.arrows.map((it) => it.from.row)).toEqual(
         Array(excerpt.model.n - 1).fill(sender),
@@ -163,9 +157,7 @@ law([excerpts, fc.integer({ min: 2, max: 12 })])(
     const wordsFor = (before: PictureCell, after: PictureCell) =>
       after.diagram.rows.some((it, p) => it.value !== before.diagram.rows[p]!.value)
         ? /new input/
-        : [/messages restored/, /crashes|correct|same/, /messages lost/][
-            1 + lostIn(after) - lostIn(before)
-          ]!;
+        : [/restore/, /crashes|correct|same/, /lost|lose/][1 + lostIn(after) - lostIn(before)]!;
     for (const [k, { column, cells }] of lines.entries()) {
       expect(column + cells.length).toBeLessThanOrEqual(capacity);
       expect([cells[0]!.relation, cells[0]!.band]).toEqual([undefined, undefined]);
@@ -192,7 +184,7 @@ law([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, max:
     if (i > 0) expect(isBlank(cells[0]!)).toBe(isBlank(question.rows[i - 1]!.cells.at(-1)!));
     if (cells.every((it) => isBlank(it) || it.diagram.rows.every((row) => !row.crash)))
       expect(cells.flatMap((it) => it.diagram.arrows)).toEqual([]);
-    if (cells.some(isBlank)) expect(label!.shown).not.toContain('input');
+    if (cells.some(isBlank)) expect(label?.shown ?? '').not.toContain('input');
     expect(
       cells.filter(
         (it) => (isBlank(it) && it.outcome?.shown.includes('decides')) || it.band !== undefined,
@@ -221,10 +213,10 @@ law([anExecution(MODEL), anExecution(MODEL), fc.option(fc.nat(3), { nil: undefin
       return;
     const excerpt = anyExcerpt([a, b], witness);
     const isFaulty = [a, b].some((it) => it.crashes.some(({ process }) => process === witness));
-    for (const { caption } of [
-      figureOf(excerpt),
-      runToEnd(chainFigure(excerpt, 'link', {})),
-      chainAnimation(excerpt, {}).scenes[0]!.picture,
+    for (const caption of [
+      tableOf(excerpt).lead.join(),
+      runToEnd(chainFigure(excerpt, 'link', {})).rows[0]!.remark!.shown,
+      chainAnimation(excerpt, {}).scenes[0]!.row.remark!.shown,
     ]) {
       expect(caption).toMatch(
         isFaulty
@@ -279,16 +271,14 @@ test('the smallest proof takes at most 32 lines of 80 columns', async () => {
 });
 
 test('a caption goes on after its supposition', async () => {
-  expect((await sameview('draw α^i -n 3')).stdout).toMatch(/Suppose that[^.]*\.\sValidity/);
+  expect((await sameview('draw α^i -n 3')).stdout).toMatch(/Suppose that.*\nValidity then/s);
 });
 
 test('the limit on messages applies after the senders have been chosen', () => {
   const excerpt = excerptOf(textbook({ n: 40, f: 1 }), 0n, 2n);
   const { rows, notes } = tableOf(excerpt);
-  const strip = tableOf(excerpt, { messages: 'silenced' }).strip();
-  for (const { diagram } of [...rows[0]!.cells, ...strip.cells])
-    expect(diagram.arrows).toHaveLength(39);
-  expect([...notes, ...strip.notes].join()).not.toContain('not shown');
+  for (const { diagram } of rows[0]!.cells) expect(diagram.arrows).toHaveLength(39);
+  expect(notes.join()).not.toContain('not shown');
 });
 
 law([anExecution(MODEL), anExecution(MODEL)])(
@@ -296,8 +286,7 @@ law([anExecution(MODEL), anExecution(MODEL)])(
   (shown, blank) => {
     const arrowsNextTo = (other: Execution) => {
       const options = { blankIndices: new Set([0n, 2n]), messages: 'silenced' } as const;
-      const figure = figureOf(anyExcerpt([other, shown, other]), options);
-      return (figure.kind === 'diagrams' ? figure : figure.strip()).cells[1]!.diagram.arrows;
+      return tableOf(anyExcerpt([other, shown, other]), options).rows[0]!.cells[1]!.diagram.arrows;
     };
     expect(arrowsNextTo(blank)).toEqual(arrowsNextTo(shown));
   },
@@ -313,15 +302,15 @@ law([fc.integer({ min: 3, max: 14 }), fc.integer({ min: 40, max: 100 })], { numR
   },
 );
 
-test('no table marks whole views as equal if a witness may decide before the round', () => {
+test('a band ends where its witness decides, because the views may differ afterwards', () => {
   const excerpt = excerptOf(textbook({ n: 3, f: 1 }), 0n, 2n);
   const problem = { validity: 'weak', deadline: [0, 1] } as const;
   const steps = excerpt.steps.map((it) => ({ ...it, witness: 2 }));
   const { cells } = tableOf({ steps, model: { ...excerpt.model, problem } }).rows[0]!;
-  expect(cells.map((it) => [it.relation?.kind, it.band])).toEqual([
-    [undefined, undefined],
-    ['similar', undefined],
-    ['similar', 2],
+  expect(cells.map((it) => [it.relation?.kind, it.band, it.bandUntil])).toEqual([
+    [undefined, undefined, undefined],
+    ['similar', 2, 0],
+    ['similar', 2, undefined],
   ]);
 });
 

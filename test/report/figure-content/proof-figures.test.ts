@@ -32,7 +32,7 @@ const drawn = async (options: string, stdin = GENERAL): Promise<string> =>
 test.each(['', '--link 3', '--format beamer', '--animate --format svg'])(
   'titles in i and j come with their values, with the options "%s"',
   async (options) => {
-    expect(await drawn(options)).toMatch(/shown for n=5, i=2 and j=2/i);
+    expect((await drawn(options)).replaceAll('$', '')).toMatch(/shown for n=5, i=2 and j=2/i);
   },
 );
 

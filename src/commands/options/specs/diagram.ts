@@ -19,7 +19,7 @@ export const DIAGRAM_OPTIONS = {
   },
   noCaption: {
     flags: '--no-caption',
-    description: 'omit the caption and notes below the diagram',
+    description: 'omit the caption and the other sentences around the diagram',
     group: 'diagram',
     field: 'caption',
   },
@@ -99,8 +99,8 @@ export const STYLE_OPTIONS = {
   messages: {
     flags: '--messages <which>',
     description:
-      'draw all messages, or only those of the process being silenced (the default for a ' +
-      "chain's table and for --levels)",
+      'draw all messages, or only those of the process being silenced (the default for ' +
+      'pairs and chains)',
     group: 'diagram',
     ...oneOf(['all', 'silenced']),
   },

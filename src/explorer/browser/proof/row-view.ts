@@ -1,7 +1,12 @@
 import { padded, stack } from '../../../draw/layout/arrange.js';
 import type { Figure } from '../../../draw/layout/figure.js';
 import type { Room } from '../../../draw/layout/geometry.js';
-import { type LegendEntry, legendBlock, legendOf } from '../../../draw/layout/legend.js';
+import {
+  CHAIN_WORDS,
+  type LegendEntry,
+  legendBlock,
+  legendOf,
+} from '../../../draw/layout/legend.js';
 import { linkCount } from '../../../draw/model/outline.js';
 import { symbolOf } from '../../../draw/model/picture.js';
 import { executionSummary } from '../../../similarity/link/execution-summary.js';
@@ -182,5 +187,5 @@ export class RowView {
 /** A row draws faded and plain messages alike, so the legend lists them once. */
 function legendFor(cells: readonly LevelCell[]): readonly LegendEntry[] {
   const diagrams = cells.map((it) => it.diagram);
-  return legendOf(diagrams, { unchanged: '', changed: 'changed by the step' });
+  return legendOf(diagrams, CHAIN_WORDS);
 }

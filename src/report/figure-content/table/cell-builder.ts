@@ -1,74 +1,63 @@
-import { type Diagram, withoutHidden } from '../../../draw/model/diagram.js';
-import { type DecisionMarks, executionDiagram } from '../../../draw/model/execution-diagram.js';
+import { type Arrow, type Diagram, withoutHidden } from '../../../draw/model/diagram.js';
+import {
+  type DecisionMarks,
+  executionDiagram,
+  lastRoundOf,
+} from '../../../draw/model/execution-diagram.js';
 import { namedCell } from '../../../draw/model/picture.js';
 import type { TableCell } from '../../../draw/table/chain-table.js';
+import type { ProcessComparison } from '../../../kernel/chain/process-comparison.js';
 import type { Model } from '../../../kernel/index.js';
 import { CausalPast } from '../../../model/causal-past.js';
 import { changesBetween } from '../../../similarity/chain/changes-between.js';
-import { type Comparison, compare } from '../../../similarity/link/comparison.js';
+import { compare } from '../../../similarity/link/comparison.js';
 import { earlyDecision } from '../../../similarity/link/deadline-witness.js';
 import { executionTitle } from '../../../similarity/link/execution-summary.js';
-import { type LinkMarks, linkMarks } from '../../../similarity/link/link-marks.js';
-import { type LinkReason, linkReason } from '../../../similarity/link/link-reason.js';
+import { type LinkMarks, linkMarks, messageNumber } from '../../../similarity/link/link-marks.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { executionClause } from '../execution-clause.js';
-import { BroadcastSet, drawnSenders, failingIn } from './drawn-senders.js';
+import { type Broadcast, BroadcastSet } from './drawn-senders.js';
 import {
   drawsAllMessages,
   type PlannedRow,
   type PlannedStep,
   type TableOptions,
 } from './planned-row.js';
+import { isBlank, type VisibleRow, visibleRow } from './visible-steps.js';
 
-/** A step between two executions that are both visible. */
-interface VisibleStep {
-  readonly comparison: Comparison;
-  readonly reason: LinkReason;
-}
-
-/**
- * The diagrams, signs and bands of a row. A blank execution is never compared with its neighbours,
- * so no mark or choice of messages can depend on it.
- */
+/** The diagrams, signs and bands of a row. */
 export class CellBuilder {
-  readonly #visible: readonly (VisibleStep | undefined)[];
-  /** The broadcasts that each cell draws. */
-  readonly senders: readonly BroadcastSet[];
+  readonly #visible: VisibleRow['steps'];
+  readonly #senders: VisibleRow['senders'];
 
   constructor(
     readonly row: PlannedRow,
     readonly model: Model,
     readonly options: TableOptions,
   ) {
-    const { steps } = row;
-    this.#visible = steps.map(({ execution }, i) => {
-      if (i === 0 || this.#isBlank(i - 1) || this.#isBlank(i)) return undefined;
-      const comparison = compare(model, steps[i - 1]!.execution, execution);
-      return { comparison, reason: linkReason(comparison) };
-    });
-    this.senders = this.#chosenSenders();
+    const { steps, senders } = visibleRow(row, model, options);
+    this.#visible = steps;
+    this.#senders = senders;
   }
 
   get cells(): readonly TableCell[] {
     const { names = DEFAULT_NAMES } = this.options;
     return this.row.steps.map((step, i): TableCell => {
       const { execution, name, isOpened, isGap } = step;
-      const isBlank = this.#isBlank(i);
-      const relation = this.#isAsked(step) ? ({ kind: 'asked' } as const) : step.relation;
+      const isEmpty = isBlank(step, this.options);
+      const relation = this.#isAsked(step)
+        ? ({ kind: 'asked', isSignBlank: this.row.asksSign } as const)
+        : step.relation;
       const drawn = withoutHidden(this.#diagram(i), this.options);
       return {
-        ...namedCell({ diagram: isBlank ? emptied(drawn) : drawn, name, relation }, names),
-        ...this.#views(i),
-        notation: isBlank ? '?' : executionTitle(execution, names),
-        summary: isBlank ? undefined : executionClause(execution, this.options),
+        ...namedCell({ diagram: isEmpty ? emptied(drawn) : drawn, name, relation }, names),
+        ...this.#views(i, drawn),
+        notation: isEmpty ? '?' : executionTitle(execution, names),
+        summary: isEmpty ? undefined : executionClause(execution, this.options),
         isOpened,
         isGap,
       };
     });
-  }
-
-  #isBlank(i: number): boolean {
-    return this.options.blankIndices?.has(this.row.steps[i]!.index) ?? false;
   }
 
   /** A step that is drawn to show why it fails has no witness to ask for. */
@@ -77,39 +66,46 @@ export class CellBuilder {
     return isLink && this.options.blankWitnesses === true;
   }
 
-  #chosenSenders(): readonly BroadcastSet[] {
-    const { steps, senders = [] } = this.row;
-    const cells = steps.map(({ execution }, i) =>
-      this.#isBlank(i) ? undefined : { execution, changes: this.#visible[i]?.reason.changes ?? [] },
-    );
-    // A sender that fails in no visible execution would say who fails in a blank one.
-    const failing = new BroadcastSet(cells.flatMap((it) => (it ? failingIn(it.execution) : [])));
-    const known = senders.filter((it) => !this.options.blankIndices || failing.has(it));
-    const news = this.#visible.flatMap((it, i) =>
-      it && steps[i]!.marks === 'news' ? it.reason.news : [],
-    );
-    return drawnSenders(cells, [...known, ...news]);
-  }
-
   #diagram(i: number): Diagram {
     const { model, options } = this;
     const { execution, decision } = this.row.steps[i]!;
     const { second: shown, processes } =
       this.#visible[i]?.comparison ?? compare(model, execution, execution);
-    const isSparse = !drawsAllMessages(model, options);
+    const { columns, viewport = { processes, from: 1, to: model.rounds } } = this.row;
+    const rounds = columns?.length ?? viewport.to - viewport.from + 1;
+    const isSparse = !drawsAllMessages({ n: viewport.processes.length, rounds }, options);
+    // A single link is marked in both of its cells.
+    const marks = this.#marks(
+      this.row.role === 'pair' && this.row.steps[1]!.relation?.kind !== 'connected' ? 1 : i,
+    );
+    const isWhole = (broadcast: Broadcast): boolean =>
+      !isSparse || this.#senders[i]!.has(broadcast);
+    const relays = new BroadcastSet(this.#visible[i]?.news ?? []);
     const diagram = executionDiagram({
       model,
       shown,
-      viewport: { processes, from: 1, to: model.rounds },
-      marks: this.#marks(i),
+      viewport,
+      columns,
+      marks,
       past:
         options.highlight === undefined
           ? undefined
           : new CausalPast(shown.delivery, options.highlight),
       decisions: this.#earlyDecisions(i),
-      isDrawn: (from, round) => !isSparse || this.senders[i]!.has({ from, round }),
+      isDrawn: (from, round) => isWhole({ from, round }) || relays.has({ from, round }),
     });
-    return { ...diagram, decision, isSparse, hasOneSender: isSparse && hasOneSender(diagram) };
+    const arrows = diagram.arrows.filter((it) => it.tells || isWhole(broadcastOf(it, diagram)));
+    return {
+      ...diagram,
+      arrows: arrows.map((it) =>
+        isMissedByViewer(it, diagram) ? { ...it, emphasis: 'plain' } : it,
+      ),
+      decision,
+      isCell: true,
+      shortenedValues: shortenedValues(options),
+      isSparse,
+      hasOneSender: isSparse && hasOneSender(diagram),
+    };
   }
 
   /** If a step changes no message, the crash that it moves is marked instead. */
@@ -117,7 +113,7 @@ export class CellBuilder {
     const { marks } = this.row.steps[i]!;
     const step = this.#visible[i];
     if (step === undefined || marks === 'none' || this.options.marks === false) return undefined;
-    const { reason, comparison } = step;
+    const { reason, comparison, news } = step;
     const all = linkMarks(reason, this.model.n);
     const moved = changesBetween(comparison.first.execution, comparison.second.execution).flatMap(
       (it) => (it.kind === 'crash' ? it.process : []),
@@ -128,22 +124,35 @@ export class CellBuilder {
       ...all,
       faults: new Set(reason.changes.length === 0 ? moved : faults),
       silent: new Set(),
-      news: marks === 'news' ? all.news : new Set(),
+      news: new Set(
+        news.map((it) => messageNumber(it, this.model.n)).filter((it) => !all.messages.has(it)),
+      ),
     };
   }
 
-  /** A witness that decides early may have different views afterwards, so it gets no band. */
-  #views(i: number): Pick<TableCell, 'band' | 'differ'> {
+  /** A pair compares the views of all correct processes, and a longer row only the witness's. */
+  #views(i: number, { rows }: Diagram): Pick<TableCell, 'band' | 'bandUntil' | 'differ' | 'same'> {
     const step = this.row.steps[i]!;
-    const { marks, highlight } = this.options;
-    const compared = this.#visible[i]?.comparison.comparisons;
-    if (!compared || !step.relation || this.#isAsked(step) || marks === false) return {};
-    const { kind, witness } = step.relation;
-    const named = compared.filter((it) => !it.faulty && it.process === (witness ?? it.process));
-    if (kind === 'different')
-      return { differ: named.filter((it) => it.difference).map((it) => it.process) };
-    const hasBand = kind === 'similar' && named.some((it) => !it.difference);
-    return hasBand && (highlight ?? witness) === witness ? { band: witness } : {};
+    const { comparison } = this.#visible[i] ?? {};
+    const { kind = 'connected', witness } = step.relation ?? {};
+    if (!comparison || kind === 'connected' || this.#isAsked(step) || this.options.marks === false)
+      return {};
+    const { comparisons, first, second } = comparison;
+    // A line that has a name at this point stands for several processes.
+    const linesOf = (test: (compared: ProcessComparison) => boolean): readonly number[] =>
+      rows.flatMap(({ name, process }, y) => (!name && test(comparisons[process]!) ? y : []));
+    const isCompared = ({ process }: ProcessComparison): boolean =>
+      this.row.role === 'pair' || process === (witness ?? process);
+    const differ = linesOf((it) => isCompared(it) && !it.faulty && !it.witness);
+    const same = linesOf(
+      (it) => isCompared(it) && it.witness && !it.difference && it.process !== witness,
+    );
+    if (kind === 'different') return { differ, same };
+    const named = comparisons[witness!]!;
+    const pair = [first.execution, second.execution] as const;
+    const decided = earlyDecision(this.model, pair, named);
+    const [band] = linesOf((it) => it === named);
+    return { differ, same, band, bandUntil: decided === this.model.rounds ? undefined : decided };
   }
 
   /** Marks the witnesses of a cell's two links, if they count only because they have decided. */
@@ -164,6 +173,23 @@ export class CellBuilder {
     }
     return decisions;
   }
+}
+
+/** Words such as "commit" would take half of a cell, so the legend explains their initials. */
+function shortenedValues({ names, legend, labels }: TableOptions): readonly string[] | undefined {
+  const values = names?.values ?? [];
+  const initials = new Set(values.flatMap((it) => /^\p{L}(?=\p{L})/u.exec(it)?.[0] ?? []));
+  const canShorten = initials.size === values.length && legend !== false && labels !== false;
+  return canShorten && values.some((it) => it.length > 3) ? values : undefined;
+}
+
+function broadcastOf({ from }: Arrow, { rows, columns }: Diagram): Broadcast {
+  return { from: rows[from.row]!.process, round: lastRoundOf(columns[from.column]!) };
+}
+
+/** A view also includes that a message did not arrive, so such a loss is not faded. */
+function isMissedByViewer({ fate, to }: Arrow, { rows }: Diagram): boolean {
+  return fate === 'lost' && rows[to.row]!.emphasis === 'lit';
 }
 
 function hasOneSender({ arrows }: Diagram): boolean {

@@ -1,7 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import { isFailureFree } from '../../../model/failures/omissions.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
-import { stageBreaks } from '../chain-picture.js';
 import { BroadcastSet, failingIn } from './drawn-senders.js';
 
 /* Finds the rows of a chain from its executions alone, so that any chain gets a table. */
@@ -17,11 +16,11 @@ export interface TurnSpan extends RowSpan {
   readonly column: number;
   /** The only process whose messages are lost in this row. */
   readonly sender: number;
-  /** The process whose input changes. */
-  readonly changed: number | undefined;
+  /** Whether that process's input changes. */
+  readonly changesInput: boolean;
 }
 
-/** Undefined unless each row changes at most one input, and loses the messages of one sender. */
+/** Undefined unless each row loses the messages of one sender, and changes at most its input. */
 export function turnSpans(excerpt: Excerpt): readonly TurnSpan[] | undefined {
   if (excerpt.model.rounds !== 1) return undefined;
   const executions = excerpt.steps.map((it) => it.execution);
@@ -36,6 +35,19 @@ export function turnSpans(excerpt: Excerpt): readonly TurnSpan[] | undefined {
   return rows.with(0, { ...first!, column: Math.max(0, second.end - second.start - first!.end) });
 }
 
+/**
+ * The positions at which the proof repeats: the failure-free executions that follow one with
+ * failures. They are α^1 to α^(n−1) in the textbook chain. A chain that starts with a failure,
+ * as a shortest one does, has no such pattern.
+ */
+function stageBreaks({ steps }: Excerpt): ReadonlySet<number> {
+  const fails = steps.map(({ execution: it }) => it.crashes.length > 0 || !!it.omissions?.length);
+  if (fails[0] && steps[0]!.index === 0n) return new Set();
+  return new Set(
+    fails.flatMap((_, i) => (fails[i - 1] && !fails[i] && i + 1 < fails.length ? [i] : [])),
+  );
+}
+
 function turnSpan(all: readonly Execution[], span: RowSpan): TurnSpan | undefined {
   const executions = all.slice(span.start, span.end + 1);
   const [broadcast, other] = new BroadcastSet(executions.flatMap(failingIn)).all;
@@ -45,7 +57,8 @@ function turnSpan(all: readonly Execution[], span: RowSpan): TurnSpan | undefine
       inputs.flatMap((input, process) => (input === executions[i]!.inputs[process] ? [] : process)),
     );
   if (broadcast === undefined || other !== undefined || changes.length > 1) return undefined;
-  return { ...span, column: 0, sender: broadcast.from, changed: changes[0] };
+  if (changes.some((process) => process !== broadcast.from)) return undefined;
+  return { ...span, column: 0, sender: broadcast.from, changesInput: changes.length > 0 };
 }
 
 /**

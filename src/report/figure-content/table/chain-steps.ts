@@ -6,14 +6,14 @@ import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import type { Work } from '../../../support/work.js';
 import { askedTitles } from '../blanks.js';
 import type { ChainDecisions } from '../chain-decisions.js';
-import { linkTo } from '../chain-picture.js';
-import { isGeneratedComment, ownName, textbookTitle } from '../step-titles.js';
+import { isMereList, relationTo } from '../chain-links.js';
+import { indexedNames, isGeneratedComment, ownName, textbookTitle } from '../step-titles.js';
 import { type LinkHeading, linkHeading, plainHeading } from './link-headings.js';
 import type { PlannedStep, TableOptions } from './planned-row.js';
 
 /** An execution of a chain, before it is known where the rows end. */
 export interface ChainStep extends PlannedStep {
-  /** Whether its title is more than its number. */
+  /** Whether its title says more than its index. */
   readonly isNamed: boolean;
   readonly heading: LinkHeading | undefined;
   /** Whether a decision starts here, ends here, or first contradicts validity. */
@@ -26,31 +26,41 @@ export function* chainSteps(
   options: TableOptions,
 ): Work<readonly ChainStep[]> {
   const asked = askedTitles(excerpt, options);
+  const indexed = indexedNames(excerpt);
   // After the first contradiction, further decisions add nothing.
   const lastNeeded = contradiction?.[1] ?? Infinity;
   const steps: ChainStep[] = [];
   for (const [i, step] of excerpt.steps.entries()) {
     const { execution, index, gap } = step;
-    const title = titleOf(step, excerpt);
+    // The textbook's name would say what to draw in an empty diagram.
+    const title = options.blank ? ownName(step) : titleOf(step, excerpt);
+    const name = title ?? indexed(index);
+    const relation = shownRelation(excerpt, i);
     const decision = decisions[i];
     const isCarriedOn = decisions[i + 1]?.reason === 'link';
     steps.push({
       execution,
       index,
-      name: title ?? String(index),
+      name,
       askedName: asked[i],
       isNamed: title !== undefined,
-      relation: i === 0 ? undefined : linkTo(excerpt, i).relation,
-      heading: i === 0 ? undefined : headingOf(excerpt, i, options),
+      relation,
+      heading: relation && headingOf(excerpt, i, options),
       marks: gap ? 'none' : 'changes',
       decision,
-      outcome: decision && i <= lastNeeded ? decisionSentence(decision, title ?? index) : undefined,
+      outcome: decision && i <= lastNeeded ? decisionSentence(decision, name) : undefined,
       isTurningPoint:
         i === 0 || decision?.reason === 'validity' || !isCarriedOn || i === lastNeeded,
     });
     yield 0;
   }
   return steps;
+}
+
+/** Executions that are only listed get no sign where they are not similar. */
+function shownRelation(excerpt: Excerpt, i: number): PlannedStep['relation'] {
+  const relation = i === 0 ? undefined : relationTo(excerpt, i);
+  return isMereList(excerpt) && relation?.kind === 'different' ? undefined : relation;
 }
 
 /** The comments in which `generate` gives the path to a link, or the message that it changes. */
@@ -71,9 +81,9 @@ function titleOf(step: NumberedStep, excerpt: Excerpt): string | undefined {
 function headingOf(
   { model, steps }: Excerpt,
   i: number,
-  { marks, names = DEFAULT_NAMES }: TableOptions,
+  { marks, blank, names = DEFAULT_NAMES }: TableOptions,
 ): LinkHeading | undefined {
-  if (marks === false) return undefined;
+  if (marks === false || blank) return undefined;
   const { changes } = linkReason(compare(model, steps[i - 1]!.execution, steps[i]!.execution));
   const heading = linkHeading(changes, model, names);
   return steps[i]!.gap ? plainHeading(`gap: ${heading.alone}`) : heading;

@@ -1,16 +1,20 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import { crashRound, type MessageSlot } from '../../../model/failures/delivery.js';
 import { lostBy } from '../../../model/failures/omissions.js';
-import type { LinkChange } from '../../../similarity/link/link-reason.js';
+import { type LinkChange, messagesOf } from '../../../similarity/link/link-reason.js';
 import { groupBy } from '../../../support/collections/groups.js';
 
-/** All the messages of one sender in one round. A cell draws all of them, or none. */
+/** All the messages of one sender in one round. A cell draws them together. */
 export type Broadcast = Pick<MessageSlot, 'from' | 'round'>;
 
 /** A visible execution of a row, and how it differs from the previous one if that is visible. */
 export interface VisibleCell {
   readonly execution: Execution;
   readonly changes: readonly LinkChange[];
+  /** Whether those changes are meant as one link, and not as a ≈. */
+  readonly isLink: boolean;
+  /** What the words about the step rely on. Both of its cells draw these. */
+  readonly explained: readonly Broadcast[];
 }
 
 /**
@@ -34,14 +38,27 @@ export function drawnSenders(
   const byRound = groupBy(new BroadcastSet(failing.flat()).all, (it) => it.round);
   const alone = [...byRound.values()].filter((it) => it.length === 1).flat();
   return failing.map((own, i) => {
-    const restored = (failing[i - 1] ?? []).filter((it) => changed[i]!.has(it));
+    const restored = [
+      ...(failing[i - 1] ?? []).filter((it) => changed[i]!.has(it)),
+      ...linkMessages(row[i]),
+    ];
+    const after = row[i + 1];
+    // A sender that has crashed in an earlier round has no arrows that could be drawn as lost.
+    const vanishing = linkMessages(after).filter(
+      (it) => crashRound(after!.execution, it.from) < it.round,
+    );
+    const explained = [row[i], after].flatMap((it) => it?.explained ?? []);
     const busy = new Set([...own, ...restored].map((it) => it.round));
     // A round that is still empty shows the messages that the next step loses.
     const next = (failing[i + 1] ?? []).filter(
       (it) => changed[i + 1]!.has(it) && !busy.has(it.round),
     );
-    return new BroadcastSet([...own, ...restored, ...next, ...alone, ...shared]);
+    return new BroadcastSet([own, restored, vanishing, explained, next, alone, shared].flat());
   });
+}
+
+function linkMessages(cell: VisibleCell | undefined): readonly Broadcast[] {
+  return cell?.isLink ? cell.changes.flatMap(messagesOf) : [];
 }
 
 export class BroadcastSet {
@@ -74,8 +91,7 @@ export function failingIn({ crashes, omissions = [] }: Execution): readonly Broa
 
 /** A new input changes what its process sends in round 1. */
 function broadcastsOf(change: LinkChange): readonly Broadcast[] {
-  if (change.kind === 'input') return [{ from: change.process, round: 1 }];
-  return change.kind === 'fault' ? [] : change.messages;
+  return change.kind === 'input' ? [{ from: change.process, round: 1 }] : messagesOf(change);
 }
 
 /** Whether the sender crashes before it reaches any running process. */

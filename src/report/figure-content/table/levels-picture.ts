@@ -17,16 +17,20 @@ import {
   levelTitle,
 } from '../../../proof/levels/level-words.js';
 import { moreSteps, rowCuts } from '../../../proof/levels/row-cuts.js';
-import { hasMoreWitnesses } from '../../../similarity/link/deadline-witness.js';
 import { DEFAULT_NAMES, type Names } from '../../../support/text/names.js';
 import { FILLED_SKETCH_CAPTION } from '../../chain/status.js';
-import { chainDecisions, type DecisionOptions, supposition } from '../chain-decisions.js';
+import {
+  chainDecisions,
+  type DecisionOptions,
+  linkReading,
+  supposition,
+} from '../chain-decisions.js';
 import { textbookTitle } from '../step-titles.js';
 import { titleValues } from '../title-values.js';
-import { CellBuilder } from './cell-builder.js';
 import type { Broadcast } from './drawn-senders.js';
 import type { PlannedRow, PlannedStep } from './planned-row.js';
 import { type ProofTableOptions, proofTable, relationOf } from './proof-table.js';
+import { visibleRow } from './visible-steps.js';
 
 export interface LevelsOptions extends ProofTableOptions {
   readonly isSketch?: boolean;
@@ -91,7 +95,7 @@ export function withInheritedSenders(
   return rows.map((row) => {
     const keys = row.steps.map((it) => formatExecution(it.execution));
     const planned = { ...row, senders: keys.flatMap((it) => drawnAbove.get(it) ?? []) };
-    const { senders } = new CellBuilder(planned, model, {});
+    const { senders } = visibleRow(planned, model, {});
     for (const [i, key] of keys.entries()) drawnAbove.set(key, senders[i]!.all);
     return planned;
   });
@@ -129,16 +133,6 @@ export function mostLabelled(level: ProofLevel, labels: ReadonlyMap<string, stri
 /** The witness of a step that is a single link. */
 export function witnessOfRun([first, last]: PartRun): number | undefined {
   return first.index === last.index ? first.witness : undefined;
-}
-
-export function linkReading(model: Model): string {
-  const witness = hasMoreWitnesses(model)
-    ? 'has the same view on both sides until it decides'
-    : 'is correct and has the same view (input and received messages) on both sides';
-  return (
-    `In a link ∼, the process named there ${witness}. ` +
-    'So it decides the same value, and the others must agree.'
-  );
 }
 
 /** The proof by contradiction, if validity forces different decisions at the ends. */

@@ -1,5 +1,7 @@
+import type { Column } from '../../../draw/layout/grid.js';
 import { MAX_MESSAGES } from '../../../draw/model/diagram.js';
 import type { DrawnLink, PictureOptions } from '../../../draw/model/picture.js';
+import type { Viewport } from '../../../draw/model/viewport.js';
 import type { TableCell, TableRow } from '../../../draw/table/chain-table.js';
 import type { Execution, Model } from '../../../kernel/index.js';
 import type { ForcedDecision } from '../../../similarity/chain/forced-decision.js';
@@ -21,6 +23,15 @@ export interface PlannedRow extends Pick<TableRow, 'role'> {
   readonly column?: number;
   /** What every cell draws, besides the messages that fail. */
   readonly senders?: readonly Broadcast[];
+  /** The rows that share this one's first and last execution, which has the same arrows in both. */
+  readonly above?: readonly PlannedStep[] | undefined;
+  readonly below?: readonly PlannedStep[] | undefined;
+  /** The processes and rounds to draw, if not all of them. */
+  readonly viewport?: Viewport | undefined;
+  /** The columns for all rounds, if some of them share one. */
+  readonly columns?: readonly Column[] | undefined;
+  /** Whether a blank replaces the whole sign of a link, and not only its witness. */
+  readonly asksSign?: boolean;
   readonly steps: readonly PlannedStep[];
 }
 
@@ -41,25 +52,16 @@ export interface PlannedStep extends Pick<TableCell, 'name' | 'origin' | 'isOpen
   readonly outcome?: string | undefined;
 }
 
-export interface TableOptions extends PictureOptions, DecisionOptions, Blanks, WordOptions {}
+export interface TableOptions extends PictureOptions, DecisionOptions, Blanks, WordOptions {
+  /** Whether a single execution or link in text comes with its notation. */
+  readonly showsNotation?: boolean | undefined;
+}
 
 /** A highlighted view consists of the messages from all senders, unless there are too many. */
 export function drawsAllMessages(
-  { n, rounds }: Model,
+  { n, rounds }: Pick<Model, 'n' | 'rounds'>,
   { messages, highlight }: PictureOptions,
 ): boolean {
   const isWanted = messages === 'all' || (messages === undefined && highlight !== undefined);
   return isWanted && n * (n - 1) * rounds <= MAX_MESSAGES;
-}
-
-/** Says how to read the messages that a table leaves out. */
-export function undrawnNotes(model: Model, options: PictureOptions): readonly string[] {
-  if (drawsAllMessages(model, options) || model.rounds === 0) return [];
-  if (options.lost === 'hide')
-    return ['only some senders are drawn, and only their messages that arrive'];
-  if (model.failures === 'message-loss') return ['undrawn messages arrive'];
-  return [
-    'undrawn messages between running processes arrive, ' +
-      'but a crash without arrows reaches none of them',
-  ];
 }

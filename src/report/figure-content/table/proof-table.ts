@@ -6,15 +6,10 @@ import type { ProofLevel } from '../../../proof/levels/level.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { highlightedWitness } from '../shown-links.js';
-import { hasFailure, type NameScope, nameDefinitions } from '../step-titles.js';
-import { isWordless } from '../wordless.js';
-import {
-  type PlannedRow,
-  type PlannedStep,
-  type TableOptions,
-  undrawnNotes,
-} from './planned-row.js';
+import { hasFailure, indexedNames, type NameScope, nameDefinitions } from '../step-titles.js';
+import type { PlannedRow, PlannedStep, TableOptions } from './planned-row.js';
 import { tableRow } from './table-row.js';
+import { undrawnNotes } from './undrawn-notes.js';
 
 export interface ProofTableOptions extends TableOptions, Pick<NameScope, 'definitions'> {
   /** Finds the executions to leave blank among those that the figure draws. */
@@ -38,16 +33,20 @@ export function proofTable(
   const scope = { model, definitions };
   const steps = rows.flatMap((it) => it.steps);
   const blankIndices = blanksAmong(steps, scope, given);
-  const options = { ...given, blankIndices };
+  const options = { ...given, blank: false, blankIndices };
+  const indexed = indexedNames({ steps, definitions });
   const titled = (step: PlannedStep): PlannedStep => {
     const isNumbered = blankIndices?.has(step.index) && (!step.name || hasFailure(step.name));
-    return isNumbered ? { ...step, askedName: `${step.index}: ?` } : step;
+    return isNumbered ? { ...step, askedName: indexed(step.index) } : step;
   };
+  const built = rows.map((it) => tableRow({ ...it, steps: it.steps.map(titled) }, model, options));
+  // The notes are above the rows, so a question needs the same ones as its key.
+  const diagrams = built.flatMap((row) => row.cells.map((it) => (it.solution ?? it).diagram));
   const table = {
     ...words,
     lead: [...words.lead, ...nameDefinitions(scope, steps, names)],
-    notes: isWordless(options) ? [] : undrawnNotes(model, options),
-    rows: rows.map((it) => tableRow({ ...it, steps: it.steps.map(titled) }, model, options)),
+    notes: undrawnNotes(diagrams, options),
+    rows: built,
   };
   return { ...table, description: describeTable(table) };
 }

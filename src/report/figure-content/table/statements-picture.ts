@@ -9,6 +9,7 @@ import type { ExampleStep, StatementExample } from '../../../proof/statements/ex
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { impossibility } from '../../chain/conclusion.js';
 import { hasBlanks } from '../blanks.js';
+import { linkReading } from '../chain-decisions.js';
 import { highlightedWitness } from '../shown-links.js';
 import {
   crashNotationIn,
@@ -23,7 +24,6 @@ import {
 import { textbookTitle } from '../step-titles.js';
 import {
   type LevelsOptions,
-  linkReading,
   theoremText,
   withDecisions,
   withInheritedSenders,

@@ -21,7 +21,8 @@ export function tableRow(planned: PlannedRow, model: Model, options: TableOption
   const isQuiet = blankIndices !== undefined || (blankWitnesses && planned.hasOwnWords);
   const said = (words: string | undefined, instead = ''): TableWords | undefined =>
     words ? tableWords(words, isQuiet ? instead : words) : undefined;
-  const solved = { ...options, blankIndices: undefined, blankWitnesses: false };
+  // Without marks, the size of a solution does not reveal a wrong link either.
+  const solved = { ...options, marks: false, blankIndices: undefined, blankWitnesses: false };
   const solutions = hasBlanks(options) ? new CellBuilder(planned, model, solved).cells : [];
   const cells = new CellBuilder(planned, model, options).cells.map((cell, i): TableCell => {
     const { index, name, askedName = name, origin, words, outcome, decision } = steps[i]!;

@@ -3,10 +3,12 @@ import type { ProcessComparison } from '../../../kernel/chain/process-comparison
 import { similarity } from '../../../kernel/chain/similarity.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { unfold } from '../../../model/events/unfold.js';
 import { formatExecution, formatNumbered } from '../../../model/notation/notation.js';
 import { modelText } from '../../../model/variant.js';
 import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
-import { shownSteps } from '../../../report/figure-content/chain-picture.js';
+import { relationTo } from '../../../report/figure-content/chain-links.js';
+import { ownName } from '../../../report/figure-content/step-titles.js';
 import { length } from '../../../similarity/chain/derivation.js';
 import { excerpt } from '../../../similarity/chain/excerpt.js';
 import { type Names, processName } from '../../../support/text/names.js';
@@ -39,7 +41,11 @@ export function renameSteps(steps: ExerciseSteps): ExerciseSteps {
 }
 
 export function drawnSteps(model: Model, steps: ExerciseSteps): readonly DrawnStep[] {
-  return shownSteps({ model, steps }, 'strip');
+  return steps.map((step, i) => ({
+    run: unfold(step.execution, model.rounds),
+    name: ownName(step) ?? String(step.index),
+    relation: i === 0 ? undefined : relationTo({ model, steps }, i),
+  }));
 }
 
 /** The executions in chain notation, on one line. */

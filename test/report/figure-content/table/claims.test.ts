@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Figure } from '../../../../src/draw/layout/figure.js';
-import type { Diagram } from '../../../../src/draw/model/diagram.js';
+import type { Arrow, Diagram } from '../../../../src/draw/model/diagram.js';
 import type { ChainTable, ProofTable, TableCell } from '../../../../src/draw/table/chain-table.js';
 import { proofFigure, tableFigure } from '../../../../src/draw/table/table-figure.js';
 import { tableText } from '../../../../src/draw/table/table-text.js';
@@ -9,11 +9,15 @@ import type { Execution, Model } from '../../../../src/kernel/index.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { textbookExecution } from '../../../../src/model/notation/textbook-name.js';
 import { ProofLevel } from '../../../../src/proof/levels/level.js';
+import { chainFigure } from '../../../../src/report/figure-content/chain-figure.js';
 import { asClaimed } from '../../../../src/report/figure-content/shown-links.js';
 import { argumentPicture } from '../../../../src/report/figure-content/table/argument-picture.js';
 import { chainTable } from '../../../../src/report/figure-content/table/chain-table.js';
 import { levelsPicture } from '../../../../src/report/figure-content/table/levels-picture.js';
-import type { PlannedRow } from '../../../../src/report/figure-content/table/planned-row.js';
+import type {
+  PlannedRow,
+  TableOptions,
+} from '../../../../src/report/figure-content/table/planned-row.js';
 import type { ProofTableOptions } from '../../../../src/report/figure-content/table/proof-table.js';
 import { tableRow } from '../../../../src/report/figure-content/table/table-row.js';
 import { type Excerpt, excerpt } from '../../../../src/similarity/chain/excerpt.js';
@@ -30,7 +34,7 @@ const models = smallVariant.filter(({ n, rounds }) => n > 1 && n < 6 && rounds <
 
 /** Chains with any failures, right or wrong. */
 const chains = randomWalks(models)
-  .filter(({ model, steps }) => steps.length > 2 && steps.every((it) => it.witness !== model.n))
+  .filter(({ model, steps }) => steps.length > 0 && steps.every((it) => it.witness !== model.n))
   .map(
     ({ model, steps }): Excerpt => ({
       model,
@@ -60,15 +64,19 @@ function deliveries(
   );
 }
 
-/** Reads a cell by the rule in the figure's note. */
-function readCell(model: Model, { arrows, marks }: Diagram) {
+/** Reads a cell by the rules in the figure's notes, which must cover every undrawn message. */
+function readCell(model: Model, { arrows, marks }: Diagram, notes: readonly string[]) {
   const isRunning = (p: number, round: number) =>
     !marks.some(({ kind, at }) => kind === 'crash' && at.row === p && at.column < round);
   return deliveries(model, isRunning, (from, to, round) => {
     const arrow = arrows.find(
       (it) => it.from.row === from && it.to.row === to && it.to.column === round - 1,
     );
-    return arrow ? arrow.fate === 'received' : isRunning(from, round);
+    if (arrow || !isRunning(from, round - 1)) return arrow?.fate === 'received';
+    expect(notes.join()).toMatch(
+      isRunning(from, round) ? /arrive|no others are lost/ : /cross without/,
+    );
+    return isRunning(from, round);
   });
 }
 
@@ -84,22 +92,34 @@ function namesIn(model: Model): ReadonlyMap<string, string> {
   );
 }
 
-function expectTrueSign({ relation, band }: TableCell, witnesses: readonly number[]) {
+function expectTrueSign(
+  { relation, band, same = [], differ = [] }: TableCell,
+  witnesses: readonly number[],
+) {
+  expect(witnesses).toEqual(expect.arrayContaining([...same]));
+  expect(differ.filter((it) => witnesses.includes(it))).toEqual([]);
   if (relation?.kind === 'similar') expect(witnesses).toContain(relation.witness);
   if (relation?.kind === 'different')
     expect(witnesses.filter((it) => it === (relation.witness ?? it))).toEqual([]);
   expect(band).toBe(relation?.kind === 'similar' ? relation.witness : undefined);
 }
 
+/** The messages that a cell draws, such as `p0→p3@1`. */
+function drawnIn({ diagram }: TableCell, test: (arrow: Arrow) => unknown = () => true) {
+  return diagram.arrows
+    .filter((it) => it.fate !== 'unseen' && test(it))
+    .map(({ from, to }) => `p${from.row}→p${to.row}@${from.column + 1}`);
+}
+
 /** Every cell must be an execution of the chain, so a ≈ is true if that chain is valid. */
-function expectTrueCells({ rows }: ChainTable | ProofTable, { model, steps }: Excerpt) {
+function expectTrueCells({ rows, notes }: ChainTable | ProofTable, { model, steps }: Excerpt) {
   const executions = new Map(steps.map((it) => [formatExecution(it.execution), it.execution]));
   const names = namesIn(model);
   for (const { cells } of rows)
     for (const [i, cell] of cells.entries()) {
       const execution = executions.get(cell.notation)!;
       expect(cell.diagram.rows.map((it) => Number(it.value))).toEqual(execution.inputs);
-      expect(readCell(model, cell.diagram)).toEqual(
+      expect(readCell(model, cell.diagram, notes)).toEqual(
         deliveries(
           model,
           (...at) => isUp(execution, ...at),
@@ -107,7 +127,7 @@ function expectTrueCells({ rows }: ChainTable | ProofTable, { model, steps }: Ex
         ),
       );
       expect(cell.name?.match(/[αβ].*/)?.[0]).toBe(names.get(cell.notation));
-      if (i > 0)
+      if (cell.relation)
         expectTrueSign(
           cell,
           witnessesOf(model, executions.get(cells[i - 1]!.notation)!, execution),
@@ -141,19 +161,140 @@ function expectBandsOnWitnesses({ items }: Figure) {
 
 const tableOf = (chain: Excerpt, options = {}) => runToEnd(chainTable(chain, options));
 
-law([chains, fc.integer({ min: 400, max: 900 })], { numRuns: draws(1000) })(
-  'every arrow, name, sign and band in the table of any chain is true',
-  (chain, width) => {
-    const table = tableOf(chain);
+/** A whole chain, a list, one link or one execution. */
+const subjects = fc
+  .tuple(chains, fc.constantFrom('strip', 'list', 'link', 'single'))
+  .map(([whole, kind]) => {
+    const steps = whole.steps.slice(
+      0,
+      { single: 1, link: 2, strip: Infinity, list: Infinity }[kind],
+    );
+    const arrangement = kind === 'list' || (kind === 'link' && steps.length < 2) ? 'strip' : kind;
+    return { chain: { ...whole, steps, isList: kind === 'list' }, arrangement } as const;
+  });
+
+const highlights = fc.option(fc.nat(1), { nil: undefined, freq: 2 });
+
+law([subjects, highlights, fc.integer({ min: 400, max: 900 })], { numRuns: draws(2000) })(
+  'every arrow, name, sign and band in any figure of executions, and on its slides, is true',
+  ({ chain, arrangement }, highlight, width) => {
+    const table = runToEnd(chainFigure(chain, arrangement, { highlight }));
     expectTrueCells(table, chain);
+    expectTrueCells(table.scenes?.() ?? table, chain);
     const distinct = table.rows.flatMap((row, i) => row.cells.slice(i === 0 ? 0 : 1));
     expect(distinct.map((it) => it.notation)).toEqual(
       chain.steps.map((it) => formatExecution(it.execution)),
     );
     const figure = tableFigure(table, { width, legend: false });
     expect(figure.width).toBeLessThan(width + 0.01);
-    expectBandsOnWitnesses(figure);
+    if (chain.steps.length > 1) expectBandsOnWitnesses(figure);
     expect(tableText(table, { ascii: true })).toMatch(/^(?:(?!.*<U\+)[ -~]{0,80}\n)+$/);
+  },
+);
+
+/** The messages that a sentence names, read from its words alone. */
+function namedIn(words = '') {
+  const to = String.raw`(?<to>(?:p\d(?:, | and |–)?)+)`;
+  const forms = [
+    String.raw`(?<to>p\d) receives (?<from>p\d)'s round-(?<round>\d)`,
+    String.raw`(?<from>p\d)’s round-(?<round>\d) messages? to ${to}`,
+    String.raw`(?<from>p\d) (?:tells|(?:no longer )?omits to send to) ${to}\D*(?<round>\d)`,
+  ];
+  return forms
+    .flatMap((it) => [...words.matchAll(new RegExp(it, 'g'))])
+    .flatMap(({ groups }) =>
+      groups!['to']!.match(/p\d/g)!.map((p) => `${groups!['from']}→${p}@${groups!['round']}`),
+    );
+}
+
+/** The messages that a process which runs in both executions receives in only one. */
+function changedBetween({ n, rounds }: Model, a: Execution, b: Execution) {
+  const all = range(n * n * rounds).map(
+    (i) => [i % n, Math.floor(i / n) % n, 1 + Math.floor(i / n / n)] as const,
+  );
+  return all
+    .filter(([from, to, round]) => from !== to && isUp(a, to, round) && isUp(b, to, round))
+    .filter((it) => isDelivered(a, ...it) !== isDelivered(b, ...it))
+    .map(([from, to, round]) => ({
+      name: `p${from}→p${to}@${round}`,
+      isSent: isUp(b, from, round - 1),
+    }));
+}
+
+law([subjects], { numRuns: draws(3000) })(
+  'a figure draws every message that its words name, and marks those that a link changes',
+  ({ chain, arrangement }) => {
+    const table = runToEnd(chainFigure(chain, arrangement, {}));
+    const executions = new Map(
+      chain.steps.map((it) => [formatExecution(it.execution), it.execution]),
+    );
+    const links = [...table.rows, ...(table.scenes?.().rows ?? [])]
+      .flatMap(({ cells, remark }) =>
+        cells.slice(1).map((after, i) => ({ before: cells[i]!, after, remark })),
+      )
+      .filter(({ after }) => after.relation && after.relation.kind !== 'connected');
+    const wrong = links.find((it) => it.after.relation!.kind === 'different');
+    for (const link of links) {
+      const { before, after, remark } = link;
+      const [a, b] = [before, after].map((it) => executions.get(it.notation)!);
+      const changed = changedBetween(chain.model, a!, b!);
+      // A sender that has crashed earlier has no arrows, so only the first cell shows its message.
+      const shown = [
+        ...drawnIn(after, (it) => it.changed || it.tells),
+        ...drawnIn(before).filter((it) => !drawnIn(after).includes(it)),
+      ];
+      expect(shown).toEqual(
+        expect.arrayContaining([
+          ...namedIn(remark?.shown),
+          ...namedIn(link === wrong ? table.lead.join() : ''),
+        ]),
+      );
+      for (const { name, isSent } of changed)
+        expect(isSent ? drawnIn(after, (it) => it.changed) : drawnIn(before)).toContain(name);
+    }
+  },
+);
+
+law(
+  [
+    subjects,
+    fc.nat(1),
+    fc.constantFrom<TableOptions>(
+      { marks: false },
+      { blankWitnesses: true },
+      { blankIndices: new Set([1n]) },
+    ),
+  ],
+  { numRuns: draws(2000) },
+)(
+  'a question has the same arrows whether its links hold or not, and they determine its executions',
+  ({ chain, arrangement }, witness, options) => {
+    const allValid = chain.steps.map((it) => ({ ...it, witness, isClaimed: true }));
+    const [asked, other] = [chain.steps, allValid].map((steps) =>
+      runToEnd(chainFigure({ ...chain, steps }, arrangement, options)),
+    );
+    const arrowsOf = ({ rows }: ChainTable) =>
+      rows.map((row) => row.cells.map((it) => it.diagram.arrows));
+    expect(arrowsOf(asked!)).toEqual(arrowsOf(other!));
+    const cells = asked!.rows.flatMap((row) => row.cells.filter((it) => it.summary));
+    const given = cells.map((it) => ({ ...it, relation: undefined }));
+    expectTrueCells({ ...asked!, rows: [{ ...asked!.rows[0]!, cells: given }] }, chain);
+  },
+);
+
+law([chains], { numRuns: draws(1000) })(
+  'an execution with failures looks the same in both of its rows, apart from its marks',
+  (chain) => {
+    const table = tableOf(chain);
+    const rows = table.rowsWithin?.(3) ?? [];
+    for (const [i, { cells }] of rows.slice(1).entries()) {
+      const above = rows[i]!.cells.at(-1)!;
+      expect([cells[0]!.name, drawnIn(cells[0]!)]).toEqual([
+        above.name,
+        expect.arrayContaining(drawnIn(above, (it) => !it.tells)),
+      ]);
+      expect(drawnIn(above)).toEqual(expect.arrayContaining(drawnIn(cells[0]!)));
+    }
   },
 );
 
@@ -170,7 +311,7 @@ law([chains], { numRuns: draws(500) })(
       expect(band ?? differ ?? step).toBeUndefined();
       if (cells[i - 1]?.diagram.decision) expect(diagram.decision?.reason).toBe('link');
     }
-    const pictures = [table, table.strip(), ...table.strip().links!()];
+    const pictures = [table, table.scenes?.() ?? table];
     expect(pictures.map((it) => it.title + it.description + it.caption).join()).not.toMatch(
       /≁|invalid|not a|distinguish|notices? it/,
     );
@@ -197,6 +338,9 @@ test.each([
   const { whole, all } = proofOf({ n, f, rounds });
   const table = argumentPicture(whole, {});
   expectTrueCells(table, all);
+  for (const cell of table.rows.flatMap((it) => it.cells))
+    if (cell.step?.shown.match(/^(restore|undo)/))
+      expect(drawnIn(cell, (it) => it.changed && it.fate === 'received')).not.toEqual([]);
   for (const width of [300, 460])
     expectBandsOnWitnesses(proofFigure(table, { width, legend: false }));
   const order = all.steps.map((it) => formatExecution(it.execution));

@@ -4,7 +4,7 @@ import type { BoxItem, LineItem, TextItem } from '../../../../src/draw/layout/fi
 import { layOutPicture } from '../../../../src/draw/layout/lay-out-picture.js';
 import { lookOf } from '../../../../src/draw/layout/looks.js';
 import { METRICS } from '../../../../src/draw/layout/metrics.js';
-import { arrowHead, distance } from '../../../../src/draw/layout/plane.js';
+import { arrowHead, distance, flattened } from '../../../../src/draw/layout/plane.js';
 import { disc } from '../../../../src/draw/layout/symbols.js';
 import { titleBlock } from '../../../../src/draw/layout/title.js';
 import type { Execution } from '../../../../src/kernel/model/execution.js';
@@ -14,7 +14,6 @@ import { bundled } from '../../../../src/topics/algorithms/algorithm/bundled/bun
 import { type ReplaySetting, replay } from '../../../../src/topics/algorithms/analyses/replay.js';
 import { readRun } from '../../../../src/topics/algorithms/page/place.js';
 import { executionFigure } from '../../../../src/topics/algorithms/report/refute/figure.js';
-import { flattened } from '../../../draw/any-diagram.js';
 
 /** p0 forges these texts for all others in round 2, and they disagree. */
 function figureOf(texts: readonly string[], width: number) {

@@ -1,14 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Arrow, Diagram } from '../../../src/draw/model/diagram.js';
-import type { Picture } from '../../../src/draw/model/picture.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
-import { linkPicture } from '../../../src/report/figure-content/chain-picture.js';
 import { at, type Chain, stepsFrom } from '../../../src/similarity/chain/chain.js';
 import { length } from '../../../src/similarity/chain/derivation.js';
 import { STRATEGIES } from '../../../src/similarity/generate/strategy.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
+import { linkReason } from '../../../src/similarity/link/link-reason.js';
+import {
+  changeSentences,
+  propagationSentences,
+} from '../../../src/similarity/link/reason-sentences.js';
 import { draws, law } from '../../law.js';
+import { pageDiagrams } from '../any-diagram.js';
 
 /** What a picture marks, such as `input p0`, `message p0→p3@2`, `fault p1`. */
 function marked(diagram: Diagram): readonly string[] {
@@ -36,17 +41,7 @@ function messageName({ from, to }: Arrow, { rows, columns }: Diagram): string {
   return `p${rows[from.row]!.process}→p${rows[to.row]!.process}@${round}`;
 }
 
-/** What the sentences below a picture name, read from their words alone. */
-function named({ caption = '', cells }: Picture): readonly string[] {
-  const sentences = caption.replace(/^.*?: /, '').split(/(?<=\.) /);
-  return sentences.flatMap((sentence) =>
-    namedIn(
-      sentence,
-      cells.map(({ diagram }) => diagram),
-    ),
-  );
-}
-
+/** What a sentence names, read from its words alone. */
 function namedIn(sentence: string, diagrams: readonly Diagram[]): readonly string[] {
   const names = '((?:p\\d+(?:–p\\d+)?(?:, | and )?)+)';
   const read = (pattern: string) =>
@@ -111,17 +106,13 @@ function isWithin(mark: string, { rows, columns }: Diagram): boolean {
 }
 
 function expectNamedIsMarked(model: Model, before: Execution, after: Execution): void {
-  const drawn = linkPicture({
-    model,
-    executions: [before, after],
-    names: ['first', 'second'],
-    relation: { kind: 'similar', witness: undefined },
-  });
-  const marks = new Set(drawn.cells.flatMap(({ diagram }) => marked(diagram)));
-  expect([drawn.caption, [...marks].sort()]).toEqual([
-    drawn.caption,
-    [...new Set(named(drawn))].filter((it) => isWithin(it, drawn.cells[0]!.diagram)).sort(),
-  ]);
+  const diagrams = pageDiagrams({ model, a: before, b: after });
+  const reason = linkReason(compare(model, before, after));
+  const sentences = [...changeSentences(reason, {}), ...propagationSentences(reason, {})];
+  const named = sentences.flatMap((it) => namedIn(it, diagrams));
+  expect(new Set(diagrams.flatMap(marked)), sentences.join(' ')).toEqual(
+    new Set(named.filter((it) => isWithin(it, diagrams[0]))),
+  );
 }
 
 const SMALL = [

@@ -1,15 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
-import { stagesOf, strip } from '../../../src/draw/model/picture.js';
+import { strip } from '../../../src/draw/model/picture.js';
+import { tableFigure } from '../../../src/draw/table/table-figure.js';
 import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { readExcerpt } from '../../../src/proof/check/read-excerpt.js';
-import {
-  type ChainPictureOptions,
-  chainPicture,
-} from '../../../src/report/figure-content/chain-picture.js';
+import { chainTable } from '../../../src/report/figure-content/table/chain-table.js';
 import { excerpt } from '../../../src/similarity/chain/excerpt.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { runToEnd } from '../../../src/support/work.js';
@@ -18,9 +15,9 @@ import { stretch } from '../../draw/examples.js';
 import { draws, law } from '../../law.js';
 import type { Step } from '../../oracle/judge.js';
 
-const whole = (n: number, options?: ChainPictureOptions) => {
+const whole = (n: number, options = {}) => {
   const all = excerpt(textbook({ n, f: 1, rounds: 1 }), 0n, BigInt(n * (2 * n - 1)));
-  return runToEnd(chainPicture(all, 'strip', options));
+  return runToEnd(chainTable(all, options));
 };
 
 const drawn = async (line: string, stdin = '') => {
@@ -86,8 +83,13 @@ describe('the decisions that a chain’s diagram shows as forced', () => {
       const from = skipped % walk.length;
       const read = await readExcerpt([file], { from: BigInt(from), to: undefined, limit: 99 });
       if (read.kind !== 'excerpt') throw new Error(read.kind);
-      const steps = read.excerpt.steps.map((step) => ({ ...step, name: `#${step.index}` }));
-      const { cells, caption = '' } = runToEnd(chainPicture({ ...read.excerpt, steps }, 'strip'));
+      const steps = read.excerpt.steps.map((step) => ({
+        ...step,
+        name: `#${step.index}`,
+        isLabel: true,
+      }));
+      const { rows, caption = '' } = runToEnd(chainTable({ ...read.excerpt, steps }, {}));
+      const cells = rows.flatMap((it) => it.cells);
       const truth = walk.map((_, at) => (at < from ? undefined : expected(model, walk, at)));
       expect(new Set(cells.map(({ name }) => name)).size).toBe(walk.length - from);
       for (const { name, diagram } of cells)
@@ -130,7 +132,7 @@ describe('the decisions that a chain’s diagram shows as forced', () => {
 describe('the rows of a chain’s diagram', () => {
   test.each([3, 4])('each lead from one failure-free execution to the next for n=%d', (n) => {
     const picture = whole(n);
-    const ends = stagesOf(picture.cells).map((it) => [it[0]!.name, it.at(-1)!.name]);
+    const ends = picture.rows.map(({ cells }) => [cells[0]!.name, cells.at(-1)!.name]);
     expect(ends).toEqual(Array.from({ length: n }, (_, i) => [`α^${i}`, `α^${i + 1}`]));
   });
 
@@ -138,12 +140,12 @@ describe('the rows of a chain’s diagram', () => {
   law([fc.constantFrom(...pictures), fc.integer({ min: 260, max: 1000 })], {
     numRuns: draws(30),
     examples: [[pictures[1]!, 590]],
-  })('fit any width', (picture, width) => layOutPicture(picture, { width }).width <= width);
+  })('fit any width', (picture, width) => tableFigure(picture, { width }).width < width + 0.01);
 });
 
 test('the "silenced" style draws only the messages of the process whose input is changing', () => {
-  for (const [i, stage] of stagesOf(whole(4, { messages: 'silenced' }).cells).entries())
-    for (const { diagram } of stage)
+  for (const [i, stage] of whole(4, { messages: 'silenced' }).rows.entries())
+    for (const { diagram } of stage.cells)
       expect(diagram.arrows.map(({ from }) => from.row)).toEqual([i, i, i]);
 });
 

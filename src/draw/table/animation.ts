@@ -1,17 +1,16 @@
 import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
+import { space, stack } from '../layout/arrange.js';
+import type { Block, Figure, Item, Point } from '../layout/figure.js';
+import { box, group, text } from '../layout/items.js';
+import { disc, dot } from '../layout/symbols.js';
+import { titleBlock } from '../layout/title.js';
 import { measure } from '../model/label.js';
-import type { Picture } from '../model/picture.js';
-import { space, stack } from './arrange.js';
-import { slotWidth } from './cells.js';
-import type { Block, Figure, Item, Point } from './figure.js';
-import { Geometry } from './geometry.js';
-import { box, group, text } from './items.js';
-import { footerBlocks } from './lay-out-picture.js';
-import { legendBlock, legendOf } from './legend.js';
-import { METRICS } from './metrics.js';
-import { stepSlides } from './slides.js';
-import { disc, dot } from './symbols.js';
-import { titleBlock } from './title.js';
+import { sentenceOf, type TableRow } from './chain-table.js';
+import { tableGrid, USUAL } from './table-grid.js';
+import { legendBlocks } from './table-legend.js';
+import { paragraph } from './table-prose.js';
+import { rowBlocks } from './table-row.js';
+import { wrapRows } from './wrap-rows.js';
 
 /** A chain as a sequence of scenes, each of which shows two of its executions. */
 export interface ChainAnimation {
@@ -20,12 +19,15 @@ export interface ChainAnimation {
   readonly showsTitle?: boolean | undefined;
   readonly description: string;
   readonly scenes: readonly AnimationScene[];
+  /** What the diagrams leave out. */
+  readonly notes: readonly string[];
   /** The forced decision in each execution. */
   readonly decisions: readonly (ForcedDecision<string> | undefined)[];
 }
 
 export interface AnimationScene {
-  readonly picture: Picture;
+  /** The two executions, whose remark is the scene's caption. */
+  readonly row: TableRow;
   /** The positions of the two executions in the chain. */
   readonly shown: readonly [number, number];
   /** The position of the last execution that the argument has reached. */
@@ -49,40 +51,39 @@ export interface TimedLayer {
   readonly slide?: number | undefined;
 }
 
-const [MARGIN, GAP, FONT, MIN_WIDTH] = [16, 8, 14, 640];
+const [MARGIN, GAP] = [16, 8];
+const STYLE = {
+  width: 640,
+  zoom: 1.5,
+  spacing: { ...USUAL, row: 28, extraRow: 0 },
+  fill: { cells: 2, width: 640 },
+};
 /** The radius (`pill`) and font size (`small`) of the decisions in the row below the diagrams. */
 const DISC = { pill: 9, small: 11 };
 
 /** Lays out each scene above its caption, the decisions along the chain, and the legend. */
 export function layOutAnimation(animation: ChainAnimation, hasLegend = true): AnimatedFigure {
   const { title, description, scenes } = animation;
-  const pictures = scenes.map(({ picture }) => picture);
-  const cells = pictures.flatMap((it) => it.cells);
-  const sizes = cells.map(({ diagram }) => new Geometry(diagram, METRICS.full));
-  const slot = slotWidth(cells, 'full');
-  const width = Math.max(MIN_WIDTH, slot + 2 * Math.max(...sizes.map((it) => it.width)));
-  const room = { width, height: 60 + Math.max(...sizes.map((it) => it.height)) };
-  const uncaptioned = pictures.map((it) => ({ ...it, caption: undefined, notes: [] }));
-  const pairs = stepSlides(uncaptioned, room, false).map((pages) => stack(pages, GAP, 'centre'));
-  const words = pictures.map((it) => stack(footerBlocks(it, width, FONT, false), 0, 'centre'));
+  const rows = scenes.map((it) => it.row);
+  const grids = rows.map((row) => tableGrid([row], STYLE));
+  const bare = rows.map((row) => ({ ...row, label: undefined, remark: undefined }));
+  const pairs = wrapRows(bare, 2).flatMap((row, i) =>
+    rowBlocks(row, { grid: grids[i]!, cache: new Map(), hasRoundNumbers: true }),
+  );
+  const width = Math.max(STYLE.width, ...pairs.map((it) => it.width));
+  const prose = { ...grids[0]!, width };
+  const words = rows.map((row) => stack(paragraph(row.remark, prose), 0, 'left'));
   const heading = animation.showsTitle ? titleBlock(title, width) : space(0);
   const top = MARGIN + heading.height;
   const wordsTop = top + GAP + Math.max(...pairs.map((it) => it.height));
   const trackTop = wordsTop + Math.max(...words.map((it) => it.height)) + GAP;
   const track = trackOf(animation, width, trackTop);
-  const labelled = cells.map(({ diagram }) => diagram).filter(({ labels }) => labels && hasLegend);
-  // The legend names the process whose view is lit, which changes from link to link.
-  const legendEntries = legendOf(
-    labelled.map((it) => ({
-      ...it,
-      rows: it.rows.map((row) => ({ ...row, name: 'the witness' })),
-    })),
-  );
-  const legend = legendBlock(legendEntries, width, FONT - 3);
+  const notes = paragraph(animation.notes.map(sentenceOf).join(' '), prose, 'note');
+  const legend = stack([...legendBlocks(rows, prose, hasLegend), ...notes], 0, 'centre');
   const centred = (it: Block, y: number) =>
     group(it.items, { x: MARGIN + (width - it.width) / 2, y });
   const layers = scenes.flatMap(({ shown }, from): TimedLayer[] => {
-    const slide = scenes[from - 1]?.shown[1] === shown[0] ? (width + slot) / 2 : undefined;
+    const slide = scenes[from - 1]?.shown[1] === shown[0] ? grids[from]!.pitch : undefined;
     return [
       { items: [centred(pairs[from]!, top)], from, to: from + 1, slide },
       { items: [centred(words[from]!, wordsTop), ...track.cursor(shown)], from, to: from + 1 },

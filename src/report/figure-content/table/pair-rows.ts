@@ -1,0 +1,121 @@
+import { MAX_MESSAGES } from '../../../draw/model/diagram.js';
+import { defaultZoom, type Viewport, viewportOf } from '../../../draw/model/viewport.js';
+import type { TableRow } from '../../../draw/table/chain-table.js';
+import { isFailureFree } from '../../../model/failures/omissions.js';
+import type { Excerpt } from '../../../similarity/chain/excerpt.js';
+import { type Comparison, compare } from '../../../similarity/link/comparison.js';
+import { whyWitnessIn } from '../../../similarity/link/deadline-witness.js';
+import { tellingMessages } from '../../../similarity/link/explain-difference.js';
+import { linkReason, messagesOf } from '../../../similarity/link/link-reason.js';
+import {
+  changeSentences,
+  propagationSentences,
+} from '../../../similarity/link/reason-sentences.js';
+import { whyInvalid } from '../../../similarity/link/why-invalid.js';
+import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
+import { hasBlanks, isQuestion } from '../blanks.js';
+import { columnsOf, withAllMessages } from './excerpt-table.js';
+import type { PlannedRow, PlannedStep, TableOptions } from './planned-row.js';
+import { tableRow } from './table-row.js';
+
+/* Two executions side by side, as a figure of their own, on a slide, or in an animation. */
+
+export type StepPair = readonly [before: PlannedStep, after: PlannedStep];
+
+export const CONNECTED = 'A chain of similar executions connects the two';
+
+/** The words around a pair, and the part of it that is drawn. */
+type PairPlan = Omit<PlannedRow, 'role' | 'steps'>;
+
+/** A step of a chain, with the reason why it holds or fails. */
+export function linkRow(
+  excerpt: Excerpt,
+  [before, after]: StepPair,
+  plan: PairPlan,
+  options: TableOptions,
+): TableRow {
+  const { model } = excerpt;
+  const comparison = compare(model, before.execution, after.execution);
+  const hasNews = after.marks !== 'none' && !isQuestion(options);
+  const steps = [
+    { ...before, relation: undefined },
+    hasNews ? { ...after, marks: 'news' as const } : after,
+  ];
+  const isOpen = hasBlanks(options) || options.blank;
+  const viewport = isOpen ? undefined : linkViewport(comparison, after, options);
+  const columns = viewport ? undefined : columnsOf({ model, steps });
+  const remark = isOpen ? undefined : linkSentences(comparison, after, options).join(' ');
+  return tableRow({ role: 'pair', steps, viewport, columns, remark, ...plan }, model, options);
+}
+
+/** Two executions that are far apart. If neither has a failure, they show all their messages. */
+export function endsRow(
+  { model }: Excerpt,
+  [first, last]: StepPair,
+  plan: PairPlan,
+  options: TableOptions,
+): TableRow {
+  const steps = [{ ...first, relation: undefined }, last];
+  const isPlain = !options.blankIndices && steps.every((it) => isFailureFree(it.execution));
+  const columns = plan.viewport ? undefined : columnsOf({ model, steps });
+  return tableRow(
+    { role: 'pair', steps, columns, ...plan },
+    model,
+    isPlain ? withAllMessages(options) : options,
+  );
+}
+
+function linkSentences(
+  comparison: Comparison,
+  { relation, marks: stepMarks }: PlannedStep,
+  { names = DEFAULT_NAMES, marks }: TableOptions,
+): readonly string[] {
+  const { kind, witness } = relation!;
+  if (kind === 'connected') return [`${CONNECTED}.`];
+  if (stepMarks === 'none') return ['No chain of similar executions connects the two.'];
+  const reason = linkReason(comparison);
+  const changes =
+    reason.unseen.length > 0 && !reason.isSame
+      ? ['Only messages to crashed processes change, so the same messages arrive in both.']
+      : changeSentences(reason, names);
+  if (kind === 'different')
+    return [...changes, `This is not a link, because ${whyInvalid(comparison, witness, names)}.`];
+  return [
+    ...changes,
+    // Without marks the link may be wrong, and who notices the change would give that away.
+    ...(marks === false ? [] : propagationSentences(reason, names)),
+    whyWitnessIn(comparison, witness, names) ??
+      `${processName(names, witness!)} has the same view in both.`,
+  ];
+}
+
+/** The part of a large link that its caption is about. Undefined if all of it is drawn. */
+function linkViewport(
+  comparison: Comparison,
+  { relation }: PlannedStep,
+  { highlight, marks }: TableOptions,
+): Viewport | undefined {
+  const { model, comparisons } = comparison;
+  const zoom = defaultZoom(model);
+  const { kind, witness } = relation!;
+  if (marks === false) {
+    if (model.n * model.n * model.rounds <= MAX_MESSAGES) return undefined;
+    const unjudged = { ...comparison, witnesses: [], comparisons: [] };
+    return viewportOf(unjudged, { ...zoom, pinned: [highlight ?? [], witness ?? []].flat() });
+  }
+  const { changes, news } = linkReason(comparison);
+  const told = witness ?? comparisons.findIndex((it) => !it.faulty);
+  const spread = kind === 'different' ? tellingMessages(told, comparisons) : news;
+  const named = kind === 'connected' ? [] : [...spread, ...changes.flatMap(messagesOf)];
+  const pinned = new Set(
+    [highlight ?? [], witness ?? [], ...named.map((it) => [it.from, it.to])].flat(),
+  );
+  const processes = Math.max(zoom.processes, Math.min(MAX_ZOOM.processes, pinned.size));
+  const viewport = viewportOf(comparison, { ...zoom, processes, pinned: [...pinned] });
+  const last = named.reduce((latest, it) => Math.max(latest, it.round), viewport.to);
+  const from = named.reduce((earliest, it) => Math.min(earliest, it.round), viewport.from);
+  return { ...viewport, from, to: Math.min(last, from + MAX_ZOOM.rounds - 1) };
+}
+
+/** A zoomed link grows to this size to include the messages that its caption names. */
+const MAX_ZOOM = { processes: 24, rounds: 16 };
