@@ -96,10 +96,11 @@ async function expandFile(
       error: () => statusNote(status),
     };
   }
+  const { diagnostic } = expanded;
   return {
-    outcome: isIncomplete(expanded.code) ? 'incomplete' : 'fails',
-    facts: () => selected({ diagnostics: [expanded] }, DIAGNOSTICS),
-    findings: [{ source: file.name, diagnostic: expanded }],
-    error: ({ style }) => `${renderDiagnostic(expanded, file.name, style)}\n`,
+    outcome: isIncomplete(diagnostic.code) ? 'incomplete' : 'fails',
+    facts: () => selected({ diagnostics: [diagnostic] }, DIAGNOSTICS),
+    findings: [{ source: file.name, diagnostic }],
+    error: ({ style }) => `${renderDiagnostic(diagnostic, file.name, style)}\n`,
   };
 }

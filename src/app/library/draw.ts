@@ -29,6 +29,7 @@ export async function draw(
       : executionsInput([subject].flat(), options);
     const parsed = parsedOptions('draw', input.options);
     const answer = await drawFigure(memoryContext(input.text, options), input.operands, parsed);
+    if (answer.failure) throw answer.failure;
     return answer.document === undefined
       ? renderedFigure(answer.picture(), parsed)
       : answer.document;

@@ -1,10 +1,8 @@
 import type { CommandError } from '../../commands/framework/command-error.js';
 import type { CommandAnswer } from '../../commands/framework/declare/declaration.js';
 import { DIAGNOSTICS, reportFields } from '../../commands/framework/declare/result.js';
+import { failedAnswer } from '../../commands/framework/output/failed-answer.js';
 import { isReporter, type Reporter } from '../../commands/options/specs/reporter.js';
-import type { Answer } from '../../report/answer.js';
-import { renderDiagnostic } from '../../report/diagnostic.js';
-import { isIncomplete } from '../../support/input/code-kinds.js';
 import { REFUTATION, RUN_RESULT, VALENCE } from '../../topics/algorithms/report/refute/formats.js';
 
 /** The JSON headers of the commands for which `--json` is short for `--reporter json`. */
@@ -18,20 +16,12 @@ const HEADERS: Readonly<Record<string, object>> = {
  * Turns a `CommandError` into an answer for the requested reporter. The reporter is read from the
  * raw arguments, because parsing them may be what failed.
  */
-export function errorAnswer(
-  argv: readonly string[],
-  { diagnostic, source }: CommandError,
-): CommandAnswer {
+export function errorAnswer(argv: readonly string[], error: CommandError): CommandAnswer {
   const [command = ''] = argv;
-  const answer: Answer = {
-    outcome: isIncomplete(diagnostic.code) ? 'incomplete' : 'invalid',
-    error: ({ style }) => `${renderDiagnostic(diagnostic, source, style)}\n`,
-    data: { ...HEADERS[command], verdict: 'invalid', source, diagnostics: [diagnostic] },
-    findings: [{ source: source ?? `sameview ${command}`, diagnostic }],
-  };
+  const answer = failedAnswer(command, error);
   return {
     command,
-    answer,
+    answer: { ...answer, data: { ...HEADERS[command], ...answer.data } },
     result: reportFields(...DIAGNOSTICS),
     form: { reporter: reporterIn(argv) },
   };

@@ -3,6 +3,7 @@ import { firstErrorOf } from '../../proof/advice/advise.js';
 import { checkChain } from '../../proof/check/check-chain.js';
 import type { ValidChain } from '../../proof/check/checked-chain.js';
 import { expansionOf, keepAll, MAX_WRITTEN } from '../../proof/check/expansion.js';
+import { type FalseStep, falseStepOf } from '../../proof/faults/false-step.js';
 import { isUnparsed } from '../../proof/faults/faults.js';
 import { expand } from '../../proof/lemmas/expand.js';
 import { tooLargeToExpand } from '../../proof/lemmas/expansion-limit.js';
@@ -36,8 +37,13 @@ export interface DescribedChain {
   readonly gaps?: ValidChain['gaps'];
 }
 
-/** A diagnostic is the reason why the file describes no chain. */
-type Expanded = DescribedChain | Diagnostic;
+/** Why a file describes no chain. */
+export interface MissingChain {
+  readonly diagnostic: Diagnostic;
+  readonly falseStep?: FalseStep | undefined;
+}
+
+type Expanded = DescribedChain | MissingChain;
 
 interface FileOptions extends Partial<ModelOptions>, QuestionOptions {
   readonly first?: number | undefined;
@@ -64,9 +70,15 @@ async function expandProof(
   const model = await proofModel(context, read.model, options, name);
   assertExpandable(model);
   const result = await checkProof(context, read, model);
-  if (result.kind !== 'accepted') return result.diagnostic;
-  const { verdict } = result;
   const first = options.first ?? (input.reading.first || undefined);
+  if (result.kind !== 'accepted') {
+    const { diagnostic, details } = result;
+    if (!details?.instance.standings) return { diagnostic };
+    const { reached, next, fault } = details.instance;
+    const executions = [reached, next!] as const;
+    return { diagnostic, falseStep: { model, first, executions, witness: fault.processes[0] } };
+  }
+  const { verdict } = result;
   const status = claimOf(model, verdict.start, verdict.end) === 'bound' ? 'proof' : 'unfinished';
   return { chain: expand(read.proof, verdict), status, steps: [], first };
 }
@@ -84,11 +96,11 @@ async function expandSketch(
   }).catch((error) => {
     throw error instanceof LimitReached ? new CommandError(TOO_MANY, name) : error;
   });
-  if (checked.status === 'undecided') return checked.diagnostic;
+  if (checked.status === 'undecided') return { diagnostic: checked.diagnostic };
   if (checked.status !== 'rejected') return { ...checked, chain: expansionOf(checked) };
   const diagnostic = await firstErrorOf(checked);
   if (isUnparsed(checked.faulty)) throw new CommandError(diagnostic, name);
-  return diagnostic;
+  return { diagnostic, falseStep: falseStepOf(checked.faulty) };
 }
 
 const TOO_MANY = diagnosticOf(

@@ -15,7 +15,7 @@ import {
 import { endsTable } from '../../report/figure-content/table/small-tables.js';
 import { isWordless, withWordlessTitles } from '../../report/figure-content/wordless.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
-import { usageError } from '../framework/command-error.js';
+import { type CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
 import { highlightedProcess } from '../options/highlight.js';
@@ -28,6 +28,8 @@ export type Drawn = ({ readonly picture: Drawable } | { readonly animation: Chai
   readonly facts: () => Facts;
   /** Says that the chain in a file is no finished proof. */
   readonly note?: string;
+  /** The error in the file, if the figure shows it. */
+  readonly error?: CommandError;
 };
 
 /**

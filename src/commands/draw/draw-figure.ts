@@ -2,9 +2,10 @@ import { withPlainCharacters } from '../../model/notation/forgery-notation.js';
 import type { Answer } from '../../report/answer.js';
 import type { Drawable } from '../../report/figure-content/drawable.js';
 import { visible } from '../../support/text/escape.js';
-import { usageError } from '../framework/command-error.js';
+import { type CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { exists } from '../framework/host/files.js';
+import { failedAnswer } from '../framework/output/failed-answer.js';
 import { asChainOptions, modelOf, type OrByzantine } from '../model/model-of.js';
 import { assertTextbookAnswers, withRequiredProblem } from '../model/question.js';
 import { cleanCrashError } from '../options/specs/model.js';
@@ -17,9 +18,11 @@ import { givenExecutions } from './excerpt.js';
 import { areExecutions, looksLikeName, namedExcerpt } from './named.js';
 import type { DrawOptions, GivenOptions } from './options.js';
 
-/** A figure that is still to be rendered, or a finished animation. */
-type FigureAnswer = Answer &
-  ({ readonly picture: () => Drawable; readonly document?: never } | { readonly document: string });
+/** A figure that is still to be rendered, or a finished animation, and the error that it shows. */
+type FigureAnswer = Answer & { readonly failure?: CommandError } & (
+    | { readonly picture: () => Drawable; readonly document?: never }
+    | { readonly document: string }
+  );
 
 /** The command `draw`, which the library calls too. @throws CommandError */
 export async function drawFigure(
@@ -30,8 +33,10 @@ export async function drawFigure(
   if (options.animate) assertAnimatable(options);
   const { texts, highlight } = await withoutViews(context, what, options.highlight);
   const drawn = await draw(context, texts, { ...options, highlight });
-  const { facts, note = '' } = drawn;
-  const answer = { outcome: 'holds', facts, error: () => note } as const;
+  const { facts, note = '', error: failure } = drawn;
+  const answer = failure
+    ? { ...failedAnswer('draw', failure), failure }
+    : ({ outcome: 'holds', facts, error: () => note } as const);
   if ('animation' in drawn) return { ...answer, document: drawAnimation(drawn.animation, options) };
   if (options.animate) throw usageError('--animate requires a chain');
   if ((options.blankExecutions ?? options.blankWitnesses) !== undefined && !drawn.takesBlanks)

@@ -20,6 +20,7 @@ import { findProof, type ProofFile } from '../proof/find-proof.js';
 import { assertShort } from './animation.js';
 import { type Drawn, drawExcerpt, drawGiven } from './draw-excerpt.js';
 import { fileExcerpt, generatedExcerpt } from './excerpt.js';
+import { drawFalseStep } from './false-step.js';
 import { assertNames, rangeIn } from './named.js';
 import { type DrawOptions, drawnNames, selectionOf } from './options.js';
 import { drawOutline } from './outline.js';
@@ -119,7 +120,6 @@ async function drawChain(
   return drawExcerpt(context, excerpt, selection?.arrangement ?? 'strip', options);
 }
 
-/** @throws CommandError if the proof is false, because it then describes no chain */
 async function drawLemmas(
   context: Context,
   found: ProofFile,
@@ -130,7 +130,7 @@ async function drawLemmas(
     ...options,
     values: options.valueCount,
   });
-  if (!('chain' in described)) throw new CommandError(described, found.file.name);
+  if (!('chain' in described)) return drawFalseStep(context, found.file, described, options);
   const { chain, status, first } = described;
   const drawn = await drawChain(context, chain, { ...options, first });
   const note = statusNote(status) + (drawn.note ?? '');
@@ -144,7 +144,9 @@ async function drawChainFile(
   options: DrawOptions,
 ): Promise<Drawn> {
   const { arrangement = 'strip', from = 0n, to } = selectionOf(options) ?? {};
-  const { excerpt, checked } = await fileExcerpt(context, file, { from, to }, options);
+  const read = await fileExcerpt(context, file, { from, to }, options);
+  if ('diagnostic' in read) return drawFalseStep(context, file, read, options);
+  const { excerpt, checked } = read;
   const { status, first } = checked;
   // The decision before the excerpt would appear out of nowhere in a single execution or link.
   const shown = arrangement === 'strip' ? excerpt : { ...excerpt, forced: undefined };

@@ -7,13 +7,15 @@ import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import type { ChainPlace } from '../../proof/check/places.js';
 import { type ExcerptRequest, readExcerpt } from '../../proof/check/read-excerpt.js';
+import { falseStepOf } from '../../proof/faults/false-step.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../similarity/chain/excerpt.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { textLine } from '../../support/input/lines.js';
 import { count } from '../../support/text/count.js';
-import { CommandError, usageError } from '../framework/command-error.js';
+import type { MissingChain } from '../chain/described-chain.js';
+import { type CommandError, usageError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
@@ -60,10 +62,10 @@ export interface FileExcerpt {
  */
 export async function fileExcerpt(
   context: Context,
-  { name, input }: InputFile,
+  { input }: InputFile,
   { from, to }: Omit<ExcerptRequest, 'limit'>,
   options: DrawOptions,
-): Promise<FileExcerpt> {
+): Promise<FileExcerpt | MissingChain> {
   const read = await readExcerpt(
     input,
     { from, to, limit: MAX_EXECUTIONS },
@@ -74,7 +76,7 @@ export async function fileExcerpt(
   );
   switch (read.kind) {
     case 'invalid':
-      throw new CommandError(await withCause(read.diagnostic, read.checked), name);
+      return withCause(read.diagnostic, read.checked);
     case 'too-long':
       throw tooManyExecutions();
     case 'beyond-end':
@@ -92,10 +94,10 @@ export async function fileExcerpt(
 async function withCause(
   diagnostic: Diagnostic,
   checked: CheckedChain | undefined,
-): Promise<Diagnostic> {
-  if (checked?.status !== 'rejected') return diagnostic;
+): Promise<MissingChain> {
+  if (checked?.status !== 'rejected') return { diagnostic };
   const { firstErrorOf } = await import('../../proof/advice/advise.js');
-  return firstErrorOf(checked);
+  return { diagnostic: await firstErrorOf(checked), falseStep: falseStepOf(checked.faulty) };
 }
 
 function outOfRangeError(asked: ChainPlace, last: bigint): CommandError {

@@ -36,6 +36,7 @@ import { assertChainDrawable } from '../framework/output/drawable.js';
 import { highlightedProcess } from '../options/highlight.js';
 import type { ProofFile } from '../proof/find-proof.js';
 import type { Drawn } from './draw-excerpt.js';
+import { drawFalseStep } from './false-step.js';
 import { blankIndicesIn } from './named.js';
 import { type DrawOptions, drawnNames } from './options.js';
 import { drawOutline } from './outline.js';
@@ -104,10 +105,7 @@ function proofOptions(model: Model, options: DrawOptions): ProofTableOptions {
   };
 }
 
-/**
- * Draws the levels or the outline of a file.
- * @throws CommandError if the chain, sketch or proof in the file is invalid
- */
+/** Draws the levels or the outline of a file, or else its false step. */
 export async function drawFileStructure(
   context: Context,
   found: ProofFile,
@@ -117,7 +115,7 @@ export async function drawFileStructure(
     ...options,
     values: options.valueCount,
   });
-  if (!('chain' in described)) throw new CommandError(described, found.file.name);
+  if (!('chain' in described)) return drawFalseStep(context, found.file, described, options);
   const { chain, status, first } = described;
   const names = drawnNames(chain.model, { ...options, first });
   const steps = described.steps.filter(({ label }) => !isStaleLabel(label, names, first));

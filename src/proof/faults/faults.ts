@@ -1,4 +1,5 @@
 import type { Rejected } from '../../kernel/chain/verdict.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Diagnostic, Position } from '../../support/input/diagnostic.js';
 import type { InvalidExecution, Unreadable } from '../read/step.js';
@@ -20,7 +21,16 @@ export type ChainFault = (
       /** Whether the link is part of a statement, and so has no number in a chain. */
       readonly isStatement?: true;
     }
-  | { readonly kind: 'demand'; readonly at: Position; readonly fault: RequirementFault }
+  | {
+      readonly kind: 'demand';
+      readonly at: Position;
+      readonly fault: RequirementFault;
+      /** The two ends of a false ≈ in a statement, and what the author calls them. */
+      readonly gap?: {
+        readonly executions: readonly [Execution, Execution];
+        readonly names: readonly (string | undefined)[];
+      };
+    }
   | {
       readonly kind: 'unreadable';
       readonly diagnostic: Diagnostic;

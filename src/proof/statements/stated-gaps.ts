@@ -51,7 +51,9 @@ export function* decideStatedGaps(
       } as const;
       const explanation = explainNoChain(found, connector.model, names);
       const fault = { ...explanation, code: 'chain.not-connected', path: [] } as const;
-      faults.add({ kind: 'demand', at: gap.at, fault }, index);
+      const executions = [source.execution, target.execution] as const;
+      const ends = { executions, names: [source.name, target.name] };
+      faults.add({ kind: 'demand', at: gap.at, fault, gap: ends }, index);
       if (!all) break;
     }
   }

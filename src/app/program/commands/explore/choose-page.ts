@@ -5,6 +5,7 @@ import { assertApplicable } from '../../../../commands/framework/declare/option-
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { type InputFile, openFile, openFor } from '../../../../commands/framework/input/input.js';
 import { assertNoOutputAmong } from '../../../../commands/framework/input/joined-input.js';
+import { failedAnswer } from '../../../../commands/framework/output/failed-answer.js';
 import type { AlgorithmModelOptions, OrByzantine } from '../../../../commands/model/model-of.js';
 import { findProof, proofIn } from '../../../../commands/proof/find-proof.js';
 import { explorerPage } from '../../../../explorer/html.js';
@@ -13,7 +14,6 @@ import type { Answer } from '../../../../report/answer.js';
 import { shellWord } from '../../../../support/text/shell.js';
 import { commandOf } from '../../../../topics/algorithms/isolation/load/modules.js';
 import { logOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
-import { errorAnswer } from '../../error-answer.js';
 import type { SubjectOptions } from './options.js';
 
 /* The one place that chooses among the subjects of `explore`: an algorithm, a run or a proof. */
@@ -60,7 +60,8 @@ async function pageOfProof(
 ): Promise<Answer> {
   const { file } = found;
   const { subject, source, error } = await proofPage(context, found, options);
-  const outcome = outcomeOf(context, error, file && (() => pageFacts(subject)));
+  const facts = file && (() => pageFacts(subject));
+  const outcome: Answer = error ? failedAnswer('explore', error) : { outcome: 'holds', facts };
   if (subject.kind === 'ring' || subject.kind === 'run') assertApplicable(options, 'otherPage');
   else if (options.terminal) {
     const { exploreInTerminal } = await import('../../../../commands/explore/terminal.js');
@@ -70,17 +71,6 @@ async function pageOfProof(
     };
   }
   return { ...outcome, page: explorerPage(subject, await context.pageAssets(), { source }) };
-}
-
-/** A page may show an error, which then has the same exit code and facts as without a page. */
-function outcomeOf(
-  { argv }: Context,
-  error: CommandError | undefined,
-  facts: Answer['facts'],
-): Answer {
-  if (error === undefined) return { outcome: 'holds', facts };
-  const { answer, result } = errorAnswer(argv, error);
-  return { ...answer, facts: () => result!(answer)! };
 }
 
 /** @throws CommandError unless these paths can be the vector-clock logs of one run */

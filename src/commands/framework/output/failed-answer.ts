@@ -1,0 +1,19 @@
+import type { Answer } from '../../../report/answer.js';
+import { renderDiagnostic } from '../../../report/diagnostic.js';
+import { isIncomplete } from '../../../support/input/code-kinds.js';
+import type { CommandError } from '../command-error.js';
+import { DIAGNOSTICS, reportFields } from '../declare/result.js';
+
+/** An error as an answer. A figure or page that shows the error keeps its exit code and facts. */
+export function failedAnswer(
+  command: string,
+  { diagnostic, source }: CommandError,
+): Omit<Answer, 'picture' | 'document'> {
+  const answer: Answer = {
+    outcome: isIncomplete(diagnostic.code) ? 'incomplete' : 'invalid',
+    error: ({ style }) => `${renderDiagnostic(diagnostic, source, style)}\n`,
+    data: { verdict: 'invalid', source, diagnostics: [diagnostic] },
+    findings: [{ source: source ?? `sameview ${command}`, diagnostic }],
+  };
+  return { ...answer, facts: () => reportFields(...DIAGNOSTICS)(answer)! };
+}
