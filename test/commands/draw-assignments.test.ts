@@ -40,7 +40,7 @@ test('an excerpt that is selected by name keeps the decision of the earlier link
 
 test('a heading says what its links change, unless that reveals a blank', async () => {
   const line = '-n 4 -f 2 --strip 1..3';
-  expect(await drawn(line)).toContain('lose p0’s messages');
+  expect(await drawn(line)).toContain('lose p0’s round-2 messages');
   const asked = await drawn(`${line} --blank-executions 2`);
   expect(asked).toMatch(/γ_2 +~p2 +γ_3$/m);
   expect(asked).not.toMatch(/lose/);

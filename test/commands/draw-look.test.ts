@@ -137,3 +137,25 @@ test.each(['-n 3 -f 1', '-n 4 -f 2', '-n 5 -f 3', 'examples/slides/two-crashes.c
       expect(slide.split(' ').length, slide).toBeLessThan(90);
   },
 );
+
+test.each([
+  ['', 'p1 crashes in round 1 after reaching p0.'],
+  ['--highlight p2', 'p2 has input 0. In round 1, it hears from p0 and p3, but not from p1.'],
+])(
+  'an execution with the options "%s" has a caption, unless it is a question',
+  async (options, caption) => {
+    const line = `alpha_2^1 -n 4 ${options} --format svg`;
+    expect(linesOf(await drawn(line))).toContain(caption);
+    for (const option of ['--no-marks', '--no-caption', '--no-labels'])
+      expect(linesOf(await drawn(`${line} ${option}`))).not.toContain(caption);
+  },
+);
+
+test.each([40, 80])('in %i columns, a wrong link is marked in both of its cells', async (width) => {
+  const text = await drawn(
+    `'0000 p0@2:p1 ~ 0000 p0@2 ~p1 0000 p0@1-p3' -n 4 -f 2 --width ${width}`,
+  );
+  expect(text).toMatch(/▲\+.*≠.*▲\+/);
+  expect(text.match(/▲\+/g)).toHaveLength(2);
+  expect(text).toMatch(/^p3.*▼\*.*ø\*/m);
+});

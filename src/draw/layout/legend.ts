@@ -121,9 +121,6 @@ export function legendOf(
         items: adaptedSymbol(name, diagrams, items),
         words: (customWords[name] ?? words) + (name === 'seen' ? ` ${names}` : ''),
       };
-      // Under another name, the line marks a path of messages, and not what has changed.
-      const isPath = name === 'changed' && name in customWords && !diagrams.some(hasHalo);
-      if (isPath) return { ...entry, items: [line(LEFT, RIGHT, 'process', 'changed')] };
       return name === 'input' ? inputEntries(diagrams[0]!, entry) : entry;
     });
   const faults = omissionLegend(diagrams).map((words) => ({
@@ -179,6 +176,8 @@ function adaptedSymbol(
 ): readonly Item[] {
   if (name === 'message' && diagrams.every(isCrowded))
     return [arrow(LEFT, RIGHT, 'plain', 'crowded')];
+  if (name === 'changed' && !diagrams.some(hasHalo))
+    return [line(LEFT, RIGHT, 'process', 'changed')];
   // Between the cells of a table, the band belongs to the witness.
   if (name === 'seen' && diagrams[1]?.isCell) return usual.slice(1);
   // Only a digit selects a fill, so named values are all hollow.

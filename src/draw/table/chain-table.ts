@@ -52,9 +52,10 @@ export interface TableWords {
 export interface TableRow {
   /**
    * A `stage` continues the chain in the row above, and a `step` stands on its own. An `aside` is a
-   * step whose words go next to its cells. A `pair` has two cells, and its remark is their caption.
+   * step whose words go next to its cells. A `close-up` has one or two cells, and its remark is
+   * their caption.
    */
-  readonly role: 'stage' | 'step' | 'aside' | 'pair';
+  readonly role: 'stage' | 'step' | 'aside' | 'close-up';
   readonly label?: TableWords | undefined;
   /** How many failures the row uses, also inside its ≈. */
   readonly cost?: TableWords | undefined;
@@ -71,6 +72,8 @@ export interface TableRow {
 /** An execution, and the step that leads to it from the previous cell. */
 export interface TableCell extends PictureCell {
   readonly notation: string;
+  /** The diagram with the marks of a wrong link that follows, for the line with that link. */
+  readonly ahead?: PictureCell['diagram'] | undefined;
   /** The execution in words, for readers who cannot see it. Undefined if it is blank. */
   readonly summary: string | undefined;
   /** A few words by which to recognise an execution without a name in other rows. */
@@ -123,7 +126,7 @@ export function withTableCaption<T extends ChainTable | ProofTable>(table: T, ca
     lead: [],
     // In a chain's table, these lines say which executions it shows.
     definitions: caption && table.kind === 'chain-table' ? (table.definitions ?? []) : [],
-    rows: table.rows.map((row) => (row.role === 'pair' ? { ...row, remark: undefined } : row)),
+    rows: table.rows.map((row) => (row.role === 'close-up' ? { ...row, remark: undefined } : row)),
     contradiction: undefined,
     caption: caption || undefined,
     ...(scenes && { scenes: () => withTableCaption(scenes(), caption) }),

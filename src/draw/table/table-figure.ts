@@ -38,6 +38,9 @@ const PRINT_MARGIN = 2;
 /** The font sizes of prose in print: 8 points, or else 7 if that keeps a figure on its page. */
 const PROSE_FONTS = [10.7, 9.4];
 
+/** The room for a legend and its notes, which is four lines in an article. */
+const LEGEND_AREA = 65 * ARTICLE.width;
+
 /** At this zoom, even the smallest text has 8 points. */
 const LARGE_ZOOM = 1.14;
 
@@ -45,28 +48,21 @@ const LARGE_ZOOM = 1.14;
 export function tableFigure(table: ChainTable, { width, legend }: SheetOptions): Figure {
   const { zoom, margin } = width === undefined ? SCREEN : { zoom: 1, margin: PRINT_MARGIN };
   const usual = { width: (width ?? SCREEN.width) - 2 * margin, zoom, spacing: USUAL };
-  const needed = Math.min(2, columnCount(table.rows));
-  const layOut = (proseFont: number): Figure => {
-    for (const size of table.hasLargeCells ? [largeStyle(table, usual), usual] : [usual]) {
-      const style = { ...size, proseFont };
-      const rows = rowsFor(table, tableGrid(table.rows, style).capacity);
-      const grid = tableGrid(rows, style);
-      if (grid.capacity >= needed)
-        return figureOf(
-          table,
-          padded(chainBlock({ ...table, rows }, grid, legend), margin),
-          grid.zoom,
-        );
-    }
-    return layOutPicture(tablePicture(table), { width, legend });
-  };
+  const sizes = table.hasLargeCells ? [largeStyle(table, usual), usual] : [usual];
+  const layOut = (proseFont: number): ChainLayout | undefined =>
+    sizes.map((size) => chainLayout(table, { ...size, proseFont })).find(Boolean);
   const large = layOut(PROSE_FONTS[0]!);
+  if (large === undefined) return layOutPicture(tablePicture(table), { width, legend });
+  // A question has a shorter legend than its key but needs the same font, so this room is fixed.
+  const pages = width ? pageHeights(width).map((it) => it - LEGEND_AREA / width) : [];
   // A smaller font saves less than a quarter of the height.
-  const page =
-    width && pageHeights(width).find((it) => it < large.height && 0.75 * large.height < it);
-  if (!page) return large;
-  const figures = [large, layOut(PROSE_FONTS[1]!)];
-  return firstOnPage(figures, pageHeights(width)) ?? large;
+  const isClose = pages.some((it) => 0.75 * large.height < it && it < large.height);
+  const small = isClose ? layOut(PROSE_FONTS[1]!) : undefined;
+  const { grid, rows, ...body } = firstOnPage([large, small ?? large], pages) ?? large;
+  const key = [...legendBlocks(rows, grid, legend), ...paragraph(footnoteOf(table), grid, 'note')];
+  const whole =
+    key.length > 0 ? stack([body, stack(key, 0, 'left')], USUAL.air * zoom, 'left') : body;
+  return figureOf(table, padded(whole, margin), grid.zoom);
 }
 
 /**
@@ -85,21 +81,22 @@ function largeStyle({ rows }: Table, { width, zoom }: TableStyle): TableStyle {
   return { width, zoom: ownZoom, spacing, fill: { cells, width: block } };
 }
 
-function chainBlock(table: ChainTable, grid: TableGrid, legend: SheetOptions['legend']): Block {
-  const body = bodyBlock(table, grid);
-  const narrowest = Math.min(grid.width, ARTICLE.width * grid.zoom);
-  const prose = { ...grid, width: Math.max(body.width, narrowest) };
-  const key = [
-    ...legendBlocks(table.rows, prose, legend),
-    ...paragraph(footnoteOf(table), prose, 'note'),
-  ];
-  const blocks = [
-    ...openingBlocks(table, prose),
-    body,
-    ...closingBlocks(table, prose),
-    ...(key.length > 0 ? [stack(key, 0, 'left')] : []),
-  ];
-  return stack(blocks, USUAL.air * grid.zoom, 'left');
+/** A chain's table without its legend. */
+interface ChainLayout extends Block, Pick<Table, 'rows'> {
+  /** Its width is that of the sentences. */
+  readonly grid: TableGrid;
+}
+
+/** Undefined if the cells are too wide. */
+function chainLayout(table: ChainTable, style: TableStyle): ChainLayout | undefined {
+  const rows = rowsFor(table, tableGrid(table.rows, style).capacity);
+  const cells = tableGrid(rows, style);
+  if (cells.capacity < Math.min(2, columnCount(rows))) return undefined;
+  const body = bodyBlock({ ...table, rows }, cells);
+  const narrowest = Math.min(style.width, ARTICLE.width * style.zoom);
+  const grid = { ...cells, width: Math.max(body.width, narrowest) };
+  const blocks = [...openingBlocks(table, grid), body, ...closingBlocks(table, grid)];
+  return { ...stack(blocks, USUAL.air * style.zoom, 'left'), rows, grid };
 }
 
 function pageHeights(width: number): readonly number[] {
@@ -107,7 +104,10 @@ function pageHeights(width: number): readonly number[] {
 }
 
 /** The first of these layouts that fits the lowest page on which any of them fits. */
-function firstOnPage(figures: readonly Figure[], heights: readonly number[]): Figure | undefined {
+function firstOnPage<T extends Block>(
+  figures: readonly T[],
+  heights: readonly number[],
+): T | undefined {
   return heights.flatMap((height) => figures.filter((it) => it.height <= height))[0];
 }
 

@@ -3,9 +3,8 @@ import { Geometry, valueWidthOf } from '../layout/geometry.js';
 import { METRICS, type Metrics } from '../layout/metrics.js';
 import { type Diagram, rowName } from '../model/diagram.js';
 import { measure } from '../model/label.js';
-import type { PictureCell } from '../model/picture.js';
 import { type TitleStyle, titleBlock } from './cell-title.js';
-import type { TableRow } from './chain-table.js';
+import type { TableCell, TableRow } from './chain-table.js';
 import { proseLines, proseWidth } from './prose-width.js';
 import { columnCount, wrapRows } from './wrap-rows.js';
 
@@ -112,10 +111,10 @@ export function tableGrid(rows: readonly TableRow[], style: TableStyle): TableGr
 
 /** The smallest cell that has room for each of these executions. */
 function smallestCell(
-  cells: readonly PictureCell[],
+  cells: readonly Pick<TableCell, 'diagram' | 'ahead'>[],
   style: TableStyle,
 ): Pick<TableGrid, 'metrics' | 'hasOwnNames' | 'names' | 'start' | 'cell'> {
-  const diagrams = cells.map((it) => it.diagram);
+  const diagrams = cells.flatMap((it) => [it.diagram, it.ahead ?? []].flat());
   const busiest = diagrams.find((it) => !it.hasOneSender) ?? diagrams[0]!;
   const { rows, labels } = busiest;
   const hasOwnNames = diagrams.some((it) => it.rows.some((row) => row.omits?.kinds.length));

@@ -15,7 +15,7 @@ export interface RowOptions {
   readonly hasRoundNumbers: boolean;
 }
 
-/** The words of an aside or a pair go next to its cells only if they get this much room. */
+/** The words of an aside or a close-up go next to its cells only if they get this much room. */
 const MIN_ASIDE_WIDTH = 170;
 
 /** One block for each line of a row. The first and the last include the row's words. */
@@ -33,7 +33,7 @@ export function rowBlocks(
   const x = first.width + 10 * zoom;
   const aside = { ...grid, width: grid.width - x };
   const hasRoom = aside.width >= MIN_ASIDE_WIDTH * zoom;
-  if (hasRoom && row.role === 'pair' && row.remark)
+  if (hasRoom && row.role === 'close-up' && row.remark)
     return [beside(first, stack(paragraph(row.remark, aside), 0, 'left'), x)];
   const headed =
     hasRoom && row.role === 'aside'

@@ -87,15 +87,11 @@ function wordSlides(
 /** The slides for rows that share one size. That is the largest one which needs no extra slide. */
 function rowSlides(table: Table, room: Room, legend: boolean): readonly Block[] {
   const { rows } = table;
-  const layOut = (style: TableStyle): RowLayout => {
-    const layouts = rows.map((row) => rowLayout(row, style, room, legend));
-    const parts = layouts.reduce((sum, it) => sum + it.parts, 0);
-    return { slides: layouts.flatMap((it) => it.slides), parts };
-  };
   const styles = stylesFor(table, room);
-  const tightest = layOut(styles.at(-1)!);
+  const tightest = rows.map((row) => rowLayout(row, styles.at(-1)!, room, legend));
+  const smallest = tightest.flatMap((it) => it.slides);
   const isTooWide = (it: Block): boolean => it.width > room.width + 1;
-  if (table.kind === 'chain-table' && tightest.slides.some(isTooWide))
+  if (table.kind === 'chain-table' && smallest.some(isTooWide))
     return rows.flatMap((row) =>
       pictureSlides(
         tablePicture({ ...table, lead: [], definitions: [], rows: [row] }),
@@ -103,13 +99,18 @@ function rowSlides(table: Table, room: Room, legend: boolean): readonly Block[] 
         legend,
       ),
     );
+  const fits = (it: Block): boolean => it.height <= room.height + 1 && !isTooWide(it);
   for (const style of styles) {
-    const { slides, parts } = layOut(style);
-    const fit = slides.every((it) => it.height <= room.height + 1 && !isTooWide(it));
-    if (fit && parts <= tightest.parts) return slides;
+    const slides: Block[] = [];
+    const allFit = rows.every((row, i) => {
+      const layout = rowLayout(row, style, room, legend);
+      slides.push(...layout.slides);
+      return layout.parts <= tightest[i]!.parts && layout.slides.every(fits);
+    });
+    if (allFit) return slides;
   }
   // The legend gives way before the text shrinks.
-  return legend ? rowSlides(table, room, false) : tightest.slides;
+  return legend ? rowSlides(table, room, false) : smallest;
 }
 
 /** From the largest diagrams to the smallest. */

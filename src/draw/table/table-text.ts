@@ -38,7 +38,7 @@ export function tableText(table: ChainTable | ProofTable, options: TextOptions):
     ...prose(row.explanation?.shown),
     ...diagrams(row),
     ...(isListed ? sketchLines(row, grid) : []),
-    ...(row.role === 'pair' && row.remark ? [''] : []),
+    ...(row.role === 'close-up' && row.remark ? [''] : []),
     ...prose(row.remark?.shown),
   ]);
   const symbols = legend === false ? [] : wrapped(legendWords(rows, grid), '   ', width);

@@ -32,10 +32,8 @@ export function textGrid(rows: readonly TableRow[], glyphs: Glyphs, width: numbe
   const widest = (texts: readonly string[]): number =>
     texts.reduce((most, it) => Math.max(most, stringWidth(it)), 0);
   const asked = rows.flatMap((row) => row.cells.filter((it) => it.solution));
-  const shape = cellShape(
-    [...cells, ...asked].map((it) => it.diagram),
-    glyphs,
-  );
+  const ahead = rows.flatMap((row) => row.cells.flatMap((it) => it.ahead ?? []));
+  const shape = cellShape([...[...cells, ...asked].map((it) => it.diagram), ...ahead], glyphs);
   const { diagram } = cells[0]!;
   const named = shape && diagram.labels ? diagram.rows : [];
   const names = named.map((it) => `${glyphs.text(it.name ?? `p${it.process}`)} `);

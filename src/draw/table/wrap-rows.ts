@@ -42,7 +42,7 @@ export function wrapRows(rows: readonly TableRow[], capacity: number): readonly 
       if (!isCovered) above = headings;
       return {
         column,
-        cells,
+        cells: cells.map((it, at) => (cells[at + 1] ? lookingAhead(it) : it)),
         headings: isCovered ? [] : headings,
         isWordless: row.isWordless === true,
       };
@@ -77,10 +77,18 @@ function partsOf({ cells }: TableRow, capacity: number): readonly (readonly Tabl
   });
 }
 
-function withoutStep({ name, diagram, solution, notation, summary }: TableCell): TableCell {
+/** A cell between two wrong links keeps the marks of the first. */
+function lookingAhead(cell: TableCell): TableCell {
+  return cell.ahead && cell.relation?.kind !== 'different'
+    ? { ...cell, diagram: cell.ahead }
+    : cell;
+}
+
+function withoutStep({ name, diagram, ahead, solution, notation, summary }: TableCell): TableCell {
   return {
     name,
     diagram: withoutChanges(diagram),
+    ahead,
     relation: undefined,
     solution,
     notation,

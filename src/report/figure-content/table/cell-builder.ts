@@ -4,6 +4,7 @@ import {
   executionDiagram,
   lastRoundOf,
 } from '../../../draw/model/execution-diagram.js';
+import { namedDiagram } from '../../../draw/model/named-diagram.js';
 import { namedCell } from '../../../draw/model/picture.js';
 import type { TableCell } from '../../../draw/table/chain-table.js';
 import type { ProcessComparison } from '../../../kernel/chain/process-comparison.js';
@@ -42,16 +43,22 @@ export class CellBuilder {
 
   get cells(): readonly TableCell[] {
     const { names = DEFAULT_NAMES } = this.options;
-    return this.row.steps.map((step, i): TableCell => {
+    const { role, steps } = this.row;
+    // A single link is marked in both of its cells, and so is a wrong link in a chain.
+    const isLink = role === 'close-up' && steps[1] && steps[1].relation?.kind !== 'connected';
+    const isWrong = (i: number): boolean =>
+      role === 'stage' && steps[i]?.marks === 'changes' && !!this.#visible[i]?.news.length;
+    return steps.map((step, i): TableCell => {
       const { execution, name, isOpened, isGap } = step;
       const isEmpty = isBlank(step, this.options);
       const relation = this.#isAsked(step)
         ? ({ kind: 'asked', isSignBlank: this.row.asksSign } as const)
         : step.relation;
-      const drawn = withoutHidden(this.#diagram(i), this.options);
+      const drawn = this.#diagram(i, isLink ? 1 : i);
       return {
         ...namedCell({ diagram: isEmpty ? emptied(drawn) : drawn, name, relation }, names),
         ...this.#views(i, drawn),
+        ahead: isWrong(i + 1) ? namedDiagram(this.#diagram(i, i + 1), names) : undefined,
         notation: isEmpty ? '?' : executionTitle(execution, names),
         summary: isEmpty ? undefined : executionClause(execution, this.options),
         isOpened,
@@ -66,7 +73,8 @@ export class CellBuilder {
     return isLink && this.options.blankWitnesses === true;
   }
 
-  #diagram(i: number): Diagram {
+  /** Execution `i`, with the marks of the step that leads to the execution `marked`. */
+  #diagram(i: number, marked: number): Diagram {
     const { model, options } = this;
     const { execution, decision } = this.row.steps[i]!;
     const { second: shown, processes } =
@@ -74,19 +82,15 @@ export class CellBuilder {
     const { columns, viewport = { processes, from: 1, to: model.rounds } } = this.row;
     const rounds = columns?.length ?? viewport.to - viewport.from + 1;
     const isSparse = !drawsAllMessages({ n: viewport.processes.length, rounds }, options);
-    // A single link is marked in both of its cells.
-    const marks = this.#marks(
-      this.row.role === 'pair' && this.row.steps[1]!.relation?.kind !== 'connected' ? 1 : i,
-    );
     const isWhole = (broadcast: Broadcast): boolean =>
       !isSparse || this.#senders[i]!.has(broadcast);
-    const relays = new BroadcastSet(this.#visible[i]?.news ?? []);
-    const diagram = executionDiagram({
+    const relays = new BroadcastSet(this.#visible[marked]?.news ?? []);
+    const complete = executionDiagram({
       model,
       shown,
       viewport,
       columns,
-      marks,
+      marks: this.#marks(marked),
       past:
         options.highlight === undefined
           ? undefined
@@ -94,6 +98,7 @@ export class CellBuilder {
       decisions: this.#earlyDecisions(i),
       isDrawn: (from, round) => isWhole({ from, round }) || relays.has({ from, round }),
     });
+    const diagram = withoutHidden(complete, options);
     const arrows = diagram.arrows.filter((it) => it.tells || isWhole(broadcastOf(it, diagram)));
     return {
       ...diagram,
@@ -142,7 +147,7 @@ export class CellBuilder {
     const linesOf = (test: (compared: ProcessComparison) => boolean): readonly number[] =>
       rows.flatMap(({ name, process }, y) => (!name && test(comparisons[process]!) ? y : []));
     const isCompared = ({ process }: ProcessComparison): boolean =>
-      this.row.role === 'pair' || process === (witness ?? process);
+      this.row.role === 'close-up' || process === (witness ?? process);
     const differ = linesOf((it) => isCompared(it) && !it.faulty && !it.witness);
     const same = linesOf(
       (it) => isCompared(it) && it.witness && !it.difference && it.process !== witness,

@@ -25,7 +25,7 @@ import {
 } from './chain-rows.js';
 import { chainScenes } from './chain-scenes.js';
 import { type ChainStep, chainSteps } from './chain-steps.js';
-import { columnsOf, excerptTable, MAX_LARGE_CELLS, withAllMessages } from './excerpt-table.js';
+import { columnsOf, excerptTable, isShort, withAllMessages } from './excerpt-table.js';
 import {
   drawsAllMessages,
   type PlannedRow,
@@ -103,7 +103,7 @@ function* rowsOf(
     steps.length === 1 ||
     (isMereList(excerpt) && steps.every((it) => isFailureFree(it.execution)));
   const options = isPlain && !given.blankIndices ? withAllMessages(given) : given;
-  const isOneRow = isPlain || steps.length <= MAX_LARGE_CELLS;
+  const isOneRow = isPlain || isShort(model, steps.length);
   const columns = columnsOf(excerpt);
   const rowOf = (span: RowSpan | TurnSpan, i: number, all: readonly RowSpan[]): TableRow => {
     const own = rowSteps(steps, span);

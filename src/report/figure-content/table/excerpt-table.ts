@@ -13,9 +13,6 @@ import { undrawnNotes } from './undrawn-notes.js';
 
 /* What the figures of an excerpt share, whether they show one execution or a whole chain. */
 
-/** Figures with up to this many executions all have the same, large cells. */
-export const MAX_LARGE_CELLS = 4;
-
 type TableContent = Pick<ChainTable, 'title' | 'rows'> &
   Partial<Pick<ChainTable, 'lead' | 'definitions' | 'caption'>> & {
     /** The executions in the rows. */
@@ -49,10 +46,18 @@ export function excerptTable(
     ],
     rows,
     caption,
-    hasLargeCells: steps.length <= MAX_LARGE_CELLS || options.blank,
+    hasLargeCells: isShort(model, steps.length) || options.blank,
   };
   const defined = [...table.definitions, ...nameDefinitions(excerpt, steps, names)];
   return { ...table, description: describeTable({ ...table, definitions: defined }) };
+}
+
+/**
+ * Whether this many executions get the large cells of a single one. With two rounds, a few more do,
+ * because small cells would be cramped and save little room.
+ */
+export function isShort({ rounds }: Excerpt['model'], executions: number): boolean {
+  return executions <= (rounds === 2 ? 7 : 4);
 }
 
 /**

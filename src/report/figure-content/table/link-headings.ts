@@ -35,7 +35,7 @@ export function linkHeading(
         change.after ? `${name} crashes in round ${change.after.round}` : `restore ${name}`,
       );
     case 'messages':
-      return messagesHeading(change, names);
+      return messagesHeading(change, model, names);
   }
 }
 
@@ -45,12 +45,14 @@ export function plainHeading(words: string): LinkHeading {
 
 function messagesHeading(
   { process, cause, isLost, messages }: Extract<LinkChange, { kind: 'messages' }>,
+  { rounds }: Model,
   names: Names,
 ): LinkHeading {
   const verb = isLost ? 'lose' : 'restore';
   const name = processName(names, process);
-  const together = `${verb} ${cause === 'receive' ? `messages to ${name}` : `${name}’s messages`}`;
-  const { from, to } = messages[0]!;
+  const { from, to, round } = messages[0]!;
+  const noun = rounds > 1 ? `round-${round} messages` : 'messages';
+  const together = `${verb} ${cause === 'receive' ? `${noun} to ${name}` : `${name}’s ${noun}`}`;
   const arrow = `${processName(names, from)}→${processName(names, to)}`;
   return {
     alone: messages.length === 1 ? `${verb} ${arrow}` : together,

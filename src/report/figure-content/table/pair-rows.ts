@@ -12,6 +12,8 @@ import {
   propagationSentences,
 } from '../../../similarity/link/reason-sentences.js';
 import { whyInvalid } from '../../../similarity/link/why-invalid.js';
+import { plural } from '../../../support/text/count.js';
+import { processNames } from '../../../support/text/list.js';
 import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
 import { hasBlanks, isQuestion } from '../blanks.js';
 import { columnsOf, withAllMessages } from './excerpt-table.js';
@@ -45,7 +47,7 @@ export function linkRow(
   const viewport = isOpen ? undefined : linkViewport(comparison, after, options);
   const columns = viewport ? undefined : columnsOf({ model, steps });
   const remark = isOpen ? undefined : linkSentences(comparison, after, options).join(' ');
-  return tableRow({ role: 'pair', steps, viewport, columns, remark, ...plan }, model, options);
+  return tableRow({ role: 'close-up', steps, viewport, columns, remark, ...plan }, model, options);
 }
 
 /** Two executions that are far apart. If neither has a failure, they show all their messages. */
@@ -59,7 +61,7 @@ export function endsRow(
   const isPlain = !options.blankIndices && steps.every((it) => isFailureFree(it.execution));
   const columns = plan.viewport ? undefined : columnsOf({ model, steps });
   return tableRow(
-    { role: 'pair', steps, columns, ...plan },
+    { role: 'close-up', steps, columns, ...plan },
     model,
     isPlain ? withAllMessages(options) : options,
   );
@@ -80,13 +82,18 @@ function linkSentences(
       : changeSentences(reason, names);
   if (kind === 'different')
     return [...changes, `This is not a link, because ${whyInvalid(comparison, witness, names)}.`];
-  return [
-    ...changes,
-    // Without marks the link may be wrong, and who notices the change would give that away.
-    ...(marks === false ? [] : propagationSentences(reason, names)),
-    whyWitnessIn(comparison, witness, names) ??
-      `${processName(names, witness!)} has the same view in both.`,
-  ];
+  const same = `${processName(names, witness!)} has the same view in both.`;
+  const special = whyWitnessIn(comparison, witness, names);
+  // Without marks the link may be wrong, and who notices the change would give that away.
+  if (marks === false) return [...changes, special ?? same];
+  const others = comparison.witnesses.filter(
+    (it) => it !== witness && !comparison.comparisons[it]!.difference,
+  );
+  const also =
+    others.length > 0
+      ? ` So ${plural(others.length, 'does', 'do')} ${processNames(others, names)}.`
+      : '';
+  return [...changes, ...propagationSentences(reason, names), special ?? same + also];
 }
 
 /** The part of a large link that its caption is about. Undefined if all of it is drawn. */

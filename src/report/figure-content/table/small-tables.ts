@@ -13,6 +13,7 @@ import { titleValues } from '../title-values.js';
 import { isWordless } from '../wordless.js';
 import { chainSteps } from './chain-steps.js';
 import { columnsOf, excerptTable, withAllMessages } from './excerpt-table.js';
+import { executionCaption } from './execution-caption.js';
 import { CONNECTED, endsRow, linkRow, type StepPair } from './pair-rows.js';
 import type { PlannedStep, TableOptions } from './planned-row.js';
 import { tableRow } from './table-row.js';
@@ -23,7 +24,8 @@ import { tableRow } from './table-row.js';
 export function executionTable(excerpt: Excerpt, options: TableOptions): ChainTable {
   const [step] = endsOf(excerpt, options);
   const steps = [step];
-  const planned = { role: 'stage', steps, columns: columnsOf(excerpt) } as const;
+  const remark = executionCaption(excerpt.model, step.execution, withAllMessages(options));
+  const planned = { role: 'close-up', steps, remark, columns: columnsOf(excerpt) } as const;
   const rows = [tableRow(planned, excerpt.model, withAllMessages(options))];
   const content = { title: step.name!, steps, rows, ...wordsAbout(excerpt, step) };
   return {

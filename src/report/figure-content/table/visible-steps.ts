@@ -81,7 +81,7 @@ function ownSenders(
     const { reason, news = [] } = visible[i] ?? {};
     const changes = reason?.changes ?? [];
     const isLink = step.relation?.kind !== 'connected';
-    const compared = role === 'pair' && isLink ? changes.flatMap(messagesOf) : [];
+    const compared = role === 'close-up' && isLink ? changes.flatMap(messagesOf) : [];
     // Within a chain, a relay is a single arrow. Its sender's other arrows would seem to be new.
     const sources = step.marks === 'news' ? news : news.filter((it) => !isRelay(it, changes));
     return { execution: step.execution, changes, isLink, explained: [...sources, ...compared] };
