@@ -48,9 +48,15 @@ const LARGE_ZOOM = 1.14;
 export function tableFigure(table: ChainTable, { width, legend }: SheetOptions): Figure {
   const { zoom, margin } = width === undefined ? SCREEN : { zoom: 1, margin: PRINT_MARGIN };
   const usual = { width: (width ?? SCREEN.width) - 2 * margin, zoom, spacing: USUAL };
-  const sizes = table.hasLargeCells ? [largeStyle(table, usual), usual] : [usual];
-  const layOut = (proseFont: number): ChainLayout | undefined =>
-    sizes.map((size) => chainLayout(table, { ...size, proseFont })).find(Boolean);
+  const squeezed = { ...usual, fill: { cells: 2, width: usual.width } };
+  const sizes = [...(table.hasLargeCells ? [largeStyle(table, usual)] : []), usual, squeezed];
+  const layOut = (proseFont: number): ChainLayout | undefined => {
+    for (const size of sizes) {
+      const layout = chainLayout(table, { ...size, proseFont });
+      if (layout) return layout;
+    }
+    return undefined;
+  };
   const large = layOut(PROSE_FONTS[0]!);
   if (large === undefined) return layOutPicture(tablePicture(table), { width, legend });
   // A question has a shorter legend than its key but needs the same font, so this room is fixed.
