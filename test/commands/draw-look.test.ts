@@ -66,7 +66,7 @@ test('a question keeps the note on undrawn messages for as long as it has a lege
   expect(await drawn('alpha_j^1 -n 4 --blank-witnesses --no-caption')).toContain('no others');
 });
 
-test('with uniform agreement, a faulty witness has its band, and no note mentions crashes', async () => {
+test('with uniform agreement, a faulty witness has a band, and no crash is noted', async () => {
   const text = await drawn('-n 2 -f 1 --uniform --failures general-omission --no-legend');
   expect(text.match(/╞/g)).toHaveLength(text.match(/~p\d/g)!.length);
   expect(text).not.toMatch(/crash/);

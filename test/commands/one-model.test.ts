@@ -44,7 +44,7 @@ describe.each(Object.entries(FORMS))('given %s', (_, stdin) => {
         'explore - -o -': `"model":${JSON.stringify(model)}`,
         // A figure does not show f.
         ...(!isLargest && {
-          'draw - --at 0 --format svg': `${n} processes, ${n * (n - 1) * rounds} messages`,
+          'draw - --at 0 --format svg': `${n} processes and ${rounds} round`,
         }),
       };
       for (const [line, shown] of Object.entries(shownModels)) {

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../app/cli/sameview.js';
 
-const SMALL = ['draw 0000', 'draw -n 4 -f 2 --link 3', 'graph -n 3 -f 1', 'replicate duel'].flatMap(
-  (line) =>
-    ['tikz --width 2cm', 'tikz --width 2cm --scale 0.9', 'svg --width 60', 'tikz --scale 0.4'].map(
-      (it) => `${line} --format ${it}`,
-    ),
+const SMALL = [
+  'draw 0000 -f 2',
+  'draw -n 4 -f 2 --link 3',
+  'graph -n 3 -f 1',
+  'replicate duel',
+].flatMap((line) =>
+  ['tikz --width 2cm', 'tikz --width 2cm --scale 0.9', 'svg --width 60', 'tikz --scale 0.4'].map(
+    (it) => `${line} --format ${it}`,
+  ),
 );
 
 /** A command line in which the first options that a message names replace those given. */

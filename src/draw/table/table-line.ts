@@ -14,7 +14,11 @@ import { leftOf, type TableGrid } from './table-grid.js';
 import type { TableLine } from './wrap-rows.js';
 
 /** Executions side by side, each in a frame below its name, with the links between them. */
-export function lineBlock({ column, cells }: TableLine, grid: TableGrid, cache: ItemCache): Block {
+export function lineBlock(
+  { role, column, cells }: TableLine,
+  grid: TableGrid,
+  cache: ItemCache,
+): Block {
   const { metrics, titles, titleWidth, cell: width, pitch } = grid;
   const titleOf = (cell: PictureCell): Block => titleBlock(cell.name, titles);
   const top =
@@ -32,9 +36,11 @@ export function lineBlock({ column, cells }: TableLine, grid: TableGrid, cache: 
   const links = cells.map((it, i) =>
     placed([...viewItems(it, first, grid), ...signItems(it, height, grid)], i),
   );
-  // Between two executions, a band always marks the witness.
+  // Among several executions, a band always marks the witness.
   const viewer =
-    cells.length > 1 ? -1 : first.diagram.rows.findIndex((it) => it.emphasis === 'lit');
+    role !== 'close-up' || cells.length > 1
+      ? -1
+      : first.diagram.rows.findIndex((it) => it.emphasis === 'lit');
   const view = viewer < 0 ? [] : [placed([band(0, width, first.y(viewer), grid)], 0)];
   const framed = cells.map((cell, i): Item => {
     const title = titleOf(cell);
@@ -91,9 +97,12 @@ function geometryOf(diagram: Diagram, { hasOwnNames, metrics }: TableGrid): Geom
   return new Geometry(drawnPart({ ...diagram, labels: diagram.labels && hasOwnNames }), metrics);
 }
 
-function originItems({ origin, name }: TableCell, { metrics, cell }: TableGrid): readonly Item[] {
+function originItems(
+  { origin, name }: TableCell,
+  { metrics, cell, pitch, signs }: TableGrid,
+): readonly Item[] {
   const font = metrics.small;
-  if (name || !origin || proseWidth(origin, font) > cell) return [];
+  if (name || !origin || proseWidth(origin, font) > Math.min(cell, pitch - signs.slot)) return [];
   return [text({ x: cell / 2, y: -0.65 * font }, 'middle', origin, font, 'note')];
 }
 

@@ -9,7 +9,7 @@ import {
 } from './chain-table.js';
 
 /** The cells of a row that are side by side. */
-export interface TableLine extends Pick<TableRow, 'column' | 'cells' | 'isWordless'> {
+export interface TableLine extends Pick<TableRow, 'role' | 'column' | 'cells' | 'isWordless'> {
   readonly headings: readonly TableHeading[];
 }
 
@@ -41,6 +41,7 @@ export function wrapRows(rows: readonly TableRow[], capacity: number): readonly 
       const isCovered = isStage && parts.length === 1 && areCovered(headings, above);
       if (!isCovered) above = headings;
       return {
+        role: row.role,
         column,
         cells: cells.map((it, at) => (cells[at + 1] ? lookingAhead(it) : it)),
         headings: isCovered ? [] : headings,

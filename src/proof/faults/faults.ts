@@ -25,7 +25,10 @@ export type ChainFault = (
       readonly kind: 'demand';
       readonly at: Position;
       readonly fault: RequirementFault;
-      /** The two ends of a false ≈ in a statement, and what the author calls them. */
+      /**
+       * The two ends of a false ≈ in a statement, and what the author calls them.
+       * @internal
+       */
       readonly gap?: {
         readonly executions: readonly [Execution, Execution];
         readonly names: readonly (string | undefined)[];

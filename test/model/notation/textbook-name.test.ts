@@ -105,6 +105,8 @@ test.each([
   for (const source of options.includes('shortest') ? ['-'] : ['-', options])
     for (const name of names.slice(0, 6)) {
       const drawn = await sameview(`draw ${source} --strip ${name}..${name}`, { stdin: stdout });
-      expect(drawn.stdout, drawn.stderr).toContain(name);
+      // A file keeps its labels, and other figures spell out the n in α^n.
+      const n = source === '-' ? 'n' : /n=(\d+)/.exec(stdout)![1]!;
+      expect(drawn.stdout, drawn.stderr).toContain(name!.replace('n', n));
     }
 });

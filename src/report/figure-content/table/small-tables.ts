@@ -4,6 +4,7 @@ import { type ChainTable, tableWords } from '../../../draw/table/chain-table.js'
 import { unfold } from '../../../model/events/unfold.js';
 import { textbookNameOf } from '../../../model/notation/textbook-name.js';
 import type { Excerpt, NumberedStep } from '../../../similarity/chain/excerpt.js';
+import { count } from '../../../support/text/count.js';
 import { runToEnd } from '../../../support/work.js';
 import { impossibility } from '../../chain/conclusion.js';
 import { SKETCH_REMARK } from '../../chain/status.js';
@@ -28,8 +29,11 @@ export function executionTable(excerpt: Excerpt, options: TableOptions): ChainTa
   const planned = { role: 'close-up', steps, remark, columns: columnsOf(excerpt) } as const;
   const rows = [tableRow(planned, excerpt.model, withAllMessages(options))];
   const content = { title: step.name!, steps, rows, ...wordsAbout(excerpt, step) };
+  const table = excerptTable(excerpt, content, options);
+  const { n, rounds } = excerpt.model;
   return {
-    ...excerptTable(excerpt, content, options),
+    ...table,
+    description: `${table.description} It has ${count(n, 'process', 'processes')} and ${count(rounds, 'round')}.`,
     inText: () => executionText(excerpt, options),
   };
 }

@@ -172,7 +172,7 @@ test('the figure of a shortest chain shows each link once, with all its changes'
   await sameview(`solve -n 3 -f 1 --problem consensus --chain '${file}'`);
   const { stdout } = await sameview(`draw '${file}' --width 400`);
   expect(stdout.match(/~p\d/g)).toHaveLength(6);
-  expect(stdout).toMatch(/p0 crashes;.*p1 is correct/s);
+  expect(stdout).toMatch(/p0 crashes; p1.*is correct/s);
 });
 
 test.each([...KNOWN_ALGORITHMS])('the source of %s has no side effects', async (name) => {
