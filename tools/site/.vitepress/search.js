@@ -23,6 +23,7 @@ const boostDocument = (url, term, { title }) => {
   if (term.startsWith('#') && title.includes(term.slice(1))) return 4;
   if (/\/diagnostics\b/.test(url)) return 0.25;
   if (/\/library\b/.test(url)) return 0.5;
+  if (/\/explanation\//.test(url)) return 0.8;
   return /\/(?:tutorials|how-to)\//.test(url) ? 1.5 : 1;
 };
 
