@@ -38,6 +38,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'fix',
     'advice',
     'levels byzantine set-agreement',
+    'plan',
     'index.ts',
   ],
   'topics/': ['algorithms replication rollback-recovery', 'teaching'],

@@ -28,7 +28,7 @@ export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Draws space-time diagrams of one execution, several side by side, or a chain. ' +
-        'For a long generated chain, it draws the argument behind it, or an outline of its lemmas.',
+        'For a long proof, it draws each kind of step once.',
     )
     .addArgument(
       pathArgument(

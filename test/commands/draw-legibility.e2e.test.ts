@@ -70,7 +70,7 @@ test.each(Object.values(COMMANDS).flat())(
     expect(Math.max(...pictures.map((it) => it.height))).toBeLessThanOrEqual(550.1);
     const height = pictures.reduce((sum, it) => sum + it.height, 0);
     expect(stderr.includes('continues over')).toBe(height > 598.1);
-    expect(stderr.includes('outside a figure')).toBe(height > 550.1);
+    expect(stderr.includes('outside a figure')).toBe(height > 525.1);
     expect(pictures.length > 1).toBe(height > 550.1);
   },
 );

@@ -43,7 +43,7 @@ test.each([
   async (name, line) => {
     const { stdout, stderr } = await sameview(commandsOf(line)[0] ?? []);
     // A figure may show part of a proof.
-    expect(stderr.replace(/^note: this chain is unfinished.*\n/, '')).toBe('');
+    expect(stderr.replace(/^note: (this chain is unfinished|the chain has).*\n/, '')).toBe('');
     await expect(stdout).toMatchFileSnapshot(PICTURES + name);
   },
 );

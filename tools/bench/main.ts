@@ -12,6 +12,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   formats: () => import('./formats.js'),
   grade: () => import('./grade.js'),
   pairs: () => import('./pairs.js'),
+  plan: () => import('./plan.js'),
   playground: () => import('./playground.js'),
   proof: () => import('./certificates.js'),
   recovery: () => import('./recovery.js'),

@@ -26,7 +26,7 @@ import { type DrawOptions, drawnNames } from './options.js';
 export type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimation }) & {
   readonly takesBlanks?: boolean;
   readonly facts: () => Facts;
-  /** Says that the chain in a file is no finished proof. */
+  /** Says what the figure leaves out, or that the chain in a file is no finished proof. */
   readonly note?: string;
   /** The error in the file, if the figure shows it. */
   readonly error?: CommandError;

@@ -1,14 +1,13 @@
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { isAboutEnd } from '../../proof/check/read-excerpt.js';
+import { MAX_STRIP_LINKS } from '../../proof/levels/row-cuts.js';
 import { figureStatusNote, placeOf, statusNote } from '../../report/chain/status.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { chainDecisions } from '../../report/figure-content/chain-decisions.js';
-import { MAX_STRIP_LINKS } from '../../report/figure-content/chain-figure.js';
 import { brokenLink } from '../../report/figure-content/chain-links.js';
 import { ringFacts } from '../../report/figure-content/facts.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
-import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { inNames } from '../../similarity/chain/name.js';
 import { generatedChain } from '../chain/generated-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
@@ -85,9 +84,6 @@ async function drawByzantineProof(
   return { picture, facts: () => ringFacts(picture, fault === undefined) };
 }
 
-/** The argument is drawn up to these sizes. */
-const MAX_ARGUMENT = { n: 10, rounds: 5 };
-
 /** Draws a valid chain whose executions are computed on demand, so that it may have any length. */
 async function drawChain(
   context: Context,
@@ -109,13 +105,8 @@ async function drawChain(
   const last = length(chain.derivation);
   const [from, to] = selection ? rangeIn(chain, selection, options.first) : [0n, last];
   if (options.animate) assertShort(to - from);
-  if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS) {
-    const hasArgument =
-      isTextbook && model.n <= MAX_ARGUMENT.n && model.rounds <= MAX_ARGUMENT.rounds;
-    return hasArgument
-      ? (await import('./levels.js')).drawArgument(chain, options)
-      : drawOutline(chain, options);
-  }
+  if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS)
+    return (await import('./long-proof.js')).drawLongChain(chain, options);
   const excerpt = generatedExcerpt(inNames(chain, names), from, to);
   return drawExcerpt(context, excerpt, selection?.arrangement ?? 'strip', options);
 }
@@ -152,23 +143,20 @@ async function drawChainFile(
   const shown = arrangement === 'strip' ? excerpt : { ...excerpt, forced: undefined };
   const hidesDecisions = hasWrongEnd(checked) && options.marks !== false;
   const style = { ...options, first, ...(hidesDecisions && { decisions: false }) };
-  const drawn = await drawGiven(context, shown, style, arrangement);
+  const isWhole = !selectionOf(options) && !options.ends && !options.animate;
+  const drawn =
+    isWhole && excerpt.steps.length - 1 > MAX_STRIP_LINKS
+      ? await (await import('./long-proof.js')).drawLongFile(context, read, style)
+      : await drawGiven(context, shown, style, arrangement);
   const isEvident = status === 'rejected' && !options.blank && brokenLink(excerpt) !== undefined;
   const hasContradiction = chainDecisions(excerpt, {}).contradiction !== undefined;
   const note =
     (isEvident ? '' : figureStatusNote(status, { hasContradiction, at: placeOf(checked) })) +
-    lengthNote(excerpt, options);
+    (drawn.note ?? '');
   return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note };
 }
 
 /** Whether validity does not force the decision at an end, so the figure must not show one. */
 function hasWrongEnd(checked: CheckedChain): boolean {
   return checked.status === 'rejected' && checked.faulty.faults.some(isAboutEnd);
-}
-
-/** Suggests other figures if a whole chain is too long to take in. */
-function lengthNote({ steps }: Excerpt, options: Omit<DrawOptions, 'failures'>): string {
-  if (selectionOf(options) || options.ends || steps.length - 1 <= MAX_STRIP_LINKS) return '';
-  const advice = 'use --levels to draw its structure, or --strip to draw a part';
-  return `note: this chain has ${steps.length - 1} links; ${advice}\n`;
 }

@@ -13,7 +13,6 @@ import {
   isStaleLabel,
   ownNamesOf,
 } from '../../report/figure-content/step-titles.js';
-import { argumentPicture } from '../../report/figure-content/table/argument-picture.js';
 import {
   type LevelsOptions,
   levelsPicture,
@@ -44,6 +43,10 @@ import { drawOutline } from './outline.js';
 /** Beyond these, the diagrams are too small to read on any page. */
 const [MAX_PROCESSES, MAX_ROUNDS] = [12, 10];
 
+export function hasLevels({ n, rounds }: Model): boolean {
+  return n <= MAX_PROCESSES && rounds <= MAX_ROUNDS;
+}
+
 /** What is known about a chain beyond its links. */
 interface LevelsSource
   extends Pick<
@@ -57,7 +60,7 @@ interface LevelsSource
 /** The figure of `draw --levels`, for a valid chain. */
 export function drawLevels(chain: Chain, options: DrawOptions, source: LevelsSource = {}): Drawn {
   const { model } = chain;
-  if (model.n > MAX_PROCESSES || model.rounds > MAX_ROUNDS)
+  if (!hasLevels(model))
     throw new CommandError({
       code: 'picture.too-large',
       at: undefined,
@@ -89,13 +92,7 @@ export function drawLevels(chain: Chain, options: DrawOptions, source: LevelsSou
   };
 }
 
-/** The argument behind the textbook chain. A scenario records the same as for its outline. */
-export function drawArgument(chain: Chain, options: DrawOptions): Drawn {
-  const picture = argumentPicture(new ProofLevel(chain), proofOptions(chain.model, options));
-  return { picture, takesBlanks: true, facts: drawOutline(chain, options).facts };
-}
-
-function proofOptions(model: Model, options: DrawOptions): ProofTableOptions {
+export function proofOptions(model: Model, options: DrawOptions): ProofTableOptions {
   const listed = options.blankExecutions;
   return {
     ...options,
@@ -116,28 +113,41 @@ export async function drawFileStructure(
     values: options.valueCount,
   });
   if (!('chain' in described)) return drawFalseStep(context, found.file, described, options);
-  const { chain, status, first } = described;
-  const names = drawnNames(chain.model, { ...options, first });
-  const steps = described.steps.filter(({ label }) => !isStaleLabel(label, names, first));
+  const { status, first } = described;
+  const { chain, source } = authorsChain(described, options);
   const derivation =
     found.kind === 'lemmas'
       ? chain.derivation
       : groupSteps(chain.start, children(chain.derivation));
   const draw = options.outline ? drawOutline : drawLevels;
   const drawn = draw(
-    { ...chain, derivation, ownNames: ownNamesOf(steps) },
+    { ...chain, derivation },
     { ...options, first },
-    {
-      isSketch: status === 'sketch',
-      ownLabels: ownLabelsOf(steps),
-      definitions: described.definitions,
-      hasOwnWitness: found.kind === 'lemmas' ? () => true : ownWitnessTest(described.steps),
-      statements: options.link === undefined ? statementsOf(described) : undefined,
-    },
+    found.kind === 'lemmas' ? { ...source, hasOwnWitness: () => true } : source,
   );
-  const hasContradiction = contradictionAt(new ProofLevel(chain), names) !== undefined;
+  const hasContradiction = contradictionAt(new ProofLevel(chain), {}) !== undefined;
   const note = figureStatusNote(status, { hasContradiction });
   return { ...drawn, facts: () => ({ ...drawn.facts(), status }), note };
+}
+
+/** A file's chain with its author's names, and what else the file says about it. */
+export function authorsChain(
+  described: DescribedChain,
+  options: DrawOptions,
+): { readonly chain: Chain; readonly source: LevelsSource } {
+  const { chain, status, first, definitions } = described;
+  const names = drawnNames(chain.model, { ...options, first });
+  const steps = described.steps.filter(({ label }) => !isStaleLabel(label, names, first));
+  return {
+    chain: { ...chain, ownNames: ownNamesOf(steps) },
+    source: {
+      isSketch: status === 'sketch',
+      ownLabels: ownLabelsOf(steps),
+      definitions,
+      hasOwnWitness: ownWitnessTest(described.steps),
+      statements: options.link === undefined ? statementsOf(described) : undefined,
+    },
+  };
 }
 
 function ownWitnessTest(steps: readonly KeptStep[]): (execution: Execution) => boolean {

@@ -14,14 +14,14 @@ import { type DrawOptions, drawnNames } from './options.js';
 export function drawOutline(
   chain: Chain,
   options: DrawOptions,
-  { isSketch }: { readonly isSketch?: boolean } = {},
+  { isSketch, reason = '' }: { readonly isSketch?: boolean; readonly reason?: string } = {},
 ): Drawn {
   const { model, derivation } = chain;
   const names = drawnNames(model, options);
   const lemmas = lemmasOf(derivation, names);
   const part = fewerExecutionsOption(model);
   const advice = part ? `add an option such as ${part}` : 'use "sameview explore"';
-  const note = `note: this long chain is drawn as an outline; to see executions, ${advice}\n`;
+  const note = `note: this long chain is drawn as an outline${reason}; to see executions, ${advice}\n`;
   const outline = lemmas.title ? lemmas : levelsOf(new ProofLevel(chain), names);
   const status = isSketch ? ' (a sketch, whose gaps sameview has filled)' : '';
   return {

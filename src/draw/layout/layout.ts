@@ -256,6 +256,7 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
   const [name, draw] = isCrowded(diagram) ? ['crowd', messageInCrowd] : ['arrows', message];
   const items = [
     group(rows.flatMap((row, y) => band(geometry, row, y))),
+    ...(geometry.metrics.hasFrame ? [frame(geometry)] : []),
     layer('columns', columns, heading),
     ...valueHeadings(geometry),
     ...sent.map((arrows) => layer(name, arrows.sort(prominentLast), draw, arrowKey)),
@@ -309,6 +310,21 @@ function band(geometry: Geometry, row: Row, y: number): readonly Item[] {
   const { width, metrics, rowHeight } = geometry;
   const height = Math.min(0.92 * rowHeight, 3.1 * metrics.pill);
   return [box({ x: width / 2, y: geometry.y(y) }, width, height, height / 4, role)];
+}
+
+/** The frame around the inputs and the lines. */
+function frame({ start, end, valueWidth, height, isHeaded, metrics }: Geometry): Item {
+  const left = start - valueWidth - Math.min(4, metrics.edge - 0.5);
+  const right = end + 2;
+  const top = (isHeaded ? metrics.header : metrics.edge) + 1;
+  const bottom = height - metrics.edge;
+  return box(
+    { x: (left + right) / 2, y: (top + bottom) / 2 },
+    right - left,
+    bottom - top,
+    4,
+    'edge',
+  );
 }
 
 /** `round 3`, or only the number if there is no room, and the line between two rounds. */
@@ -455,8 +471,8 @@ function mark(geometry: Geometry, it: Mark): readonly Item[] {
     }
     if (it.at.side !== 'middle' || geometry.diagram.violation)
       return disc(place.at, discOf(geometry.diagram, words), metrics, emphasis, place.width);
-    const frame = box(place.at, place.width, place.height, 3, 'decide', emphasis);
-    return [frame, text(place.at, 'middle', words, small, 'value')];
+    const outline = box(place.at, place.width, place.height, 3, 'decide', emphasis);
+    return [outline, text(place.at, 'middle', words, small, 'value')];
   }
   const name = text(moved(at, 0, nameOffset(geometry, it)), 'middle', words, small, 'label');
   return [box(at, pill, 1.6 * pill, 1, 'checkpoint', emphasis), ...(words ? [name] : [])];

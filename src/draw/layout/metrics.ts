@@ -34,6 +34,8 @@ export interface Metrics {
   readonly flat: number;
   /** Whether lost messages end with their round, where no arrowhead may then be in the way. */
   readonly barsAtEnd?: boolean;
+  /** Whether to draw the frame of a cell, outside a table. */
+  readonly hasFrame?: boolean;
   /** The space to the right of the lines. */
   readonly tail: number;
   /** Whether process names have subscripts or are bold. */

@@ -24,8 +24,8 @@ import { framedParagraph, paragraph } from './table-prose.js';
 import { rowBlocks } from './table-row.js';
 import { columnCount, rowsFor, wrapRows } from './wrap-rows.js';
 
-/** The text block of an article at 7 points, and its height on letter and on A4 paper. */
-const ARTICLE = { width: 460, heights: [733, 797] };
+/** The text block of an article. Its heights are for letter and A4, with and without a caption. */
+const ARTICLE = { width: 460, heights: [700, 733, 764, 797] };
 
 /** The text block of an A4 page with margins of 2 cm. */
 const FULL_PAGE = { width: 640, heights: [967] };

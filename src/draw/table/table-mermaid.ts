@@ -4,7 +4,7 @@ import { accessible, escapeMermaid } from '../render/mermaid.js';
 import { headingOf, type ProofTable, type TableCell } from './chain-table.js';
 
 /** A flowchart with one subgraph per row. The opened ≈ is a thick line. */
-export function tableMermaid({ title, rows, sketchNote }: ProofTable): string {
+export function tableMermaid({ title, rows, sketchNote, contradiction }: ProofTable): string {
   const body = rows.flatMap((row, r) => [
     `subgraph l${r}["${escapeMermaid(headingOf(row) || ' ')}"]`,
     'direction LR',
@@ -17,7 +17,11 @@ export function tableMermaid({ title, rows, sketchNote }: ProofTable): string {
     ...(r > 0 ? [`l${r - 1} --> l${r}`] : []),
   ]);
   const note = sketchNote ? [`sketch["${escapeMermaid(sketchNote)}"]`] : [];
-  return `${['flowchart TB', accessible('accTitle', title), ...note, ...body].join('\n  ')}\n`;
+  const end = contradiction
+    ? [`l${rows.length - 1} --> result["${escapeMermaid(contradiction)}"]`]
+    : [];
+  const lines = ['flowchart TB', accessible('accTitle', title), ...note, ...body, ...end];
+  return `${lines.join('\n  ')}\n`;
 }
 
 function nodeLines({ name, notation, diagram: { decision } }: TableCell): readonly string[] {

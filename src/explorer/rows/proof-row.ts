@@ -28,7 +28,7 @@ export interface RowSign {
   readonly witness?: number | undefined;
   /** What the step changes. */
   readonly words: string;
-  /** Why the step holds, such as `move 2`. */
+  /** Why the step holds, such as `step 1`. */
   readonly basis?: string | undefined;
   /** The most crashes in one execution of a ≈, if its ends do not show that many. */
   readonly peak?: number | undefined;

@@ -100,7 +100,7 @@ function buttonIn(width: number): number {
 function styleWith(button: number, round: number, row: number): LevelStyle {
   const sizes = { font: 14, pill: 9, header: 16, edge: 3, pad: 5, dot: 1.5, cross: 4, gap: 18 };
   return {
-    metrics: { ...METRICS.full, ...sizes, row, crowdedRow: row, flat: 1 },
+    metrics: { ...METRICS.full, ...sizes, row, crowdedRow: row, flat: 1, hasFrame: true },
     signs: 'full',
     round: [round, round],
     air: 3.5,

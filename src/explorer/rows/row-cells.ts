@@ -68,14 +68,24 @@ export function rowCells({ executions, signs }: ShownRow, drawing: RowDrawing): 
     senders.length > 0 &&
     viewport.processes.some((p) => !senders.includes(p));
   const footnoteOf = failureCounter(executions, model);
+  const relations = steps.map((step, i) => relationOf(step, signs[i]!));
+  // A witness whose views differ after it has decided gets no band over its whole line.
+  const witnesses = relations.map((it, i) =>
+    it.kind === 'similar' && viewer === undefined && !steps[i]!.comparisons[it.witness!]!.difference
+      ? it.witness
+      : undefined,
+  );
   const cells = executions.map((it, i): LevelCell => {
-    const [step, sign] = [steps[i - 1], signs[i - 1]];
-    const full = diagrams[i]!;
+    const rows = diagrams[i]!.rows.map((row) => {
+      const isWitness = [row.process === witnesses[i - 1], row.process === witnesses[i]] as const;
+      return isWitness.includes(true) && row.name === undefined ? { ...row, isWitness } : row;
+    });
+    const full = { ...diagrams[i]!, rows };
     const decision = drawing.decisionIn(it);
     const diagram = { ...(omitsMessages ? sentBy(full, senders) : full), decision };
     return {
-      ...namedCell({ diagram, name: it.name, relation: step && relationOf(step, sign!) }, names),
-      step: sign?.words,
+      ...namedCell({ diagram, name: it.name, relation: relations[i - 1] }, names),
+      step: signs[i - 1]?.words,
       footnote: footnoteOf(it.execution),
     };
   });

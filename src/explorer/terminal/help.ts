@@ -5,7 +5,7 @@ import { NOTATION_NOTE } from '../views/step-words.js';
 import { prose, type ScreenLine, SPACER } from './lines.js';
 
 export const MAIN_KEYS = [
-  '←→ step',
+  '←→ part',
   '↓ open',
   '↑ close',
   'Space next link',
@@ -16,13 +16,13 @@ export const MAIN_KEYS = [
 ];
 
 const KEYS: readonly (readonly [keys: string, meaning: string])[] = [
-  ['← →', 'previous and next step of this row'],
+  ['← →', 'previous and next part of this row'],
   ['↓ ↑', 'open a ≈, close it'],
   ['Space b', 'next and previous link, at any depth'],
   ['Home End', 'first link, last link'],
   ['77 Enter', 'go to link 77'],
   ['e', 'go to the first error in a wrong proof'],
-  ['Tab', 'compare the next process’s two views; Esc shows the diagrams'],
+  ['Tab', 'compare two views, starting with the witness’s; Esc ends that'],
   ['+', 'add a round to both executions of a link, or remove it again'],
   ['[ ] < >', 'scroll up, down, left and right (also PgUp and PgDn)'],
   ['q', 'quit, and print the command that returns to this step'],

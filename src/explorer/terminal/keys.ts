@@ -1,5 +1,6 @@
 import { modelFault } from '../../kernel/model/model.js';
 import type { ProofLevel } from '../../proof/levels/level.js';
+import { compare } from '../../similarity/link/comparison.js';
 import { withAnotherRound } from '../views/spread.js';
 import { scrolledBy } from './screen.js';
 import {
@@ -40,16 +41,15 @@ const SCROLLING = new Map([
 type StateChanges = Partial<TerminalState>;
 
 function changesBy(key: string, state: TerminalState): StateChanges | undefined {
-  const { level, process, typed } = state;
-  const { model } = level.chain;
+  const { level, typed } = state;
   if (state.showsHelp) return { showsHelp: false };
   if (/^\d$/.test(key)) return { typed: (typed ?? '') + key };
   if (typed !== undefined) return afterNumber(key, typed, level);
   switch (key) {
     case 'tab':
-      return { process: process === model.n - 1 ? undefined : (process ?? -1) + 1 };
+      return { process: nextProcess(state, 1) };
     case 'shift-tab':
-      return { process: process === 0 ? undefined : (process ?? model.n) - 1 };
+      return { process: nextProcess(state, -1) };
     case 'escape':
       return { process: undefined, hasExtraRound: false };
     case '+':
@@ -64,6 +64,19 @@ function changesBy(key: string, state: TerminalState): StateChanges | undefined 
     default:
       return movedBy(key, state);
   }
+}
+
+/** Goes round all processes, starting at the witness, and then back to the diagrams. */
+function nextProcess({ level, process }: TerminalState, direction: 1 | -1): number | undefined {
+  const { model } = level.chain;
+  const witness =
+    level.witness ??
+    (level.isLink ? compare(model, level.first, level.last).witnesses[0] : undefined);
+  const order = [
+    undefined,
+    ...Array.from({ length: model.n }, (_, i) => ((witness ?? 0) + i) % model.n),
+  ];
+  return order.at((order.indexOf(process) + direction) % order.length);
 }
 
 /** The ends of a ≈ form no link anyway, so it gives way to its first link. */

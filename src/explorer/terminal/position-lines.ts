@@ -7,11 +7,9 @@ import {
   walked,
 } from '../../proof/levels/failures-used.js';
 import type { ProofLevel } from '../../proof/levels/level.js';
-import type { Names } from '../../support/text/names.js';
 import { UNFINISHED } from '../editing/status.js';
 import { positionText } from '../position.js';
 import type { ChainSubject } from '../subject/subject.js';
-import { titleOf } from '../views/level-reasons.js';
 import { statusOf } from '../views/shown-step.js';
 import { phrases, prose, type ScreenLine } from './lines.js';
 import { type TerminalState, wholeOf } from './state.js';
@@ -23,12 +21,8 @@ const MAX_WALKED = 300;
 const NEIGHBOURS = 5;
 
 /** Where a step is in the proof: its links, the steps around it, and its place in its row. */
-export function positionLines(
-  state: TerminalState,
-  names: Names,
-  width: number,
-): readonly ScreenLine[] {
-  const { subject, level } = state;
+export function positionLines(state: TerminalState, width: number): readonly ScreenLine[] {
+  const { subject, level, titleOf } = state;
   if (wholeOf(level).to === 0n)
     return prose([modelText(subject.model), ...verdictOf(subject)].join(' | '), width, 'hint');
   const status = [
@@ -40,8 +34,8 @@ export function positionLines(
   ];
   return [
     ...prose(status.join(' | '), width, 'hint'),
-    ...pathLines(level.parent?.path ?? [], names, width),
-    ...phrases([titleOf(level, names), ...rowOf(level, subject)], width, 'strong'),
+    ...pathLines((level.parent?.path ?? []).map(titleOf), width),
+    ...phrases([titleOf(level), ...rowOf(level, subject)], width, 'strong'),
   ];
 }
 
@@ -67,14 +61,10 @@ function verdictOf(subject: ChainSubject): readonly string[] {
 }
 
 /** A deep path keeps only as many of its innermost steps as fit in two lines. */
-function pathLines(
-  path: readonly ProofLevel[],
-  names: Names,
-  width: number,
-): readonly ScreenLine[] {
+function pathLines(path: readonly string[], width: number): readonly ScreenLine[] {
   let lines: readonly ScreenLine[] = [];
   for (let hidden = path.length - 1; hidden >= 0; hidden--) {
-    const titles = path.slice(hidden).map((it) => titleOf(it, names));
+    const titles = path.slice(hidden);
     const outer = hidden > 0 ? [`${hidden} more`] : [];
     const longer = prose(`${[...outer, ...titles].join(' › ')} ›`, width, 'faint');
     if (longer.length > 2 && lines.length > 0) break;
@@ -83,7 +73,7 @@ function pathLines(
   return lines;
 }
 
-/** `(step 2 of 3: ≈ [~] ≈)`. */
+/** `(part 2 of 3: ≈ [~] ≈)`. */
 function rowOf({ parent, index }: ProofLevel, subject: ChainSubject): readonly string[] {
   if (parent === undefined) return [];
   const from = Math.max(0, index - NEIGHBOURS);
@@ -94,5 +84,5 @@ function rowOf({ parent, index }: ProofLevel, subject: ChainSubject): readonly s
     return part.index === index ? `[${sign}]` : sign;
   });
   const all = [from > 0 && '…', ...signs, to < parent.size && '…'].filter(Boolean);
-  return [`(step ${index + 1} of ${parent.size}: ${all.join(' ')})`];
+  return [`(part ${index + 1} of ${parent.size}: ${all.join(' ')})`];
 }

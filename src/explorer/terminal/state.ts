@@ -1,6 +1,7 @@
 import type { ProofLevel } from '../../proof/levels/level.js';
 import { embeddedChain, rejectionOf } from '../embedded-chain.js';
 import type { ChainSubject } from '../subject/subject.js';
+import { headingsOf } from './headings.js';
 
 /*
  * The explorer in a terminal is two pure functions. `afterKey` in `keys.ts` leads from one state to
@@ -9,6 +10,7 @@ import type { ChainSubject } from '../subject/subject.js';
 
 export interface TerminalState {
   readonly subject: ChainSubject;
+  readonly titleOf: (level: ProofLevel) => string;
   /** The ~ or ≈ that is shown. */
   readonly level: ProofLevel;
   /** The step from which the reader has moved up, so that opening a ≈ leads back to it. */
@@ -34,7 +36,14 @@ export interface TerminalSize {
 /** A proof opens at its first error, or else as a whole. */
 export function firstState(subject: ChainSubject): TerminalState {
   const level = embeddedChain(subject).whole;
-  const state = { subject, level, hasExtraRound: false, top: 0, left: 0 };
+  const state = {
+    subject,
+    level,
+    titleOf: headingsOf(subject, level),
+    hasExtraRound: false,
+    top: 0,
+    left: 0,
+  };
   return { ...state, level: errorLevel(state) ?? level };
 }
 

@@ -4,7 +4,9 @@ import { lineText, textGrid } from '../../draw/table/text-line.js';
 import { wrapRows } from '../../draw/table/wrap-rows.js';
 import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import { failuresName } from '../../model/failures/adversary.js';
+import { contradictionAt } from '../../proof/levels/level-words.js';
 import { noCrashLeft } from '../../proof/levels/move-words.js';
+import { supposition } from '../../report/figure-content/chain-decisions.js';
 import { notationLine } from '../../report/figure-content/step-titles.js';
 import type { PlannedStep } from '../../report/figure-content/table/planned-row.js';
 import { tableRow } from '../../report/figure-content/table/table-row.js';
@@ -32,7 +34,13 @@ export function stepLines(state: TerminalState, width: number): readonly ScreenL
   const ends = [shown.before, shown.after].slice(0, level.links === 0n ? 1 : 2).map(titled);
   const notation = ends.flatMap((it) => prose(notationLine(it, names), width));
   const words = hasExtraRound ? longerLines(shown, width) : reasonLines(state, shown, width);
-  const start = [...positionLines(state, names, width), SPACER, ...notation, SPACER];
+  const start = [
+    ...positionLines(state, width),
+    ...assumptionLines(state, width),
+    SPACER,
+    ...notation,
+    SPACER,
+  ];
   if (level.links === 0n) return [...start, ...words];
   return [
     ...start,
@@ -42,6 +50,12 @@ export function stepLines(state: TerminalState, width: number): readonly ScreenL
     SPACER,
     ...phrases(standings(shown), width),
   ];
+}
+
+/** The whole of a proof starts with what it is going to refute. */
+function assumptionLines({ subject, level }: TerminalState, width: number): readonly ScreenLine[] {
+  const isProof = level.parent === undefined && !rejectionOf(subject) && contradictionAt(level, {});
+  return isProof ? prose(supposition(subject.model), width) : [];
 }
 
 function titled(step: NumberedStep): NumberedStep {
@@ -61,7 +75,9 @@ function diagramLines(
     marks: isOneChange ? 'news' : 'changes',
   } as const;
   const steps = [titled(before), { ...titled(after), ...step }];
-  const rows = [tableRow({ role: 'stage', steps }, comparison.model, { names })];
+  const rows = [
+    tableRow({ role: level.isLink ? 'close-up' : 'stage', steps }, comparison.model, { names }),
+  ];
   const grid = textGrid(rows, UNICODE, width);
   const lines = wrapRows(rows, 2)[0]!.lines.flatMap((it) => lineText(it, grid));
   return [

@@ -39,13 +39,14 @@ export function goalStop(whole: ProofLevel, names: Names, hasMoves: boolean): To
   const stop = { kind: 'goal', level: whole, title: 'The goal' } as const;
   if (!hasMoves) return { ...stop, text: [['Goal', goal], PLAN], definitions };
   const executions = [
-    { execution: whole.first, name: undefined, index: whole.from },
-    { execution: whole.last, name: undefined, index: whole.to },
+    { execution: whole.first, name: whole.nameOf(whole.first), index: whole.from },
+    { execution: whole.last, name: whole.nameOf(whole.last), index: whole.to },
   ];
   const aim = 'We will show that both executions below decide the same value.';
   return {
     ...stop,
     name: 'goal',
+    definitions,
     text: [MODEL, ['Goal', `${goal} ${aim}`]],
     row: listedRow({ executions, signs: [{ isLink: false, words: 'to be shown', opens: whole }] }),
   };

@@ -51,13 +51,8 @@ function signOf({ witness, words = '', isGap, span }: StatedRowStep, whole: Proo
   if (span === undefined) return sign;
   const from = BigInt(span[0]);
   const to = BigInt(span[1]);
-  const opens = levelAround(whole, from, to);
+  const opens = whole.around(from, to);
   return { ...sign, opens, span: opens && { from, to, isLink: to === from + 1n } };
-}
-
-/** The smallest level with both executions, unless the page ends before them. */
-function levelAround(whole: ProofLevel, from: bigint, to: bigint): ProofLevel | undefined {
-  return whole.link(to).path.findLast((it) => it.from <= from && to <= it.to);
 }
 
 function verdictStop({ verdict }: GivenChain, whole: ProofLevel, names: Names): TourStop {

@@ -1,6 +1,19 @@
 import type { ProofLevel } from '../../proof/levels/level.js';
 import type { TourStop } from './stop.js';
 
+/** The level that a URL selects, and the index of its stop unless the tour does not go there. */
+export function findPlace(
+  tour: readonly TourStop[],
+  wanted: string | number,
+): { readonly level: ProofLevel; readonly stop: number | undefined } {
+  const { numbered } = tour[0]!;
+  const found =
+    numbered && typeof wanted === 'number' && wanted > 0
+      ? (numbered[wanted - 1] ?? numbered.at(-1)!)
+      : tour[findStop(tour, wanted)]!;
+  return { level: found.level, stop: tour.includes(found) ? tour.indexOf(found) : undefined };
+}
+
 /**
  * The index of the stop that a URL selects, by its name or its number (from 0). A number past the
  * end selects the last stop, and an unknown name the first.

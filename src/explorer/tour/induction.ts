@@ -1,3 +1,4 @@
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import type { ProofLevel } from '../../proof/levels/level.js';
 import { processesNeeded } from '../../proof/levels/move-words.js';
 import { type Names, processName } from '../../support/text/names.js';
@@ -18,9 +19,9 @@ const WITH_SPARE_CRASHES =
   'decision.';
 
 const PROOF =
-  'Use induction on k, backwards. The last round takes one crash (move 2). An earlier round ' +
+  'Use induction on k, backwards. The last round takes one crash (step 1). An earlier round ' +
   'takes one for the sender, and borrows the rest to silence each receiver from the next round ' +
-  '(moves 3 and 4). So round 1 takes f, which are nested as below.';
+  '(step 2). So round 1 takes f, which are nested as below.';
 
 /** States the moves as an induction, and shows how the chain nests one crash for each round. */
 export function inductionStop(turn: ProofLevel, names: Names): TourStop {
@@ -35,7 +36,10 @@ export function inductionStop(turn: ProofLevel, names: Names): TourStop {
   });
   // In each, the process has crashed in its round, and the next one is about to be silenced.
   const inner = nested.map(({ level: { deeper } }) => (deeper.isLink ? deeper.last : deeper.first));
-  const executions = [turn.first, ...inner].map((it) => ({ execution: it, name: undefined }));
+  const executions = [turn.first, ...inner].map((it) => ({
+    execution: it,
+    name: textbookNameOf(it),
+  }));
   // If only one process may crash in each round, a spare crash is not always usable.
   const lemma = turn.chain.model.failures === 'one-per-round' ? LEMMA : WITH_SPARE_CRASHES;
   return {

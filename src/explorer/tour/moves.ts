@@ -1,23 +1,29 @@
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { textbookCrashes } from '../../proof/levels/failures-used.js';
 import type { ProofLevel } from '../../proof/levels/level.js';
 import { levelAction, levelPlan } from '../../proof/levels/level-words.js';
 import {
+  inputTitle,
   LAST_ROUND_REASON,
   NO_WITNESS,
   receiverTells,
   silencingTitle,
+  stepHeading,
+  stepRange,
 } from '../../proof/levels/move-words.js';
+import { textbookDefinitions } from '../../proof/levels/textbook-names.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { count } from '../../support/text/count.js';
 import { type Names, processName } from '../../support/text/names.js';
-import { type ProofRow, rowOf } from '../rows/proof-row.js';
+import { type ProofRow, type RowExecution, rowOf } from '../rows/proof-row.js';
 import type { ChainSubject } from '../subject/subject.js';
 import type { LevelWords, Paragraph, TourStop } from './stop.js';
 
 /*
- * Builds the textbook proof from the bottom up. For each round, starting with the last, one move
- * loses a message and the next one silences its sender. The final move changes an input. Each move
- * is shown at the start of the same turn of the chain, so the inputs and the sender never change.
+ * Builds the textbook proof from the bottom up, in the steps of its plan: step k silences the first
+ * process in its last k rounds, and the final step changes its input. A move is a ≈ or a link that
+ * gets a stop within a step. Unlike a derived plan, these are found without visiting any loop, so
+ * that they exist for any n and f.
  */
 
 const SAME = 'without changing the decision';
@@ -28,7 +34,7 @@ export function movesOf(subject: ChainSubject, whole: ProofLevel, names: Names):
   const path = whole.deepest.path.slice(0, -1);
   const { rounds } = whole.chain.model;
   const isTextbook = path.length === 2 * rounds + 1 && path.every((it) => levelPlan(it, names));
-  return rounds > 0 && isTextbook ? new Moves(whole.deeper, names) : undefined;
+  return rounds > 0 && isTextbook ? new Moves(whole.part(0), names) : undefined;
 }
 
 export class Moves {
@@ -45,13 +51,38 @@ export class Moves {
     this.#sender = this.#nameIn(turn, 'process');
   }
 
-  /** The number of the move that loses a message of a round. Round 0 stands for the input. */
-  losingNumber(round: number): number {
-    return 2 * (this.#rounds - round) + 1;
+  /** The steps that silence a process from a round. Round 0 includes the change of its input. */
+  stepsUpTo(round: number): string {
+    return stepRange(Array.from({ length: this.#numberOf(round) }, (_, i) => i + 1));
   }
 
-  /** The plan, and then the moves. The first restoring is drawn, because the others are alike. */
+  /** The heading of the step that a level is an instance of, unless it only loses one message. */
+  headingOf(level: ProofLevel): string | undefined {
+    const { action } = level;
+    if (level.isLink || !('process' in action) || 'to' in action) return undefined;
+    const process = this.#nameIn(level, 'process');
+    if (action.kind === 'input') return stepHeading(this.#numberOf(0), inputTitle(process));
+    const isBackwards = action.kind === 'restore';
+    const title = isBackwards
+      ? levelAction(level, this.names)
+      : silencingTitle(process, action.round, this.#rounds);
+    return stepHeading(this.#numberOf(action.round), title, { isBackwards });
+  }
+
+  #numberOf(round: number): number {
+    return this.#rounds - round + 1;
+  }
+
+  /** The plan, and then the moves. α_j^i and β_j^i are defined where they first appear. */
   get stops(): readonly TourStop[] {
+    const stops = this.#stops();
+    const first = stops.findIndex(({ level }) => textbookNameOf(level.last)?.includes('_'));
+    const definitions = textbookDefinitions('α_1^0', this.turn.chain.model, this.names);
+    return stops.with(first, { ...stops[first]!, definitions });
+  }
+
+  /** Only the first restoring is drawn, because the others are alike. */
+  #stops(): readonly TourStop[] {
     const last = this.#rounds;
     const lastRound = [this.#plan(), this.#firstLink(), this.#firstChain()];
     if (last === 1) return [...lastRound, this.#inputChange(), this.#restoring(this.turn)];
@@ -67,40 +98,43 @@ export class Moves {
     ];
   }
 
-  /** A level's row, in which each sign names its move. Only the whole chain needs the α^i. */
+  /** A level's row, in which each sign names the steps that it uses. */
   row(level: ProofLevel): ProofRow {
     const row = rowOf(level, this.names, (part) => ({
-      basis: this.#isMove(part) ? this.#basis(part) : undefined,
+      basis: this.#basis(part),
       peak: textbookCrashes(part) > part.faulty.length ? textbookCrashes(part) : undefined,
     }));
-    if (level.parent === undefined) return row;
-    return { ...row, execution: (i) => ({ ...row.execution(i), name: undefined }) };
+    const named = (shown: RowExecution): RowExecution => ({
+      ...shown,
+      name: textbookNameOf(shown.execution),
+    });
+    return { ...row, execution: (i) => named(row.execution(i)) };
   }
 
   /** Explains a ≈ as an instance of its move, at that move's stop and wherever it is opened. */
   wordsOf(level: ProofLevel): LevelWords | undefined {
-    const plan = levelPlan(level, this.names, (part) => this.#basis(part));
+    const plan = levelPlan(level, this.names, (part) => this.#basis(part)!);
     if (plan === undefined) return undefined;
     const row = this.row(level);
-    if (!this.#isMove(level)) return { row };
+    if (level.parent === undefined) return { row };
     return {
-      title: `${capitalize(this.#basis(level))}: ${levelAction(level, this.names)}`,
+      title: this.#titleOf(level),
       text: [prose(`${plan} ${this.#remark(level)}`)],
       result: this.#result(level),
       row,
     };
   }
 
-  /** The link in the middle of a move is no move itself. */
-  #isMove({ action, isLink }: ProofLevel): boolean {
-    return isLink ? 'round' in action && action.round === this.#rounds : 'process' in action;
+  #titleOf(level: ProofLevel): string {
+    const { action } = level;
+    const number = this.#numberOf('round' in action ? action.round : 0);
+    return this.headingOf(level) ?? `Part of step ${number}: ${levelAction(level, this.names)}`;
   }
 
-  #basis({ action }: ProofLevel): string {
-    if (!('round' in action)) return `move ${this.losingNumber(0)}`;
-    const number = this.losingNumber(action.round) + Number(!('to' in action));
-    const isBackwards = action.kind === 'restore' || action.kind === 'resend';
-    return `move ${number}${isBackwards ? ' backwards' : ''}`;
+  #basis({ action, isLink }: ProofLevel): string | undefined {
+    if (isLink || 'to' in action) return undefined;
+    const steps = this.stepsUpTo('round' in action ? action.round : 0);
+    return action.kind === 'restore' ? `undo ${steps}` : steps;
   }
 
   /** What a figure has no room to add to a level's plan. */
@@ -113,10 +147,10 @@ export class Moves {
         `${silent} never crashes.`
       );
     if (action.kind !== 'silence')
-      return `The middle step is a link because nobody hears from ${silent} afterwards.`;
+      return `The middle change is a link because nobody hears from ${silent} afterwards.`;
     return action.round === this.#rounds
       ? 'Each time, only the receiver notices, so any other correct process can be the witness.'
-      : 'Each step gives back the crashes that it borrows, so no execution on the way has more ' +
+      : 'Each ≈ gives back the crashes that it borrows, so no execution on the way has more ' +
           `than ${textbookCrashes(level)} crashes.`;
   }
 
@@ -140,14 +174,14 @@ export class Moves {
     const p = this.#sender;
     const text = [
       prose(
-        'We change the inputs one at a time, in steps that some correct process does not notice, ' +
-          `so that it decides as before. Suppose that the first input is done, and ${p} is next. ` +
+        'We change the inputs one at a time, in ways that some correct process does not notice, ' +
+          `so that it decides as before. We start with ${p}. ` +
           'We cannot simply change its input, because every correct process notices that.',
       ),
       prose(
         `Instead, we will silence ${p}, by letting it crash and losing its messages one by one. ` +
           'Then we change its input, and finally restore its messages. We build this from ' +
-          `${this.losingNumber(0)} moves, each of which uses only earlier ones.`,
+          `${this.#numberOf(0)} steps, each of which uses only earlier ones.`,
       ),
     ];
     return { kind: 'attempt', level: this.turn, name: 'plan', title: 'The plan', text };
@@ -166,7 +200,7 @@ export class Moves {
       prose(
         `${witness} has the same view in both executions: the same input and received messages. ` +
           'So it decides the same value, and all correct processes must agree with it. Such a ' +
-          `step is a link (~), and ${witness} is its witness.`,
+          `change is a link (~), and ${witness} is its witness.`,
       ),
     ];
     const message = hasOneRound ? 'a message' : 'a message of the last round';
@@ -215,7 +249,7 @@ export class Moves {
     const { text = [], row } = this.wordsOf(level) ?? {};
     return withNote(
       { kind: 'move', level, name: 'restore', title, text, row },
-      `Read backwards, the row below is move 2. ${p}’s messages arrive again, while ${change}.`,
+      `Read backwards, the row below is step 1. ${p}’s messages arrive again, while ${change}.`,
     );
   }
 
@@ -226,21 +260,21 @@ export class Moves {
   #middleRounds(): TourStop {
     const latest = this.#rounds - 2;
     const rounds = latest === 2 ? 'round 2' : `rounds ${latest} down to 2`;
-    const numbers = `${this.losingNumber(latest)} to ${this.losingNumber(2) + 1}`;
+    const numbers = capitalize(stepRange(Array.from({ length: latest - 1 }, (_, i) => i + 3)));
     const stop = this.#silencing(2);
     const text = [
       prose(
-        `Repeat the idea of moves 3 and 4 for ${rounds}. To lose a message, first silence its ` +
+        `Repeat the idea of step 2 for ${rounds}. To lose a message, first silence its ` +
           'receiver from the next round. To silence a process from a round, lose all its ' +
           'messages of that round. Each earlier round needs one more crash. The diagrams show ' +
-          `the last of these moves, which silences ${this.#sender} from round 2.`,
+          `step ${this.#numberOf(2)}, which silences ${this.#sender} from round 2.`,
       ),
     ];
     const entry = { ...stop.entry, words: `${numbers}. The same for ${rounds}` };
     return {
       ...stop,
       name: 'middle',
-      title: `Moves ${numbers}: the same for ${rounds}`,
+      title: latest === 2 ? stop.title! : entry.words,
       text,
       entry,
     };
@@ -252,22 +286,14 @@ export class Moves {
 
   /** The stop that introduces a move. */
   #move(level: ProofLevel, round: number, isSilencing: boolean): TourStop {
-    const hasOneRound = this.#rounds === 1;
-    const [name, words] =
-      round === 0
-        ? ['input', 'change an input']
-        : isSilencing
-          ? [`silence-${round}`, silencingTitle('a process', round, this.#rounds)]
-          : [`lose-${round}`, `lose a ${hasOneRound ? '' : `round-${round} `}message`];
-    const number = this.losingNumber(round) + Number(isSilencing);
-    const crashes = textbookCrashes(level);
+    const heading = this.headingOf(level);
     return {
       ...this.wordsOf(level),
       kind: 'move',
       level,
-      name,
-      title: `Move ${number}: ${words}`,
-      entry: { words: `${number}. ${capitalize(words)}`, crashes },
+      name: round === 0 ? 'input' : `${isSilencing ? 'silence' : 'lose'}-${round}`,
+      title: this.#titleOf(level),
+      ...(heading && { entry: { words: heading, crashes: textbookCrashes(level) } }),
     };
   }
 

@@ -10,6 +10,8 @@ export interface TourStop {
   readonly level: ProofLevel;
   /** What the URL calls the stop. Without a name, it uses the stop's number. */
   readonly name?: string;
+  /** On the goal of a plan's tour: the stops that URLs select by the numbers from 1. */
+  readonly numbered?: readonly TourStop[];
   readonly title?: string;
   readonly text?: readonly Paragraph[];
   /** The definitions of the names that the stop uses. */
@@ -20,7 +22,7 @@ export interface TourStop {
   readonly next?: string;
   /** Replaces the level's own row. */
   readonly row?: ProofRow | undefined;
-  /** The stop's line in the map, if it is a move or a statement. */
+  /** The stop's line in the map, if it is a step or a statement. */
   readonly entry?: MapEntry;
 }
 
@@ -38,7 +40,7 @@ type StopKind =
 
 interface MapEntry {
   readonly words: string;
-  /** How many crashes the move needs at once. */
+  /** How many crashes the step needs at once. */
   readonly crashes?: number;
   /** Whether the statement has a gap, so that it must not be marked as done. */
   readonly isGap?: boolean;

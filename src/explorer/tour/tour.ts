@@ -7,12 +7,13 @@ import { fileStops } from './file-stops.js';
 import { inductionStop } from './induction.js';
 import { firstLinks, limitStop } from './limit.js';
 import { type Moves, movesOf } from './moves.js';
+import { planStops, shownPlan } from './plan-stops.js';
 import type { TourStop } from './stop.js';
 
 /**
  * The stops through which Next and Back lead. They are derived from the proof, for any n and f.
- * The textbook chain is built from the bottom up, and any other construction is opened from the top
- * down. A file is read in its author's order.
+ * A proof with a plan is built from the bottom up, in the steps of its figure. Any other
+ * construction is opened from the top down, and any other file is read in its author's order.
  */
 export function tourOf(
   subject: ChainSubject,
@@ -20,16 +21,28 @@ export function tourOf(
   names: Names,
   moves = movesOf(subject, whole, names),
 ): readonly TourStop[] {
-  if (subject.kind === 'given') {
-    const goal = goalStop(whole, names, false);
-    const first = subject.definesAlpha ? { ...goal, definitions: [] } : goal;
-    return [first, ...fileStops(subject, whole, names)];
-  }
+  const isRedefined = subject.kind === 'given' && subject.definesAlpha;
+  const goal = {
+    ...goalStop(whole, names, moves !== undefined),
+    ...(isRedefined && { definitions: [] }),
+  };
+  const stops =
+    subject.kind === 'given'
+      ? fileStops(subject, whole, names)
+      : [
+          ...(moves?.stops ?? [linkStop(whole, names), ...levelStops(whole, names)]),
+          ...conclusionStops(subject, whole, names, moves),
+        ].filter((it) => it !== undefined);
+  const plan = moves ? undefined : shownPlan(subject, whole);
+  if (plan === undefined) return [goal, ...stops];
+  const statements = stops.filter((it) => it.entry);
+  const conclusions = stops.filter((it) => it.name);
   return [
-    goalStop(whole, names, moves !== undefined),
-    ...(moves?.stops ?? [linkStop(whole, names), ...levelStops(whole, names)]),
-    ...conclusionStops(subject, whole, names, moves),
-  ].filter((it) => it !== undefined);
+    { ...goal, numbered: stops },
+    ...statements,
+    ...planStops(plan, subject, names),
+    ...conclusions,
+  ];
 }
 
 function conclusionStops(
@@ -45,14 +58,13 @@ function conclusionStops(
   }
   const lead =
     moves &&
-    `Use move ${moves.losingNumber(0)} on each process in turn. In α^i, the first i inputs have ` +
-      'been changed.';
+    `Repeat ${moves.stepsUpTo(0)} for each process. In α^i, the first i inputs have been changed.`;
   const contradiction = contradictionStop(whole, names, theorem, lead);
   if (contradiction === undefined) return [];
   return [
     { ...contradiction, row: moves?.row(whole) },
     moves && whole.chain.model.rounds > 1 ? inductionStop(moves.turn, names) : undefined,
-    limitStop(whole, names),
+    limitStop(moves?.turn ?? whole, names),
   ];
 }
 

@@ -102,12 +102,18 @@ class Expansion {
     return action.back ? reverse(lemma) : lemma;
   }
 
-  /** An iteration with several parts becomes one part, named after its link if it has one. */
+  /** An iteration with several parts becomes one part, named after the link whose change lasts. */
   #iteration({ process, from, steps }: LoopIteration): Derivation {
     const inside = steps();
     if (inside.length === 1) return this.#derivation(inside[0]!.action);
-    const link = inside.map(({ action }) => action).find((action) => action.kind === 'link')?.link;
-    const action = link ? stepActionOf(link) : named((names) => processName(names, process));
+    const lasting = subjectsOf(changesOf(from, inside));
+    const [only, another] = inside.flatMap(({ action }) =>
+      action.kind === 'link' && subjectsOf(action.link.changes) === lasting ? action.link : [],
+    );
+    const link = another ? undefined : only;
+    const action = link
+      ? stepActionOf(link)
+      : named((names) => `the steps for ${processName(names, process)}`);
     return this.#sequence(action, from, inside);
   }
 
@@ -123,6 +129,7 @@ class Expansion {
     return {
       kind: 'lemma',
       ...titled(named((names) => `${subject(names).join(' ')} from round ${round}`)),
+      call: { name: lemma!.name, case: caseKey(applied) },
       length: this.#lengthOf(applied),
       effect: crashesBetween(from, crashesOf(lemma!.to, applied, this.#model)),
       until: (i) => changesOf(from, steps().slice(0, i)),
@@ -131,6 +138,14 @@ class Expansion {
   }
 
   readonly #lengthOf = (applied: AppliedLemma): bigint => this.#links.get(caseKey(applied))!;
+}
+
+/** Whose inputs and crashes these changes are about, as a key. */
+function subjectsOf(changes: readonly Change[]): string {
+  return changes
+    .map((it) => it.kind + ('process' in it ? it.process : ''))
+    .sort()
+    .join();
 }
 
 /** The net changes made by these steps, starting from the failures `from`. */

@@ -15,17 +15,25 @@ import { once } from '../../support/collections/lazy.js';
  * rounds only serve to hide a change in an earlier one. So each of the earliest changes gets a part
  * of its own, which reaches as far as the failures that hide it. For the textbook chain, this
  * recovers its lemmas, though without titles.
+ * @param failuresIn counts the failures that could hide a change of this round. Stored scenarios
+ *   and URLs rely on the levels that the default gives
  */
-export function groupSteps(start: Execution, written: readonly Derivation[]): Lemma {
+export function groupSteps(
+  start: Execution,
+  written: readonly Derivation[],
+  failuresIn: (execution: Execution, round: number) => number = allFailures,
+): Lemma {
   const steps = written.filter((it) => length(it) > 0n);
   const executions = [start];
   for (const step of steps) executions.push(effect(step).reduce(withChange, executions.at(-1)!));
   const rounds = steps.map((it) => least(effect(it).map(roundOf)));
-  const failures = executions.map((it) => it.crashes.length + (it.omissions?.length ?? 0));
   const group = (from: number, to: number): Lemma => {
-    const cuts = once(() =>
-      cutsOf(rounds.slice(from, to), failures.slice(from, to + 1)).map((i) => from + i),
-    );
+    const cuts = once(() => {
+      const own = rounds.slice(from, to);
+      const earliest = least(own);
+      const failures = executions.slice(from, to + 1).map((it) => failuresIn(it, earliest));
+      return cutsOf(own, failures).map((i) => from + i);
+    });
     const part = (i: number, j: number): Derivation => (j === i + 1 ? steps[i]! : group(i, j));
     return {
       kind: 'lemma',
@@ -40,6 +48,10 @@ export function groupSteps(start: Execution, written: readonly Derivation[]): Le
     };
   };
   return group(0, steps.length);
+}
+
+function allFailures({ crashes, omissions = [] }: Execution): number {
+  return crashes.length + omissions.length;
 }
 
 /**

@@ -59,7 +59,7 @@ function hasOwnNames(level: ProofLevel): boolean {
 
 /**
  * How a ≈ is proved from its parts. Undefined if it does not follow the textbook.
- * @param basisOf names the earlier result by which a part holds, such as `move 2`
+ * @param basisOf names the earlier result by which a part holds, such as `step 1`
  */
 export function levelPlan(
   level: ProofLevel,
@@ -106,9 +106,9 @@ function silencePlan(
     );
   return round === rounds
     ? `Round ${round} is the last, so a receiver cannot tell anyone. Each message to a ` +
-        `running process takes one link${cite(0)}.`
+        `running process takes one link.`
     : `First silence ${p} from round ${round + 1}${cite(0)}. Then lose its round-${round} ` +
-        `messages one by one${cite(1)}. That is still one crash, now in round ${round}.`;
+        `messages one by one. That is still one crash, now in round ${round}.`;
 }
 
 /** Whether a ≈ has the parts that the textbook gives to its action. */

@@ -146,6 +146,11 @@ export class ProofLevel {
     return this.part(index).link(number);
   }
 
+  /** The smallest level with both of these executions, unless the chain ends before them. */
+  around(from: bigint, to: bigint): ProofLevel | undefined {
+    return this.link(to).path.findLast((it) => it.from <= from && to <= it.to);
+  }
+
   /** Follows the indices of parts downwards, and stops at the first one that does not exist. */
   descend([index = -1, ...rest]: readonly number[]): ProofLevel {
     const exists = Number.isInteger(index) && index >= 0 && index < this.size;

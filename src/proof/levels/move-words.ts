@@ -1,4 +1,5 @@
 import type { Model } from '../../kernel/index.js';
+import { capitalize } from '../../support/text/capitalize.js';
 import { plural } from '../../support/text/count.js';
 
 /* The sentences of the textbook's argument that its figure and the explorer's tour share. */
@@ -16,6 +17,23 @@ export const NO_WITNESS = 'Every correct process notices, so this is not a link 
 /** `silence p0 from round 2`. If there is only one round, it goes without saying. */
 export function silencingTitle(process: string, round: number, rounds: number): string {
   return `silence ${process}${rounds === 1 ? '' : ` from round ${round}`}`;
+}
+
+export function inputTitle(process: string): string {
+  return `nobody hears ${process} now, so change its input`;
+}
+
+/** The heading of a step, in the figure and in both explorers. */
+export function stepHeading(number: number, title: string, { isBackwards = false } = {}): string {
+  return `Step ${number}${isBackwards ? ' backwards' : ''}. ${capitalize(title)}`;
+}
+
+/** `step 1` or `steps 1–3`, for numbers in increasing order. */
+export function stepRange(numbers: readonly number[]): string {
+  const [first, second] = numbers;
+  if (second === undefined) return `step ${first}`;
+  const isRun = numbers.at(-1)! - first! < numbers.length;
+  return `steps ${isRun ? `${first}–${numbers.at(-1)}` : numbers.join(', ')}`;
 }
 
 /** The bound is in terms of f, unless the argument has fewer rounds than that. */

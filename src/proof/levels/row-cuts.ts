@@ -1,5 +1,8 @@
 import { grouped } from '../../support/text/count.js';
 
+/** A chain with more links than this is folded, unless a part of it is selected. */
+export const MAX_STRIP_LINKS = 63n;
+
 /**
  * Chooses the executions that a row of `size` steps draws, in a figure or in the explorer. The
  * steps between two of them are joined into one ≈. Step i leads from execution i to i+1.

@@ -9,9 +9,6 @@ import { executionTable, linkTable, similarityQuestion } from './table/small-tab
 /** How a chain's executions are arranged: a single one, a pair to compare, or a row. */
 export type Arrangement = 'single' | 'link' | 'strip';
 
-/** A chain with more links than this is drawn as its lemmas, unless a part of it is selected. */
-export const MAX_STRIP_LINKS = 63n;
-
 /** The figure of an excerpt. It yields the number of executions drawn so far. */
 export function* chainFigure(
   excerpt: Excerpt,

@@ -66,6 +66,8 @@ export interface FigureKind<T = Drawable> {
   /** Completes the note "… has no effect on". */
   readonly noun: string;
   readonly options: readonly (typeof KIND_OPTIONS)[number][];
+  /** How to get a figure that takes less room. */
+  readonly shorter?: string;
   /** Whether the layout chooses its font sizes for the page, so that it should not be scaled. */
   readonly hasOwnScale?: boolean;
   /** Whether the figure's own title is shown. Otherwise it only names the file or slide. */
@@ -98,6 +100,7 @@ const SLOTS_WIDTH_FACTOR = 1.1;
 const PROOF_TABLE: Omit<FigureKind<ProofTable>, 'noun'> = {
   options: KIND_OPTIONS.filter((it) => it !== '--blank'),
   hasOwnScale: true,
+  shorter: 'use --outline or a larger --width',
   withoutCaption: withTableCaption,
   text: tableText,
   mermaid: tableMermaid,
@@ -125,6 +128,7 @@ export const FIGURE_KINDS: {
     noun: 'a table of executions',
     options: KIND_OPTIONS,
     hasOwnScale: true,
+    shorter: 'draw a part of the chain with --strip',
     withoutTitle: (it) => ({
       ...it,
       rows: it.rows.map((row) =>

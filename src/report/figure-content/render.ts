@@ -145,7 +145,11 @@ function charactersOf({ width }: Rendering): number | undefined {
 type LayOut = (width?: number) => Figure;
 
 /** A width in pixels is for a screen, on which a figure is never enlarged or cut into pages. */
-function renderFigure(layOut: LayOut, rendering: Rendering, { hasOwnScale }: FigureKind): string {
+function renderFigure(
+  layOut: LayOut,
+  rendering: Rendering,
+  { hasOwnScale, shorter }: FigureKind,
+): string {
   const { width, format, scale = 1, theme, note } = rendering;
   if (format !== 'tikz' && (width === undefined || width.kind === 'tex'))
     return svg(layOut(), { scale, theme });
@@ -158,36 +162,54 @@ function renderFigure(layOut: LayOut, rendering: Rendering, { hasOwnScale }: Fig
   if (!isAtLeast(found.textSize, LEGIBLE_TEXT) && (!isForScreen || found.scale < scale))
     note?.(smallTextNote(found, room, layOut));
   if (height === undefined) return svg(found.figure, { scale: found.scale, theme });
-  const source = pagedTikz(found, height / found.scale, rendering);
+  const source = pagedTikz(found, height / found.scale, rendering, shorter);
   if (width?.kind !== 'tex' || rendering.standalone) return source;
   const shrinks = shrinkNote(found, width.length);
   if (shrinks) note?.(shrinks);
   return source + shrinkWarning(found, width.length);
 }
 
+/** The points that a caption of one line adds to a float. */
+const CAPTION_HEIGHT = 25;
+
 /** In a document, LaTeX chooses between which rows of a tall figure its pages end. */
 function pagedTikz(
   { figure, rows, scale, textSize }: FittedFigure,
   height: number,
   { width, height: ownHeight, standalone, theme, note }: Rendering,
+  shorter: string | undefined,
 ): string {
   const within = width?.kind === 'tex' ? width.length : undefined;
   const options = { scale, standalone, within, theme };
   const parts = unbrokenParts(rows, height);
   const a4 = Math.max(height, ownHeight === undefined ? A4_TEXT_HEIGHT / UNIT / scale : 0);
   const pages = pagesOf(parts, figure.height <= a4 ? a4 : height);
-  if (pages.length === 1 && (standalone || figure.height <= height + 1e-6))
-    return tikz(figure, options);
+  const wayOut = `put it outside a figure environment${shorter ? `, or ${shorter}` : ''}`;
   if (pages.length === 1) {
-    note?.('this figure fills an A4 page; on letter paper, put it outside a figure environment');
-    return tikzColumn(parts, options);
+    const paper = tooLowPaper(figure.height + CAPTION_HEIGHT / UNIT / scale, {
+      letter: height,
+      a4,
+    });
+    if (paper && !standalone)
+      note?.(`this figure is too tall for a float with a caption on ${paper} paper, so ${wayOut}`);
+    return standalone || figure.height <= height + 1e-6
+      ? tikz(figure, options)
+      : tikzColumn(parts, options);
   }
   const shrink = isAtLeast(textSize, LEGIBLE_TEXT)
     ? '; a lower --scale gives smaller text instead'
     : '';
-  const advice = standalone ? '' : `, so put it outside a figure environment${shrink}`;
+  const advice = standalone ? '' : `, so ${wayOut}${shrink}`;
   note?.(`this figure continues over ${pages.length} pages${advice}`);
   return standalone ? tikzPages(pages, options) : tikzColumn(parts, options);
+}
+
+function tooLowPaper(
+  needed: number,
+  { letter, a4 }: Record<'letter' | 'a4', number>,
+): string | undefined {
+  if (needed <= letter + 1e-6) return undefined;
+  return needed > a4 ? 'A4 or letter' : 'letter';
 }
 
 /** The number of ever larger widths to try for a figure whose text is too small. */

@@ -41,8 +41,11 @@ export function fileStatements(
 ): FileStatements | undefined {
   const [one, another] = file?.lists ?? [];
   if (!file || !(another || one?.statement.variables.length)) return undefined;
-  const definitions = file.text.groups.flat().filter((it) => it.definition);
-  return { ...examplesOf(file, ends, gaps), definitions: definitions.map(wordsOf) };
+  return { ...examplesOf(file, ends, gaps), definitions: definitionsIn(file) };
+}
+
+export function definitionsIn(file: FileInstances | undefined): readonly StatementWords[] {
+  return (file?.text.groups.flat() ?? []).filter((it) => it.definition).map(wordsOf);
 }
 
 /** A definition, followed by its author's comment. */

@@ -46,6 +46,12 @@ export interface Lemma {
   readonly action?: StepAction | undefined;
   /** @deprecated The title in other names. sameview's own steps have an `action` instead. */
   readonly wording?: ((names: Names) => string) | undefined;
+  /**
+   * Set for a use of a lemma in a `.proof` file. Uses with the same `case` have the same links,
+   * apart from the numbering of the processes.
+   * @internal
+   */
+  readonly call?: { readonly name: string; readonly case: string };
   readonly length: bigint;
   readonly effect: readonly Change[];
   /** The net change before part `i`, if the lemma can compute it without visiting those parts. */

@@ -82,7 +82,7 @@ export function linkReason(comparison: Comparison): LinkReason {
   const news = comparison.comparisons.flatMap((it) => relayTo(it, comparison));
   const indirect = new Set(news.map(({ to }) => to));
   const { first, second, processes, model } = comparison;
-  const changes = processes.flatMap((p) => changesOf(p, comparison));
+  const changes = linkChanges(comparison);
   const isHidden = changes.length === 0;
   return {
     changes,
@@ -95,6 +95,10 @@ export function linkReason(comparison: Comparison): LinkReason {
     }),
     news,
   };
+}
+
+export function linkChanges(comparison: Comparison): readonly LinkChange[] {
+  return comparison.processes.flatMap((p) => changesOf(p, comparison));
 }
 
 /** The messages that the sentence about a change refers to. */

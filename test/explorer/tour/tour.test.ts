@@ -152,36 +152,37 @@ describe.each(SIZES)('the tour for n=%d and f=%d', (n, f) => {
     );
   });
 
-  test('uses only moves that it has shown', () => {
+  test('uses only steps that it has shown', () => {
     let shown = 0;
     for (const stop of tour) {
-      const [, own, last] = /^Moves? (\d+)(?: to (\d+))?/.exec(stop.title!) ?? [];
+      const [, own, last] = /^Steps? (\d+)(?:–(\d+))?/.exec(stop.title!) ?? [];
       const words = [wordsOf(stop), ...signsOf(stop).map((it) => it.basis)].join(' ');
-      const used = [...words.matchAll(/move (\d+)/gi)].map((it) => Number(it[1]));
-      expect(Math.max(0, ...used)).toBeLessThanOrEqual(Number(last ?? shown));
+      const used = [...words.matchAll(/steps? (?:\d+–)?(\d+)/gi)].map((it) => Number(it[1]));
+      expect(Math.max(0, ...used)).toBeLessThanOrEqual(
+        Number(stop.name === 'middle' ? (last ?? own) : shown),
+      );
       shown = Number(last ?? own ?? shown);
     }
-    expect(shown).toBe(2 * f + 1);
+    expect(shown).toBe(f + 1);
   });
 
-  test('cites each move for what that move does', () => {
+  test('cites each step for what that step does', () => {
     for (const { basis, opens } of tour.flatMap(signsOf).filter((it) => it.basis)) {
-      const [, number, backwards] = /move (\d+)( backwards)?/.exec(basis!)!;
-      const move = tour.find((it) => it.title!.startsWith(`Move ${number}:`));
+      const [, backwards, number] = /^(undo )?steps? (?:1–)?(\d+)$/.exec(basis!)!;
+      const step = tour.find((it) => it.title!.startsWith(`Step ${number}.`))!;
       const { kind, round } = opens!.action as { kind: string; round?: number };
-      const forwards = backwards ? { restore: 'silence', resend: 'drop' }[kind] : kind;
-      if (move)
-        expect(move.level.action).toMatchObject({ kind: forwards, ...(round && { round }) });
+      const forwards = backwards ? { restore: 'silence' }[kind] : kind;
+      expect(step.level.action).toMatchObject({ kind: forwards, ...(round && { round }) });
     }
   });
 
   test('gives each ≈ the number of crashes that it needs on the way', () => {
-    for (const { opens, peak, basis } of tour.flatMap(signsOf))
-      if (basis) expect(peak ?? opens!.faulty.length).toBe(mostCrashes(opens!));
+    for (const { opens, peak } of tour.flatMap(signsOf).filter((it) => 'peak' in it))
+      expect(peak ?? opens!.faulty.length).toBe(mostCrashes(opens!));
   });
 
-  test('stays within the turn that changes p1’s input', () => {
-    const turn = tour[0]!.level.part(1);
+  test('stays within the turn that changes p0’s input', () => {
+    const turn = tour[0]!.level.part(0);
     const inner = tour.filter(({ level }) => level.parent);
     expect(inner.filter(({ level }) => level.from < turn.from || level.to > turn.to)).toEqual([]);
   });
@@ -206,8 +207,8 @@ describe.each(SIZES)('the tour for n=%d and f=%d', (n, f) => {
   });
 });
 
-test('the last stop for n=4 and f=2 is link 47, and not link 46, which adds a crash', () => {
-  expect(textbookTour(4, 2).at(-1)!.level.to).toBe(47n);
+test('the last stop for n=4 and f=2 is link 10, and not link 9, which adds a crash', () => {
+  expect(textbookTour(4, 2).at(-1)!.level.to).toBe(10n);
 });
 
 test.each([
@@ -266,12 +267,15 @@ test.each(SIZES.filter(([, f]) => f < 4))(
     const open = (level: ProofLevel): void => {
       expect(textbookCrashes(level)).toBe(mostCrashes(level));
       if (level.isLink) return;
-      const { basis, words } = moves.row(level.parent!).sign(level.index);
+      const { words } = moves.row(level.parent!).sign(level.index);
       const { title, text, result } = moves.wordsOf(level)!;
       expect(words).toBe(levelAction(level, DEFAULT_NAMES));
-      expect(title!.toLowerCase()).toBe(`${basis}: ${words}`);
+      const round = 'round' in level.action ? level.action.round : 0;
+      expect(title).toMatch(new RegExp(`step ${f - round + 1}\\b.*${/p\d/.exec(words)}`, 'i'));
       expect(result).toBe(tour[nearestStop(tour, level)]!.result);
-      expect(text![0]![1].replace(/ \(move \d+\)/g, '')).toContain(levelPlan(level, DEFAULT_NAMES));
+      expect(text![0]![1].replace(/ \(steps? [\d–]+\)/g, '')).toContain(
+        levelPlan(level, DEFAULT_NAMES),
+      );
       partsOf(level).forEach(open);
     };
     open(whole.part(n - 1));

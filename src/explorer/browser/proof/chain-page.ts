@@ -7,7 +7,7 @@ import type { IndexedChain } from '../../indexed-chain.js';
 import { hasLesson } from '../../lesson/scenes.js';
 import { positionText } from '../../position.js';
 import type { ChainSubject } from '../../subject/subject.js';
-import { findStop } from '../../tour/find-stop.js';
+import { findPlace } from '../../tour/find-stop.js';
 import { type Moves, movesOf } from '../../tour/moves.js';
 import type { TourStop } from '../../tour/stop.js';
 import { tourOf } from '../../tour/tour.js';
@@ -153,8 +153,7 @@ export class ChainPage implements Mode, ChainContext {
   }
 
   #atStop(wanted: number | string): ChainPosition {
-    const stop = findStop(this.#tour, wanted);
-    return { level: this.#tour[stop]!.level, stop };
+    return findPlace(this.#tour, wanted);
   }
 
   /** Moves to a position. 'push' adds a history entry, and 'write' replaces the current one. */

@@ -74,8 +74,7 @@ export class LinkView {
     const { before, after, names } = link;
     set(this.#pair, 'data-single', before.index === after.index ? 'true' : undefined);
     for (const [i, step] of [before, after].entries()) {
-      // The moves do not introduce the textbook's names for executions.
-      const name = (link.stop && link.stop.kind !== 'part' ? undefined : step.name) ?? SIDES[i]!;
+      const name = step.name ?? SIDES[i]!;
       fill(
         this.#captions[i]!,
         captionOf({ ...step, name }, names),
@@ -123,7 +122,7 @@ export class LinkView {
     });
     set(this.#pair, 'data-beside', isBeside);
     for (const [i, step] of [before, after].entries()) {
-      const panels = layOut(diagrams[i]!, metrics, width / scale);
+      const panels = layOut(diagrams[i]!, { ...metrics, hasFrame: true }, width / scale);
       fill(this.#drawings[i]!, panelElements(panels, describe(step, names), scale));
     }
     fill(this.#legend, legendOf(diagrams).map(legendItem));

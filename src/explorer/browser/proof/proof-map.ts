@@ -27,7 +27,7 @@ const MAX_TOKENS = 8;
 /**
  * The map of a proof, with one row for each level from the theorem down to a link. A row's
  * bar enlarges the span that is lit in the row above, and its tokens count the crashes in use.
- * During a tour of moves or statements, it lists those instead, and marks the ones that are done.
+ * During a tour of steps or statements, it lists those instead, and marks the ones that are done.
  */
 export class ProofMap {
   readonly element: HTMLElement;
@@ -58,7 +58,7 @@ export class ProofMap {
   show({ level, stop }: ShownLink): void {
     const hadFocus = this.#rows.contains(document.activeElement);
     const isListed = stop !== undefined && this.tour.some((it) => it.entry);
-    const listed = this.page.subject.kind === 'given' ? 'Statements' : 'Moves';
+    const listed = this.tour.some((it) => it.entry && it.name) ? 'Steps' : 'Statements';
     const rows = isListed ? this.#entries(stop) : this.#path(level);
     fill(this.#title, isListed ? listed : 'Map');
     set(this.element, 'data-statements', isListed && listed === 'Statements');
@@ -69,7 +69,13 @@ export class ProofMap {
   /** An algorithm's decisions along the whole chain stay above the moves. */
   #entries(current: TourStop): Child {
     const { subject, chain, go } = this.page;
-    const position = this.tour.indexOf(current);
+    const own = this.tour.indexOf(current);
+    // The stops that prepare a step count as that step.
+    const isPreparing = current.kind === 'move' || current.name === 'attempt';
+    const position = Math.max(
+      own,
+      this.tour.findIndex((it, i) => isPreparing && i >= own && it.entry),
+    );
     const entries = this.tour.map(({ entry, level }, stop) => {
       if (entry === undefined) return undefined;
       const { words, crashes, isGap } = entry;

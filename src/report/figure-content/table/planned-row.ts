@@ -15,8 +15,8 @@ export interface PlannedRow extends Pick<TableRow, 'role'> {
   readonly label?: string | undefined;
   /** Replaces the label, which could reveal a blank. */
   readonly askedLabel?: string | undefined;
-  /** Set if the words are the author's, who may name the witnesses in them. */
-  readonly hasOwnWords?: boolean;
+  /** Set if the words may name a witness, as an author's may. */
+  readonly mayNameWitness?: boolean;
   readonly cost?: string | undefined;
   readonly explanation?: string | undefined;
   readonly remark?: string | undefined;

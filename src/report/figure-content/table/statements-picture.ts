@@ -69,7 +69,7 @@ export function statementsPicture(
       role: 'step',
       label: `${example.title ?? title}: ${mathematics(example.text)}`,
       askedLabel: example.title ?? title,
-      hasOwnWords: true,
+      mayNameWitness: true,
       cost: costOf(steps),
       explanation: exampleText(example, model, why),
       steps: withDecisions(steps, model, { ...given, decisions }),

@@ -18,7 +18,7 @@ import type { PlannedRow, TableOptions } from './planned-row.js';
 export function tableRow(planned: PlannedRow, model: Model, options: TableOptions): TableRow {
   const { role, label, askedLabel = '', column = 0, steps } = planned;
   const { blankIndices, blankWitnesses } = options;
-  const isQuiet = blankIndices !== undefined || (blankWitnesses && planned.hasOwnWords);
+  const isQuiet = blankIndices !== undefined || (blankWitnesses && planned.mayNameWitness);
   const said = (words: string | undefined, instead = ''): TableWords | undefined =>
     words ? tableWords(words, isQuiet ? instead : words) : undefined;
   // Without marks, the size of a solution does not reveal a wrong link either.

@@ -34,7 +34,7 @@ test.each(Object.keys(SOURCES))(
     await visit.press('ArrowDown', 'ArrowDown', 'ArrowDown');
     const hasMoves = source === 'a generated chain';
     expect(await visit.text('main')).toContain(
-      hasMoves ? 'Move 3: lose p1→p2' : 'If p1’s round-1 message to p2 is lost',
+      hasMoves ? 'Part of step 2: lose p1→p2' : 'If p1’s round-1 message to p2 is lost',
     );
     expect(await visit.text('main')).toMatch(/p2 would tell the others in round 2.*silence p2/);
     await visit.press('ArrowDown', 'ArrowDown');
@@ -68,8 +68,8 @@ test('the keys step into and out of the parts, and the map leads back', async ()
   const visit = await chromium.explore('-n 5 -f 3 #level=');
   await visit.click('change p0’s input');
   for (const [key, title] of [
-    ['ArrowDown', 'Move 6: silence p0 from round 1'],
-    ['ArrowUp', 'Move 7: change p0’s input'],
+    ['ArrowDown', 'Step 3. Silence p0 from round 1'],
+    ['ArrowUp', 'Step 4. Nobody hears p0 now, so change its input'],
   ] as const) {
     await visit.press(key);
     expect(await visit.title()).toBe(title);
@@ -87,7 +87,7 @@ test('a segment of the map opens its part, and the map’s old address still wor
     'lose p0→p3 in round 1',
   ]);
   await visit.page.locator('.span').nth(1).locator('i').nth(2).click();
-  expect(await visit.title()).toBe('Move 5: change p2’s input');
+  expect(await visit.title()).toBe('Step 3. Nobody hears p2 now, so change its input');
 });
 
 test('a sketch marks its gaps, and uses its author’s names', async () => {

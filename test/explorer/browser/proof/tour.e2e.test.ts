@@ -72,7 +72,7 @@ test('a sign leaves the tour, and Next continues after the move of the same kind
   const visit = await chromium.explore('-n 4 -f 2 #stop=lose-1');
   await visit.click(/restore p3/);
   expect([await visit.title(), await visit.text('.place')]).toEqual([
-    'Move 2 backwards: restore p3 from round 2',
+    'Step 1 backwards. Restore p3 from round 2',
     'near 4 of 12',
   ]);
   expect(await visit.executions()).toEqual([
@@ -85,7 +85,7 @@ test('a sign leaves the tour, and Next continues after the move of the same kind
   await visit.press('ArrowLeft');
   await visit.page.waitForURL(/#stop=silence-2$/);
   await visit.click(/^5\. Change an input/);
-  expect(await visit.title()).toBe('Move 5: change an input');
+  expect(await visit.title()).toBe('Step 3. Nobody hears p0 now, so change its input');
 });
 
 test.each(['stop=lose-1', 'level=1.0.1', 'link=47'])(
@@ -110,14 +110,14 @@ test('a long row opens the steps that it leaves out', async () => {
   const visit = await chromium.explore('-n 30 -f 1 #level=');
   await visit.click('27 more steps');
   await visit.click('change p15’s input');
-  expect(await visit.title()).toBe('Move 3: change p15’s input');
+  expect(await visit.title()).toBe('Step 2. Nobody hears p15 now, so change its input');
 });
 
 test('going up a level puts the focus on the sign that was open', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #level=');
   await visit.page.getByRole('button', { name: /change p2’s input/ }).focus();
   for (const key of ['Enter', 'ArrowUp', 'Enter']) await visit.press(key);
-  expect(await visit.title()).toBe('Move 5: change p2’s input');
+  expect(await visit.title()).toBe('Step 3. Nobody hears p2 now, so change its input');
 });
 
 const SKETCH = [

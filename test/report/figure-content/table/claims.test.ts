@@ -9,6 +9,7 @@ import type { Execution, Model } from '../../../../src/kernel/index.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { textbookExecution } from '../../../../src/model/notation/textbook-name.js';
 import { ProofLevel } from '../../../../src/proof/levels/level.js';
+import { planOf } from '../../../../src/proof/plan/plan.js';
 import { chainFigure } from '../../../../src/report/figure-content/chain-figure.js';
 import { asClaimed } from '../../../../src/report/figure-content/shown-links.js';
 import { argumentPicture } from '../../../../src/report/figure-content/table/argument-picture.js';
@@ -336,7 +337,7 @@ test.each([
   ...largest([6, 4, 4], [10, 2, 2]),
 ] as const)('every claim in the argument for n=%i, f=%i and %i rounds is true', (n, f, rounds) => {
   const { whole, all } = proofOf({ n, f, rounds });
-  const table = argumentPicture(whole, {});
+  const table = argumentPicture(planOf(whole)!, {});
   expectTrueCells(table, all);
   for (const cell of table.rows.flatMap((it) => it.cells))
     if (cell.step?.shown.match(/^(restore|undo)/))
@@ -417,7 +418,7 @@ law([fc.boolean(), fc.nat()], { numRuns: draws(200) })(
   (isLevels, choice) => {
     const { whole } = PROOFS[0]!;
     const draw = (options: ProofTableOptions) =>
-      isLevels ? levelsPicture(whole.deepest, options) : argumentPicture(whole, options);
+      isLevels ? levelsPicture(whole.deepest, options) : argumentPicture(planOf(whole)!, options);
     let hidden = '';
     const chooseBlanks = ({ steps }: Excerpt) => {
       const { execution, index } = steps[choice % steps.length]!;

@@ -1,0 +1,231 @@
+import type { Execution } from '../../kernel/index.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { stepsFrom } from '../../similarity/chain/chain.js';
+import { changesBetween } from '../../similarity/chain/changes-between.js';
+import { type Link, stepActionOf } from '../../similarity/chain/derivation.js';
+import { groupSteps } from '../levels/group-steps.js';
+import { ProofLevel } from '../levels/level.js';
+import { contradictionAt } from '../levels/level-words.js';
+import { withLateCrashes } from './effect.js';
+import { loopsIn, MethodCheck, type Turn } from './loops.js';
+import { Irregular, type Piece, wholePiece } from './pieces.js';
+
+/*
+ * The plan of a proof has one step for each kind of ≈, innermost first, with repetitions folded.
+ * It is derived from the links alone. The one-page figure, the tour and the terminal explorer take
+ * their steps and numbers from it.
+ */
+
+export interface Plan {
+  /** The chain with its author's lemmas, which may be divided differently from the steps. */
+  readonly whole: ProofLevel;
+  /** The last one is the whole chain. */
+  readonly steps: readonly PlanStep[];
+  /** The ≈ that has exactly these links, and the step that it follows, if there are both. */
+  readonly instanceAt: (span: Pick<ProofLevel, 'from' | 'to'>) => StepInstance | undefined;
+}
+
+interface StepInstance {
+  readonly step: PlanStep;
+  readonly piece: Piece;
+}
+
+export interface PlanStep {
+  /** Counts from 1. */
+  readonly number: number;
+  /** The first ≈ of this kind in the chain. */
+  readonly piece: Piece;
+  /** The step with which that ≈ starts. The signs leave it out, and go on from its end. */
+  readonly continues: PlanStep | undefined;
+  readonly signs: readonly PlanSign[];
+}
+
+/** A link or a ≈ in the row of a step, from the start of `first` to the end of `last`. */
+export interface PlanSign {
+  readonly first: ProofLevel;
+  readonly last: ProofLevel;
+  /** Empty if the same messages arrive at both ends. */
+  readonly pieces: readonly Piece[];
+  /** The earlier step that its only piece has been checked to follow. */
+  readonly cites?: PlanStep | undefined;
+  /** The turn before it, if each of its turns has been checked to follow that one. */
+  readonly repeats?: Turn | undefined;
+}
+
+/** Larger executions do not fit the rows of a page. */
+const MAX_SIZE = { n: 10, rounds: 6 };
+
+/** A longer chain is divided as its lemmas are, because its links are too many to regroup. */
+const MAX_REGROUPED = 5000n;
+
+interface Limits {
+  readonly signsPerStep: number;
+  readonly stepsPerRound: number;
+  readonly keepsCompounds: boolean;
+}
+
+const SIMPLE: Limits = { signsPerStep: 8, stepsPerRound: 2, keepsCompounds: false };
+const COMPOUND: Limits = { signsPerStep: 8, stepsPerRound: 3, keepsCompounds: true };
+const WIDE: Limits = { ...COMPOUND, signsPerStep: 14 };
+
+/** The plan of a valid chain. Undefined unless it proves the bound, and is regular enough. */
+export function planOf(whole: ProofLevel): Plan | undefined {
+  const { n, rounds } = whole.chain.model;
+  if (n > MAX_SIZE.n || rounds > MAX_SIZE.rounds || whole.isLink || !contradictionAt(whole, {}))
+    return undefined;
+  // Regrouping the generated textbook chain would only find the same lemmas again.
+  const isGenerated = stepActionOf(whole.descend([0, 0]).derivation).kind === 'silence';
+  const canRegroup = whole.links <= MAX_REGROUPED && !isGenerated;
+  const neutral = canRegroup ? regrouped(whole) : undefined;
+  const attempt = (divided: ProofLevel | undefined, limits: Limits): Plan | undefined =>
+    divided && new Planner(whole, limits).plan(divided);
+  // Steps about one sender are the easiest to read. Failing those, the author's lemmas come first.
+  return (
+    attempt(neutral, SIMPLE) ??
+    attempt(whole, SIMPLE) ??
+    attempt(whole, COMPOUND) ??
+    attempt(neutral, COMPOUND) ??
+    attempt(whole, WIDE)
+  );
+}
+
+/** The same links in levels that do not depend on how the chain was written. */
+function regrouped({ chain }: ProofLevel): ProofLevel {
+  const steps = [...stepsFrom({ ...chain, name: () => '' })];
+  const { model } = chain;
+  const plain = steps.map((it) => withLateCrashes(it.execution, model));
+  const links = steps.slice(1).map(
+    ({ witness }, i): Link => ({
+      kind: 'link',
+      changes: changesBetween(plain[i]!, plain[i + 1]!),
+      witness: witness!,
+    }),
+  );
+  const written = new Map(plain.map((it, i) => [formatExecution(it), steps[i]!.execution]));
+  return new ProofLevel({
+    model,
+    start: plain[0]!,
+    derivation: groupSteps(plain[0]!, links, hidingFailures),
+    spelling: (execution) => written.get(formatExecution(execution)) ?? execution,
+  });
+}
+
+/** Only an omission in a later round can hide a change. */
+function hidingFailures({ crashes, omissions = [] }: Execution, round: number): number {
+  return crashes.length + omissions.filter((it) => it.round > round).length;
+}
+
+class Planner {
+  readonly #steps: PlanStep[] = [];
+  readonly #check = new MethodCheck();
+
+  constructor(
+    readonly whole: ProofLevel,
+    readonly limits: Limits,
+  ) {}
+
+  plan(divided: ProofLevel): Plan | undefined {
+    const last = unlessIrregular(() =>
+      this.#addStep(wholePiece(divided, this.limits.keepsCompounds)),
+    );
+    return (
+      last && {
+        whole: this.whole,
+        steps: this.#steps,
+        instanceAt: (span) => unlessIrregular(() => this.#instanceIn(last.piece, span)),
+      }
+    );
+  }
+
+  #instanceIn(parent: Piece, span: Pick<ProofLevel, 'from' | 'to'>): StepInstance | undefined {
+    const piece = parent
+      .parts()
+      .find(({ level }) => level.from <= span.from && span.to <= level.to);
+    if (piece === undefined) return undefined;
+    if (piece.level.links > span.to - span.from) return this.#instanceIn(piece, span);
+    const step = this.#stepFor(piece);
+    return step && { step, piece };
+  }
+
+  #stepFor(piece: Piece): PlanStep | undefined {
+    return this.#steps.find((step) => this.#check.follows(step.piece, piece));
+  }
+
+  /** Adds the step for a ≈, after those that it cites. */
+  #addStep(piece: Piece): PlanStep {
+    const all = withIdleLinks(this.#folded(piece.parts(), piece), piece.level);
+    const { cites, pieces } = all[0]!;
+    const isSameSubject = !piece.level.parent || pieces[0]?.process === piece.process;
+    const continues =
+      all.length > 1 && isSameSubject && cites?.piece === pieces[0] ? cites : undefined;
+    const signs = all.slice(continues ? 1 : 0);
+    const step = { number: this.#steps.length + 1, piece, continues, signs };
+    const { signsPerStep, stepsPerRound } = this.limits;
+    if (
+      signs.length > signsPerStep ||
+      step.number > stepsPerRound * this.whole.chain.model.rounds + 1
+    )
+      throw new Irregular();
+    this.#steps.push(step);
+    return step;
+  }
+
+  /** Keeps the first turn of each loop, and joins the other turns into one sign. */
+  #folded(pieces: readonly Piece[], parent: Piece): readonly PlanSign[] {
+    const [input, another] = pieces.filter((it) => it.kind === 'input');
+    const subject = input && !another ? input : parent;
+    return loopsIn(pieces, subject.process).flatMap((loop) => {
+      const [first] = loop;
+      const shown = first.length > 1 ? 1 : this.#shownTurns(loop.length, parent);
+      const signs =
+        first.length > 1
+          ? this.#folded(first, parent)
+          : loop
+              .slice(0, shown)
+              .flat()
+              .map((it) => this.#cited(it));
+      const rest = loop.slice(shown);
+      if (rest.length === 0) return signs;
+      const isRepeat = rest.every((turn) => this.#check.repeats(first, turn));
+      return [...signs, { ...signOf(rest.flat()), repeats: isRepeat ? first : undefined }];
+    });
+  }
+
+  /** A loop of single pieces fills its row if it has one to itself. */
+  #shownTurns(turns: number, parent: Piece): number {
+    const fullRow = this.whole.chain.model.rounds === 1 ? 5 : 4;
+    const signs = turns === parent.parts().length ? fullRow : 2;
+    return turns <= signs ? turns : signs - 1;
+  }
+
+  #cited(piece: Piece): PlanSign {
+    const cites = piece.level.isLink ? undefined : (this.#stepFor(piece) ?? this.#addStep(piece));
+    return { ...signOf([piece]), cites };
+  }
+}
+
+function unlessIrregular<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof Irregular) return undefined;
+    throw error;
+  }
+}
+
+function signOf(pieces: readonly Piece[]): PlanSign {
+  return { first: pieces[0]!.level, last: pieces.at(-1)!.level, pieces };
+}
+
+/** Adds signs for the links that change no message, so that the row covers its whole level. */
+function withIdleLinks(signs: readonly PlanSign[], level: ProofLevel): readonly PlanSign[] {
+  const between = (from: bigint, to: bigint): readonly PlanSign[] =>
+    from < to ? [{ first: level.link(from + 1n), last: level.link(to), pieces: [] }] : [];
+  return [
+    ...signs.flatMap((sign, i) => [
+      ...between(signs[i - 1]?.last.to ?? level.from, sign.first.from),
+      sign,
+    ]),
+    ...between(signs.at(-1)?.last.to ?? level.from, level.to),
+  ];
+}

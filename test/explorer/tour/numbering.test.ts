@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest';
+import { afterKey } from '../../../src/explorer/terminal/keys.js';
+import { printedScreen } from '../../../src/explorer/terminal/screen.js';
+import { firstState } from '../../../src/explorer/terminal/state.js';
+import { findPlace } from '../../../src/explorer/tour/find-stop.js';
+import { textbookNameOf } from '../../../src/model/notation/textbook-name.js';
+import { PLAIN } from '../../../src/report/style.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { generated, stopsOf, written } from './subjects.js';
+
+const saved = async (size: string) => written((await sameview(`generate ${size}`)).stdout);
+
+test.each([
+  [7, 1, 'crash'],
+  [4, 2, 'crash'],
+  [5, 3, 'one-per-round'],
+  [3, 2, 'message-loss'],
+] as const)(
+  'for n=%i, f=%i and %s, both explorers have the figure’s headings',
+  async (n, f, failures) => {
+    const size = `-n ${n} -f ${f} --failures ${failures}`;
+    const headings = (await sameview(`draw ${size} --width 200`)).stdout.match(
+      /^Step \d\. .*?(?= \(|$)/gm,
+    )!;
+    for (const subject of [generated({ n, f, rounds: f, failures }), await saved(size)]) {
+      expect(stopsOf(subject).flatMap((it) => (it.entry ? it.title : []))).toEqual(headings);
+      const { level, titleOf } = firstState(subject);
+      const path = level.link(1n).path.map(titleOf);
+      // The generator's lemmas for message loss silence one round at a time, so none is step 2.
+      const lacksStep = failures === 'message-loss' && subject.kind === 'generated';
+      const levels = headings.filter((_, i) => !lacksStep || i !== 1);
+      expect(path.filter((it) => it.startsWith('Step')).reverse()).toEqual(levels);
+    }
+  },
+);
+
+test('a number in the URL of a file opens the part that it has always opened', async () => {
+  const tour = stopsOf(await saved('-n 4 -f 2'));
+  const places = [0, 1, 4, 5, 99, 'step-2'].map((it) => findPlace(tour, it));
+  expect(
+    places.map(({ level, stop }) => `${level.from}..${level.to} ${tour[stop!]?.kind}`),
+  ).toEqual([
+    '0..148 goal',
+    '0..37 undefined',
+    '111..148 undefined',
+    '0..148 contradiction',
+    '0..148 contradiction',
+    '0..18 part',
+  ]);
+});
+
+test.each([1, 2, 3])(
+  'the tour for f=%i names each α_j^i and β_j^i, and defines them first',
+  (f) => {
+    let isDefined = false;
+    for (const { row, definitions = [] } of stopsOf(generated({ n: f + 2, f, rounds: f }))) {
+      isDefined ||= definitions.join().includes('β_j^i');
+      for (let i = 0; row && i <= row.size; i++) {
+        const { name, execution } = row.execution(i);
+        expect(name).toBe(textbookNameOf(execution));
+        expect(isDefined || !name?.includes('_')).toBe(true);
+      }
+    }
+  },
+);
+
+test('the terminal starts with the assumption, and Tab with the witness', () => {
+  let state = firstState(generated({ n: 4, f: 2, rounds: 2 }));
+  expect(printedScreen(state, 80, PLAIN).split('\n')[2]).toMatch(/^Suppose that/);
+  const shown = 'home tab tab tab tab tab shift-tab'.split(' ').map((key) => {
+    state = afterKey(state, key, { columns: 80, rows: 24 })!;
+    return state.process;
+  });
+  expect(shown).toEqual([undefined, 1, 2, 3, 0, undefined, 0]);
+});

@@ -1,0 +1,165 @@
+import { expect } from 'vitest';
+import type { Execution, Model } from '../../../src/kernel/index.js';
+import { formatExecution } from '../../../src/model/notation/notation.js';
+import { ProofLevel } from '../../../src/proof/levels/level.js';
+import { type PlanSign, type PlanStep, planOf } from '../../../src/proof/plan/plan.js';
+import { argumentPicture } from '../../../src/report/figure-content/table/argument-picture.js';
+import { draws, law } from '../../law.js';
+import { isCorrect, isDelivered, isUp, nestedView } from '../../oracle/views.js';
+import { chainOf, variedProofs } from './varied-proofs.js';
+
+const range = (length: number) => [...Array(length).keys()];
+
+/** The messages that a process which runs in both executions receives in only one. */
+function changed({ n, rounds }: Model, a: Execution, b: Execution) {
+  return range(n * n * rounds)
+    .map((i) => [i % n, Math.floor(i / n) % n, 1 + Math.floor(i / n / n)] as const)
+    .filter(([from, to, round]) => from !== to && isUp(a, to, round) && isUp(b, to, round))
+    .filter((it) => isDelivered(a, ...it) !== isDelivered(b, ...it))
+    .map(([from, to, round]) => ({ from, to, round, isLost: isDelivered(a, from, to, round) }));
+}
+
+/** A link as a word: lose or restore, its round, and whether it changes several messages. */
+function wordOf(model: Model, a: Execution, b: Execution) {
+  const [first, second] = changed(model, a, b);
+  return first ? `${first.isLost ? 'L' : 'R'}${first.round}${second ? 's' : ''};` : 'input;';
+}
+
+/** A step as a reader would replay it: a pattern for the words of its links. */
+type Replay = string | { readonly parts: readonly Replay[]; readonly isLoop: boolean };
+
+const inTurn = (parts: readonly Replay[], isLoop = false): Replay => ({ parts, isLoop });
+
+const undone = (it: Replay): Replay =>
+  typeof it === 'string'
+    ? it.replace(/[LR]/, (letter) => (letter === 'L' ? 'R' : 'L'))
+    : inTurn(it.parts.map(undone).reverse(), it.isLoop);
+
+/** Where a replay can end in these links, if it starts at any of the given positions. */
+function endsOf(it: Replay, words: readonly string[], starts: readonly number[]): number[] {
+  if (it === 'anything') return range(words.length + 1).slice(Math.min(...starts));
+  // With fewer processes left, a link for several messages may have only one.
+  if (typeof it === 'string')
+    return starts.flatMap((i) => ([it, it.replace('s;', ';')].includes(words[i]!) ? i + 1 : []));
+  const ends = new Set<number>();
+  let next = starts;
+  do {
+    next = it.parts.reduce((at, part) => endsOf(part, words, at), next).filter((i) => !ends.has(i));
+    for (const i of next) ends.add(i);
+  } while (it.isLoop && next.length > 0);
+  return [...ends];
+}
+
+const matches = (it: Replay, words: readonly string[]) =>
+  endsOf(it, words, [0]).includes(words.length);
+
+/** Replays a step from what its row shows, and checks the links of each of its signs. */
+function replay({ continues, signs }: PlanStep, words: readonly string[]): Replay {
+  let done = continues
+    ? [{ from: continues.piece.level.from, links: replay(continues, words) }]
+    : [];
+  for (const sign of signs) {
+    const { first, last, repeats } = sign;
+    const own = words.slice(Number(first.from), Number(last.to));
+    const from = repeats
+      ? done.findLast((it) => it.from <= repeats[0]!.level.from)!.from
+      : first.from;
+    const turn = done.filter((it) => it.from >= from).map((it) => it.links);
+    const links = repeats ? inTurn(turn, true) : (cited(sign, words) ?? inTurn(own));
+    expect(matches(links, own), `links ${first.from} to ${last.to}`).toBe(true);
+    done = done.filter((it) => it.from < from);
+    // Equal links in a row are one for each receiver, however many there are.
+    const before = done.at(-1)?.links;
+    const isAgain = own.length === 1 && typeof before === 'object' && `${before.parts}` === own[0];
+    done.push(isAgain ? { from: done.pop()!.from, links: inTurn(own, true) } : { from, links });
+    // A plain ≈ does not say how it gets there.
+    if (own.length > 1 && !repeats && !sign.cites) done.at(-1)!.links = 'anything';
+  }
+  return inTurn(done.map((it) => it.links));
+}
+
+function cited({ cites, pieces }: PlanSign, words: readonly string[]) {
+  const links = cites && replay(cites, words);
+  return links && cites.piece.isForwards !== pieces[0]!.isForwards ? undone(links) : links;
+}
+
+law([variedProofs], { numRuns: draws(600) })(
+  'each citation and repetition in a plan holds when the cited steps are replayed',
+  ({ model, executions, isUniform }) => {
+    const plan = planOf(new ProofLevel(chainOf(model, executions)));
+    const words = executions.slice(1).map((it, i) => wordOf(model, executions[i]!, it));
+    if (plan) expect(matches(replay(plan.steps.at(-1)!, words), words)).toBe(true);
+    if (!isUniform) return;
+    expect(plan?.steps).toHaveLength(model.rounds + 1);
+    expect(plan!.steps.at(-1)!.signs.at(-1)!.repeats).toHaveLength(3);
+  },
+);
+
+/** Reads `p3, p1` or `p3…p1`, in ascending order. */
+function processesIn(words: string) {
+  const named = words.match(/\d/g)!.sort().map(Number);
+  return words.includes('…') ? range(named[1]! + 1).slice(named[0]) : named;
+}
+
+/** Checks the words above a sign against its two executions. */
+function expectTrueSign(words: string, model: Model, a: Execution, b: Execution) {
+  const messages = changed(model, a, b);
+  const clauses = words.split('; ');
+  if (clauses.length === 1) return expectTrueWords(words, messages, a, b);
+  expect(clauses).toHaveLength(new Set(messages.map((it) => it.from)).size);
+  for (const clause of clauses) {
+    const own = messages.filter((it) => it.from === Number(/\d/.exec(clause)));
+    expectTrueWords(clause, own, a, b);
+  }
+}
+
+function expectTrueWords(
+  words: string,
+  messages: ReturnType<typeof changed>,
+  a: Execution,
+  b: Execution,
+) {
+  const flipped = [...a.inputs.keys()].filter((p) => a.inputs[p] !== b.inputs[p]);
+  if (flipped.length > 0 && words.startsWith('repeat for p'))
+    return expect([processesIn(words), messages]).toEqual([flipped, []]);
+  const [, verb, sender, receivers] =
+    /^(lose|restore|silence) p(\d)(?:→([p\d, …]*))?/.exec(words) ?? [];
+  const named = receivers ?? /^repeat for (p.*)/.exec(words)?.[1];
+  if (verb)
+    for (const it of messages)
+      expect([it.from, it.isLost], words).toEqual([Number(sender), verb !== 'restore']);
+  if (verb === 'silence')
+    expect(b.crashes).toContainEqual(
+      expect.objectContaining({ process: Number(sender), reaches: [] }),
+    );
+  const listed = messages.filter(
+    (it) => !words.includes('later') || it.round === messages[0]!.round,
+  );
+  if (named) expect(processesIn(named), words).toEqual(listed.map((it) => it.to));
+  expect(words.includes('input')).toBe(a.inputs.join() !== b.inputs.join());
+}
+
+law([variedProofs], { numRuns: draws(400) })(
+  'each sign in the figure of a plan is true',
+  ({ model, executions }) => {
+    const plan = planOf(new ProofLevel(chainOf(model, executions)));
+    const known = new Map(executions.map((it) => [formatExecution(it), it]));
+    const rows = plan ? argumentPicture(plan, {}).rows : [];
+    const signs = rows.flatMap(({ cells }) =>
+      cells.slice(1).map((it, i) => ({ ...it, before: cells[i]!.notation })),
+    );
+    for (const { before, notation, relation, step } of signs) {
+      const a = known.get(before)!;
+      const b = known.get(notation)!;
+      const witnesses = range(model.n).filter(
+        (p) =>
+          isCorrect(a, p) &&
+          isCorrect(b, p) &&
+          nestedView(a, p, model.rounds) === nestedView(b, p, model.rounds),
+      );
+      if (relation?.kind === 'similar') expect(witnesses).toContain(relation.witness);
+      if (relation?.kind === 'different') expect(witnesses).toEqual([]);
+      if (step) expectTrueSign(step.shown, model, a, b);
+    }
+  },
+);
