@@ -41,16 +41,19 @@ test('four cells of one round fill the default width', async () => {
   );
 });
 
-test.each([...SMALL, '-n 3 -f 1', '-n 4 -f 1', '-n 4 -f 2', '-n 4 -f 2 --levels --width 17cm'])(
-  'the prose of %s has 8 points in TikZ',
-  async (line) => {
-    const scales = (await drawn(`${line} --format tikz`)).match(
-      /(?<=sv (caption|note) .*scale=)[\d.]+(?=.* \{(?!end of|next goal))/g,
-    );
-    expect((scales ?? []).filter((it) => Number(it) < 0.8)).toEqual([]);
-    expect(scales === null).toBe(line.endsWith('--blank'));
-  },
-);
+test.each([
+  ...SMALL,
+  '-n 3 -f 1',
+  '-n 4 -f 1',
+  '-n 4 -f 2 --width 17cm',
+  '-n 4 -f 2 --levels --width 17cm',
+])('the prose of %s has 8 points in TikZ', async (line) => {
+  const scales = (await drawn(`${line} --format tikz`)).match(
+    /(?<=sv (caption|note) .*scale=)[\d.]+(?=.* \{(?!end of|next goal))/g,
+  );
+  expect((scales ?? []).filter((it) => Number(it) < 0.8)).toEqual([]);
+  expect(scales === null).toBe(line.endsWith('--blank'));
+});
 
 test('the marks of a wrong link have the same names in a figure and in text', async () => {
   const line = "'0000 p0@2:p1 ~ 0000 p0@2 ~p1 0000 p0@1-p3' -n 4 -f 2";
