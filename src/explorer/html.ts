@@ -3,6 +3,7 @@ import { properties } from '../draw/render/svg-style.js';
 import { visible } from '../support/text/escape.js';
 import { type ChainSource, isEditable } from './editable-text.js';
 import type { PageSubject } from './subject/subject.js';
+import { withPlan } from './tour/embedded-plan.js';
 
 /** The page's built scripts and style sheet. */
 export interface PageAssets {
@@ -49,7 +50,11 @@ export function explorerPage(
   ];
   return htmlPage('sameview', allowed, style, [
     `<noscript>${WITHOUT_SCRIPTS}</noscript>`,
-    ...inertElement('application/json', 'subject', subject && embedded(subject)),
+    ...inertElement(
+      'application/json',
+      'subject',
+      subject && embedded('steps' in subject ? subject : withPlan(subject)),
+    ),
     ...inertElement('application/json', 'front', front && embedded(front.data)),
     ...inertElement('application/json', 'source', source && embedded(source)),
     ...inertElement('text/plain', 'editor', editor),

@@ -52,9 +52,9 @@ test.each([
   expect((drawn.stdout + drawn.stderr).replace(/\s+/g, ' ')).toContain(words);
 });
 
-test('draw suggests other figures for a whole chain of more than 63 links', async () => {
+test('draw says how to unfold a whole chain of more than 63 links', async () => {
   const long = PROOF.replace('n=3', 'n=6');
-  expect((await run(['draw', '-'], long)).stderr).toContain('78 links; use --levels');
+  expect((await run(['draw', '-'], long)).stderr).toContain('--strip 0..78');
   expect((await run(['draw', '-', '--strip', '0..70'], long)).stderr).toBe('');
   expect((await run(['draw', '-'], PROOF)).stderr).toBe('');
 });

@@ -26,6 +26,8 @@ export interface GeneratedChain {
   readonly kind: 'generated';
   readonly names?: Names | undefined;
   readonly strategy: Strategy;
+  /** @internal */
+  readonly plan?: readonly EmbeddedPlanStep[] | undefined;
   readonly model: Model;
   readonly theorem: string;
   readonly algorithm: RefutedAlgorithm | undefined;
@@ -74,6 +76,8 @@ export interface GivenChain {
   /** The numbers of the executions at both ends of each gap, once all gaps are filled. */
   readonly filled?: readonly (readonly [from: string, to: string])[];
   readonly statements?: readonly StatedRow[] | undefined;
+  /** @internal */
+  readonly plan?: readonly EmbeddedPlanStep[] | undefined;
   /** A proof with lemmas has no `executions`, because the page expands it on demand. */
   readonly lemmas?: {
     readonly proof: Proof<number>;
@@ -91,6 +95,12 @@ export interface StatedRow {
   /** What its names mean, and any notation that no earlier statement has used. */
   readonly definitions: readonly string[];
   readonly steps: readonly StatedRowStep[];
+}
+
+/** A row of the one-page figure. */
+export interface EmbeddedPlanStep extends Omit<StatedRow, 'text'> {
+  readonly crashes: number;
+  readonly span: readonly [from: string, to: string];
 }
 
 /** An execution, and the step that leads to it. Only a link has a witness. */

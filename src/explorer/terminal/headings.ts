@@ -5,8 +5,8 @@ import { headingOf, unheardIn } from '../../proof/plan/plan-words.js';
 import { once } from '../../support/collections/lazy.js';
 import { DEFAULT_NAMES, processName } from '../../support/text/names.js';
 import type { ChainSubject } from '../subject/subject.js';
+import { shownPlan } from '../tour/embedded-plan.js';
 import { movesOf } from '../tour/moves.js';
-import { shownPlan } from '../tour/plan-stops.js';
 import { titleOf } from '../views/level-reasons.js';
 
 /** Titles each level. One that follows a step of the proof's figure gets that step's heading. */
@@ -16,7 +16,7 @@ export function headingsOf(
 ): (level: ProofLevel) => string {
   const names = subject.names ?? DEFAULT_NAMES;
   const moves = once(() => movesOf(subject, whole, names));
-  const plan = once(() => (moves() ? undefined : shownPlan(subject, whole)));
+  const plan = once(() => shownPlan(subject));
   return (level) => {
     const title = titleOf(level, names);
     if (level.isLink || level.parent === undefined) return title;

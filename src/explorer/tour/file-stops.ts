@@ -4,6 +4,7 @@ import type { Names } from '../../support/text/names.js';
 import { embeddedExecution } from '../embedded-chain.js';
 import { listedRow, type RowSign } from '../rows/proof-row.js';
 import {
+  type EmbeddedPlanStep,
   type GivenChain,
   MAX_OWN_STOPS,
   type StatedRow,
@@ -28,21 +29,43 @@ export function fileStops(subject: GivenChain, whole: ProofLevel, names: Names):
 }
 
 function statementStop(statement: StatedRow, whole: ProofLevel): TourStop {
-  const { title, text, explanation, definitions, steps } = statement;
+  const { title, text, steps } = statement;
+  const isGap = steps.some((it) => it.isGap);
+  return {
+    ...rowStop({ ...statement, title: `${title}: ${text}` }, whole),
+    entry: { words: isGap ? `${title} (gap)` : title, isGap },
+  };
+}
+
+/** One stop for each row of the one-page figure. */
+export function planStops(
+  plan: readonly EmbeddedPlanStep[],
+  whole: ProofLevel,
+): readonly TourStop[] {
+  return plan.map((step, i) => ({
+    ...rowStop(step, whole),
+    level: whole.around(BigInt(step.span[0]), BigInt(step.span[1]))!,
+    name: `step-${i + 1}`,
+    entry: { words: step.title, crashes: step.crashes },
+  }));
+}
+
+function rowStop(
+  { title, explanation, definitions, steps }: Omit<StatedRow, 'text'>,
+  whole: ProofLevel,
+): TourStop {
   const executions = steps.map(({ execution, name }) => ({
     execution: embeddedExecution(execution),
     name,
   }));
   const signs = steps.slice(1).map((step) => signOf(step, whole));
-  const isGap = signs.some((it) => it.isGap);
   return {
     kind: 'part',
     level: signs.find((it) => it.opens)?.opens ?? whole,
-    title: `${title}: ${text}`,
+    title,
     text: [['', explanation]],
     definitions,
     row: listedRow({ executions, signs }),
-    entry: { words: isGap ? `${title} (gap)` : title, isGap },
   };
 }
 

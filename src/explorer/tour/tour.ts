@@ -3,11 +3,10 @@ import { levelAction } from '../../proof/levels/level-words.js';
 import { type Names, processName } from '../../support/text/names.js';
 import type { ChainSubject, GeneratedChain } from '../subject/subject.js';
 import { contradictionStop, goalStop } from './ends.js';
-import { fileStops } from './file-stops.js';
+import { fileStops, planStops } from './file-stops.js';
 import { inductionStop } from './induction.js';
 import { firstLinks, limitStop } from './limit.js';
 import { type Moves, movesOf } from './moves.js';
-import { planStops, shownPlan } from './plan-stops.js';
 import type { TourStop } from './stop.js';
 
 /**
@@ -33,16 +32,11 @@ export function tourOf(
           ...(moves?.stops ?? [linkStop(whole, names), ...levelStops(whole, names)]),
           ...conclusionStops(subject, whole, names, moves),
         ].filter((it) => it !== undefined);
-  const plan = moves ? undefined : shownPlan(subject, whole);
+  const { plan } = subject;
   if (plan === undefined) return [goal, ...stops];
   const statements = stops.filter((it) => it.entry);
   const conclusions = stops.filter((it) => it.name);
-  return [
-    { ...goal, numbered: stops },
-    ...statements,
-    ...planStops(plan, subject, names),
-    ...conclusions,
-  ];
+  return [{ ...goal, numbered: stops }, ...statements, ...planStops(plan, whole), ...conclusions];
 }
 
 function conclusionStops(

@@ -1,4 +1,4 @@
-import type { Execution } from '../../kernel/index.js';
+import type { Execution, Model } from '../../kernel/index.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { stepsFrom } from '../../similarity/chain/chain.js';
 import { changesBetween } from '../../similarity/chain/changes-between.js';
@@ -53,7 +53,9 @@ export interface PlanSign {
 }
 
 /** Larger executions do not fit the rows of a page. */
-const MAX_SIZE = { n: 10, rounds: 6 };
+export function fitsPlan({ n, rounds }: Model): boolean {
+  return n <= 10 && rounds <= 6;
+}
 
 /** A longer chain is divided as its lemmas are, because its links are too many to regroup. */
 const MAX_REGROUPED = 5000n;
@@ -70,9 +72,7 @@ const WIDE: Limits = { ...COMPOUND, signsPerStep: 14 };
 
 /** The plan of a valid chain. Undefined unless it proves the bound, and is regular enough. */
 export function planOf(whole: ProofLevel): Plan | undefined {
-  const { n, rounds } = whole.chain.model;
-  if (n > MAX_SIZE.n || rounds > MAX_SIZE.rounds || whole.isLink || !contradictionAt(whole, {}))
-    return undefined;
+  if (!fitsPlan(whole.chain.model) || whole.isLink || !contradictionAt(whole, {})) return undefined;
   // Regrouping the generated textbook chain would only find the same lemmas again.
   const isGenerated = stepActionOf(whole.descend([0, 0]).derivation).kind === 'silence';
   const canRegroup = whole.links <= MAX_REGROUPED && !isGenerated;

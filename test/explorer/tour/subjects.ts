@@ -1,6 +1,7 @@
 import { embeddedChain } from '../../../src/explorer/embedded-chain.js';
 import { givenChainSubject } from '../../../src/explorer/subject/given-chain.js';
 import type { ChainSubject } from '../../../src/explorer/subject/subject.js';
+import { withPlan } from '../../../src/explorer/tour/embedded-plan.js';
 import { tourOf } from '../../../src/explorer/tour/tour.js';
 import type { Model } from '../../../src/kernel/index.js';
 import type { Strategy } from '../../../src/similarity/generate/strategy.js';
@@ -26,4 +27,4 @@ export async function written(text: string): Promise<ChainSubject> {
 }
 
 export const stopsOf = (subject: ChainSubject) =>
-  tourOf(subject, embeddedChain(subject).whole, subject.names ?? DEFAULT_NAMES);
+  tourOf(withPlan(subject), embeddedChain(subject).whole, subject.names ?? DEFAULT_NAMES);

@@ -1,0 +1,65 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { faultyIn } from '../../model/failures/omissions.js';
+import { formatExecution } from '../../model/notation/notation.js';
+import { textbookNameOf } from '../../model/notation/textbook-name.js';
+import type { ProofLevel } from '../../proof/levels/level.js';
+import { MAX_STRIP_LINKS } from '../../proof/levels/row-cuts.js';
+import { textbookDefinitions } from '../../proof/levels/textbook-names.js';
+import { mostFaulty } from '../../proof/plan/pieces.js';
+import { fitsPlan, type Plan, type PlanStep, planOf } from '../../proof/plan/plan.js';
+import { explanationOf, headingOf, signWords, startOf } from '../../proof/plan/plan-words.js';
+import { compare } from '../../similarity/link/comparison.js';
+import { DEFAULT_NAMES } from '../../support/text/names.js';
+import { embeddedChain } from '../embedded-chain.js';
+import type { ChainSubject, EmbeddedPlanStep } from '../subject/subject.js';
+import { movesOf } from './moves.js';
+
+/* A plan is derived when its page is written, which keeps the page small and quick to open. */
+
+/** The plan that `draw` shows for this proof. Undefined if there is none, or `movesOf` has it. */
+export function shownPlan(subject: ChainSubject): Plan | undefined {
+  if (!fitsPlan(subject.model)) return undefined;
+  if (subject.kind === 'given') {
+    const { verdict, statements = [], executions, total } = subject;
+    if (verdict.kind !== 'accepted' || executions.length !== total || statements.length > 1)
+      return undefined;
+  }
+  const { whole } = embeddedChain(subject);
+  const needsPlan = whole.links > MAX_STRIP_LINKS && !movesOf(subject, whole, DEFAULT_NAMES);
+  return needsPlan ? planOf(whole) : undefined;
+}
+
+export function withPlan(subject: ChainSubject): ChainSubject {
+  const plan = shownPlan(subject);
+  return { ...subject, plan: plan?.steps.map((it) => embeddedStep(it, plan.whole, subject)) };
+}
+
+function embeddedStep(step: PlanStep, whole: ProofLevel, subject: ChainSubject): EmbeddedPlanStep {
+  const { names = DEFAULT_NAMES, model } = subject;
+  const { level } = step.piece;
+  const isRedefined = subject.kind === 'given' && subject.definesAlpha;
+  const nameOf = (it: Execution): string | undefined =>
+    whole.nameOf(it) ?? (isRedefined ? undefined : textbookNameOf(it));
+  const executions = [step.signs[0]!.first.first, ...step.signs.map((it) => it.last.last)];
+  const titles = isRedefined ? '' : executions.map(nameOf).join(' ');
+  return {
+    title: headingOf(step, names),
+    explanation: startOf(step) + explanationOf(step, names),
+    definitions: textbookDefinitions(titles, model, names),
+    crashes: faultyIn(mostFaulty(level)).size,
+    span: [`${level.from}`, `${level.to}`],
+    steps: executions.map((execution, i) => {
+      const sign = step.signs[i - 1];
+      const isLink = sign && sign.last.to === sign.first.from + 1n;
+      return {
+        execution: formatExecution(execution),
+        name: nameOf(execution),
+        words: sign && signWords(sign, step, names),
+        witness: isLink
+          ? (sign.last.witness ?? compare(model, sign.first.first, execution).witnesses[0])
+          : undefined,
+        span: sign && [`${sign.first.from}`, `${sign.last.to}`],
+      };
+    }),
+  };
+}
