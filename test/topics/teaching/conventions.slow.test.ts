@@ -146,11 +146,17 @@ test.each([
   expect((await gradeAll([text], ends, options, fields)).totals).toEqual([total]);
 });
 
-test.each([{}, { problem: 'consensus' }])(
+test.each([
+  [{}, 93.33],
+  [{ problem: 'consensus' }, 90.91],
+])(
   'a reversed chain with one wrong link earns partial credit in a part with %j',
-  async (fields) => {
+  async (fields, points) => {
     const answers = bothWays(EXECUTIONS, WITNESSES.with(0, 'p0'));
-    expect((await gradeAll(answers, { partial: true, ...fields })).totals).toEqual([93.33, 93.33]);
+    expect((await gradeAll(answers, { partial: true, ...fields })).totals).toEqual([
+      points,
+      points,
+    ]);
   },
 );
 

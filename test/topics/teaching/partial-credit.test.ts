@@ -4,10 +4,11 @@ import { sameview } from '../../../src/app/cli/index.js';
 import { formatExecution, generate, textbook } from '../../../src/index.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { shareOf } from '../../../src/topics/teaching/points.js';
+import { graded } from './graded.js';
 
 test('a chain that jumps back to its start earns only the two links that lead away', async () => {
   const model = { n: 3, f: 1, rounds: 1 };
-  const part = { name: 'proof', partial: true, model, claim: 'bound', problem: 'consensus' };
+  const part = { name: 'proof', partial: true, model, claim: 'bound', validity: 'weak' };
   const assignment = { format: 'sameview/assignment', version: 1, title: 'T', parts: [part] };
   const files = {
     'hw.json': JSON.stringify(assignment),
@@ -51,20 +52,15 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
 
   test('the start of a proof earns about its share, in either direction', async () => {
     const points = await pointsFor({ model }, starts);
-    for (const [k, i] of places.entries()) {
-      const surplus = points[k]! / 100 - i / links;
-      expect(surplus).toBeGreaterThan(-0.02);
-      // What is missing may have a shorter chain than the textbook's, and that one is counted.
-      expect(surplus).toBeLessThan(0.14);
-    }
+    // The links of later rounds may add up to almost one step.
+    for (const [k, i] of places.entries())
+      expect(Math.abs(points[k]! / 100 - i / links)).toBeLessThan(0.04);
     const reversed = starts.map((it) => it.toReversed());
     expect(await pointsFor({ model }, reversed)).toEqual(points);
   });
 
-  test('a detour that returns to its start earns nothing', async () => {
-    const loops = starts.map((it) => [...it, ...it.toReversed().slice(1)]);
-    expect(await pointsFor({ model }, loops)).toEqual(loops.map(() => 0));
-    const padded = starts.map((it, k) => [...loops.at(k - 1)!, ...it.slice(1)]);
+  test('walking back and forth earns no more than walking once', async () => {
+    const padded = starts.map((it) => [...it, ...it.toReversed().slice(1), ...it.slice(1)]);
     expect(await pointsFor({ model }, padded)).toEqual(await pointsFor({ model }, starts));
   });
 
@@ -123,7 +119,7 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
     const part = { model, from: proof[links / model.n], to: proof[(2 * links) / model.n] };
     const back = proof.toReversed();
     for (const points of await pointsFor(part, [proof, back, [...proof, ...back.slice(1)]]))
-      expect(points).toBeCloseTo(100 * (1 - model.n / links), 1);
+      expect(points).toBeCloseTo(100 * (1 - 1 / (2 * model.n - 1)), 1);
   });
 
   test('a chain with half of the required number of links earns at most half', async () => {
@@ -160,8 +156,7 @@ test.each(['commit', 'broadcast'] as const)(
     const proof = [...generate({ ...model, problem })].map((it) => formatExecution(it.execution));
     const part = { model, problem, validity: undefined };
     const [points] = await pointsFor(part, [proof.slice(0, -1)]);
-    expect(points).toBeGreaterThan(80);
-    expect(points).toBeLessThan(100);
+    expect(points).toBe({ commit: 75, broadcast: 85.71 }[problem]);
   },
 );
 
@@ -172,7 +167,9 @@ test.each([
   const model = SIZES[1]!;
   const chain = proofFor(model).slice(from, to + 1);
   const part = { model, problem, validity: undefined };
-  expect(await pointsFor(part, [chain, chain.toReversed()])).toEqual([0, 0]);
+  // The textbook's proof for commit also starts with links that earn nothing, so 0 is a proposal.
+  const points = problem === 'commit' ? null : 0;
+  expect(await pointsFor(part, [chain, chain.toReversed()])).toEqual([points, points]);
 });
 
 test('the shortest proof without any one line earns 70%, in either direction', async () => {
@@ -225,10 +222,10 @@ test('the grade stays open if the task has no ends, or the answer too many stret
   const model = SIZES[0]!;
   const stretch = ['000', '000 p0@1-p1', '111'];
   expect(await pointsFor({ model, links: 5 }, [stretch])).toEqual([null]);
-  const stretches = Array.from({ length: 51 }, (_, i) => i.toString(2).padStart(6, '0')).map(
+  const stretches = Array.from({ length: 6 }, (_, i) => i.toString(2).padStart(6, '0')).map(
     (inputs) => [inputs, `${inputs} p0@1-p1`],
   );
-  const many = [50, 51].map((count) => [
+  const many = [5, 6].map((count) => [
     stretches
       .slice(0, count)
       .map((it) => it.join(' ~ '))
@@ -236,6 +233,38 @@ test('the grade stays open if the task has no ends, or the answer too many stret
   ]);
   expect(await pointsFor({ model: { ...model, n: 6 } }, many)).toEqual([expect.any(Number), null]);
 });
+
+test.each([
+  ['none', false, false],
+  ['few', true, false],
+  ['all', true, true],
+])(
+  'with the hints "%s", only the instructor sees a proposed score',
+  async (hints, isLocated, isSized) => {
+    const parts = [{ name: 'a', points: 70, partial: true, model: SIZES[1], problem: 'broadcast' }];
+    const files = {
+      'hw.json': JSON.stringify({
+        format: 'sameview/assignment',
+        version: 1,
+        title: 'T',
+        hints,
+        parts,
+      }),
+      'in/ada/a.chain': 'n=4 f=1 first=1\n0000 ~ 0000 p1@1-p4 ~ 1000\n',
+    };
+    const { data, stdout, totals, text } = await graded(files, 'grade hw.json in --feedback out');
+    expect(totals).toEqual([null]);
+    expect(data).toMatchObject({
+      students: [{ submissions: [{ points: null, proposedPoints: 10 }] }],
+    });
+    expect(stdout).toContain('10 points proposed');
+    const feedback = text('out/ada.md').replaceAll('\\', '');
+    expect(feedback).toContain('? of 70');
+    expect(feedback).not.toMatch(/\b10\b/);
+    expect(feedback.includes('gap between 0000 p1@1-p4 and the required end')).toBe(isLocated);
+    expect(feedback.includes('6 missing changes')).toBe(isSized);
+  },
+);
 
 test('rounding never gives a wrong answer all points', () => {
   const points = fc.integer({ min: 1, max: 100_000 }).map((it) => it / 1000);

@@ -136,6 +136,7 @@ function section(
     { kind: 'heading', text: heading },
     ...paragraphs(graded !== undefined && words.graded(visible(graded))),
     ...faults(grade, assignment),
+    ...gapParagraphs(grade, assignment),
     ...paragraphs(
       status === 'right' && words.right(proven?.[0]),
       status === 'wrong' &&
@@ -148,6 +149,15 @@ function section(
     ),
     ...(assignment.isBrief || assignment.hints === 'none' ? [] : testReports(grade, assignment)),
   ];
+}
+
+/** The ends of a gap are its location, and its size is a further hint. */
+function gapParagraphs({ gaps = [] }: Grade, { hints, texts }: Assignment): readonly Block[] {
+  const { gap, gapSize } = texts.feedback;
+  const shown = hints === 'none' ? [] : gaps.slice(0, MAX_SHOWN);
+  return paragraphs(
+    ...shown.map((it) => gap(it.from, it.to) + (hints === 'all' ? ` ${gapSize(it.steps)}` : '')),
+  );
 }
 
 /** The figure and the report of each test of an algorithm. */

@@ -15,6 +15,7 @@ import {
   gradesToReview,
   maxPoints,
   pointsOf,
+  proposedPoints,
   type StudentGrades,
 } from '../grading/grade.js';
 import { sumOf } from '../points.js';
@@ -154,6 +155,7 @@ function row(student: Student, grade: Grade): readonly Cell[] {
       : verdict,
     part === undefined ? '' : `${points ?? '?'}/${part.points}`,
     [
+      proposalOf(grade),
       [graded && visible(graded), reasonOf(grade)].filter(Boolean).join(': '),
       // If there were several files, the first note says which one counts.
       isChosen && visible(notes[0] ?? ''),
@@ -161,6 +163,11 @@ function row(student: Student, grade: Grade): readonly Cell[] {
       .filter(Boolean)
       .join('; '),
   ];
+}
+
+function proposalOf(grade: Grade): string {
+  const points = grade.override === undefined ? proposedPoints(grade) : undefined;
+  return points === undefined ? '' : `${count(points, 'point')} proposed`;
 }
 
 function reviewRow(student: Student, grade: Grade): readonly Cell[] {

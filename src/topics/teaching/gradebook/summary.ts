@@ -6,6 +6,7 @@ import {
   gradesToReview,
   maxPoints,
   pointsOf,
+  proposedPoints,
   totalOf,
 } from '../grading/grade.js';
 import { sumOf } from '../points.js';
@@ -40,6 +41,7 @@ function submissionData(grade: Grade): object {
     file,
     isRight: status === 'right',
     points: pointsOf(grade) ?? null,
+    proposedPoints: proposedPoints(grade),
     of: part?.points,
     override,
     ...(tally && { [tally.unit]: tally.of, right: tally.right }),
@@ -49,6 +51,7 @@ function submissionData(grade: Grade): object {
       weight,
       failure,
     })),
+    gaps: grade.gaps,
     diagnostics: grade.faults('all'),
     notes,
   };

@@ -22,6 +22,8 @@ export interface AnswerStep {
   readonly execution: Execution | undefined;
   /** Whether the link from the previous execution is valid, with the witness that it names. */
   readonly isLinked: boolean;
+  /** Set if the answer claims no link to it. */
+  readonly startsPiece?: boolean;
   /** Set if it starts a piece, but may just lack the ~ that would make it a valid link. */
   readonly mayLackSign?: boolean;
 }
@@ -66,7 +68,12 @@ export async function answerSteps(
     const at = pieces.get(i);
     if (at === undefined) return step;
     const isAlone = !/[~≈]/.test(plainNotation(codeIn(lines[at.line - 1])));
-    return { ...step, isLinked: false, mayLackSign: isWrapped || (isAlone && continuesChain(i)) };
+    return {
+      ...step,
+      isLinked: false,
+      startsPiece: true,
+      mayLackSign: isWrapped || (isAlone && continuesChain(i)),
+    };
   });
 }
 

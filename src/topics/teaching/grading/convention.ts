@@ -45,12 +45,13 @@ export async function markUnderConventions(
 }
 
 /**
- * Orders markings by what they may earn. An open answer may still earn all points, unless it is
- * unreadable, as every answer with a p0 is when it is counted from 1.
+ * Orders markings by what they may earn. An open answer may still earn all points, unless it has
+ * a proposed score or is unreadable, as every answer with a p0 is when it is counted from 1.
  */
-function rankOf({ status, share = 0, faults }: Marking, isPartial: boolean): number {
+function rankOf({ status, share = 0, proposedShare, faults }: Marking, isPartial: boolean): number {
   if (status === 'right') return Number.POSITIVE_INFINITY;
   if (status === 'wrong') return isPartial ? share : 0;
+  if (proposedShare !== undefined) return proposedShare;
   const isUnreadable = faults('few').some(
     ({ code }) => code.startsWith('format.') || code === 'answer.unclear',
   );

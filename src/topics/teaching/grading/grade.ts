@@ -23,6 +23,10 @@ export interface Marking {
   };
   /** The partial credit for a wrong answer, from 0 to 1. */
   readonly share?: number;
+  /** The partial credit that an open answer may deserve. It is never counted. */
+  readonly proposedShare?: number | undefined;
+  /** Where the valid links of a wrong chain leave steps out. */
+  readonly gaps?: readonly NamedGap[] | undefined;
   /** True if the chain is valid but lacks an endpoint, a link or a witness. */
   readonly isIncomplete?: boolean;
   /** True if the chain was read with the part's n instead of the one in its header. */
@@ -37,6 +41,16 @@ export interface Marking {
   readonly tests?: readonly TestResult[];
   /** For an open answer: what it has in common with others that can be settled together. */
   readonly review?: ReviewCause | undefined;
+}
+
+/** Removes what partial credit has added to a marking that is open for another reason. */
+export const NO_CREDIT = { proposedShare: undefined, gaps: undefined, review: undefined };
+
+/** A gap between two executions of an answer. An undefined one is an end of the task. */
+interface NamedGap {
+  readonly from: string | undefined;
+  readonly to: string | undefined;
+  readonly steps: number;
 }
 
 /** Why answers need review, and what the instructor can do about it. */
@@ -95,6 +109,11 @@ export function computedPoints({ part, status, share = 0 }: Grade): number | und
   if (part === undefined) return 0;
   if (status === 'open') return undefined;
   return shareOf(part.points, status === 'right' ? 1 : part.isPartial ? share : 0);
+}
+
+/** The points that the instructor may want to give an open answer. */
+export function proposedPoints({ part, proposedShare }: Grade): number | undefined {
+  return part && proposedShare !== undefined ? shareOf(part.points, proposedShare) : undefined;
 }
 
 export function hasFault({ faults }: Marking, ...codes: readonly Code[]): boolean {

@@ -113,7 +113,12 @@ async function markFaulty(
   const { witnesses = false } = requirements;
   const credit =
     isPartial && !isOpen && model && !codes.includes('claim.model')
-      ? partialCredit(await answerSteps(text, model, reading, witnesses), model, task)
+      ? partialCredit(
+          await answerSteps(text, model, reading, witnesses),
+          model,
+          task,
+          faulty.first ?? reading.first,
+        )
       : {};
   return {
     status: isOpen ? 'open' : 'wrong',

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import type { ChainTask } from './assignment.js';
-import type { Marking } from './grade.js';
+import { type Marking, NO_CREDIT } from './grade.js';
 
 /**
  * Marks an answer for each size of its part. It is right if it is right for all of them, and
@@ -22,7 +22,7 @@ export async function markEachSize(
     if (marking.status !== 'right') {
       // The valid links for one size do not say how much of a general proof is right.
       const status = isPartial ? 'open' : marking.status;
-      return { ...withSizeNamed(marking, task, range), status, isResized: false };
+      return { ...withSizeNamed(marking, task, range), status, isResized: false, ...NO_CREDIT };
     }
     content = marking.content;
   }

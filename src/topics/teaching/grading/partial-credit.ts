@@ -1,14 +1,25 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { formatExecution } from '../../../model/notation/notation.js';
+import { formatExecution, formatNamed } from '../../../model/notation/notation.js';
 import { hasSameMessages, isSame } from '../../../model/notation/same-execution.js';
 import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
+import { gapsOf, stretchesOf, totalSteps } from './answer-gaps.js';
 import type { AnswerStep } from './answer-steps.js';
 import type { ChainTask } from './assignment.js';
-import { coveredShare } from './covered-distance.js';
+import { fairnessTest } from './fair-scores.js';
 import type { Marking } from './grade.js';
+import { stepsPerInput } from './step-distance.js';
+import { taskEnds } from './task-ends.js';
 
-type ChainCredit = Partial<Pick<Marking, 'status' | 'share' | 'tally' | 'review'>>;
+type ChainCredit = Partial<
+  Pick<Marking, 'status' | 'share' | 'proposedShare' | 'gaps' | 'tally' | 'review'>
+>;
+
+/** With more invalid links or gaps, an answer may be a list whose valid links are accidents. */
+const MAX_FAULTS = 4;
+
+/** The least that a proof with one slip should earn. */
+const FAIR_FOR_A_SLIP = 0.7;
 
 const NOT_MEASURABLE = {
   title: 'the chain is wrong, but sameview cannot measure how far it gets',
@@ -22,19 +33,62 @@ const MAY_LACK_SIGN = {
 
 /**
  * What a wrong chain earns. The lines of a worksheet's form are counted. If the student has chosen
- * the length, the credit is for the distance that the chain covers.
+ * the length, the credit depends on the steps that are still missing.
+ * @param first the number of the first process in the answer
  */
 export function partialCredit(
   steps: readonly AnswerStep[],
   model: Model,
   { requirements, formLinks }: ChainTask,
+  first: number,
 ): ChainCredit {
   const fitsForm = formLinks !== undefined && steps.length - 1 <= formLinks;
   if (fitsForm || requirements.mostLinks !== undefined)
     return creditForLines(steps, model, requirements);
   if (steps.some((it) => it.mayLackSign)) return { status: 'open', review: MAY_LACK_SIGN };
-  const share = coveredShare(steps, model, requirements);
-  return share === undefined ? { status: 'open', review: NOT_MEASURABLE } : { share };
+  return creditForSteps(steps, model, requirements, first);
+}
+
+/** Deducts the share of the task's steps that the valid links leave out, and at least one step. */
+function creditForSteps(
+  steps: readonly AnswerStep[],
+  model: Model,
+  requirements: ChainRequirements,
+  first: number,
+): ChainCredit {
+  const stretches = stretchesOf(steps, model);
+  if (stretches.length === 0) return { share: 0 };
+  const task = taskEnds(requirements, model);
+  const found = task && task.steps > 0 && gapsOf(stretches, task);
+  if (!task || !found) return { status: 'open', review: NOT_MEASURABLE };
+  const missing = Math.max(1, totalSteps(found));
+  const covered = (task.steps - missing) / task.steps;
+  const links = stretches.flat().reduce((sum, it) => sum + it.neighbours.size, 0) / 2;
+  const share = Math.min(covered, links / (requirements.links || links));
+  const gaps = found.map(({ from, to, steps: size }) => ({
+    from: from && formatNamed(from, { first }),
+    to: to && formatNamed(to, { first }),
+    steps: size,
+  }));
+  const proposal = (title: string): ChainCredit => {
+    const review = {
+      title,
+      action: 'check the proposed points, and enter yours in the grade table',
+    };
+    return { status: 'open', proposedShare: share, gaps, review };
+  };
+  const invalid = steps.slice(1).filter((it) => !it.isLinked && !it.startsPiece).length;
+  if (Math.max(invalid, stretches.length - 1) > MAX_FAULTS)
+    return proposal(`the chain has more than ${MAX_FAULTS} invalid links or gaps`);
+  // One link of a short proof can take most of the steps for an input.
+  const hasBothEnds = [task.start, task.end].every(({ has }) =>
+    steps.some((it) => it.execution && has(it.execution)),
+  );
+  if (hasBothEnds && missing <= stepsPerInput(model.n) && covered < FAIR_FOR_A_SLIP)
+    return proposal('the chain may be a short proof with one slip');
+  return fairnessTest(requirements, model, task)(missing)
+    ? { share, gaps }
+    : proposal('in this task, the missing steps may not reflect the missing work');
 }
 
 /** Counts the valid links that reach a new execution between the required ends. */

@@ -4,57 +4,90 @@ import type { Model } from '../../../kernel/model/model.js';
 import { allPropose } from '../../../model/failures/omissions.js';
 import { isSame } from '../../../model/notation/same-execution.js';
 import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
-import { length } from '../../../similarity/chain/derivation.js';
-import { constructedChain } from '../../../similarity/generate/construction.js';
-import type { Distances } from './distances.js';
+import {
+  type Snapshot,
+  snapshotOf,
+  stepsBetween,
+  stepsOfProcess,
+  stepsToInput,
+} from './step-distance.js';
 
 /** The executions at which a solution may start, or those at which it may end. */
-interface TaskEnd {
-  has(execution: Execution): boolean;
-  /** The number of links from an execution to the nearest of them that is known. */
-  distanceTo(execution: Execution, measure: 'jump' | 'constructed'): number;
+export interface TaskEnd {
+  readonly has: (execution: Execution) => boolean;
+  /** The distance to the nearest of them. */
+  readonly stepsFrom: (snapshot: Snapshot) => number;
+  /** The one that the textbook would aim at from this execution. */
+  readonly goalFrom: (execution: Execution) => Execution;
 }
 
 export interface TaskEnds {
   readonly start: TaskEnd;
   readonly end: TaskEnd;
-  /** The length of sameview's own solution, whatever ends an answer aims at. */
-  readonly links: number;
+  /** The round whose messages are counted: the first one in which the ends differ. */
+  readonly round: number;
+  /** The distance between the ends. */
+  readonly steps: number;
 }
 
 /** Undefined if a task asks neither for the bound nor for two ends. */
 export function taskEnds(
   { claim, from, to }: ChainRequirements,
-  distances: Distances,
+  model: Model,
 ): TaskEnds | undefined {
   if (claim !== 'bound' && !(from && to)) return undefined;
-  const { model } = distances;
-  const endAt = (fixed: Execution | undefined, value: 0 | 1): TaskEnd => {
-    const has = (it: Execution): boolean =>
-      fixed ? isSame(it, fixed, model.rounds) : forcedValue(model, it) === value;
-    const near = (it: Execution): readonly Execution[] =>
-      fixed ? [fixed] : variants(it, value, model).filter(has);
-    return {
-      has,
-      distanceTo: (it, measure) => Math.min(...near(it).map((end) => distances[measure](it, end))),
-    };
-  };
+  const round = from && to ? firstDifference(from, to, model) : 1;
   const isFromOne = from ? forcedValue(model, from) === 1 : to && forcedValue(model, to) === 0;
+  const endAt = (fixed: Execution | undefined, value: 0 | 1): TaskEnd =>
+    fixed ? fixedEnd(fixed, round, model) : forcedEnd(value, model);
   const start = endAt(from, isFromOne ? 1 : 0);
   const end = endAt(to, isFromOne ? 0 : 1);
-  if (to && !from) return { start, end, links: start.distanceTo(to, 'constructed') };
-  const constructed = end.distanceTo(from ?? allPropose(model.n, 0), 'constructed');
-  const textbook = from ? undefined : constructedChain(model);
-  return { start, end, links: textbook ? Number(length(textbook.derivation)) : constructed };
+  if (from) return { start, end, round, steps: end.stepsFrom(snapshotOf(from, round)) };
+  const ones = allPropose(model.n, 1);
+  const silenced = { ...ones, crashes: [{ process: 0, round: 1, reaches: [] }] };
+  const nearest = to ?? (end.has(silenced) ? silenced : ones);
+  return { start, end, round, steps: start.stepsFrom(snapshotOf(nearest, round)) };
 }
 
-/** An execution with `value` for no, one or every input, each with and without its failures. */
-function variants(execution: Execution, value: 0 | 1, { n }: Model): readonly Execution[] {
-  const { inputs: own, crashes } = execution;
-  // The sender's input decides a broadcast, and that of a crashed process is cheapest to change.
-  const changed = [0, ...crashes.map((it) => it.process)].map((p) => own.with(p, value));
-  return [own, ...changed, allPropose(n, value).inputs].flatMap((inputs) => [
-    { ...execution, inputs },
-    { inputs, crashes: [] },
-  ]);
+function firstDifference(from: Execution, to: Execution, { rounds }: Model): number {
+  let round = 1;
+  while (round < rounds && snapshotOf(from, round).key === snapshotOf(to, round).key) round++;
+  return round;
+}
+
+function fixedEnd(goal: Execution, round: number, { rounds }: Model): TaskEnd {
+  const snapshot = snapshotOf(goal, round);
+  return {
+    has: (it) => isSame(it, goal, rounds),
+    stepsFrom: (it) => stepsBetween(it, snapshot),
+    goalFrom: () => goal,
+  };
+}
+
+/** The executions in which validity forces this decision. */
+function forcedEnd(value: 0 | 1, model: Model): TaskEnd {
+  const validity = model.problem?.validity;
+  const unanimous = allPropose(model.n, value);
+  const goal = snapshotOf(unanimous, 1);
+  const has = (it: Execution): boolean => forcedValue(model, it) === value;
+  const cheapest = (cost: (p: number) => number): number =>
+    Math.min(...goal.inputs.map((_, p) => cost(p)));
+  const withOneInput = ({ inputs }: Execution): Execution => ({
+    inputs: inputs.with(0, value),
+    crashes: [],
+  });
+  if (validity === 'sender')
+    return { has, stepsFrom: (it) => stepsOfProcess(0, it, goal), goalFrom: withOneInput };
+  if (validity === 'commit' && value === 0)
+    return {
+      has,
+      stepsFrom: (it) => cheapest((p) => stepsToInput(p, 0, it)),
+      goalFrom: withOneInput,
+    };
+  if (validity !== 'proposed' && validity !== 'unanimous') return fixedEnd(unanimous, 1, model);
+  // The last process to change its input need not be restored.
+  const stepsFrom = (it: Snapshot): number =>
+    stepsBetween(it, goal) +
+    cheapest((p) => stepsToInput(p, value, it) - stepsOfProcess(p, it, goal));
+  return { has, stepsFrom, goalFrom: () => unanimous };
 }

@@ -327,6 +327,9 @@ export const de: SheetTexts = {
     right: () => 'Richtig.',
     links: (right, all) => `Richtige Schritte: ${right} von ${all}.`,
     lines: (right, all) => `Richtige Zeilen: ${right} von ${all}.`,
+    gap: (from = 'dem verlangten Anfang', to = 'dem verlangten Ende') =>
+      `Die gültigen Schritte lassen eine Lücke zwischen ${from} und ${to}.`,
+    gapSize: (steps) => `Fehlende Änderungen von Nachrichten oder Eingaben: ${steps}.`,
     test: (number, title, status) =>
       `Test ${number} (${title}): ` +
       `${{ right: 'bestanden', wrong: 'nicht bestanden', open: 'offen' }[status]}.`,

@@ -323,6 +323,10 @@ export const en = {
       `${right} of ${count(all, 'link')} ${plural(right, 'is', 'are')} correct.`,
     lines: (right: number, all: number) =>
       `${right} of ${count(all, 'line')} ${plural(right, 'is', 'are')} correct.`,
+    gap: (from = 'the required start', to = 'the required end') =>
+      `The valid links leave a gap between ${from} and ${to}.`,
+    gapSize: (steps: number) =>
+      `It counts as ${count(steps, 'missing change')} of a message or an input.`,
     test: (number: number, title: string, status: 'right' | 'wrong' | 'open') =>
       `Test ${number} (${title}) ` +
       `${{ right: 'passed', wrong: 'failed', open: 'is undecided' }[status]}.`,
