@@ -41,3 +41,24 @@ test.each([
   const files = { 'in/ada/answer1.txt': form.replace(current, earlier) };
   expect((await graded(files, `grade 7 in ${sheet}`)).points).toEqual({ ada: [0] });
 });
+
+test.each([
+  [3, ''],
+  [3, ' --partial'],
+  [2, ' --edition 3'],
+])(
+  'a perfect answer to edition %i loses no points when graded with "%s"',
+  async (edition, option) => {
+    let open = 0;
+    for (let seed = 1; seed <= 8; seed++) {
+      const line = `worksheet --seed ${seed} --edition ${edition} --solution --format form`;
+      const files = { 'in/ada/answers.txt': (await graded({}, line)).stdout };
+      const { points, stdout } = await graded(files, `grade ${seed} in${option}`);
+      const others = points['ada']!.filter((it) => it !== 1);
+      expect(others).toEqual(others.map(() => null));
+      expect(stdout.includes(`fits edition ${edition}`)).toBe(others.length > 0);
+      open += others.length;
+    }
+    expect(open).toBeGreaterThan(0);
+  },
+);

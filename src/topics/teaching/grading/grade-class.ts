@@ -15,9 +15,9 @@ import {
   hasFault,
   type StudentGrades,
   simpleMarking,
-  startsElsewhere,
 } from './grade.js';
 import { gradeStudent } from './grade-student.js';
+import { isForOtherSheet, reviewOtherEdition } from './other-edition.js';
 import { onlyChains } from './sheet-assignment.js';
 
 /** A class's submissions. */
@@ -51,9 +51,12 @@ export async function* gradeClass(
     mayHaveMore = false,
     ...seat
   }: Seat): Promise<StudentGrades> => {
-    const sheet = variants.length === 1 ? parts : variants[(seat.variant ?? 0) - 1];
+    const variant = variants.length === 1 ? 0 : (seat.variant ?? 0) - 1;
+    const sheet = variants[variant];
+    const grade = (asked: readonly Part[]): Promise<readonly Grade[]> =>
+      gradeParts(files, asked, names, submissions);
     const grades = sheet
-      ? await gradeParts(files, sheet, names, submissions)
+      ? await reviewOtherEdition(await grade(sheet), assignment, variant, grade)
       : parts.map(unknownSheet);
     return {
       ...seat,
@@ -136,8 +139,6 @@ function wasOnPaper(
  * class has them, or a student may have received the wrong variant.
  */
 function reviewOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
-  const isForOtherSheet = (it: Grade) =>
-    startsElsewhere(it) || hasFault(it, 'submission.other-sheet');
   const parts = book.assignment.parts.flatMap(({ name }, i) => {
     const read = book.students.map((it) => it.grades[i]!).filter((it) => it.tally);
     const others = read.filter(isForOtherSheet).length;

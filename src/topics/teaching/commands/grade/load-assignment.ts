@@ -3,11 +3,13 @@ import { assertApplicable } from '../../../../commands/framework/declare/option-
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { exists } from '../../../../commands/framework/host/files.js';
 import { openFor } from '../../../../commands/framework/input/input.js';
+import { once } from '../../../../support/collections/lazy.js';
 import type { Roster } from '../../class/roster.js';
 import type { Assignment } from '../../grading/assignment.js';
 import { readAssignment } from '../../grading/read-assignment.js';
 import { ofUnknownEdition, onlyChains, sheetAssignment } from '../../grading/sheet-assignment.js';
 import { LANGUAGES } from '../../texts/languages.js';
+import { DEFAULT_EDITION, LATEST_EDITION } from '../../worksheet.js';
 import { throwIfInvalid } from '../roster-options.js';
 import { type SheetChoice, sheetsFor } from '../sheet-options.js';
 
@@ -40,8 +42,14 @@ async function worksheetAssignment(
   if (variants > 1 && roster === undefined)
     throw usageError('--variants requires --roster', 'use the roster that "worksheet" wrote');
   const { sheets } = await sheetsFor(context, seed, options, roster);
-  const assignment = sheetAssignment(...sheets);
-  if (edition === 1) return onlyChains(assignment);
+  const own = sheetAssignment(...sheets);
+  if (edition === 1) return onlyChains(own);
+  const number = edition === LATEST_EDITION ? DEFAULT_EDITION : LATEST_EDITION;
+  const otherVariants = once(async () => {
+    const other = await sheetsFor(context, seed, { ...options, edition: number }, roster);
+    return sheetAssignment(...other.sheets).variants!;
+  });
+  const assignment = { ...own, otherEdition: { number, variants: otherVariants } };
   // A worksheet generated with any of these options has answer forms.
   const hasForms = edition ?? options.points ?? options.partial ?? sheets[1];
   return hasForms === undefined ? ofUnknownEdition(assignment) : assignment;
