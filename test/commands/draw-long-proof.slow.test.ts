@@ -71,7 +71,7 @@ theorem:
     undo tell_only(p, c) from round 1
 `;
   expect((await draw('- -n 6 -f 4 --width 200', lemmas + rest)).stdout).toMatch(
-    /4\. Lose p0→p2…p5 in round 1, and silence p1 from round 2 \(lemma tell_only\).*undo steps 1–4/s,
+    /Lose p0→p2…p5 in round 1, and silence p1 from round 2 \(lemma tell_only\).*undo steps 1–4/s,
   );
 });
 

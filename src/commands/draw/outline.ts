@@ -21,7 +21,8 @@ export function drawOutline(
   const lemmas = lemmasOf(derivation, names);
   const part = fewerExecutionsOption(model);
   const advice = part ? `add an option such as ${part}` : 'use "sameview explore"';
-  const note = `note: this long chain is drawn as an outline${reason}; to see executions, ${advice}\n`;
+  const note =
+    `note: this long chain is drawn as an outline${reason}; ` + `to see executions, ${advice}\n`;
   const outline = lemmas.title ? lemmas : levelsOf(new ProofLevel(chain), names);
   const status = isSketch ? ' (a sketch, whose gaps sameview has filled)' : '';
   return {

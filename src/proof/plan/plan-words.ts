@@ -95,7 +95,8 @@ function loopWords({ pieces, repeats, last }: PlanSign, names: Names): string {
     const isUsual =
       senders.length === last.chain.model.n - 1 && senders.every((it, i) => it === i + 1);
     if (isUsual) return `${verb} the other inputs`;
-    return `${repeats ? verb : `change the ${plural(senders.length, 'input')} of`} ${rangeOf(senders, names)}`;
+    const start = repeats ? verb : `change the ${plural(senders.length, 'input')} of`;
+    return `${start} ${rangeOf(senders, names)}`;
   }
   if (repeats) return `repeat for ${rangeOf(senders.length > 1 ? senders : receivers, names)}`;
   const isOneChange =
@@ -151,7 +152,8 @@ function reasonOf({ signs, piece: { level } }: PlanStep, names: Names): string |
     told.map((it) => it.process),
     names,
   );
-  return `${start}. The news reaches ${others}, but not the witness ${processName(names, witness)}.`;
+  const spared = processName(names, witness);
+  return `${start}. The news reaches ${others}, but not the witness ${spared}.`;
 }
 
 /** Such as `lemma silence, using drop`: the lemma that a step is, and those that it spells out. */

@@ -31,9 +31,10 @@ export function executionTable(excerpt: Excerpt, options: TableOptions): ChainTa
   const content = { title: step.name!, steps, rows, ...wordsAbout(excerpt, step) };
   const table = excerptTable(excerpt, content, options);
   const { n, rounds } = excerpt.model;
+  const size = `${count(n, 'process', 'processes')} and ${count(rounds, 'round')}`;
   return {
     ...table,
-    description: `${table.description} It has ${count(n, 'process', 'processes')} and ${count(rounds, 'round')}.`,
+    description: `${table.description} It has ${size}.`,
     inText: () => executionText(excerpt, options),
   };
 }
