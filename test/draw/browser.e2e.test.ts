@@ -6,6 +6,8 @@ import { overview } from '../../src/draw/layout/overview.js';
 import { link, single } from '../../src/draw/model/picture.js';
 import { svg } from '../../src/draw/render/svg.js';
 import { textbook } from '../../src/similarity/generate/textbook.js';
+import { sheetFigure } from '../../src/topics/teaching/print/sheet-figure.js';
+import { en } from '../../src/topics/teaching/texts/en.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../src/topics/teaching/worksheet.js';
 import { sameview } from '../app/cli/sameview.js';
 import { launchBrowser } from '../browser.js';
@@ -113,7 +115,7 @@ test('no text leaves a worksheet’s figures, for 3 to 8 processes', async (cont
     const { exercises } = worksheet(textbook({ n, f: 1, rounds: 1 }), n, { names });
     for (const { title, picture: draw } of exercises)
       for (const picture of draw ? [draw(false), draw(true)] : []) {
-        const faulty = await measured(page, layOutPicture(picture, { width: 640 }));
+        const faulty = await measured(page, sheetFigure(picture, en, 1).figure);
         expect(
           faulty.filter((fault) => !fault.includes('overlaps')),
           `${title}, n=${n}`,

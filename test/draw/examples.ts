@@ -12,13 +12,14 @@ import { tablePicture } from '../../src/draw/table/table-picture.js';
 import type { Execution, Model } from '../../src/kernel/index.js';
 import type { Event, Run } from '../../src/model/events/run.js';
 import { unfold } from '../../src/model/events/unfold.js';
+import { relationTo } from '../../src/report/figure-content/chain-links.js';
 import { lemmasOf } from '../../src/report/figure-content/lemma-outline.js';
+import { ownName } from '../../src/report/figure-content/step-titles.js';
 import { chainTable } from '../../src/report/figure-content/table/chain-table.js';
 import { excerpt } from '../../src/similarity/chain/excerpt.js';
 import { textbook } from '../../src/similarity/generate/textbook.js';
 import { runToEnd } from '../../src/support/work.js';
 import { stageDiagram } from '../../src/topics/rollback-recovery/report/rollback-diagram.js';
-import { drawnSteps } from '../../src/topics/teaching/exercises/chain-steps.js';
 import { x } from '../notation.js';
 
 export const run = (execution: string, rounds: number): Run => unfold(x(execution), rounds);
@@ -29,7 +30,11 @@ export const run = (execution: string, rounds: number): Run => unfold(x(executio
  */
 export function stretch(n: number, rounds: number, count: number): readonly DrawnStep[] {
   const { model, steps } = excerpt(textbook({ n, f: rounds, rounds }), 0n, BigInt(count - 1));
-  return drawnSteps(model, steps);
+  return steps.map((step, i) => ({
+    run: unfold(step.execution, rounds),
+    name: ownName(step) ?? String(step.index),
+    relation: i === 0 ? undefined : relationTo({ model, steps }, i),
+  }));
 }
 
 /** Unnamed executions as a chain, whose links all claim this witness. */

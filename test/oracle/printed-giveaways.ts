@@ -1,6 +1,7 @@
 import type { Diagram } from '../../src/draw/model/diagram.js';
 import { formatExecution } from '../../src/model/notation/notation.js';
 import type { Giveaway } from '../../src/topics/teaching/giveaways.js';
+import { cellsIn } from '../../src/topics/teaching/print/alternative-text.js';
 import { wholeForm } from '../../src/topics/teaching/print/sheet-text.js';
 import type { Worksheet } from '../../src/topics/teaching/worksheet.js';
 
@@ -15,7 +16,7 @@ export function printedGiveaways(sheet: Worksheet): readonly Giveaway[] {
     // The task of `next` describes its solution in words.
     if (name === 'next') return solutions[i]!;
     if (!['too-big', 'view', 'shorter'].includes(name)) return forms[i]!;
-    return sheet.exercises[i]!.picture!(false).cells.map((it) => drawnExecution(it.diagram));
+    return cellsIn(sheet.exercises[i]!.picture!(false)).map((it) => drawnExecution(it.diagram));
   });
   const asksFor = (i: number, execution: string): boolean => {
     if (sheet.names[i] === 'next') return execution === solutions[i]![1];

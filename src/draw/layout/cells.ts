@@ -239,7 +239,14 @@ export function relationBlock(
     const left = relation.isSignBlank ? 0 : widths.sign;
     const boxHeight = Math.min(0.8 * height, 1.4 * sizes.relation);
     const blank = box({ x: (left + width) / 2, y }, width - left, boxHeight, 1, 'value');
-    return { width, height, items: relation.isSignBlank ? [blank] : [symbolBefore(left), blank] };
+    const answer = relation.answer
+      ? [text(blank.at, 'middle', relation.answer, sizes.witness, 'name', 'lit')]
+      : [];
+    return {
+      width,
+      height,
+      items: relation.isSignBlank ? [blank] : [symbolBefore(left), blank, ...answer],
+    };
   }
   const x = (width - widths.whole) / 2 - 1 + widths.sign;
   const name = text(

@@ -257,7 +257,15 @@ export type DrawnRelation =
       /** A custom name for the witness. */
       readonly name?: string | undefined;
     }
-  | { readonly kind: 'asked'; readonly isSignBlank?: boolean | undefined };
+  | {
+      readonly kind: 'asked';
+      readonly isSignBlank?: boolean | undefined;
+      /**
+       * What a key writes into the blank.
+       * @internal
+       */
+      readonly answer?: string;
+    };
 
 const SYMBOLS = { similar: '~', different: '≁', connected: '≈' } as const;
 
@@ -267,7 +275,9 @@ export function symbolOf(relation: DrawnRelation): {
   readonly witness: string;
 } {
   if (relation.kind === 'asked')
-    return relation.isSignBlank ? { sign: '___', witness: '' } : { sign: '~', witness: 'p_' };
+    return relation.isSignBlank
+      ? { sign: '___', witness: '' }
+      : { sign: '~', witness: relation.answer ?? 'p_' };
   return {
     sign: SYMBOLS[relation.kind],
     witness: relation.witness === undefined ? '' : (relation.name ?? `p${relation.witness}`),

@@ -30,6 +30,8 @@ export interface ChainTable extends Table {
   readonly rowsWithin?: ((capacity: number) => readonly TableRow[]) | undefined;
   /** Whether the cells are as large as those of a figure with only four. */
   readonly hasLargeCells?: boolean | undefined;
+  /** On a worksheet, this many cells fill a line, and blanks have room for handwriting. */
+  readonly penCells?: number | undefined;
   /** The same chain for slides, with a row for each link. */
   readonly scenes?: (() => ChainTable) | undefined;
   /** Replaces the table in the two text formats. */
@@ -88,6 +90,8 @@ export interface TableCell extends PictureCell {
   readonly differ?: readonly number[] | undefined;
   /** The lines of the other witnesses, if they are marked. */
   readonly same?: readonly number[] | undefined;
+  /** Whether students draw this execution, which a heavy frame shows. */
+  readonly isAnswer?: boolean | undefined;
   /** Whether the next row opens the step. */
   readonly isOpened?: boolean | undefined;
   /** Whether the step is a ≈ for which the author states no links. */

@@ -44,6 +44,9 @@ const LEGEND_AREA = 65 * ARTICLE.width;
 /** At this zoom, even the smallest text has 8 points. */
 const LARGE_ZOOM = 1.14;
 
+/** At that zoom, these lines are 6 mm apart. */
+const PEN_ROW = 20.5;
+
 /** Lays out executions in cells, or as plain diagrams if two cells do not fit side by side. */
 export function tableFigure(table: ChainTable, { width, legend }: SheetOptions): Figure {
   const { zoom, margin } = width === undefined ? SCREEN : { zoom: 1, margin: PRINT_MARGIN };
@@ -75,16 +78,26 @@ export function tableFigure(table: ChainTable, { width, legend }: SheetOptions):
  * The size of cells that depends only on the model and the width. Four cells of one round fill the
  * text block of a page, and so do three of two rounds, or two of more rounds.
  */
-function largeStyle({ rows }: Table, { width, zoom }: TableStyle): TableStyle {
+function largeStyle({ rows, penCells }: ChainTable, { width, zoom }: TableStyle): TableStyle {
   const { diagram } = rows[0]!.cells[0]!;
   const block = Math.min(width, FULL_PAGE.width * zoom);
   const share = Math.min(1, block / (0.9 * ARTICLE.width));
-  const cells = Math.max(2, Math.floor(share * (5 - Math.max(1, diagram.columns.length))));
+  const cells =
+    penCells ?? Math.max(2, Math.floor(share * (5 - Math.max(1, diagram.columns.length))));
   const ownZoom = Math.max(zoom, LARGE_ZOOM);
   // The lines of many processes are closer, so that their arrows do not get too steep.
-  const row = Math.max(ARTICLE.width, block) / ownZoom / Math.max(21, 4 * diagram.rows.length);
-  const spacing = { ...USUAL, row: Math.max(USUAL.row, row), extraRow: 0 };
-  return { width, zoom: ownZoom, spacing, fill: { cells, width: block } };
+  const row =
+    Math.max(ARTICLE.width, block) /
+    ownZoom /
+    Math.max(penCells ? 22.5 : 21, 4 * diagram.rows.length);
+  const spacing = { ...USUAL, row: Math.max(penCells ? PEN_ROW : USUAL.row, row), extraRow: 0 };
+  return {
+    width,
+    zoom: ownZoom,
+    spacing,
+    fill: { cells, width: block },
+    isForPen: penCells !== undefined,
+  };
 }
 
 /** A chain's table without its legend. */

@@ -38,6 +38,8 @@ export interface TableStyle {
   readonly spacing: TableSpacing;
   /** The minimum font size of sentences, headings and the legend. */
   readonly proseFont?: number | undefined;
+  /** Whether the boxes for witnesses have room for handwriting. */
+  readonly isForPen?: boolean;
   /** Makes the cells so large that this many fill this width, whatever they show. */
   readonly fill?: { readonly cells: number; readonly width: number } | undefined;
 }

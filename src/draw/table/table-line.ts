@@ -21,9 +21,11 @@ export function lineBlock(
 ): Block {
   const { metrics, titles, titleWidth, cell: width, pitch } = grid;
   const titleOf = (cell: PictureCell): Block => titleBlock(cell.name, titles);
-  const top =
+  const titled =
     Math.max(...cells.map((it) => titleOf(it.solution ?? it).height)) +
     (grid.fill ? 0.3 : -0.2) * titles.nameFont;
+  const hasPenBox = grid.isForPen && cells.some((it) => it.relation?.kind === 'asked');
+  const top = Math.max(titled, hasPenBox ? (PEN_BOX.height - 2) * grid.zoom : 0);
   const geometries = cells.map((it) => geometryOf(it.diagram, grid));
   const first = geometries[0]!;
   const { height } = first;
@@ -48,7 +50,7 @@ export function lineBlock(
     const items = [
       group(title.items, { x: (width - title.width) / 2, y: -title.height }),
       ...originItems(cell, grid),
-      box({ x: width / 2, y: height / 2 }, width, height - 1, 3, 'edge'),
+      box({ x: width / 2, y: height / 2 }, width, height - 1, 3, cell.isAnswer ? 'decide' : 'edge'),
       group(panel.items, { x: grid.start - geometries[i]!.start, y: 0 }),
     ];
     return placed(items, i);
@@ -87,7 +89,8 @@ export function roundsBlocks(
   });
   const word = diagram.roundWord ?? 'round';
   const x = left + edges[0]!;
-  const isNamed = !isWordless && proseWidth(word, font) < x;
+  // A worksheet supplies this word in its own language.
+  const isNamed = (!isWordless || grid.isForPen) && proseWidth(word, font) < x;
   const items = isNamed ? [text({ x, y }, 'end', word, font, 'round'), ...numbers] : numbers;
   return [{ width: 0, height: font, items }];
 }
@@ -109,6 +112,9 @@ function originItems(
 /** The width of a ∼ together with the box for its witness. */
 const MAX_BLANK_WIDTH = 42;
 
+/** The room for a ∼ of this font size and a box of 16 by 7 mm. */
+const PEN_BOX = { width: 69, height: 30, relation: 17 };
+
 /**
  * A link's sign goes between the names, and a ≈ between the frames. As in `viewItems`, the origin
  * is the upper left corner of the step's second execution.
@@ -125,8 +131,16 @@ function signItems(cell: TableCell, height: number, grid: TableGrid): readonly I
     return [...frame, text(at, 'middle', '≈', signs.relation, 'relation')];
   }
   if (relation.kind === 'asked') {
-    const width = Math.min(grid.pitch - grid.titleWidth - 2, MAX_BLANK_WIDTH * zoom);
-    const blank = relationBlock(relation, signs, width, (grid.fill ? 1.8 : 1.4) * titleFont);
+    const widest = grid.isForPen ? PEN_BOX.width : MAX_BLANK_WIDTH;
+    const width = Math.min(grid.pitch - grid.titleWidth - 2, widest * zoom);
+    const blank = grid.isForPen
+      ? relationBlock(
+          relation,
+          { ...signs, relation: PEN_BOX.relation * zoom },
+          width,
+          PEN_BOX.height * zoom,
+        )
+      : relationBlock(relation, signs, width, (grid.fill ? 1.8 : 1.4) * titleFont);
     return [group(blank.items, { x: x - width / 2, y: -zoom / 2 - blank.height })];
   }
   const width = slotWidth([cell], signs);

@@ -1,4 +1,5 @@
 import type { Picture } from '../../draw/model/picture.js';
+import type { ChainTable } from '../../draw/table/chain-table.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ChainRequirements } from '../../proof/requirements/requirements.js';
@@ -65,6 +66,27 @@ export interface Exposure {
   readonly asksFor: (execution: Execution) => boolean;
 }
 
+/** Executions have the cells of a table, and the runs of other subjects are plain diagrams. */
+export type SheetPicture = Picture | ChainTable;
+
+/** The students' sheet or its key, and the names in its diagrams. */
+export interface PaperCopy {
+  readonly isSolved: boolean;
+  readonly names: Names;
+}
+
+/** An exercise on paper, or one of its lettered parts. */
+export interface PaperTask {
+  readonly task: Wording;
+  readonly picture?: ChainTable;
+  /** The number of lines to write on. */
+  readonly room?: number;
+  /** What the key says below the picture. */
+  readonly key?: readonly Wording[];
+  /** The chain that the key draws. */
+  readonly solution?: readonly Execution[];
+}
+
 /** A task and its solution. Students submit its `chain` if it has one, or else short answers. */
 export interface Exercise {
   /** A language-independent key for the exercise's data. Form codes and variants depend on it. */
@@ -77,7 +99,9 @@ export interface Exercise {
    * Only the solution may highlight anything. Lazy, because grading generates every student's
    * worksheet without drawing any diagrams.
    */
-  readonly picture?: (isSolved: boolean, names?: Names) => Picture;
+  readonly picture?: (isSolved: boolean, names?: Names) => SheetPicture;
+  /** Replaces the task, the picture and the questions if students answer on paper. */
+  readonly onPaper?: (copy: PaperCopy) => readonly PaperTask[];
   /** Rows of cells; the first row is the header. */
   readonly table?: readonly (readonly string[])[] | undefined;
   readonly questions: readonly Question[];

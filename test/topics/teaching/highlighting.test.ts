@@ -2,22 +2,29 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Item } from '../../../src/draw/layout/figure.js';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
-import type { Picture } from '../../../src/draw/model/picture.js';
+import { tableFigure } from '../../../src/draw/table/table-figure.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
-import { DIFFICULTIES } from '../../../src/topics/teaching/exercise.js';
+import { DIFFICULTIES, type SheetPicture } from '../../../src/topics/teaching/exercise.js';
+import { cellsIn } from '../../../src/topics/teaching/print/alternative-text.js';
 import { worded } from '../../../src/topics/teaching/prose.js';
 import { EXERCISE_NAMES, worksheet } from '../../../src/topics/teaching/worksheet.js';
 import { draws, law } from '../../law.js';
 
 /** Everything in a picture that draws the eye: emphasised items, bands, halos, = and ≠. */
-function highlights(picture: Picture): readonly Item[] {
+function highlights(picture: SheetPicture): readonly Item[] {
   const within = (item: Item): readonly Item[] => {
     if (item.kind === 'group') return item.items.flatMap(within);
-    const isPlain = item.emphasis === 'plain' && !/^(witness|change|reason|sign)$/.test(item.role);
+    // In a cell, the lines of all processes are grey.
+    const isUsual =
+      item.emphasis === 'plain' || (item.role === 'process' && item.emphasis === 'muted');
+    const isPlain = isUsual && !/^(witness|change|reason|sign)$/.test(item.role);
     return isPlain ? [] : [item];
   };
   // A diagram that is cut into panels has faint letters at the cuts, which are not highlights.
-  return layOutPicture(picture, { width: 100_000 }).items.flatMap(within);
+  const room = { width: 100_000 };
+  const figure =
+    picture.kind === 'chain-table' ? tableFigure(picture, room) : layOutPicture(picture, room);
+  return figure.items.flatMap(within);
 }
 
 const MODELS = [
@@ -27,14 +34,14 @@ const MODELS = [
 /** `rule` needs a search, so it is checked only once below. */
 const QUICK = EXERCISE_NAMES.filter((it) => it !== 'rule');
 
-function expectNoHints(picture: Picture, name: string): void {
+function expectNoHints(picture: SheetPicture, name: string): void {
   expect(highlights(picture), name).toEqual([]);
   expect(picture.caption, name).toBeUndefined();
   expect([picture.title, picture.description, ...picture.notes].join(), name).not.toMatch(
     /witness|view|distinguish|differ|orphan|useless|domino|recovery|highlight/i,
   );
   // `mistake` shows the claims of its chain, and the false one must look like the others.
-  const kinds = picture.cells.flatMap(({ relation }) => relation?.kind ?? []);
+  const kinds = cellsIn(picture).flatMap(({ relation }) => relation?.kind ?? []);
   expect(kinds, name).not.toContain('different');
   if (name !== 'mistake' && name !== 'shorter') expect(kinds, name).not.toContain('similar');
 }
@@ -69,7 +76,7 @@ test.each(['orphans', 'useless', 'view'] as const)(
   'the solution of %s highlights exactly what was asked for',
   (name) => {
     const { picture, questions } = SHEET.exercises[SHEET.names.indexOf(name)]!;
-    const marked = picture!(true).cells.flatMap(({ diagram: { arrows, marks, rows } }) => [
+    const marked = cellsIn(picture!(true)).flatMap(({ diagram: { arrows, marks, rows } }) => [
       ...arrows.filter((it) => it.emphasis === 'changed').map((it) => it.label),
       ...marks
         .filter((it) => it.emphasis === 'changed')

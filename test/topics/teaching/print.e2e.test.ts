@@ -6,10 +6,12 @@ import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { html } from '../../../src/topics/teaching/print/html.js';
 import { latex } from '../../../src/topics/teaching/print/latex.js';
 import { pagesOf } from '../../../src/topics/teaching/print/pages.js';
+import type { SheetStyle } from '../../../src/topics/teaching/print/sheet-text.js';
 import { de } from '../../../src/topics/teaching/texts/de.js';
 import { worksheet } from '../../../src/topics/teaching/worksheet.js';
 import { launchBrowser } from '../../browser.js';
 import { sharedFolder } from '../../folder.js';
+import { sampled } from '../../law.js';
 import { tool } from '../../tool.js';
 
 const folder = sharedFolder();
@@ -25,17 +27,17 @@ const SHEETS = [
 ];
 
 const PRINTERS = {
-  async LaTeX(context: TestContext): Promise<void> {
-    writeFileSync(join(folder, 'a.tex'), latex(SHEETS, STYLE));
+  async LaTeX(context: TestContext, sheets = SHEETS, style: SheetStyle = STYLE): Promise<void> {
+    writeFileSync(join(folder, 'a.tex'), latex(sheets, style));
     const options = ['-interaction=nonstopmode', '-halt-on-error', '-no-shell-escape', 'a.tex'];
     const log = execFileSync(tool('LaTeX', context), options, { cwd: folder, encoding: 'utf8' });
     expect(log).not.toContain('Overfull');
   },
-  async HTML(context: TestContext): Promise<void> {
+  async HTML(context: TestContext, sheets = SHEETS, style: SheetStyle = STYLE): Promise<void> {
     const browser = await launchBrowser(context);
     context.onTestFinished(() => browser.close());
     const page = await browser.newPage();
-    await page.setContent(html(SHEETS, STYLE));
+    await page.setContent(html(sheets, style));
     await page.pdf({ path: join(folder, 'a.pdf'), preferCSSPageSize: true });
   },
 };
@@ -59,5 +61,22 @@ test.for(Object.entries(PRINTERS))(
     expect(forms.filter((it) => !linesOf(text).includes(it))).toEqual([]);
     for (const code of ['100 p0@1-p2', '~p1', 'check --claim similar --hints few answer1.chain'])
       expect(text).toContain(code);
+  },
+);
+
+test.for(Object.entries(PRINTERS))(
+  'sheets and keys for paper have two pages each in a PDF from %s',
+  async ([, print], context) => {
+    const sheets = sampled([...Array(20).keys()]).flatMap((seed) =>
+      [1, 2].map((f) => worksheet(textbook({ n: 4, f, rounds: f }), seed, { edition: 3 })),
+    );
+    for (const isSolved of [false, true]) {
+      await print(context, sheets, { ...STYLE, isSolved, answers: 'paper' });
+      const text = execFileSync(tool('pdftotext', context), ['a.pdf', '-'], {
+        cwd: folder,
+      }).toString();
+      expect(text.match(/\f/g)).toHaveLength(2 * sheets.length);
+      expect(text.match(/Edition 3/g)).toHaveLength(2 * sheets.length);
+    }
   },
 );

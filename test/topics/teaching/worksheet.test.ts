@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Verdict } from '../../../src/kernel/chain/verdict.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { cellsIn } from '../../../src/topics/teaching/print/alternative-text.js';
 import { worded } from '../../../src/topics/teaching/prose.js';
 import { checkDigits } from '../../../src/topics/teaching/salted-seed.js';
 import { worksheet } from '../../../src/topics/teaching/worksheet.js';
@@ -74,10 +75,12 @@ law([anySheet], { numRuns: draws(100) })(
     for (const [i, { picture, chain }] of exercises.entries()) {
       if (i === 2) continue;
       expect(chain!.form).not.toMatch(/~p\d/);
-      expect(picture!(false).cells.some((cell) => cell.relation?.kind === 'similar')).toBe(false);
+      expect(cellsIn(picture!(false)).some((cell) => cell.relation?.kind === 'similar')).toBe(
+        false,
+      );
     }
     for (const { picture } of [exercises[1]!, exercises[3]!]) {
-      const { arrows, marks, rows } = picture!(false).cells[1]!.diagram;
+      const { arrows, marks, rows } = cellsIn(picture!(false))[1]!.diagram;
       expect([arrows, marks, rows.filter((row) => row.value !== '')]).toEqual([[], [], []]);
     }
   },

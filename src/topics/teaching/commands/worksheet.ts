@@ -47,8 +47,8 @@ The "form" format is a single text file in which students fill in all their answ
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Create a printable worksheet', 'worksheet --edition 3 --seed 7 -o sheet.html'],
-  ['Write its solution as LaTeX', 'worksheet --edition 3 --seed 7 --solution -o solution.tex'],
+  ['Create a worksheet for pen and paper', 'worksheet --answers paper --seed 7 -o sheet.html'],
+  ['Write its solution as LaTeX', 'worksheet --answers paper --seed 7 --solution -o solution.tex'],
   ['Choose other subjects', 'worksheet --edition 3 --exercises recovery,paxos --difficulty hard'],
 ];
 
@@ -67,7 +67,8 @@ export const declare: Declare = (command, context, toAction) => {
  * Produces one document with all worksheets, a file for each of them with --split, and with
  * --roster a record of which student has which variant.
  */
-async function writeWorksheets(context: Context, options: WorksheetOptions): Promise<Reply> {
+async function writeWorksheets(context: Context, given: WorksheetOptions): Promise<Reply> {
+  const options = withAnswerDefaults(given);
   const { files } = context;
   const { output, split, seed = randomSeed() } = options;
   const [format, style] = [formatOf(FORMATS, options), styleOf(options)];
@@ -105,6 +106,18 @@ async function writeWorksheets(context: Context, options: WorksheetOptions): Pro
   return options.seed === undefined ? reply : { ...reply, facts };
 }
 
+/** No sheet for paper predates edition 3, so they all start there. @throws CommandError */
+function withAnswerDefaults(options: WorksheetOptions): WorksheetOptions {
+  if (options.answers !== 'paper') return options;
+  const format = formatOf(FORMATS, options);
+  if (format === 'form' || format === 'moodle')
+    throw usageError(
+      `the format ${format} cannot be answered on paper`,
+      'remove --answers paper, or use pdf, html, latex or markdown',
+    );
+  return { ...options, edition: options.edition ?? 3 };
+}
+
 /** Warnings for the instructor. `shared` lists the exercises that some variants have in common. */
 function notesOn(
   variants: readonly Worksheet[],
@@ -122,7 +135,8 @@ function notesOn(
       options.salt === undefined &&
       'The worksheet shows its seed, with which students can print the solution. For graded ' +
         'work, add --salt or --hide-seed.',
-    options.firstProcess === 1 &&
+    options.answers !== 'paper' &&
+      options.firstProcess === 1 &&
       options.first === undefined &&
       coversSubject(names, 'chain') &&
       'Chain files still count from p0. Use --first 1 to count from p1 everywhere.',
@@ -156,6 +170,13 @@ const OPTIONS = (): readonly Option[] =>
       group: 'class',
       path: 'output',
     }),
+    option(
+      '--answers <where>',
+      'where students answer: in files for "grade", or on paper (edition 3 by default)',
+      { group: 'page', common: true },
+    )
+      .choices(['files', 'paper'])
+      .default('files'),
     option('--hide-seed', 'do not print the seed', { group: 'page' }),
     option('--solution', 'include the answers', { group: 'exercise', common: true }),
     option('--paper <size>', 'paper size', {
@@ -181,6 +202,7 @@ interface WorksheetOptions extends NamingOptions, SheetChoice {
   readonly seed?: number | undefined;
   readonly hideSeed?: true | undefined;
   readonly solution?: true | undefined;
+  readonly answers: 'files' | 'paper';
   readonly paper: 'a4' | 'letter';
   readonly format?: SheetFormat | undefined;
   readonly output: string;
@@ -189,7 +211,7 @@ interface WorksheetOptions extends NamingOptions, SheetChoice {
 function styleOf(options: WorksheetOptions): SheetStyle {
   const { solution: isSolved = false, paper, hideSeed: hidesSeed, course, date } = options;
   const naming = namingOf({ ...options, firstProcess: options.firstProcess ?? options.first });
-  return { isSolved, paper, hidesSeed, course, date, naming };
+  return { isSolved, answers: options.answers, paper, hidesSeed, course, date, naming };
 }
 
 /** Larger executions are illegible on paper. */

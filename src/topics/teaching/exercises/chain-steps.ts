@@ -1,24 +1,19 @@
-import { type DrawnStep, type Picture, strip } from '../../../draw/model/picture.js';
 import type { ProcessComparison } from '../../../kernel/chain/process-comparison.js';
 import { similarity } from '../../../kernel/chain/similarity.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { unfold } from '../../../model/events/unfold.js';
 import { formatExecution, formatNumbered } from '../../../model/notation/notation.js';
 import { modelText } from '../../../model/variant.js';
 import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
-import { relationTo } from '../../../report/figure-content/chain-links.js';
-import { ownName } from '../../../report/figure-content/step-titles.js';
 import { length } from '../../../similarity/chain/derivation.js';
 import { excerpt } from '../../../similarity/chain/excerpt.js';
-import { type Names, processName } from '../../../support/text/names.js';
+import { processName } from '../../../support/text/names.js';
 import type { ExerciseSource, ExerciseSteps } from '../exercise.js';
 import { processChoices, type Question } from '../exercise.js';
 
 /*
  * Helpers for the exercises on chains. A step is an execution with the witness of the link that
- * leads to it. A strip is a figure of consecutive executions. A form is a chain file with question
- * marks for students to fill in.
+ * leads to it. A form is a chain file with question marks for students to fill in.
  */
 
 /**
@@ -40,35 +35,9 @@ export function renameSteps(steps: ExerciseSteps): ExerciseSteps {
   }));
 }
 
-export function drawnSteps(model: Model, steps: ExerciseSteps): readonly DrawnStep[] {
-  return steps.map((step, i) => ({
-    run: unfold(step.execution, model.rounds),
-    name: ownName(step) ?? String(step.index),
-    relation: i === 0 ? undefined : relationTo({ model, steps }, i),
-  }));
-}
-
 /** The executions in chain notation, on one line. */
 export function executionsOf(steps: ExerciseSteps): string {
   return steps.map((it) => formatExecution(it.execution)).join(' ~ ');
-}
-
-/** Draws steps for a question. Marking their differences would point to the witnesses. */
-export function unmarkedSteps(steps: readonly DrawnStep[], names: Names | undefined): Picture {
-  return strip(steps, { marks: false, names });
-}
-
-/** On the worksheet, each witness is a question mark, and the steps listed in `blank` are empty. */
-export function questionSteps(model: Model, steps: ExerciseSteps, blank: readonly number[] = []) {
-  const asked = (step: DrawnStep, i: number): DrawnStep => ({
-    ...step,
-    blank: blank.includes(i),
-    relation: step.relation && { kind: 'asked' },
-  });
-  return (isSolved: boolean, names?: Names) =>
-    isSolved
-      ? strip(drawnSteps(model, steps), { names })
-      : unmarkedSteps(drawnSteps(model, steps).map(asked), names);
 }
 
 /** An execution as students type it in a chain file. */

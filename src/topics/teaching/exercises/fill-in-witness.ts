@@ -4,12 +4,13 @@ import {
   chainFile,
   executionsOf,
   formWithoutWitnesses,
-  questionSteps,
   randomSegment,
   renameSteps,
   sameEnds,
   witnessQuestion,
 } from './chain-steps.js';
+import { answerRow } from './paper-answers.js';
+import { questionSteps } from './step-tables.js';
 
 /** Shows consecutive executions of the chain, and asks for the witness of each link. */
 export const fillInWitness: MakeExercise = (source) => {
@@ -26,10 +27,11 @@ export const fillInWitness: MakeExercise = (source) => {
     exposure: exposureOf(model, { shown: steps }),
     title,
     task,
-    picture: questionSteps(model, steps),
+    picture: questionSteps(model, steps, { links: 'asked' }),
+    onPaper: (copy) => [
+      { task: texts.paper.witness, ...answerRow(source, steps, { drawn: [] }, copy) },
+    ],
     questions,
-    // No lines to write on are needed, because the figure has a blank for each answer.
-    room: 0,
     chain: {
       form: formWithoutWitnesses(source, steps),
       solution,

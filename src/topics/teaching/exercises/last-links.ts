@@ -4,14 +4,9 @@ import { length } from '../../../similarity/chain/derivation.js';
 import { excerpt } from '../../../similarity/chain/excerpt.js';
 import { type MakeExercise, sizeFor } from '../exercise.js';
 import { exposureOf } from '../giveaways.js';
-import {
-  chainFile,
-  executionsOf,
-  formWithEnds,
-  questionSteps,
-  renameSteps,
-  sameEnds,
-} from './chain-steps.js';
+import { chainFile, executionsOf, formWithEnds, renameSteps, sameEnds } from './chain-steps.js';
+import { answerRow } from './paper-answers.js';
+import { questionSteps } from './step-tables.js';
 
 /** Asks students to complete the last links up to a failure-free execution α^i. */
 export const lastLinks: MakeExercise = (source) => {
@@ -32,7 +27,11 @@ export const lastLinks: MakeExercise = (source) => {
     exposure: exposureOf(model, { shown: ends, solution: steps }),
     title: texts.continue.title(name),
     task: texts.continue.task(name, minLinks),
-    picture: questionSteps(model, steps, blanks),
+    picture: questionSteps(model, steps, { links: 'asked', blank: blanks }),
+    onPaper(copy) {
+      const { key = [], ...row } = answerRow(source, steps, { drawn: blanks }, copy);
+      return [{ ...row, task: texts.paper.continue(name), key: [...key, texts.paper.anyValid] }];
+    },
     questions: [],
     chain: {
       form: formWithEnds(source, steps, blanks.length),

@@ -1,3 +1,4 @@
+import type { Execution } from '../../../kernel/model/execution.js';
 import { type Chain, Walk } from '../../../similarity/chain/chain.js';
 import { length } from '../../../similarity/chain/derivation.js';
 import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
@@ -9,12 +10,14 @@ import {
   chainFile,
   executionsOf,
   formWithEnds,
-  questionSteps,
   renameSteps,
   sameEnds,
   typedExecution,
   witnesses,
 } from './chain-steps.js';
+import { executionsBetween } from './executions-between.js';
+import { alternativeWords, answerRow, describedSteps } from './paper-answers.js';
+import { questionSteps } from './step-tables.js';
 
 /** Shows two executions that are not similar, and asks for one that is similar to both. */
 export const missingExecution: MakeExercise = (source) => {
@@ -24,11 +27,12 @@ export const missingExecution: MakeExercise = (source) => {
   const [first, middle, last] = steps;
   const ends = [first!, last!];
   const { title, task, help, answer } = texts.missing;
-  const more = (names: Names) =>
+  const blank = sizeFor(difficulty, [[1], [1], [0, 1, 2]]);
+  const more = (names: Names, undrawn = texts.undrawn) =>
     sizeFor(difficulty, [
       [help(processName(names, middle!.witness!), processName(names, last!.witness!))],
       [],
-      [texts.undrawn],
+      [undrawn],
     ]);
   return {
     given: executionsOf(ends),
@@ -39,7 +43,31 @@ export const missingExecution: MakeExercise = (source) => {
     }),
     title,
     task: (names) => [task, ...more(names)].join(' '),
-    picture: questionSteps(model, steps, sizeFor(difficulty, [[1], [1], [0, 1, 2]])),
+    picture: questionSteps(model, steps, { links: 'asked', blank }),
+    onPaper(copy) {
+      const pair = [first!.execution, last!.execution] as const;
+      const all = copy.isSolved ? executionsBetween(model, ...pair) : undefined;
+      // An easy exercise has a hint, which the key's first answer must follow.
+      const followsHint = (it: Execution): boolean =>
+        difficulty !== 'easy' ||
+        pair.every((end, i) => witnesses(model, end, it).includes(steps[i + 1]!.witness!));
+      const execution = all?.find(followsHint) ?? middle!.execution;
+      const { key = [], ...row } = answerRow(
+        source,
+        steps.with(1, { ...middle!, execution }),
+        { drawn: [1], blank },
+        copy,
+      );
+      const others = all?.filter((it) => it !== execution);
+      return [
+        {
+          ...row,
+          task: (names) =>
+            [texts.paper.missing, ...more(names, describedSteps(source, ends, names))].join(' '),
+          key: [...key, ...alternativeWords(source, pair, others)],
+        },
+      ];
+    },
     questions: [],
     chain: {
       form: formWithEnds(source, steps, 1),

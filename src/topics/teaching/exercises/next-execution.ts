@@ -9,13 +9,14 @@ import type { SheetTexts } from '../texts/en.js';
 import {
   chainFile,
   executionsOf,
-  questionSteps,
   randomSegment,
   renameSteps,
   sameEnds,
   typedExecution,
   witnessQuestion,
 } from './chain-steps.js';
+import { answerRow, describedSteps } from './paper-answers.js';
+import { questionSteps } from './step-tables.js';
 
 /** Shows an execution and a list of changes, and asks students to draw the next execution. */
 export const nextExecution: MakeExercise = (source) => {
@@ -25,11 +26,14 @@ export const nextExecution: MakeExercise = (source) => {
   const solution = chainFile(source, steps);
   const words = texts.next;
   const change = (names: Names) => words.change(changeWords(model, first, second, words, names));
-  const instruction = sizeFor(difficulty, [
-    words.write,
-    words.draw,
-    `${words.draw} ${texts.undrawn}`,
-  ]);
+  const instruction = difficulty === 'hard' ? `${words.write} ${texts.undrawn}` : words.write;
+  const blank = sizeFor(difficulty, [[], [1], [0, 1]]);
+  const paperTask = (names: Names): string =>
+    sizeFor(difficulty, [
+      [change(names), texts.paper.witness],
+      [change(names), words.draw],
+      [describedSteps(source, steps.slice(0, 1), names), change(names), words.draw],
+    ]).join(' ');
   const questions = [witnessQuestion(words.question, model, first, second)];
   return {
     given: executionsOf(steps),
@@ -40,7 +44,20 @@ export const nextExecution: MakeExercise = (source) => {
     title: words.title,
     task: (names) => `${change(names)} ${instruction}`,
     quizTask: (names) => `γ_1 = \`${typedExecution(source, first)}\`. ${change(names)}`,
-    picture: questionSteps(model, steps, sizeFor(difficulty, [[], [1], [0, 1]])),
+    picture: questionSteps(model, steps, { links: 'asked', blank }),
+    onPaper(copy) {
+      const drawn = blank.slice(-1);
+      const { key = [], ...row } = answerRow(source, steps, { drawn, blank }, copy);
+      const hasVariants =
+        second.crashes.filter((it) => it.reaches.length < model.n - 1).length < model.f;
+      return [
+        {
+          ...row,
+          task: paperTask,
+          key: drawn.length > 0 && hasVariants ? [...key, texts.paper.sameMessages] : key,
+        },
+      ];
+    },
     questions,
     chain: {
       form: `${chainFile(source, steps.slice(0, 1))}~p? ?\n`,

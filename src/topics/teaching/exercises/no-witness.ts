@@ -1,18 +1,12 @@
-import { strip } from '../../../draw/model/picture.js';
 import type { ProcessComparison } from '../../../kernel/chain/process-comparison.js';
 import type { Run } from '../../../model/events/run.js';
 import { unfold } from '../../../model/events/unfold.js';
 import { type Names, processName } from '../../../support/text/names.js';
 import { type MakeExercise, processChoices, sizeFor } from '../exercise.js';
 import { exposureOf } from '../giveaways.js';
-import {
-  comparisons,
-  drawnSteps,
-  executionsOf,
-  renameSteps,
-  unmarkedSteps,
-} from './chain-steps.js';
+import { comparisons, executionsOf, renameSteps } from './chain-steps.js';
 import { findTriple } from './missing-execution.js';
+import { questionSteps } from './step-tables.js';
 import { sendersTo } from './view-exercise.js';
 
 /**
@@ -39,11 +33,7 @@ export const noWitnessExercise: MakeExercise = ({ chain, random, difficulty, tex
     exposure: exposureOf(model, { shown: steps }),
     title: texts.tooBig.title,
     task: texts.tooBig.task,
-    picture: (isSolved, names) => {
-      const drawn = drawnSteps(model, steps);
-      const unlinked = drawn.map((step) => ({ ...step, relation: undefined }));
-      return isSolved ? strip(drawn, { names }) : unmarkedSteps(unlinked, names);
-    },
+    picture: questionSteps(model, steps, { links: 'none' }),
     questions,
     answer: (names) => all.map((it) => texts.noWitness(it.process, all, names)).join(' '),
   };

@@ -1,19 +1,19 @@
-import { strip } from '../../../draw/model/picture.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
+import type { ExerciseSource, PaperCopy, PaperTask } from '../exercise.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from '../exercise.js';
 import { exposureOf } from '../giveaways.js';
 import {
   chainFile,
-  drawnSteps,
   executionsOf,
   formWithEnds,
   randomSegment,
   renameSteps,
   sameEnds,
-  unmarkedSteps,
   witnesses,
 } from './chain-steps.js';
+import { answerRow } from './paper-answers.js';
+import { questionSteps } from './step-tables.js';
 
 /** The search gives up after this many sections that cannot be shortened. */
 const MAX_TRIES = 60;
@@ -34,9 +34,8 @@ export const shorterChain: MakeExercise = (source) => {
       title: texts.shorter.title,
       task: texts.shorter.task(links, mostLinks),
       picture: (isSolved, names) =>
-        isSolved
-          ? strip(drawnSteps(model, found), { names })
-          : unmarkedSteps(drawnSteps(model, given), names),
+        questionSteps(model, isSolved ? found : given, { links: 'claimed' })(isSolved, names),
+      onPaper: (copy) => paperTasks(source, given, found, copy),
       questions: [],
       chain: {
         form: formWithEnds(source, found, 0),
@@ -44,13 +43,37 @@ export const shorterChain: MakeExercise = (source) => {
         // Any valid chain between the same endpoints is accepted if it is this short.
         requirements: { ...sameEnds(model, found), mostLinks },
       },
-      // Leave one line to write on for each execution of the solution.
-      room: found.length,
       answer: texts.example,
     };
   }
   return undefined;
 };
+
+function paperTasks(
+  source: ExerciseSource,
+  given: ExerciseSteps,
+  found: ExerciseSteps,
+  copy: PaperCopy,
+): readonly PaperTask[] {
+  const {
+    model,
+    texts: { paper },
+  } = source;
+  const drawn = [...found.keys()].slice(1, -1);
+  const steps = found.map((step, i) => ({
+    ...step,
+    name:
+      drawn.includes(i) && !copy.isSolved
+        ? undefined
+        : given.find((it) => it.index === step.index)!.name,
+  }));
+  const { key = [], ...row } = answerRow(source, steps, { drawn }, copy);
+  const picture = questionSteps(model, given, { links: 'claimed' })(false, copy.names);
+  return [
+    { task: paper.longChain(given.length - 1), picture },
+    { ...row, task: paper.shorter(found.length - 1), key: [...key, paper.anyValid] },
+  ];
+}
 
 /** Skips from each execution to the last one that is similar to it. */
 function shortenSteps(model: Model, steps: ExerciseSteps): ExerciseSteps {

@@ -1,10 +1,10 @@
-import { single } from '../../../draw/model/picture.js';
 import type { Run } from '../../../model/events/run.js';
 import { unfold } from '../../../model/events/unfold.js';
 import { processName } from '../../../support/text/names.js';
 import { listQuestion, type MakeExercise, processChoices, sizeFor } from '../exercise.js';
 import { exposureOf } from '../giveaways.js';
 import { executionsOf, randomSegment } from './chain-steps.js';
+import { sheetTable, stepCells } from './step-tables.js';
 
 /** Shows one execution, and asks for the views of some processes. */
 export const viewExercise: MakeExercise = (source) => {
@@ -31,10 +31,16 @@ export const viewExercise: MakeExercise = (source) => {
     title: texts.view.title,
     task: texts.view.task,
     picture: (isSolved, names) => {
-      const plain = single({ run, name: 'γ' }, { names });
-      if (!isSolved) return plain;
-      const views = asked.flatMap((p) => single({ run, name: 'γ' }, { highlight: p, names }).cells);
-      return { ...plain, cells: views };
+      const named = steps.map((it) => ({ ...it, name: 'γ' }));
+      const views = (isSolved ? asked : [undefined]).map((highlight) =>
+        stepCells(model, named, { links: 'none', messages: 'all', highlight, names }),
+      );
+      // All messages need more width than a usual cell.
+      const isWide = model.rounds > 2;
+      return {
+        ...sheetTable(model, ...(isWide ? views : [views.flat()])),
+        penCells: isWide ? 1 : 4 - model.rounds,
+      };
     },
     questions,
   };

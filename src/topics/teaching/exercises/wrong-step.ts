@@ -1,20 +1,26 @@
-import { strip } from '../../../draw/model/picture.js';
+import type { ChainTable } from '../../../draw/table/chain-table.js';
 import { Checker } from '../../../kernel/chain/checker.js';
 import type { Rejected } from '../../../kernel/chain/verdict.js';
 import type { Model } from '../../../kernel/model/model.js';
+import type { Names } from '../../../support/text/names.js';
+import type { ExerciseSource, PaperCopy, PaperTask } from '../exercise.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from '../exercise.js';
 import { exposureOf } from '../giveaways.js';
 import {
   chainFile,
   comparisons,
-  drawnSteps,
   executionsOf,
   randomSegment,
   renameSteps,
   sameEnds,
-  unmarkedSteps,
   witnesses,
 } from './chain-steps.js';
+import { executionsBetween } from './executions-between.js';
+import { alternativeWords, answerRow } from './paper-answers.js';
+import { questionSteps } from './step-tables.js';
+
+/** The key has room for this many other repairs, if its figures have only one round. */
+const MAX_OTHER_REPAIRS = 3;
 
 /** Shows consecutive executions with one invalid link, and asks which link it is and why. */
 export const wrongStep: MakeExercise = (source) => {
@@ -28,22 +34,31 @@ export const wrongStep: MakeExercise = (source) => {
   const compared = comparisons(model, invalidSteps[index - 1]!.execution, execution);
   const { title, task, quizTask, question: text, answer } = texts.mistake;
   const minLinks = edition === 1 ? undefined : invalidSteps.length - 1;
+  // A chain in which nothing is drawn may have narrower cells, if it then fits one line.
+  const isOneLine = model.n < 5 && model.rounds < 3 && difficulty !== 'hard';
+  const picture = (isSolved: boolean, names?: Names): ChainTable => ({
+    ...questionSteps(model, invalidSteps, { links: 'claimed' })(isSolved, names),
+    ...(isOneLine && { penCells: Math.max(4, invalidSteps.length) }),
+  });
+  const reason = (names: Names): string =>
+    `${answer(index)} ${texts.noWitness(witness!, compared, names)}`;
+  const skipped = validSteps.slice(index, index + validSteps.length - invalidSteps.length);
   return {
     given: executionsOf(invalidSteps),
     exposure: exposureOf(model, { shown: invalidSteps, solution: validSteps }),
     title,
     task: task(minLinks !== undefined),
     quizTask,
-    picture: (isSolved, names) => {
-      // `strip` draws the executions in sequence, and marks the differences between them.
-      if (isSolved) return strip(drawnSteps(model, invalidSteps), { names });
-      const claimed = drawnSteps(model, invalidSteps).map((step, i) => ({
-        ...step,
-        relation:
-          step.relation && ({ kind: 'similar', witness: invalidSteps[i]?.witness } as const),
-      }));
-      return unmarkedSteps(claimed, names);
-    },
+    picture,
+    onPaper: (copy) => [
+      {
+        task: texts.paper.mistake,
+        picture: picture(copy.isSolved, copy.names),
+        room: 2,
+        key: [reason],
+      },
+      repairTask(source, [invalidSteps[index - 1]!, ...skipped, invalidSteps[index]!], copy),
+    ],
     questions: [
       { text, choices: invalidSteps.slice(1).map((_, i) => `${i + 1}`), answers: [`${index}`] },
     ],
@@ -54,11 +69,48 @@ export const wrongStep: MakeExercise = (source) => {
       requirements: { ...sameEnds(model, invalidSteps), links: minLinks },
       isSolvedByCheck: true,
     },
-    // Leave three lines to write the explanation on.
-    room: 3,
-    answer: (names) => `${answer(index)} ${texts.noWitness(witness!, compared, names)}`,
+    answer: reason,
   };
 };
+
+/**
+ * The sheet always has two cells to draw in, however many the repair needs.
+ * @param repair a valid chain between the ends of the invalid link
+ */
+function repairTask(source: ExerciseSource, repair: ExerciseSteps, copy: PaperCopy): PaperTask {
+  const {
+    model,
+    texts: { paper },
+  } = source;
+  const [first, last] = [repair[0]!, repair.at(-1)!];
+  if (!copy.isSolved) {
+    const steps = [paper.from('γ ……'), 'δ_1', 'δ_2', paper.to('γ ……')].map((name) => ({
+      ...first,
+      name,
+    }));
+    return {
+      task: paper.repair,
+      ...answerRow(source, steps, { drawn: [1, 2], blank: [0, 1, 2, 3] }, copy),
+    };
+  }
+  const ends = [first.execution, last.execution] as const;
+  const [simplest, ...others] = (repair.length > 2 && executionsBetween(model, ...ends)) || [];
+  const isFew = others.length > 0 && others.length <= MAX_OTHER_REPAIRS && model.rounds === 1;
+  const alternatives = isFew ? alternativeWords(source, ends, others) : [];
+  const inner = simplest ? [{ ...first, execution: simplest }] : repair.slice(1, -1);
+  const steps = [
+    { ...first, name: paper.from(first.name!) },
+    ...inner.map((it, i) => ({ ...it, name: `δ_${i + 1}` })),
+    { ...last, name: paper.to(last.name!) },
+  ];
+  const { key = [], ...row } = answerRow(
+    source,
+    steps,
+    { drawn: inner.map((_, i) => i + 1) },
+    copy,
+  );
+  return { ...row, task: paper.repair, key: [...key, ...alternatives, paper.anyValid] };
+}
 
 /**
  * Derives invalid chains from a valid one by dropping one or two executions, so that a link changes

@@ -1,20 +1,29 @@
 import type { Spot } from '../../../draw/layout/grid.js';
 import { isImplicit } from '../../../draw/layout/layout.js';
 import { type Arrow, type Diagram, type Mark, rowName } from '../../../draw/model/diagram.js';
-import { type Picture, symbolOf } from '../../../draw/model/picture.js';
+import { type PictureCell, symbolOf } from '../../../draw/model/picture.js';
+import type { SheetPicture } from '../exercise.js';
 import type { SheetTexts } from '../texts/en.js';
 
 /**
  * A picture in words, for students who cannot see it. The text is made from what is drawn, and not
  * from the executions, so it cannot give away a blank or a witness.
  */
-export function alternativeText({ cells, notes }: Picture, texts: SheetTexts): string {
-  const diagrams = cells.flatMap(({ name, relation, diagram }) => {
+export function alternativeText(picture: SheetPicture, texts: SheetTexts): string {
+  const notes =
+    picture.kind === 'chain-table'
+      ? picture.rows.map((it) => it.explanation?.shown)
+      : picture.notes;
+  const diagrams = cellsIn(picture).flatMap(({ name, relation, diagram }) => {
     const symbol = relation && symbolOf(relation);
     const link = symbol && symbol.sign + symbol.witness;
     return [link, name && `${name}:`, ...sentences(diagram, texts.diagram)];
   });
   return [...diagrams, ...notes].filter(Boolean).join(' ');
+}
+
+export function cellsIn(picture: SheetPicture): readonly PictureCell[] {
+  return picture.kind === 'chain-table' ? picture.rows.flatMap((it) => it.cells) : picture.cells;
 }
 
 type Words = SheetTexts['diagram'];
@@ -31,8 +40,8 @@ const SIDES: readonly Spot['side'][] = ['left', 'start', 'middle', 'end', 'right
 /** One sentence for each process, with its events from left to right. */
 function sentences(diagram: Diagram, words: Words): readonly string[] {
   const { rows, columns, arrows, marks, cut = [] } = diagram;
-  if (arrows.length + marks.length === 0) return [words.blank];
-  const isBroadcast = isAllToAll(diagram);
+  if (diagram.isCell && rows[0]!.value === '') return [words.blank];
+  const isBroadcast = diagram.isCell === true;
   const events: DrawnEvent[] = [
     ...arrows.flatMap((it) => messageEvents(it, diagram, { words, isBroadcast })),
     ...marks
@@ -68,12 +77,6 @@ function markText(kind: Mark['kind'], text: string, words: Words): string {
   if (kind === 'crash') return words.crash;
   if (kind === 'checkpoint') return `${words.checkpoint} ${text}`;
   return text ? `${words.step} (${text})` : words.step;
-}
-
-/** Whether everyone sends to everyone in rounds, so that it is enough to list what is lost. */
-function isAllToAll({ rows, columns, arrows }: Diagram): boolean {
-  const first = arrows.filter(({ from, label }) => from.column === 0 && label === undefined);
-  return columns[0]?.kind === 'round' && first.length === rows.length * (rows.length - 1);
 }
 
 function messageEvents(

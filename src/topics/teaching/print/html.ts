@@ -4,7 +4,8 @@ import { escapeXml } from '../../../support/text/escape.js';
 import { formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
-import { frameOf, type SheetPart, type SheetStyle } from './sheet-text.js';
+import type { SheetPart } from './sheet-parts.js';
+import { frameOf, type SheetStyle } from './sheet-text.js';
 
 /** The print styles. `pages.ts` estimates the heights that they produce. */
 const STYLE = (paper: SheetStyle['paper']) => `
@@ -12,7 +13,7 @@ const STYLE = (paper: SheetStyle['paper']) => `
 :root { color-scheme: light }
 body { max-width: 174mm; margin: auto; color: #000; background: #fff }
 body { font: 14px/18px "Times New Roman", "Liberation Serif", serif }
-section { break-inside: avoid; padding-top: 14px }
+section { break-inside: avoid } section > .row { padding-top: 14px }
 p { margin: 8px 0 0 }
 h1 { font-size: 17pt; line-height: 1.2; margin: 0 } h2 { font-size: 12.5pt; margin: 0 }
 svg { display: block; max-width: 100%; height: auto; margin: 8px auto 0 }
@@ -50,7 +51,7 @@ export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle
 }
 
 function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
-  const { title, facts, fields, preface, foot } = frameOf(sheet, style);
+  const { title, facts, fields, preface, foot, isOnEachPage } = frameOf(sheet, style);
   const filled = fields.map(([name, value]) =>
     value === undefined
       ? `<p class="line">${name}:</p>`
@@ -65,9 +66,9 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
   // The page numbers are plain text, because few browsers can restart theirs for each worksheet.
   const pages = pagesOf(sheet, style).flatMap((page, i, { length }) => [
     '<div class="page">',
-    ...(i === 0 ? header : []),
+    ...(i === 0 ? header : filled.slice(0, isOnEachPage ? 1 : 0)),
     ...page.map(sectionText),
-    `<footer class="row"><i>${i === length - 1 ? foot : ''}</i>`,
+    `<footer class="row"><i>${isOnEachPage || i === length - 1 ? foot : ''}</i>`,
     `<span>${sheet.texts.head.page(i + 1, length)}</span></footer></div>`,
   ]);
   return ['<article>', ...pages, '</article>'];
@@ -77,12 +78,13 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
 function sectionText(section: PrintedSection): string {
   const { heading, margin, task, figure, table, lines, words, file, room } = section;
   return [
-    `<section><div class="row"><h2>${label(heading)}</h2><p>${escapeXml(margin)}</p></div>`,
+    '<section>',
+    heading && `<div class="row"><h2>${label(heading)}</h2><p>${escapeXml(margin)}</p></div>`,
     paragraph(task),
     ...(figure ? [svg(figure.figure, { scale: figure.scale })] : []),
     ...(table.length === 0 ? [] : [tableText(table)]),
     ...lines.map((line) => `<p class="line"><span>${inline(line)}</span></p>`),
-    paragraph(words),
+    words.length > 0 ? `<p>${words.map(inline).join('<br>')}</p>` : '',
     ...(file === undefined ? [] : [preformatted(file)]),
     ...Array<string>(room).fill('<p class="line"></p>'),
     '</section>',

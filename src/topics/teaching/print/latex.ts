@@ -3,7 +3,8 @@ import { tikz, UNIT } from '../../../draw/render/tikz.js';
 import { formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
-import { frameOf, type SheetPart, type SheetStyle } from './sheet-text.js';
+import type { SheetPart } from './sheet-parts.js';
+import { frameOf, type SheetStyle } from './sheet-text.js';
 
 /** Worksheets as one LaTeX document. It needs texlive-pictures and texlive-latex-base. */
 export function latex(sheets: Worksheet | readonly Worksheet[], style: SheetStyle): string {
@@ -31,20 +32,22 @@ export function latex(sheets: Worksheet | readonly Worksheet[], style: SheetStyl
 }
 
 function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
-  const { title, facts, fields, preface, foot } = frameOf(sheet, style);
+  const { title, facts, fields, preface, foot, isOnEachPage } = frameOf(sheet, style);
   const filled = fields.map(
     ([name, value]) =>
       `${tex(name)}: ${value === undefined ? '\\hrulefill\\null' : `\\textbf{${tex(value)}}`}`,
   );
   const pages = pagesOf(sheet, style).map((page) => page.map(sectionText).join('\n'));
+  const footer = `${isOnEachPage ? '\\vfill' : '\\medskip'}\\emph{${tex(foot)}}`;
+  const pageBreak = isOnEachPage ? `${footer}\\newpage\n${filled[0] ?? ''}\\par` : '\\newpage';
   return [
     '\\clearpage\\setcounter{page}{1}',
     `\\section*{${tex(title)}}`,
     `${tex(facts)}\\par\\medskip`,
     `${filled.join('\\qquad ')}\\par\\medskip`,
     ...preface.flatMap(paragraph),
-    pages.join('\n\\newpage\n'),
-    `\\medskip\\emph{${tex(foot)}}`,
+    pages.join(`\n${pageBreak}\n`),
+    footer,
   ];
 }
 
@@ -55,13 +58,14 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
 function sectionText(section: PrintedSection): string {
   const { heading, margin, task, figure, table, lines, words, file, room } = section;
   return [
-    '\\par\\bigskip\\begin{minipage}{\\textwidth}\\setlength{\\parskip}{1ex}\\raggedright',
-    `\\subsection*{${tex(heading)}\\hfill{\\normalfont\\small ${tex(margin)}}}`,
+    heading ? '\\par\\bigskip' : '\\par\\smallskip',
+    '\\begin{minipage}{\\textwidth}\\setlength{\\parskip}{1ex}\\raggedright',
+    heading && `\\subsection*{${tex(heading)}\\hfill{\\normalfont\\small ${tex(margin)}}}`,
     ...paragraph(task),
     ...(figure ? [centred(tikz(figure.figure, { scale: figure.scale }))] : []),
     ...(table.length === 0 ? [] : [centred(tableText(table))]),
     ...lines.map((line) => `\\answerline{${inline(line)} }`),
-    ...paragraph(words),
+    ...(words.length === 0 ? [] : [`${words.map(inline).join('\\newline\n')}\n`]),
     ...(file === undefined ? [] : [verbatim(file)]),
     ...Array<string>(room).fill('\\answerline{}'),
     '\\end{minipage}\\par',

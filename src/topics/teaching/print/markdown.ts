@@ -1,20 +1,23 @@
-import type { Picture } from '../../../draw/model/picture.js';
 import { escapeMarkdown } from '../../../support/text/escape.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import type { SheetPicture } from '../exercise.js';
 import { escapeNames, formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
-import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';
+import { partsOf, type SheetPart } from './sheet-parts.js';
+import { frameOf, type SheetStyle } from './sheet-text.js';
 
 const BLANK = '____________________';
 
-/** Formats a worksheet as Markdown. `show` embeds the diagram of an exercise (numbered from 1). */
+/** Formats a worksheet as Markdown. `show` embeds the diagram of a part. */
 export function markdown(
   sheet: Worksheet,
   style: SheetStyle,
-  show: (picture: Picture, exercise: number) => string,
+  show: (picture: SheetPicture, id: string) => string,
 ): string {
   const naming = escapeNames(style.naming ?? DEFAULT_NAMES, escapeMarkdown);
-  const parts = partsOf(sheet, style, naming).map((part, i) => partText(part, i + 1, show));
+  const parts = partsOf(sheet, style, naming)
+    .flat()
+    .map((part) => partText(part, show));
   const { title, facts, fields, preface, foot } = frameOf(sheet, { ...style, naming });
   const paragraphs = [
     `# ${escapeMarkdown(title)}`,
@@ -29,20 +32,21 @@ export function markdown(
 
 /** Formats one exercise. It ends with `room` blank lines to write on. */
 function partText(
-  { heading, margin, task, picture, table, lines, words, file, room }: SheetPart,
-  number: number,
-  show: (picture: Picture, exercise: number) => string,
+  { id, heading, margin, task, picture, table, lines, words, file, room }: SheetPart,
+  show: (picture: SheetPicture, id: string) => string,
 ): string {
   return [
-    `## ${heading} (${escapeMarkdown(margin)})`,
+    heading && `## ${heading} (${escapeMarkdown(margin)})`,
     inline(task),
-    ...(picture === undefined ? [] : [show(picture, number)]),
+    ...(picture === undefined ? [] : [show(picture, id)]),
     ...(table.length === 0 ? [] : [tableText(table)]),
     ...lines.map((line) => `${inline(line)} ${BLANK}`),
-    ...(words.length === 0 ? [] : [inline(words)]),
+    ...words.map(inline),
     ...(file === undefined ? [] : [fenced(file)]),
     ...Array<string>(room).fill(BLANK),
-  ].join('\n\n');
+  ]
+    .filter(Boolean)
+    .join('\n\n');
 }
 
 function inline(spans: Prose): string {

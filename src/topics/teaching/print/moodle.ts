@@ -8,15 +8,8 @@ import type { Worksheet } from '../worksheet.js';
 import { alternativeText } from './alternative-text.js';
 import { inline, paragraph, preformatted, tableText } from './html.js';
 import { unpagedSvg } from './sheet-figure.js';
-import {
-  namesInDiagrams,
-  namesInFiles,
-  preface,
-  type SheetStyle,
-  sheetTitle,
-  solutionOf,
-  tableOf,
-} from './sheet-text.js';
+import { pictureOf, solutionOf, tableOf } from './sheet-parts.js';
+import { namesInFiles, preface, type SheetStyle, sheetTitle } from './sheet-text.js';
 
 /**
  * Worksheets as Moodle XML, for a question bank. Moodle grades questions with short answers; a
@@ -47,7 +40,7 @@ function questionText(sheet: Worksheet, index: number, style: SheetStyle): strin
   const exercise = sheet.exercises[index]!;
   const { title, task, quizTask = task, table, questions, chain } = exercise;
   const { naming = DEFAULT_NAMES } = style;
-  const asked = exercise.picture?.(false, namesInDiagrams(sheet, style));
+  const asked = pictureOf(exercise, sheet, { ...style, isSolved: false });
   const answer = solutionOf(exercise, sheet);
   const named = (text: Wording) => prose(text, naming);
   const essay = questions.length === 0 ? chain : undefined;

@@ -1,9 +1,12 @@
-import type { Picture } from '../../../draw/model/picture.js';
+import type { PictureCell } from '../../../draw/model/picture.js';
+import type { SheetPicture } from '../exercise.js';
 import { sumOf } from '../points.js';
 import type { Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
+import { cellsIn } from './alternative-text.js';
 import { commonScale, type ScaledFigure, sheetFigure, TEXT_WIDTH } from './sheet-figure.js';
-import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';
+import { partsOf, type SheetPart } from './sheet-parts.js';
+import { frameOf, type SheetStyle } from './sheet-text.js';
 
 /*
  * Page layout for LaTeX and HTML. Lengths are in pixels at 96 dpi. Text heights are estimates that
@@ -11,7 +14,7 @@ import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.
  */
 
 /** An exercise as printed. One that is too long for a page is printed as several sections. */
-export interface PrintedSection extends Omit<SheetPart, 'picture'> {
+export interface PrintedSection extends SheetPart {
   readonly figure: ScaledFigure | undefined;
 }
 
@@ -21,7 +24,9 @@ export const TEXT_HEIGHT = { a4: 261, letter: 243 } as const;
 /** The distance between two lines to write on. */
 export const RULED_LINE = 30;
 
-const HEIGHT = { title: 100, heading: 42, line: 18, gap: 8, row: 25, code: 16, foot: 28 } as const;
+const HEIGHT = { title: 70, heading: 42, line: 18, gap: 8, row: 25, code: 16, foot: 28 } as const;
+/** Each page of a sheet for paper has one legend. */
+const LEGEND_HEIGHT = 26;
 const CHARACTERS_PER_LINE = 110;
 
 /** The maximum number of lines to write on that fill the rest of a page. */
@@ -32,28 +37,73 @@ const MAX_LINES = 14;
  * goes to lines to write on.
  */
 export function pagesOf(sheet: Worksheet, style: SheetStyle): readonly PrintedSection[][] {
-  const height = (TEXT_HEIGHT[style.paper] * 96) / 25.4 - HEIGHT.foot;
-  const header = HEIGHT.title + sumOf(frameOf(sheet, style).preface.map(proseHeight));
-  const parts = partsOf(sheet, style);
-  const sectionsAt = (scale: number): readonly Section[] => {
-    const draw = (picture: Picture) => sheetFigure(picture, sheet.texts, scale);
-    return parts.flatMap((it, i) => sectionsOf(it, draw, i ? height : height - header, height));
-  };
-  const largest = commonScale(parts.flatMap((it) => it.picture ?? []));
-  let sections = sectionsAt(largest);
+  const { preface, fields, isOnEachPage } = frameOf(sheet, style);
+  const whole = (TEXT_HEIGHT[style.paper] * 96) / 25.4 - HEIGHT.foot;
+  const nameLine = fields.length > 0 ? RULED_LINE : 0;
+  const first = whole - HEIGHT.title - nameLine - sumOf(preface.map(proseHeight));
+  const height = whole - (isOnEachPage ? nameLine + LEGEND_HEIGHT : 0);
+  const exercises = partsOf(sheet, style);
+  const exercisesAt = (scale: number): readonly (readonly Section[])[] =>
+    exercises.map((parts, i) =>
+      parts.flatMap((part) => {
+        const draw = (picture: SheetPicture) =>
+          sheetFigure(picture, sheet.texts, scale, part.needsLegend);
+        return sectionsOf(part, draw, i > 0 || isOnEachPage ? height : first, height);
+      }),
+    );
+  const largest = commonScale(exercises.flat().flatMap((it) => it.picture ?? []));
+  let drawn = exercisesAt(largest);
   // Smaller figures are better than an exercise that continues on another page.
   for (const scale of largest > 1 ? [(largest + 1) / 2, 1] : []) {
-    if (sections.length === parts.length) break;
-    const smaller = sectionsAt(scale);
-    if (smaller.length < sections.length) sections = smaller;
+    if (drawn.flat().length === exercises.flat().length) break;
+    const smaller = exercisesAt(scale);
+    if (smaller.flat().length < drawn.flat().length) drawn = smaller;
   }
-  const pages = [{ sections: [] as Section[], free: height - header }];
-  for (const section of sections) {
-    if (section.height > pages.at(-1)!.free) pages.push({ sections: [], free: height });
-    pages.at(-1)!.sections.push(section);
-    pages.at(-1)!.free -= section.height;
+  // On the students' first page, the example has the legend.
+  const room = first - (isOnEachPage && style.isSolved ? LEGEND_HEIGHT : 0);
+  return paginate(drawn, room, height).map((it) => withLegend(fillPage(it), sheet));
+}
+
+interface SheetPage {
+  readonly sections: Section[];
+  free: number;
+}
+
+/** An exercise continues on another page only if it is taller than one. */
+function paginate(
+  exercises: readonly (readonly Section[])[],
+  first: number,
+  height: number,
+): readonly SheetPage[] {
+  const pages: SheetPage[] = [{ sections: [], free: first }];
+  const blocks = exercises.flatMap((sections) => {
+    const isUnbroken = heightOf(sections) <= height && sections.slice(1).every((it) => !it.heading);
+    return isUnbroken ? [sections] : sections.map((it) => [withHeading(it)]);
+  });
+  for (const sections of blocks) {
+    if (heightOf(sections) > pages.at(-1)!.free) pages.push({ sections: [], free: height });
+    pages.at(-1)!.sections.push(...sections);
+    pages.at(-1)!.free -= heightOf(sections);
   }
-  return pages.map((it) => fillPage(it.sections, it.free, style));
+  return pages;
+}
+
+function heightOf(sections: readonly Section[]): number {
+  return sumOf(sections.map((it) => it.height));
+}
+
+function withHeading(section: Section): Section {
+  const { heading, continued, height } = section;
+  return heading ? section : { ...section, heading: continued, height: height + HEIGHT.heading };
+}
+
+/** Gives a page's first table a legend, unless another table has one. */
+function withLegend(sections: PrintedSection[], { texts }: Worksheet): PrintedSection[] {
+  const tables = sections.filter((it) => it.picture?.kind === 'chain-table');
+  if (tables.some((it) => it.needsLegend)) return sections;
+  return sections.map((it) =>
+    it === tables[0] ? { ...it, figure: sheetFigure(it.picture!, texts, 1) } : it,
+  );
 }
 
 /** The font size in points at which no line of a form wraps, because that would break the file. */
@@ -69,11 +119,11 @@ interface Section extends PrintedSection {
 /** Splits an exercise into the fewest sections that each fit on a page. */
 function sectionsOf(
   whole: SheetPart,
-  draw: (picture: Picture) => ScaledFigure,
+  draw: (picture: SheetPicture) => ScaledFigure,
   firstHeight: number,
   height: number,
 ): readonly Section[] {
-  const diagrams = whole.picture?.cells.length ?? 1;
+  const diagrams = whole.picture ? cellsIn(whole.picture).length : 1;
   for (let count = 1; ; count++) {
     const sections = Array.from({ length: count }, (_, i): Section => {
       const part = sectionPiece(whole, i, count);
@@ -81,7 +131,9 @@ function sectionsOf(
       const figureHeight = drawn ? drawn.figure.height * drawn.scale : 0;
       return { ...part, figure: drawn, height: textHeight(part) + figureHeight };
     });
-    const fits = sections.every((it, i) => !it.figure || it.height <= (i ? height : firstHeight));
+    const fits = sections.every(
+      (it, i) => !it.figure || withHeading(it).height <= (i ? height : firstHeight),
+    );
     if (fits || count > diagrams) return sections;
   }
 }
@@ -101,30 +153,54 @@ function sectionPiece(part: SheetPart, index: number, count: number): SheetPart 
  * the execution before it, so that both ends of a link are on the same page. With more pieces than
  * diagrams, the last piece gets none.
  */
-function diagramShare(picture: Picture, index: number, count: number): Picture | undefined {
-  const { cells } = picture;
-  if (index >= cells.length) return undefined;
-  const start = (i: number) => Math.round((i * cells.length) / Math.min(count, cells.length));
-  const from = start(index);
-  const repeated = cells[from]!.relation ? [{ ...cells[from - 1]!, relation: undefined }] : [];
-  return { ...picture, cells: [...repeated, ...cells.slice(from, start(index + 1))] };
+function diagramShare(
+  picture: SheetPicture,
+  index: number,
+  count: number,
+): SheetPicture | undefined {
+  const { length } = cellsIn(picture);
+  if (index >= length) return undefined;
+  const start = (i: number) => Math.round((i * length) / Math.min(count, length));
+  const [from, to] = [start(index), start(index + 1)];
+  const shareOf = <Cell extends PictureCell>(cells: readonly Cell[]): readonly Cell[] => {
+    const repeated = cells[from]!.relation ? [{ ...cells[from - 1]!, ...UNLINKED }] : [];
+    return [...repeated, ...cells.slice(from, to)];
+  };
+  if (picture.kind !== 'chain-table') return { ...picture, cells: shareOf(picture.cells) };
+  // A worksheet's table has one row, or a row for each cell.
+  const { rows } = picture;
+  return {
+    ...picture,
+    rows: rows[1] ? rows.slice(from, to) : rows.map((it) => ({ ...it, cells: shareOf(it.cells) })),
+  };
 }
 
-/** Shares a page's free space among its sections, as lines to write on (`room`). */
-function fillPage(sections: readonly Section[], free: number, style: SheetStyle): PrintedSection[] {
-  const extra = style.isSolved ? 0 : Math.max(0, Math.floor(free / RULED_LINE / sections.length));
-  return sections.map((it) => ({ ...it, room: Math.min(it.room + extra, MAX_LINES) }));
+const UNLINKED = { relation: undefined, band: undefined, differ: [], same: [], isAnswer: false };
+
+/** Shares a page's free space among the sections that have lines to write on. */
+function fillPage({ sections, free }: SheetPage): PrintedSection[] {
+  const extra = Math.max(0, Math.floor(free / RULED_LINE / sections.length));
+  return sections.map((it) => ({ ...it, room: it.room && Math.min(it.room + extra, MAX_LINES) }));
 }
 
-function textHeight({ task, picture, table, lines, words, file, room }: SheetPart): number {
+function textHeight({
+  heading,
+  task,
+  picture,
+  table,
+  lines,
+  words,
+  file,
+  room,
+}: SheetPart): number {
   const fileLines = file === undefined ? 0 : file.trimEnd().split('\n').length + 1.4;
   return sumOf([
-    HEIGHT.heading,
+    heading ? HEIGHT.heading : 0,
     proseHeight(task),
     picture ? HEIGHT.gap : 0,
     table.length && HEIGHT.row * table.length + HEIGHT.gap,
     RULED_LINE * (lines.length + room),
-    proseHeight(words),
+    sumOf(words.map((it, i) => proseHeight(it) - (i > 0 ? HEIGHT.gap : 0))),
     HEIGHT.code * fileLines,
   ]);
 }

@@ -3,6 +3,8 @@ import { layOutPicture, type SheetOptions } from '../../../draw/layout/lay-out-p
 import { METRICS } from '../../../draw/layout/metrics.js';
 import type { Picture } from '../../../draw/model/picture.js';
 import { svg } from '../../../draw/render/svg.js';
+import { tableFigure } from '../../../draw/table/table-figure.js';
+import type { SheetPicture } from '../exercise.js';
 import type { SheetTexts } from '../texts/en.js';
 import { alternativeText } from './alternative-text.js';
 
@@ -20,8 +22,8 @@ const MAX_SCALE = 1.3;
 /** How far a diagram shrinks before it is cut into panels. Process names then have 7 points. */
 const MIN_SCALE = 0.9;
 
-/** With more processes, widely spaced lines make the arrows steep, so only blanks get them. */
-const MAX_SPREAD_PROCESSES = 5;
+/** At this scale, process names are as large as those next to a table's cells. */
+const CELL_SCALE = 11.4 / METRICS.compact.font;
 
 /** Wider than any diagram on a worksheet. */
 const UNLIMITED = 100_000;
@@ -30,23 +32,33 @@ const UNLIMITED = 100_000;
  * The scale for all figures of a worksheet. Each row takes as many diagrams as are legible, and the
  * scale then makes the widest row fill the text width.
  */
-export function commonScale(pictures: readonly Picture[]): number {
+export function commonScale(pictures: readonly SheetPicture[]): number {
   const scales = pictures.map((picture) => {
+    if (picture.kind === 'chain-table') return CELL_SCALE;
     const uncut = fillingScale({ ...picture, cells: picture.cells.slice(-1) }, UNLIMITED);
     return uncut >= MIN_SCALE && uncut < 1 ? uncut : fillingScale(picture, TEXT_WIDTH);
   });
   return Math.min(MAX_SCALE, ...scales);
 }
 
-/** A picture at a worksheet's scale, wrapped to the text width. */
-export function sheetFigure(picture: Picture, texts: SheetTexts, scale: number): ScaledFigure {
+/** A picture at a worksheet's scale, wrapped to the text width. Cells never shrink. */
+export function sheetFigure(
+  picture: SheetPicture,
+  texts: SheetTexts,
+  scale: number,
+  hasLegend = true,
+): ScaledFigure {
   const description = alternativeText(picture, texts);
+  if (picture.kind === 'chain-table') {
+    const options = { width: TEXT_WIDTH, legend: hasLegend && texts.signs };
+    return { figure: tableFigure({ ...picture, description }, options), scale: 1 };
+  }
   const natural = layOut({ ...picture, description }, TEXT_WIDTH / scale, texts.signs);
   return { figure: natural.figure, scale: natural.scale * scale };
 }
 
 /** A picture as SVG for a format without pages. */
-export function unpagedSvg(picture: Picture, texts: SheetTexts): string {
+export function unpagedSvg(picture: SheetPicture, texts: SheetTexts): string {
   const { figure, scale } = sheetFigure(picture, texts, 1);
   return svg(figure, { scale: MAX_SCALE * scale });
 }
@@ -62,10 +74,9 @@ function fillingScale(picture: Picture, width: number): number {
  * other diagrams.
  */
 function layOut(picture: Picture, width: number, legend: SheetOptions['legend']): ScaledFigure {
-  const { rows, columns } = picture.cells[0]!.diagram;
+  const { columns } = picture.cells[0]!.diagram;
   const size = columns.some(({ kind }) => kind === 'event') ? 'full' : 'compact';
   const scale = METRICS.compact.font / METRICS[size].font;
-  const hasBlank = picture.cells.some(({ diagram }) => diagram.arrows.length === 0);
-  const spread = { ...picture, hasRoomToDraw: hasBlank || rows.length <= MAX_SPREAD_PROCESSES };
+  const spread = { ...picture, hasRoomToDraw: true };
   return { figure: layOutPicture(spread, { width: width / scale, size, legend }), scale };
 }

@@ -1,15 +1,6 @@
-import type { Picture } from '../../../draw/model/picture.js';
 import { visible } from '../../../support/text/escape.js';
 import { DEFAULT_NAMES, type Names, processName, valueName } from '../../../support/text/names.js';
-import {
-  allowsPartialCredit,
-  answersOf,
-  choiceWord,
-  type Exercise,
-  firstInAnswers,
-  formCode,
-  lineLabel,
-} from '../exercise.js';
+import { choiceWord, type Exercise, firstInAnswers, formCode, lineLabel } from '../exercise.js';
 import { sumOf } from '../points.js';
 import { type Prose, prose, type Wording, worded } from '../prose.js';
 import {
@@ -24,6 +15,8 @@ import {
 export interface SheetStyle {
   /** True to print the solutions, and false for the students' copy. */
   readonly isSolved: boolean;
+  /** Where students answer. The default is files. */
+  readonly answers?: 'files' | 'paper' | undefined;
   readonly paper: 'a4' | 'letter';
   /** Omits the seed, which (with the salt, if there is one) is enough to print the solution. */
   readonly hidesSeed?: boolean | undefined;
@@ -41,6 +34,8 @@ interface SheetFrame {
   readonly fields: readonly (readonly [name: string, value: string | undefined])[];
   readonly preface: readonly Prose[];
   readonly foot: string;
+  /** Whether every page has the name and the footer, because the pages are handed in. */
+  readonly isOnEachPage: boolean;
 }
 
 export function frameOf(sheet: Worksheet, style: SheetStyle): SheetFrame {
@@ -54,13 +49,16 @@ export function frameOf(sheet: Worksheet, style: SheetStyle): SheetFrame {
   ] as const;
   // The footer names the edition if `grade` must be told, or if edition 1 has other exercises.
   const isRevised =
-    edition > DEFAULT_EDITION || (edition > 1 && names.some((name) => name in FIRST_EDITION));
+    style.answers === 'paper' ||
+    edition > DEFAULT_EDITION ||
+    (edition > 1 && names.some((name) => name in FIRST_EDITION));
   const footer = [!hidesSeed && `${head.sheet(sheet.seed)}.`, isRevised && head.edition(edition)];
   return {
     title: isSolved ? head.solutions(sheetTitle(sheet)) : sheetTitle(sheet),
     facts: facts.filter(Boolean).join(' · '),
     fields: fields.filter(([, value]) => !isSolved || value !== undefined),
     preface: preface(sheet, names, style),
+    isOnEachPage: style.answers === 'paper',
     foot: footer.filter(Boolean).join(' '),
   };
 }
@@ -77,7 +75,7 @@ export function sheetTitle({ title, names, texts }: Worksheet): string {
 export function preface(
   { model, texts, firstInChains }: Worksheet,
   names: readonly ExerciseName[],
-  { naming }: SheetStyle,
+  { naming, answers, isSolved }: SheetStyle,
 ): readonly Prose[] {
   const words = texts.preface;
   const exercisesUsingModel = names.flatMap((name, i) =>
@@ -92,107 +90,19 @@ export function preface(
     words.notation(model.n, processes(it), processes({ first: firstInChains }));
   const valence: Wording = (it) => words.valence(processName(it, 0), values(it));
   const digits: Wording = (it) => words.digits(values(it));
+  const onPaper = isSolved ? [texts.paper.marking] : [];
+  const howToAnswer = answers === 'paper' ? onPaper : [notation];
+  const typedSubjects = answers === 'paper' ? ['valence'] : ['chain', 'valence'];
   return [
     ...(exercisesUsingModel.length > 0 ? [scope + words.model(model)] : []),
-    ...(coversSubject(names, 'chain') ? [similar, notation] : []),
+    ...(coversSubject(names, 'chain') ? [similar, ...howToAnswer] : []),
     ...(coversSubject(names, 'valence') ? [valence] : []),
-    ...(naming?.values && coversSubject(names, 'chain', 'valence') ? [digits] : []),
+    ...(naming?.values && coversSubject(names, ...typedSubjects) ? [digits] : []),
   ].map((it) => prose(it, naming));
 }
 
-/** The names used in a worksheet's diagrams. */
-export function namesInDiagrams({ texts }: Worksheet, { naming }: SheetStyle): Names {
-  return { ...naming, round: texts.round };
-}
-
-/** The format-independent content of one exercise. */
-export interface SheetPart {
-  readonly heading: string;
-  /** The heading on later pages, if the exercise needs several. */
-  readonly continued: string;
-  /** Printed next to the heading: the student's name and the points. */
-  readonly margin: string;
-  readonly task: Prose;
-  readonly picture: Picture | undefined;
-  readonly table: readonly (readonly Prose[])[];
-  /** Questions followed by space for an answer. */
-  readonly lines: readonly Prose[];
-  /** The number of blank lines to write on. */
-  readonly room: number;
-  /** The closing text: the solution, or how to submit an answer. */
-  readonly words: Prose;
-  /** A file to copy. */
-  readonly file: string | undefined;
-}
-
-/** @param inText the names outside diagrams and files, if the format must escape them */
-export function partsOf(
-  sheet: Worksheet,
-  style: SheetStyle,
-  inText = style.naming,
-): readonly SheetPart[] {
-  return sheet.exercises.map((exercise, i) => partOf(exercise, i + 1, sheet, style, inText));
-}
-
-function partOf(
-  exercise: Exercise,
-  number: number,
-  sheet: Worksheet,
-  style: SheetStyle,
-  inText: Names | undefined,
-): SheetPart {
-  const { texts, points, student } = sheet;
-  const { isSolved } = style;
-  const named = (text: Wording) => prose(text, inText);
-  const isOnPaper = !hasForm(exercise, sheet);
-  const heading = `${number}. ${exercise.title}`;
-  const request: Wording = (names) =>
-    isOnPaper ? '' : submissionInstructions(exercise, number, sheet, names);
-  return {
-    heading,
-    continued: texts.head.continued(heading),
-    margin: [student?.name, texts.points(points[number - 1]!)].filter(Boolean).join(' · '),
-    task: named(exercise.task),
-    picture: exercise.picture?.(isSolved, namesInDiagrams(sheet, style)),
-    table: tableOf(exercise),
-    lines: isOnPaper && !isSolved ? exercise.questions.map(({ text }) => named(text)) : [],
-    room: isSolved ? 0 : (exercise.room ?? 1),
-    words: named(isSolved ? solutionOf(exercise, sheet) : request),
-    file: isOnPaper ? undefined : answerForm(exercise, number, sheet, style),
-  };
-}
-
-/** The solution in words. */
-export function solutionOf({ answer, questions }: Exercise, sheet: Worksheet): Wording {
-  const { texts, firstInChains } = sheet;
-  return answer ?? ((it) => answersOf(questions, texts, it, firstInAnswers(it, firstInChains)));
-}
-
-export function tableOf({ table = [] }: Exercise): SheetPart['table'] {
-  return table.map((cells) => cells.map((it) => prose(it)));
-}
-
-/** Explains how to submit an answer and how it is scored. */
-function submissionInstructions(
-  exercise: Exercise,
-  number: number,
-  sheet: Worksheet,
-  names: Names,
-): string {
-  const words = sheet.texts.handIn;
-  const { chain } = exercise;
-  return [
-    ...(sheet.isPartial && allowsPartialCredit(exercise)
-      ? [chain ? words.eachLink : words.eachLine]
-      : []),
-    ...(chain || names.processes ? namesInFiles(sheet, names) : []),
-    chain ? words.chain(`answer${number}.chain`) : words.lines(`answer${number}.txt`),
-    ...(chain && !chain.isSolvedByCheck ? [words.check(`answer${number}.chain`)] : []),
-  ].join(' ');
-}
-
 /** Whether the answer is submitted as a file. Edition 1 leaves short answers on paper. */
-function hasForm({ chain }: Exercise, { edition }: Worksheet): boolean {
+export function hasForm({ chain }: Exercise, { edition }: Worksheet): boolean {
   return chain !== undefined || edition > 1;
 }
 
@@ -219,7 +129,7 @@ export function wholeForm(sheet: Worksheet, style: SheetStyle): string {
 }
 
 /** What students fill in for exercise `number`: its chain, or a line for each question. */
-function answerForm(
+export function answerForm(
   { chain, questions, given }: Exercise,
   number: number,
   { texts, firstInChains }: Worksheet,

@@ -59,7 +59,8 @@ export const de: SheetTexts = {
       'Absender weiß. Stürzt ein Prozess in einer Runde ab, so sendet er in ihr womöglich nur ' +
       'einen Teil seiner Nachrichten und danach keine mehr.',
     similar: (p) =>
-      `Zwei Ausführungen sind für ${p} ähnlich, α ~${p} β, wenn ${p} in beiden korrekt ist und ` +
+      `Zwei Ausführungen sind für ${p} ähnlich, α ~${p} β, wenn ${p} in beiden korrekt ist ` +
+      '(nie abstürzt) und ' +
       'dasselbe sieht: Er hat dieselbe Eingabe, hört in jeder Runde dieselben Prozesse und ' +
       `erfährt von ihnen dasselbe. Dann ist ${p} ein Zeuge dieses Schritts. Für die anderen ` +
       'Prozesse gilt das entsprechend.',
@@ -101,10 +102,14 @@ export const de: SheetTexts = {
     cut: 'Schnitt',
     same: 'sieht dasselbe',
     notices: 'merkt es',
+    tells: 'verrät die Änderung',
   },
   diagram: {
     blank: 'Ein leeres Diagramm zum Ausfüllen.',
     delivered: 'Alle anderen Nachrichten zwischen laufenden Prozessen kommen an.',
+    undrawn:
+      'nicht gezeichnete Nachrichten zwischen laufenden Prozessen kommen an und enthalten ' +
+      'alles, was ihre Absender wissen',
     message: 'eine Nachricht',
     inRound: (round) => `(Runde ${round})`,
     input: (value) => `hat die Eingabe ${value}`,
@@ -129,8 +134,48 @@ export const de: SheetTexts = {
     eachLink: 'Jeder richtige Schritt gibt Teilpunkte.',
     eachLine: 'Jede richtige Zeile gibt Teilpunkte.',
   },
+  paper: {
+    inFull: 'Vollständig',
+    asDrawn: 'Kurzform',
+    reading:
+      'Nicht gezeichnete Nachrichten zwischen laufenden Prozessen kommen an und geben alles ' +
+      'weiter, was ihre Absender wissen. Nachrichten an abgestürzte Prozesse entfallen. ' +
+      'Schreiben Sie die Eingaben in die Kreise. Zeichnen Sie ' +
+      'für jeden Absturz ein Kreuz und die Nachrichten des Prozesses in dieser Runde. Weitere ' +
+      'Pfeile dienen nur dem Vergleich. Antworten Sie in den dick umrandeten Feldern.',
+    marking: 'Ein Zeuge je Kästchen genügt. Pfeile sind nur für abstürzende Prozesse nötig.',
+    spare: 'Ersatz',
+    witness: 'Nennen Sie in jedem Kästchen einen Zeugen dieses Schritts.',
+    missing:
+      'Zeichnen Sie eine Ausführung γ_2, die γ_1 und γ_3 ähnlich ist, und nennen Sie die Zeugen.',
+    mistake:
+      '(a) Kreisen Sie den falschen Schritt ein. Warum ist der dort genannte Prozess kein Zeuge?',
+    repair:
+      '(b) Reparieren Sie diesen Schritt. Für seine Enden genügen die Nummern. Zeichnen Sie bis ' +
+      'zu zwei Ausführungen dazwischen, nennen Sie die Zeugen und streichen Sie übrige Felder.',
+    from: (name) => `von ${name}`,
+    to: (name) => `bis ${name}`,
+    continue: (end) =>
+      `Setzen Sie die Kette von γ_1 bis ${end} fort. Zeichnen Sie in jeden dicken Rahmen eine ` +
+      'neue Ausführung und nennen Sie die Zeugen.',
+    longChain: (links) => `Diese Kette hat ${links} Schritte.`,
+    shorter: (links) =>
+      `Verbinden Sie ihre Enden mit höchstens ${count(links, 'Schritt', 'Schritten')} und nennen ` +
+      'Sie die Zeugen. Für eine Ausführung von oben genügt ihr Name über einem leeren Feld.',
+    inputs: (values) => `Eingaben ${values}`,
+    crash: (process, round, reached) =>
+      `${process} stürzt in Runde ${round} ab und erreicht ${reached || 'niemanden'}`,
+    noCrash: 'kein Absturz',
+    alsoRight: 'Ebenfalls richtig, mit den linken / rechten Zeugen:',
+    witnesses: 'Zeugen',
+    onlyAnswer: 'Keine andere Ausführung ist richtig.',
+    anyValid:
+      'Andere Antworten gelten, wenn jeder Zeuge auf beiden Seiten korrekt ist und dasselbe sieht.',
+    sameMessages:
+      'Ein Absturz ohne verlorene Nachricht darf fehlen oder, soweit erlaubt, hinzukommen.',
+  },
   example: 'Zum Beispiel diese Kette.',
-  undrawn: 'Was gegeben ist, steht nur in der Vorlage unten: Zeichnen Sie es zuerst.',
+  undrawn: 'Was gegeben ist, steht nur in der Vorlage unten.',
   noWitness: (p, all, names) => `${processName(names, p)} ${reasonText(all[p]!, names)}.`,
   witness: {
     title: 'Wer merkt nichts?',

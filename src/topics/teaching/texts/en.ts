@@ -74,9 +74,10 @@ export const en = {
       'other process. A message carries all that its sender knows. A process that crashes may ' +
       'send only some of its messages in that round, and sends none afterwards.',
     similar: (p: string) =>
-      `Two executions are similar for ${p}, written α ~${p} β, if ${p} is correct in both and ` +
-      'has the same view in both: it has the same input and receives the same messages in every ' +
-      `round. We then call ${p} a witness of the link. The same applies to every other process.`,
+      `Two executions are similar for ${p}, written α ~${p} β, if ${p} is correct (never ` +
+      'crashes) and has the same view in both: it has the same input and receives the same ' +
+      `messages in every round. We then call ${p} a witness of the link. The same applies to ` +
+      'every other process.',
     /** Takes three processes as the text calls them, and as files do. */
     notation: (n: number, [p, q, r]: readonly string[], [a, b, c]: readonly string[]) =>
       `In files, \`${'1'.padEnd(n, '0')} ${a}@1-${c}\` denotes the execution with these inputs ` +
@@ -97,6 +98,8 @@ export const en = {
   diagram: {
     blank: 'An empty diagram to fill in.',
     delivered: 'All other messages between running processes arrive.',
+    undrawn:
+      'undrawn messages between running processes arrive, and carry all that their senders know',
     message: 'a message',
     inRound: (round: number) => `in round ${round}`,
     input: (value: string) => `has input ${value}`,
@@ -121,8 +124,52 @@ export const en = {
     eachLink: 'Each correct link earns partial credit.',
     eachLine: 'Each correct line earns partial credit.',
   },
+  /** For answers with a pen. */
+  paper: {
+    inFull: 'This execution',
+    asDrawn: 'is drawn as',
+    reading:
+      'Messages between running processes arrive and pass on information even if they are not ' +
+      'drawn. Some are drawn only for comparison, and none to a process that crashes or has ' +
+      'crashed. Answer in the boxes and heavy frames: write the inputs in the circles, and for ' +
+      'each crash, draw a cross and that process’s messages of that round. No other arrows are ' +
+      'needed. To use a spare frame, strike out your first try.',
+    marking:
+      'Any one witness from a box is right. Students need to draw only the messages of crashes.',
+    spare: 'spare',
+    witness: 'In each box, name a witness of that link.',
+    missing:
+      'γ_1 and γ_3 are not similar. Draw a γ_2 that is similar to both, and name the witnesses.',
+    mistake:
+      '(a) Circle the one invalid link. On the lines, say why the process that it names is not ' +
+      'a witness.',
+    repair:
+      '(b) Repair that link. Name its two ends above the outer frames, which may stay empty. ' +
+      'Draw up to two executions in between, and name the witnesses. Strike out any unused ' +
+      'frame and the box after it.',
+    from: (name: string) => `from ${name}`,
+    to: (name: string) => `to ${name}`,
+    continue: (end: string) =>
+      `Continue the chain from γ_1 to ${end}. Draw a new execution in each heavy frame, and ` +
+      'name the witnesses.',
+    longChain: (links: number) => `This chain has ${links} links.`,
+    shorter: (links: number) =>
+      `Connect its ends with at most ${count(links, 'link')}, and name the witnesses. To reuse ` +
+      'an execution, write its name above an empty cell.',
+    inputs: (values: string) => `Inputs ${values}`,
+    crash: (process: string, round: number, reached: string) =>
+      `${process} crashes in round ${round} and reaches ${reached || 'nobody'}`,
+    noCrash: 'no crash',
+    alsoRight: 'Also right, with the left / right witnesses:',
+    witnesses: 'Witnesses',
+    onlyAnswer: 'No other execution is right.',
+    anyValid:
+      'Accept other answers within the crash limit if each witness survives and has equal views.',
+    sameMessages:
+      'A crash that loses no message may be added or left out, within the limit on crashes.',
+  },
   example: 'One possible answer:',
-  undrawn: 'No diagram is given, so start by drawing one from the form below.',
+  undrawn: 'The given executions are only in the form below.',
   noWitness: (p: number, all: readonly ProcessComparison[], names: Names) =>
     all[p]!.faulty
       ? `${processName(names, p)} ${comparisonText(all[p]!)}.`

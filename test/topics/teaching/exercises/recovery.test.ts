@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Picture } from '../../../../src/draw/model/picture.js';
 import { textbook } from '../../../../src/similarity/generate/textbook.js';
 import { DEFAULT_NAMES } from '../../../../src/support/text/names.js';
+import type { SheetPicture } from '../../../../src/topics/teaching/exercise.js';
+import { cellsIn } from '../../../../src/topics/teaching/print/alternative-text.js';
 import { worded } from '../../../../src/topics/teaching/prose.js';
 import { LANGUAGES } from '../../../../src/topics/teaching/texts/languages.js';
 import { worksheet } from '../../../../src/topics/teaching/worksheet.js';
@@ -9,9 +10,9 @@ import { worksheet } from '../../../../src/topics/teaching/worksheet.js';
 const CHAIN = textbook({ n: 4, f: 1, rounds: 1 });
 
 /** The checkpoints of a figure from left to right in each row, such as `p1.2`. */
-function checkpointsIn({ cells }: Picture): readonly string[] {
-  return cells[0]!.diagram.marks
-    .filter(({ kind }) => kind === 'checkpoint')
+function checkpointsIn(picture: SheetPicture): readonly string[] {
+  return cellsIn(picture)[0]!
+    .diagram.marks.filter(({ kind }) => kind === 'checkpoint')
     .map(({ at, text }) => `p${at.row}.${text}`);
 }
 

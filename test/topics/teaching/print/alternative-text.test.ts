@@ -3,10 +3,8 @@ import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { length } from '../../../../src/similarity/chain/derivation.js';
 import { excerpt } from '../../../../src/similarity/chain/excerpt.js';
 import { textbook } from '../../../../src/similarity/generate/textbook.js';
-import {
-  questionSteps,
-  renameSteps,
-} from '../../../../src/topics/teaching/exercises/chain-steps.js';
+import { renameSteps } from '../../../../src/topics/teaching/exercises/chain-steps.js';
+import { questionSteps } from '../../../../src/topics/teaching/exercises/step-tables.js';
 import { alternativeText } from '../../../../src/topics/teaching/print/alternative-text.js';
 import { moodle } from '../../../../src/topics/teaching/print/moodle.js';
 import { de } from '../../../../src/topics/teaching/texts/de.js';
@@ -18,7 +16,10 @@ const { steps } = excerpt(chain, 0n, length(chain.derivation));
 
 test.each([en, de])('a text in $language determines an execution, unless it is blank', (texts) => {
   const textOf = (shown: typeof steps, blank: readonly number[]) =>
-    alternativeText(questionSteps(chain.model, renameSteps(shown), blank)(false), texts);
+    alternativeText(
+      questionSteps(chain.model, renameSteps(shown), { links: 'asked', blank })(false),
+      texts,
+    );
   const executions = new Set(steps.map((it) => formatExecution(it.execution)));
   expect(new Set(steps.map((it) => textOf([it], []))).size).toBe(executions.size);
   expect(new Set(steps.slice(1).map((it) => textOf([steps[0]!, it], [1]))).size).toBe(1);

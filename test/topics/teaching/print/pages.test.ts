@@ -43,14 +43,14 @@ slowTest.each([
   expect(sizes.size).toBe(1);
 });
 
-test('the default worksheet has process lines 7.5 mm apart, and room for answers', () => {
+test('the default worksheet has process lines 7.5 mm apart, and no lines next to its forms', () => {
   const sheet = worksheet(textbook({ n: 4, f: 1, rounds: 1 }), 7);
   const sections = pagesOf(sheet, { ...ASKED, paper: 'a4' }).flat();
   for (const drawn of sections.map((it) => it.figure!)) {
     const [first, second] = textsIn(drawn, 'process');
     expect((second!.at.y - first!.at.y) * drawn.scale).toBeGreaterThan(0.75 * CENTIMETRE);
   }
-  for (const { room } of sections.slice(1)) expect(room).toBeGreaterThan(1);
+  for (const { room } of sections.slice(1)) expect(room).toBe(0);
 });
 
 test.each([6, 8])('with n=%i, a blank has its lines at least 6 mm apart', (n) => {
@@ -78,7 +78,8 @@ slowTest('a chain that needs several pages has both ends of each link on one pag
   expect(sections.filter((it) => it.file)).toEqual([sections.at(-1)]);
   const links = sections.flatMap(({ figure }) => {
     const names = textsIn(figure!, 'name').map((it) => it.text);
-    return names.slice(1).map((name, i) => `${names[i]} ${name}`);
+    // Each line starts with the last execution of the line above.
+    return names.slice(1).flatMap((name, i) => (name === names[i] ? [] : `${names[i]} ${name}`));
   });
   expect(links).toEqual([1, 2, 3, 4, 5].map((i) => `γ_${i} γ_${i + 1}`));
 });

@@ -1,0 +1,116 @@
+import type { TableCell } from '../../../draw/table/chain-table.js';
+import type { Execution } from '../../../kernel/model/execution.js';
+import { crashRound } from '../../../model/failures/delivery.js';
+import { type Names, processName, valueName } from '../../../support/text/names.js';
+import type { ExerciseSource, ExerciseSteps, PaperCopy, PaperTask } from '../exercise.js';
+import type { Wording } from '../prose.js';
+import { witnesses } from './chain-steps.js';
+import { cellsAcross, sheetTable, stepCells } from './step-tables.js';
+
+/* The boxes and empty cells in which students answer with a pen, and what the key puts in them. */
+
+type PaperSource = Pick<ExerciseSource, 'model' | 'texts'>;
+
+/** Longer lists of witnesses go below the figure. A subscript takes little room. */
+function fitsBox(answer: string): boolean {
+  return answer.replace(/\bp\d\b/g, 'p').length <= 8;
+}
+
+/** The key lists the other right executions only if they have at most this many crashes in all. */
+const MAX_LISTED_CRASHES = 8;
+
+interface PaperBlanks {
+  /** The positions of the executions that students draw. */
+  readonly drawn: readonly number[];
+  /** The positions of all empty cells, if some are only for notes. */
+  readonly blank?: readonly number[];
+}
+
+/** A chain with a box for each witness. If a line has room left, it gets a spare cell. */
+export function answerRow(
+  source: PaperSource,
+  steps: ExerciseSteps,
+  { drawn, blank = drawn }: PaperBlanks,
+  { isSolved, names }: PaperCopy,
+): Pick<PaperTask, 'picture' | 'key' | 'solution'> {
+  const { model, texts } = source;
+  const cells = stepCells(model, steps, {
+    links: 'asked',
+    blank: isSolved ? [] : blank,
+    names,
+  }).map((cell, i): TableCell => ({ ...cell, isAnswer: drawn.includes(i) }));
+  if (!isSolved) {
+    const hasRoom = cells.length < cellsAcross(model, cells.length);
+    const spare = drawn.slice(0, hasRoom ? 1 : 0).map((i) => ({
+      ...cells[i]!,
+      name: texts.paper.spare,
+      relation: undefined,
+      isAnswer: false,
+    }));
+    return { picture: sheetTable(model, [...cells, ...spare]) };
+  }
+  const executions = steps.map((it) => it.execution);
+  const answers = witnessLists(source, executions, names);
+  const filled = cells.map((cell, i): TableCell => {
+    const answer = answers[i - 1];
+    if (answer === undefined) return cell;
+    return {
+      ...cell,
+      relation: { kind: 'asked', answer: fitsBox(answer) ? answer : `(${i})` },
+    };
+  });
+  const footnotes = (inText: Names): string =>
+    witnessLists(source, executions, inText)
+      .flatMap((it, i) => (fitsBox(answers[i]!) ? [] : `(${i + 1}) ${it}.`))
+      .join(' ');
+  return { picture: sheetTable(model, filled), key: [footnotes], solution: executions };
+}
+
+/** All witnesses of each link. */
+function witnessLists(
+  { model }: PaperSource,
+  executions: readonly Execution[],
+  names: Names,
+): readonly string[] {
+  return executions.slice(1).map((it, i) =>
+    witnesses(model, executions[i]!, it)
+      .map((p) => processName(names, p))
+      .join(', '),
+  );
+}
+
+/** An execution without the notation of files. */
+function executionWords({ texts }: PaperSource, execution: Execution, names: Names): string {
+  const { inputs, crash, noCrash } = texts.paper;
+  const values = execution.inputs.map((it) => valueName(names, it)).join(names.values ? ', ' : '');
+  const crashes = execution.crashes.map(({ process, round, reaches }) => {
+    const running = reaches.filter((it) => crashRound(execution, it) > round).sort();
+    return crash(
+      processName(names, process),
+      round,
+      running.map((it) => processName(names, it)).join(', '),
+    );
+  });
+  return [inputs(values), ...(crashes.length > 0 ? crashes : [noCrash])].join('; ');
+}
+
+/** The sentences that replace the diagrams of these steps. */
+export function describedSteps(source: PaperSource, steps: ExerciseSteps, names: Names): string {
+  return steps.map((it) => `${it.name}: ${executionWords(source, it.execution, names)}.`).join(' ');
+}
+
+/** @param others the other executions between these ends, or undefined if they are unknown */
+export function alternativeWords(
+  source: PaperSource,
+  [first, last]: readonly [Execution, Execution],
+  others: readonly Execution[] | undefined,
+): readonly Wording[] {
+  const words = source.texts.paper;
+  if (others === undefined || others.flatMap((it) => it.crashes).length > MAX_LISTED_CRASHES)
+    return [words.anyValid];
+  const lines = others.map((it) => (names: Names) => {
+    const both = witnessLists(source, [first, it, last], names).join(' / ');
+    return `${executionWords(source, it, names)}. ${words.witnesses}: ${both}.`;
+  });
+  return [others.length === 0 ? words.onlyAnswer : words.alsoRight, ...lines];
+}

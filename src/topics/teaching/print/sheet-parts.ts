@@ -1,0 +1,192 @@
+import type { Names } from '../../../support/text/names.js';
+import type { SheetPicture } from '../exercise.js';
+import {
+  allowsPartialCredit,
+  answersOf,
+  type Exercise,
+  firstInAnswers,
+  lineLabel,
+  type PaperTask,
+} from '../exercise.js';
+import { type Prose, prose, type Wording } from '../prose.js';
+import { coversSubject, type Worksheet } from '../worksheet.js';
+import { readingExample } from './reading-example.js';
+import { answerForm, hasForm, namesInFiles, type SheetStyle } from './sheet-text.js';
+
+/** The names used in a worksheet's diagrams. */
+function namesInDiagrams({ texts }: Worksheet, { naming }: SheetStyle): Names {
+  return { ...naming, round: texts.round };
+}
+
+/** An exercise's picture, with a note on the messages that it leaves out. */
+export function pictureOf(
+  exercise: Exercise,
+  sheet: Worksheet,
+  style: SheetStyle,
+): SheetPicture | undefined {
+  const picture = exercise.picture?.(style.isSolved, namesInDiagrams(sheet, style));
+  const isSparse = picture?.kind === 'chain-table' && picture.rows[0]!.cells[0]!.diagram.isSparse;
+  return isSparse ? { ...picture, notes: [sheet.texts.diagram.undrawn] } : picture;
+}
+
+/** The format-independent content of one exercise, or of one of its lettered parts. */
+export interface SheetPart {
+  /** Names the file of its picture. */
+  readonly id: string;
+  /** Empty in all but the first part of an exercise. */
+  readonly heading: string;
+  /** The heading on later pages, if the exercise needs several. */
+  readonly continued: string;
+  /** Printed next to the heading: the student's name and the points. */
+  readonly margin: string;
+  readonly task: Prose;
+  readonly picture: SheetPicture | undefined;
+  /** False if a legend elsewhere on the page is enough. */
+  readonly needsLegend: boolean;
+  readonly table: readonly (readonly Prose[])[];
+  /** Questions followed by space for an answer. */
+  readonly lines: readonly Prose[];
+  /** The number of blank lines to write on. */
+  readonly room: number;
+  /** The lines of the closing text: the solution, or how to submit an answer. */
+  readonly words: readonly Prose[];
+  /** A file to copy. */
+  readonly file: string | undefined;
+}
+
+const EMPTY_PART: SheetPart = {
+  id: 'example',
+  heading: '',
+  continued: '',
+  margin: '',
+  task: [],
+  picture: undefined,
+  needsLegend: true,
+  table: [],
+  lines: [],
+  room: 0,
+  words: [],
+  file: undefined,
+};
+
+/**
+ * The parts of each exercise, after the example that a sheet for paper starts with.
+ * @param inText the names outside diagrams and files, if the format must escape them
+ */
+export function partsOf(
+  sheet: Worksheet,
+  style: SheetStyle,
+  inText = style.naming,
+): readonly (readonly SheetPart[])[] {
+  const { texts, points, student } = sheet;
+  const isOnPaper = style.answers === 'paper';
+  const names = namesInDiagrams(sheet, style);
+  const exercises = sheet.exercises.map((exercise, i) => {
+    const heading = `${i + 1}. ${exercise.title}`;
+    const margin = [student?.name, texts.points(points[i]!)].filter(Boolean).join(' · ');
+    const tasks = isOnPaper ? exercise.onPaper?.({ isSolved: style.isSolved, names }) : undefined;
+    const parts = tasks?.map((it) => paperPart(it, style, inText)) ?? [
+      partOf(exercise, i + 1, sheet, style, inText),
+    ];
+    return parts.map((part, k) => ({
+      ...part,
+      id: k === 0 ? `${i + 1}` : lineLabel(i + 1, k),
+      heading: k === 0 ? heading : '',
+      continued: texts.head.continued(heading),
+      margin,
+    }));
+  });
+  const hasExample = isOnPaper && !style.isSolved && coversSubject(sheet.names, 'chain');
+  return hasExample
+    ? [[{ ...EMPTY_PART, picture: readingExample(texts, names) }], ...exercises]
+    : exercises;
+}
+
+function paperPart(
+  { task, picture, room = 0, key = [], solution }: PaperTask,
+  { isSolved }: SheetStyle,
+  inText: Names | undefined,
+): SheetPart {
+  return {
+    ...EMPTY_PART,
+    task: prose(task, inText),
+    picture,
+    // Only the key has marks, and only outside the cells for answers.
+    needsLegend: isSolved && solution === undefined,
+    ...(isSolved ? { words: linesOf(key, inText) } : { room }),
+  };
+}
+
+function linesOf(lines: readonly Wording[], names: Names | undefined): readonly Prose[] {
+  return lines.map((it) => prose(it, names)).filter((it) => it.length > 0);
+}
+
+function partOf(
+  exercise: Exercise,
+  number: number,
+  sheet: Worksheet,
+  style: SheetStyle,
+  inText: Names | undefined,
+): SheetPart {
+  const { isSolved } = style;
+  const named = (text: Wording) => prose(text, inText);
+  const isOnPaper = style.answers === 'paper' || !hasForm(exercise, sheet);
+  const request: Wording = (names) =>
+    isOnPaper ? '' : submissionInstructions(exercise, number, sheet, names);
+  const solution =
+    style.answers === 'paper' ? (exercise.answer ?? '') : solutionOf(exercise, sheet);
+  const picture = pictureOf(exercise, sheet, style);
+  return {
+    ...EMPTY_PART,
+    task: named(exercise.task),
+    picture,
+    table: tableOf(exercise),
+    lines: isOnPaper ? questionLines(exercise, sheet, style).map(named) : [],
+    room: isSolved || picture?.kind === 'chain-table' ? 0 : (exercise.room ?? 1),
+    words: linesOf([isSolved ? solution : request], inText),
+    file: isOnPaper ? undefined : answerForm(exercise, number, sheet, style),
+  };
+}
+
+/** The key for paper has the same lines as the sheet, with every right answer on them. */
+function questionLines(
+  { questions }: Exercise,
+  sheet: Worksheet,
+  style: SheetStyle,
+): readonly Wording[] {
+  if (!style.isSolved) return questions.map((it) => it.text);
+  const answered = style.answers === 'paper' ? questions : [];
+  return answered.map((it) => solutionOf({ questions: [it] }, sheet));
+}
+
+/** The solution in words. */
+export function solutionOf(
+  { answer, questions }: Pick<Exercise, 'answer' | 'questions'>,
+  sheet: Worksheet,
+): Wording {
+  const { texts, firstInChains } = sheet;
+  return answer ?? ((it) => answersOf(questions, texts, it, firstInAnswers(it, firstInChains)));
+}
+
+export function tableOf({ table = [] }: Exercise): SheetPart['table'] {
+  return table.map((cells) => cells.map((it) => prose(it)));
+}
+
+/** Explains how to submit an answer and how it is scored. */
+function submissionInstructions(
+  exercise: Exercise,
+  number: number,
+  sheet: Worksheet,
+  names: Names,
+): string {
+  const words = sheet.texts.handIn;
+  const { chain } = exercise;
+  return [
+    ...(sheet.isPartial && allowsPartialCredit(exercise)
+      ? [chain ? words.eachLink : words.eachLine]
+      : []),
+    ...(chain || names.processes ? namesInFiles(sheet, names) : []),
+    chain ? words.chain(`answer${number}.chain`) : words.lines(`answer${number}.txt`),
+    ...(chain && !chain.isSolvedByCheck ? [words.check(`answer${number}.chain`)] : []),
+  ].join(' ');
+}
