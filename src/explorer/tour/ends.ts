@@ -46,7 +46,6 @@ export function goalStop(whole: ProofLevel, names: Names, hasMoves: boolean): To
   return {
     ...stop,
     name: 'goal',
-    definitions,
     text: [MODEL, ['Goal', `${goal} ${aim}`]],
     row: listedRow({ executions, signs: [{ isLink: false, words: 'to be shown', opens: whole }] }),
   };

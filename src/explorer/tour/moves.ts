@@ -11,7 +11,7 @@ import {
   stepHeading,
   stepRange,
 } from '../../proof/levels/move-words.js';
-import { textbookDefinitions } from '../../proof/levels/textbook-names.js';
+import { crashedName, failureFreeName, flippedName } from '../../proof/levels/textbook-names.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { count } from '../../support/text/count.js';
 import { type Names, processName } from '../../support/text/names.js';
@@ -73,12 +73,24 @@ export class Moves {
     return this.#rounds - round + 1;
   }
 
-  /** The plan, and then the moves. α_j^i and β_j^i are defined where they first appear. */
+  /** The plan, and then the moves. α^i, α_j^i and β_j^i are each defined where they are needed. */
   get stops(): readonly TourStop[] {
     const stops = this.#stops();
-    const first = stops.findIndex(({ level }) => textbookNameOf(level.last)?.includes('_'));
-    const definitions = textbookDefinitions('α_1^0', this.turn.chain.model, this.names);
-    return stops.with(first, { ...stops[first]!, definitions });
+    const { turn, names } = this;
+    const sentences = [
+      failureFreeName(names),
+      crashedName(turn.chain.model, names),
+      flippedName(names),
+    ];
+    const places = [
+      0,
+      stops.findIndex(({ level }) => textbookNameOf(level.last)?.includes('_')),
+      stops.findIndex(({ name }) => name === 'input'),
+    ];
+    return stops.map((stop, i) => ({
+      ...stop,
+      definitions: sentences.filter((_, k) => places[k] === i),
+    }));
   }
 
   /** Only the first restoring is drawn, because the others are alike. */
@@ -93,7 +105,9 @@ export class Moves {
       this.#restoring(this.#silencingLevel(last - 1).part(1)),
       this.#silencing(last - 1),
       ...(last > 3 ? [this.#middleRounds()] : []),
-      ...(last > 2 ? [this.#losing(1), this.#silencing(1)] : []),
+      ...(last > 2
+        ? [this.#move(this.#silencingLevel(1).part(1), 1, false), this.#silencing(1)]
+        : []),
       this.#inputChange(),
     ];
   }

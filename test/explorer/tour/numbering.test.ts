@@ -52,13 +52,13 @@ test('a number in the URL of a file opens the part that it has always opened', a
 test.each([1, 2, 3])(
   'the tour for f=%i names each α_j^i and β_j^i, and defines them first',
   (f) => {
-    let isDefined = false;
+    let defined = '';
     for (const { row, definitions = [] } of stopsOf(generated({ n: f + 2, f, rounds: f }))) {
-      isDefined ||= definitions.join().includes('β_j^i');
+      defined += definitions.join();
       for (let i = 0; row && i <= row.size; i++) {
         const { name, execution } = row.execution(i);
         expect(name).toBe(textbookNameOf(execution));
-        expect(isDefined || !name?.includes('_')).toBe(true);
+        if (name?.includes('_')) expect(defined).toContain(`${name[0]}_j^i`);
       }
     }
   },

@@ -45,11 +45,11 @@ test.each([1, 2, 3].flatMap((f) => (['desktop', 'phone'] as const).map((it) => [
     const visit = await chromium.explore(`-n ${f + 2} -f ${f}`, { viewport: SCREENS[screen] });
     const { page } = visit;
     const next = page.getByRole('button', { name: 'Next', exact: true });
-    expect(await page.locator('.levels li:visible').count()).toBe(2 * f + 1);
+    expect(await page.locator('.levels li:visible').count()).toBe(f + 1);
     const texts: string[] = [];
     for (let isLast = false; !isLast; ) {
       const { text, all, words, arrows, smallest, done } = await page.evaluate(seen);
-      expect(done).toBe(texts.filter((it) => it.startsWith('Move')).length);
+      expect(done).toBe(texts.filter((it) => /^Step \d\./.test(it)).length);
       texts.push(text);
       expect(words, text).toBeLessThanOrEqual(100);
       expect(smallest).toBeGreaterThanOrEqual(11);
@@ -76,15 +76,15 @@ test('a sign leaves the tour, and Next continues after the move of the same kind
     'near 4 of 12',
   ]);
   expect(await visit.executions()).toEqual([
-    '1000 p1@1-p3 p3@2',
-    '1000 p1@1-p3 p3@2:p0',
-    '1000 p1@1-p3',
+    '0000 p0@1-p3 p3@2',
+    '0000 p0@1-p3 p3@2:p1',
+    '0000 p0@1-p3',
   ]);
   await visit.click(/^Next$/);
   expect(await visit.title()).toBe('Round 1 is harder');
   await visit.press('ArrowLeft');
   await visit.page.waitForURL(/#stop=silence-2$/);
-  await visit.click(/^5\. Change an input/);
+  await visit.click(/^Step 3\./);
   expect(await visit.title()).toBe('Step 3. Nobody hears p0 now, so change its input');
 });
 
@@ -147,8 +147,8 @@ test.each(['desktop', 'phone'] as const)('a %s shows which statements are gaps',
 
 test('the URL of the former switch to f+1 rounds opens the last stop', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #link=46&extra-round');
-  expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 47', '≁p3']);
-  expect(await visit.text('.dead-end')).toBe('silence p0 from round 3: no crash left');
+  expect([await visit.title(), await visit.text('.relation')]).toEqual(['Link 10', '≁p3']);
+  expect(await visit.text('.dead-end')).toBe('silence p1 from round 3: no crash left');
 });
 
 test('the menu shows the notation on request, and its controls suit a finger', async () => {
