@@ -37,7 +37,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addArgument(
       pathArgument(
         '[file...]',
-        'chain, proof, simplices or windows files (- for standard input), or a chain in quotes',
+        'files (- for standard input), folders of .chain and .proof files, or a chain in quotes',
       ),
     );
   askingQuestion(withTable(baseCommand, CHECK_OPTIONS))

@@ -25,6 +25,8 @@ export interface Answer {
   readonly findings?: readonly Finding[];
   /** Every output shows these. Add them with `withWarnings`. */
   readonly warnings?: readonly Warning[];
+  /** Says which sizes of a range were left out, for a scenario to repeat. @internal */
+  readonly omission?: string | undefined;
   /** For reporters: the points in all, if they are not the sum of the findings' points. */
   readonly total?: number;
   readonly picture?: () => Drawable;
@@ -131,7 +133,11 @@ export function answerData({ data, warnings = [] }: Answer): object | undefined 
 /** Combines the answers for several files. The worst outcome wins. */
 export function combineAnswers(answers: readonly [Answer, ...Answer[]]): Answer {
   const [first, ...others] = answers;
-  if (others.length === 0) return first;
+  return others.length === 0 ? first : listedAnswers(answers);
+}
+
+/** Like `combineAnswers`, but even a single answer names its file. */
+export function listedAnswers(answers: readonly Answer[]): Answer {
   const outcomes = answers.map((it) => it.outcome);
   const outcome = WORST_FIRST.find((it) => outcomes.includes(it)) ?? 'holds';
   return {

@@ -4,9 +4,12 @@ import type { Style } from '../report/style.js';
 import type { Warning } from '../report/warning.js';
 import { count } from '../support/text/count.js';
 import { visible } from '../support/text/escape.js';
+import { list } from '../support/text/list.js';
 import { besidesCause, type FailureCause, failureCause } from './cause.js';
 import { differenceLines } from './difference-text.js';
 import type { ResultDifference } from './differences.js';
+import { expectedExit } from './expectation.js';
+import { commentsExpecting } from './proof-scenario.js';
 import { isMishap } from './record.js';
 import type { BrokenScenario, FoundScenario, ScenarioOutcome } from './replay.js';
 import type { Scenario } from './scenario.js';
@@ -42,7 +45,10 @@ export function scenariosAnswer(
   const mayUpdate =
     !isUpdating &&
     bundled === 0 &&
-    differing.some(({ outcome: { result } }) => result && !isMishap(result));
+    differing.some(
+      ({ found, outcome: { result } }) =>
+        !found.scenario.expectedOnLine && result && !isMishap(result),
+    );
   const failed = differing.length + broken.length;
   return {
     outcome: replayed.length === 0 ? 'invalid' : failed === 0 && !failsStrictly ? 'holds' : 'fails',
@@ -75,17 +81,33 @@ export function scenariosAnswer(
 
 /** A report must have a failure too, because some CI systems never look at the exit code. */
 function strictFailure(warnings: readonly Warning[]): Finding {
-  const { source, code } = warnings[0]!;
+  const { source, code, at } = warnings[0]!;
   const message = `--strict fails because of ${count(warnings.length, 'warning')}`;
-  return { source, name: '--strict', diagnostic: { code, at: undefined, message } };
+  return { source, name: '--strict', diagnostic: { code, at, message } };
 }
 
-function isFailure({ differences, update }: ScenarioOutcome): boolean {
+export function isFailure({ differences, update }: ScenarioOutcome): boolean {
   return differences.length > 0 && !update;
 }
 
 function causeOf(found: FoundScenario, outcome: ScenarioOutcome): FailureCause | undefined {
-  return isFailure(outcome) && outcome.result ? failureCause(outcome.result, found) : undefined;
+  return isFailure(outcome) ? failureCause(outcome.result?.reports ?? [], found) : undefined;
+}
+
+const PART_HINT = 'if this is only a part of a proof, add the line: # options: --claim similar';
+
+/** Says how a proof would expect its new verdict, because `--update` never rewrites a proof. */
+function manualUpdate(
+  { scenario: { run, expect, expectedOnLine } }: FoundScenario,
+  { result, differences }: ScenarioOutcome,
+): readonly string[] {
+  const report = result?.reports[0];
+  if (!expectedOnLine || !report || !differences.some(({ kind }) => kind === 'fact')) return [];
+  const comments = commentsExpecting(report, run).map((comment) => `"${comment}"`);
+  if (comments.length === 0) return [];
+  const update = `if this is intended, replace line ${expectedOnLine} with ${list(comments)}`;
+  const mayBePart = /^claim\.(start|end)$/.test(report.cause?.diagnostic.code ?? '');
+  return mayBePart && expect.exit === 0 ? [PART_HINT, update] : [update];
 }
 
 /**
@@ -100,7 +122,9 @@ function findingOf({ found, outcome }: ReplayedScenario): Finding {
     '; ',
   );
   const message = cause ? `${cause.message} (${manifest}: ${differences})` : differences;
-  const hint = `${cause?.hint ? `${cause.hint}; ` : ''}the command was: ${scenario.run}`;
+  const hint = [cause?.hint ?? [], manualUpdate(found, outcome), `the command was: ${scenario.run}`]
+    .flat()
+    .join('; ');
   const diagnostic = { code: 'scenario.differs', at: cause?.at ?? START, message, hint } as const;
   return { source: cause?.file ?? manifest, name: manifest, diagnostic };
 }
@@ -122,7 +146,7 @@ export function scenarioText(
   const time = style.faint(`(${seconds.toFixed(1)} s)`);
   const lines = update
     ? changeLines(differences)
-    : failureLines(differences, causeOf(found, outcome));
+    : [...failureLines(differences, causeOf(found, outcome)), ...manualUpdate(found, outcome)];
   const details = lines.map((it) => `      ${visible(it)}\n`).join('');
   const shown = fails && differences.some((it) => it.kind === 'output') ? excerpt(printed) : '';
   const heading = `${mark}  ${visible(name).padEnd(width)}  ${visible(titleOf(scenario, outcome))}`;
@@ -131,7 +155,7 @@ export function scenarioText(
 
 /** An "ok" next to a proof's name must not suggest that the proof is accepted if it is not. */
 function titleOf({ title, expect }: Scenario, { update = expect }: ScenarioOutcome): string {
-  const { exit } = update;
+  const exit = expectedExit(update);
   return exit === 0 ? title : `${title} [expects ${EXPECTED[exit] ?? `exit code ${exit}`}]`;
 }
 

@@ -72,11 +72,19 @@ function valueText(name: string, { found, expected }: ValueDifference, tense: Te
   return `${name} is ${now}, which ${tense === 'was' ? 'is new' : 'was not expected'}`;
 }
 
+const FACT_NAMES: ReadonlyMap<string, string> = new Map([
+  ['verdict', 'the verdict'],
+  ['errorCode', 'the error'],
+  ['errorLine', "the error's line"],
+]);
+
 /** A path in words, such as `"n" of "model"` or `item 3 of "executions"`. */
 function nameOf(path: Path): string {
-  if (path.join() === 'verdict') return 'the verdict';
-  return path
-    .map((key) => (typeof key === 'number' ? `item ${key + 1}` : JSON.stringify(key)))
-    .reverse()
-    .join(' of ');
+  return (
+    FACT_NAMES.get(path.join()) ??
+    path
+      .map((key) => (typeof key === 'number' ? `item ${key + 1}` : JSON.stringify(key)))
+      .reverse()
+      .join(' of ')
+  );
 }

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Path } from '../kernel/model/model.js';
 import type { Facts } from '../report/answer.js';
+import { type ExpectedResult, expectedExit, verdictsIn } from './expectation.js';
 import { withInstancesMerged } from './merged-instances.js';
 import type { CommandReport, PipelineResult } from './pipeline.js';
-import type { Scenario } from './scenario.js';
 
 /** One way in which a result is not the expected one. `difference-text.ts` puts it into words. */
 export type ResultDifference =
@@ -27,15 +27,15 @@ export interface ValueDifference {
 /** Lists the ways in which a result differs from a scenario's expectations. */
 export function differences(
   { exit, stdout, stderr, reports }: PipelineResult,
-  expected: Scenario['expect'],
+  expected: ExpectedResult,
 ): readonly ResultDifference[] {
   const report = reports.at(-1) ?? {};
   const { facts = {}, otherFacts } = report;
   const known = { ...otherFacts, ...facts };
   return [
-    ...(exit === expected.exit
+    ...(exit === (expected.exit ?? 0) || exit === expectedExit(expected)
       ? []
-      : [{ kind: 'exit', found: exit, expected: expected.exit, stderr } as const]),
+      : [{ kind: 'exit', found: exit, expected: expectedExit(expected), stderr } as const]),
     ...Object.entries(withInstancesMerged(expected.result ?? {}, known))
       .flatMap(([name, value]) => factDifferences(known[name], value, [name]))
       .map((it) => inItsVerdict(it, report)),
@@ -51,18 +51,12 @@ export function differences(
 const UNEXPECTED_SKETCH = 'the chain is only a sketch, but the scenario does not expect one';
 
 /** A sketch exits with 0, so a scenario that checks little else would take it for a proof. */
-function expectsSketch({ result, json, stdout = [] }: Scenario['expect']): boolean {
+function expectsSketch({ result, json, stdout = [] }: ExpectedResult): boolean {
   return [result, json].some(isSketch) || stdout.some((it) => /\bsketch(?![\w.-])/.test(it));
 }
 
 function isSketch(facts: unknown): boolean {
   return verdictsIn(facts).some((it) => it['verdict'] === 'sketch');
-}
-
-/** The facts about each file or size, from a result or from JSON, whether found or expected. */
-export function verdictsIn(facts: unknown): readonly Facts[] {
-  const { files, verdicts = files } = Object(facts);
-  return (Array.isArray(verdicts) ? verdicts : [facts]).map((it) => Object(it));
 }
 
 /** Every place in which two values differ. */

@@ -1,7 +1,9 @@
 import type { Answer } from '../report/answer.js';
 import type { Style } from '../report/style.js';
+import { count } from '../support/text/count.js';
 import { visible } from '../support/text/escape.js';
-import { brokenText } from './answer.js';
+import { brokenText, isFailure, type ReplayedScenario, scenarioText } from './answer.js';
+import { SCENARIO_GROUPS } from './groups.js';
 import type { BrokenScenario, FoundScenario } from './replay.js';
 
 /** The answer of `scenarios --list`. */
@@ -29,8 +31,38 @@ export function listAnswer(
   };
 }
 
+/** Returns the text for the last of the scenarios that have been replayed so far. */
+export type ProgressText = (replayed: readonly ReplayedScenario[], style: Style) => string;
+
+/** Shows one line for each scenario. */
+export function byScenario(scenarios: readonly FoundScenario[]): ProgressText {
+  const width = Math.max(...scenarios.map(({ name }) => name.length));
+  return (replayed, style) => {
+    const { found, outcome } = replayed.at(-1)!;
+    const heading = groupHeading(scenarios, replayed.length - 1, style);
+    return heading + scenarioText(found, outcome, width, style);
+  };
+}
+
+/** Shows one line for each group, and every failure in full. */
+export function byGroup(scenarios: readonly FoundScenario[]): ProgressText {
+  const width = Math.max(...SCENARIO_GROUPS.map(({ name }) => name.length));
+  return (replayed, style) => {
+    const { found, outcome } = replayed.at(-1)!;
+    const { group } = found;
+    const details = !group || isFailure(outcome) ? scenarioText(found, outcome, width, style) : '';
+    if (!group || scenarios[replayed.length]?.group === group) return details;
+    const members = replayed.filter((member) => member.found.group === group);
+    const failed = members.filter((member) => isFailure(member.outcome)).length;
+    const total = count(members.length, 'scenario');
+    const mark = failed > 0 ? style.bad('FAIL') : style.good('ok  ');
+    const tally = style.faint(failed > 0 ? `(${failed} of ${total} failed)` : `(${total})`);
+    return `${details}${mark}  ${group.name.padEnd(width)}  ${group.heading} ${tally}\n`;
+  };
+}
+
 /** The heading above scenario `i`, if it starts a group. A single scenario needs none. */
-export function groupHeading(found: readonly FoundScenario[], i: number, style: Style): string {
+function groupHeading(found: readonly FoundScenario[], i: number, style: Style): string {
   const { group } = found[i]!;
   if (found.length === 1 || group === undefined || group === found[i - 1]?.group) return '';
   return `${i === 0 ? '' : '\n'}${style.strong(group.heading)} (${group.name})\n`;

@@ -1,17 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
 import { CODES } from '../support/input/codes.js';
 import { differences, isRecord, jsonIn } from './differences.js';
+import type { ExpectedResult } from './expectation.js';
 import type { PipelineResult } from './pipeline.js';
 import type { ScenarioOutcome } from './replay.js';
 import type { Scenario } from './scenario.js';
-
-type Expectation = Scenario['expect'];
 
 /**
  * What to expect of a result: its exit code, and the facts that its last command declares. It keeps
  * the texts of an `earlier` expectation, and its JSON fields with their new values.
  */
-export function expectationOf(result: PipelineResult, earlier?: Expectation): Expectation {
+export function expectationOf(result: PipelineResult, earlier?: ExpectedResult): ExpectedResult {
   const { facts: declared, otherFacts = {}, warnings = [] } = result.reports.at(-1) ?? {};
   // A late deadline belongs to the question that is being recorded, so its warning is expected.
   const expectsWarnings = earlier
@@ -60,9 +59,9 @@ export function isMishap({ exit, reports }: PipelineResult): boolean {
  * Texts that a person expects are never dropped.
  */
 export function updatedExpectation(
-  earlier: Expectation,
+  earlier: ExpectedResult,
   outcome: ScenarioOutcome,
-): Expectation | undefined {
+): ExpectedResult | undefined {
   const { result } = outcome;
   if (result === undefined || isMishap(result)) return undefined;
   const expect = expectationOf(result, earlier);

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import type { Diagnostic } from '../support/input/diagnostic.js';
 import { commandsOf } from './command-line.js';
 import { differences, type ResultDifference } from './differences.js';
+import type { ExpectedResult } from './expectation.js';
 import type { ScenarioGroup } from './groups.js';
 import { environmentOf, realPathOf, type ScenarioPermissions } from './permissions.js';
 import { type PipelineResult, PipelineStopped } from './pipeline.js';
@@ -68,7 +69,7 @@ export interface ScenarioOutcome {
   /** Missing if the commands did not finish. */
   readonly result?: PipelineResult;
   /** What the scenario expects after `--update`, so that the differences are gone. */
-  readonly update?: Scenario['expect'] | undefined;
+  readonly update?: ExpectedResult | undefined;
   readonly seconds: number;
 }
 
@@ -105,7 +106,10 @@ export async function replay(
     const own = differences(result, scenario.expect);
     // A recorded sketch may have become a proof only because its ellipses now state their links.
     const mayBeFinished =
-      own.length > 0 && result.exit === 0 && JSON.stringify(scenario.expect).includes('sketch');
+      own.length > 0 &&
+      result.exit === 0 &&
+      scenario.expectedOnLine === undefined &&
+      JSON.stringify(scenario.expect).includes('sketch');
     const isSame = mayBeFinished && differences(await run(true), scenario.expect).length === 0;
     return {
       differences: isSame ? [] : own,

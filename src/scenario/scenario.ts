@@ -1,10 +1,13 @@
-import type { Facts } from '../report/answer.js';
-import { type Invalid, invalid } from '../support/input/diagnostic.js';
+import { readableText } from '../support/input/bytes.js';
+import { type Invalid, invalid, toInvalid } from '../support/input/diagnostic.js';
 import { documentReader } from '../support/input/document.js';
 import type { Chunks } from '../support/input/input.js';
 import { MAX_LINE_BYTES } from '../support/input/lines.js';
 import { read, WholeReader } from '../support/input/reader.js';
 import { commandLineFault } from './command-line.js';
+import { jsonIn } from './differences.js';
+import type { ExpectedResult } from './expectation.js';
+import { fieldHints } from './field-hints.js';
 
 /** The JSON Schema of `scenario.json`, which describes a scenario. */
 export const scenarioSchema = {
@@ -35,7 +38,11 @@ export const scenarioSchema = {
     expect: {
       type: 'object',
       properties: {
-        exit: { type: 'integer', description: 'The exit code of the last command (default: 0).' },
+        exit: {
+          type: 'integer',
+          description:
+            'The exit code of the last command (default: 0, or that of the expected verdict).',
+        },
         result: {
           type: 'object',
           description: 'Facts that the last command declares as its result. Each must be equal.',
@@ -68,19 +75,9 @@ export interface Scenario {
   readonly title: string;
   readonly run: string;
   readonly directory?: string;
-  readonly expect: {
-    readonly exit: number;
-    readonly result?: Facts;
-    readonly json?: unknown;
-    readonly stdout?: readonly string[];
-    readonly stderr?: readonly string[];
-  };
-}
-
-/** A file may leave out the fields that have defaults. */
-interface WrittenScenario extends Omit<Scenario, 'title' | 'expect'> {
-  readonly title?: string;
-  readonly expect: Partial<Scenario['expect']>;
+  readonly expect: ExpectedResult;
+  /** Set if the scenario is a proof: the line with its `# expect` comment. */
+  readonly expectedOnLine?: number;
 }
 
 export type ScenarioResult = { readonly kind: 'scenario'; readonly scenario: Scenario } | Invalid;
@@ -94,10 +91,14 @@ export function readScenario(chunks: Chunks): Promise<ScenarioResult> {
 
 function parseScenario(bytes: Uint8Array): ScenarioResult {
   const json = readDocument(bytes);
-  if (json.kind === 'invalid') return json;
-  const written = json.value as WrittenScenario;
-  const { title = written.run, expect } = written;
-  const scenario = { title, ...written, expect: { exit: 0, ...expect } };
+  if (json.kind === 'invalid') {
+    const { diagnostic } = json;
+    const hints =
+      diagnostic.code === 'format.schema' ? fieldHints(jsonIn(readableText(bytes))) : [];
+    return hints.length > 0 ? toInvalid({ ...diagnostic, hint: hints.join('; ') }) : json;
+  }
+  const written = json.value as Omit<Scenario, 'title'> & { readonly title?: string };
+  const scenario = { title: written.run, ...written };
   const fault = commandLineFault(scenario.run);
   return fault === undefined
     ? { kind: 'scenario', scenario }

@@ -3,12 +3,10 @@ import type { Warning } from '../report/warning.js';
 import { type Diagnostic, diagnosticOf } from '../support/input/diagnostic.js';
 import { quote } from '../support/text/json.js';
 import { commandsOf } from './command-line.js';
-import { verdictsIn } from './differences.js';
+import { type ExpectedResult, expectedExit, verdictsIn } from './expectation.js';
 import type { PipelineResult } from './pipeline.js';
 import type { FoundScenario, ScenarioOutcome } from './replay.js';
 import type { Scenario } from './scenario.js';
-
-type Expectation = Scenario['expect'];
 
 /** The ways in which a scenario that passes, or is updated, checks less than it seems to. */
 export function scenarioWarnings(
@@ -25,13 +23,13 @@ export function scenarioWarnings(
       .flat()
       .some((it) => /^(-r\d*|--rounds(=.*)?)$/.test(it)) ||
     (differences.length === 0 && roundsIn(expect).some((it) => it !== undefined));
-  const own = unexpectedWarnings(result, expect).filter(
+  const own = unexpectedWarnings(result, scenario).filter(
     (it) => it.code !== 'claim.few-rounds' || !expectsRounds,
   );
   const hasFewerRounds = update && names.at(-1) === 'check' && losesRounds(expect, update);
   return [
     ...(isLost ? [LOST_PROOF] : hasFewerRounds ? [LOST_ROUNDS] : own),
-    ...((update ?? expect).exit === 0 ? pipelineWarnings(result, names) : []),
+    ...(result.exit === 0 ? pipelineWarnings(result, names) : []),
     ...(needsOldEllipses && !update ? [OLD_ELLIPSES] : []),
   ].map((it) => ({ source: manifest, ...it }));
 }
@@ -58,7 +56,7 @@ const OLD_ELLIPSES = diagnosticOf(
 /** The commands' own warnings, apart from those that the scenario shows that it knows about. */
 function unexpectedWarnings(
   { reports }: PipelineResult,
-  { result, json }: Expectation,
+  { expect: { result, json }, expectedOnLine }: Scenario,
 ): readonly Diagnostic[] {
   const codes = [result, json]
     .flatMap((it) => Object(it).warnings ?? [])
@@ -72,6 +70,8 @@ function unexpectedWarnings(
       const isKnown = codes.includes(code) || (code === 'claim.unproven' && expectsLess);
       const isLast = i === reports.length - 1;
       if (isKnown && isLast) return [];
+      if (expectedOnLine)
+        return diagnosticOf(code, { line: expectedOnLine, column: 1 }, message, hint);
       const hasOption = code === 'claim.unproven' || code === 'claim.few-rounds';
       const advice = isLast && !hasOption ? withWayToAccept(hint, code) : hint;
       return diagnosticOf(code, undefined, `${source}: ${message}`, advice);
@@ -108,24 +108,24 @@ function pipelineWarnings(
 }
 
 /** A `check` that was only expected to succeed counts as a proof too. */
-function losesProof(before: Expectation, after: Expectation, command: string): boolean {
+function losesProof(before: ExpectedResult, after: ExpectedResult, command: string): boolean {
   const isProof = (it: Facts = {}): boolean => it['claim'] !== undefined && !isUnfinished(it);
   const expected = [before.result, before.json].map(verdictsIn);
   const now = verdictsIn(after.result);
   if (expected.flat().every((it) => it['claim'] === undefined && !isUnfinished(it)))
-    return command === 'check' && before.exit === 0 && after.exit !== 0;
+    return command === 'check' && expectedExit(before) === 0 && after.exit !== 0;
   return expected.some((all) => all.some((it, i) => isProof(it) && !isProof(now[i])));
 }
 
 /** The number of rounds that is expected for each verdict. */
-function roundsIn({ result, json }: Expectation): readonly (number | undefined)[] {
+function roundsIn({ result, json }: ExpectedResult): readonly (number | undefined)[] {
   const [recorded, written] = [result, json].map((facts) =>
     verdictsIn(facts).map((it) => Object(it['model']).rounds),
   );
   return recorded!.some((it) => it !== undefined) ? recorded! : written!;
 }
 
-function losesRounds(before: Expectation, after: Expectation): boolean {
+function losesRounds(before: ExpectedResult, after: ExpectedResult): boolean {
   const now = roundsIn(after);
   return roundsIn(before).some((rounds = 0, i) => (now[i] ?? rounds) < rounds);
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FIGURE_KINDS } from '../../src/report/figure-content/drawable.js';
 import { sameview } from '../app/cli/sameview.js';
 
-const STORY = 'scenarios/replicate-slides/slides.json';
+const STORY = 'scenarios/replication/replicate-slides/slides.json';
 const TWO_CRASHES = 'examples/slides/two-crashes.chain';
 
 /** Every kind of figure, in the sizes that the manual uses. */

@@ -5,7 +5,7 @@ import { searchInTestProcess } from '../topics/algorithms/isolation/in-test-proc
 
 searchInTestProcess();
 
-const STORY = 'scenarios/replicate-slides/slides.json';
+const STORY = 'scenarios/replication/replicate-slides/slides.json';
 const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {
   diagrams: 'refute floodset -n 4 -f 2 -r 2',
   'chain-table': 'draw -n 3 -f 1 --strip 0..3',

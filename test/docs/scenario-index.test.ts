@@ -1,36 +1,62 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { relative, sep } from 'node:path';
 import { expect, test } from 'vitest';
-import { bundledNamed, bundledScenarios } from '../../src/app/cli/commands/scenarios/bundled.js';
 import { SCENARIO_GROUPS } from '../../src/scenario/groups.js';
+import type { FoundScenario } from '../../src/scenario/replay.js';
 import { ROOT } from '../folder.js';
+import { BUNDLED_SCENARIOS } from '../scenario/bundled.js';
 
-const INTRODUCTION = `# Scenarios
+const READ_FIRST = [
+  'slides-n3-by-hand',
+  'step-too-big',
+  'slides/21-the-proof',
+  'proof-receiver-not-silenced',
+  'generated-f2',
+];
 
-Each folder holds a command and its expected result. \`sameview scenarios NAME\` replays one, or the
-group of that name. [The guide](../docs/how-to/ci.md) shows how to record your own.
-\`npm run docs\` writes this index.
-`;
-
-function entry(name: string): string {
-  const { title } = JSON.parse(readFileSync(`${ROOT}scenarios/${name}/scenario.json`, 'utf8'));
-  return `- [${name}](${name}/scenario.json): ${title}\n`;
-}
+const membersOf = (name: string) => BUNDLED_SCENARIOS.filter(({ group }) => group!.name === name);
+const pathOf = ({ manifest }: FoundScenario) =>
+  relative(`${ROOT}scenarios`, manifest).replaceAll(sep, '/');
+const entry = (found: FoundScenario) =>
+  `- [${found.name}](${pathOf(found)}): ${found.scenario.title}\n`;
 
 test('the index lists every bundled scenario by subject (npm run docs rewrites it)', async () => {
-  const sections = SCENARIO_GROUPS.map(({ name, heading }) => {
-    expect(bundledScenarios()).not.toContain(name);
-    expect(bundledNamed(name).length, name).toBeGreaterThan(0);
-    return `\n## ${heading} (\`${name}\`)\n\n${bundledNamed(name).map(entry).join('')}`;
-  });
-  await expect(INTRODUCTION + sections.join('')).toMatchFileSnapshot(`${ROOT}scenarios/README.md`);
+  const groups = SCENARIO_GROUPS.map(
+    ({ name, heading }) => `- [${name}](#${name}): ${heading} (${membersOf(name).length})\n`,
+  );
+  const first = READ_FIRST.map((wanted) => BUNDLED_SCENARIOS.find(({ name }) => name === wanted)!);
+  const sections = SCENARIO_GROUPS.map(
+    ({ name }) => `\n## ${name}\n\n${membersOf(name).map(entry).join('')}`,
+  );
+  await expect(`# Scenarios
+
+Each group of scenarios has a folder:
+
+${groups.join('')}
+Read these five first:
+
+${first.map(entry).join('')}
+\`sameview scenarios NAME\` replays one scenario or one group. [The guide](../docs/how-to/ci.md)
+shows how to write your own. \`npm run docs\` writes this index. Other folders here come from the
+build, which copies a few input files to the paths that earlier releases documented.
+${sections.join('')}`).toMatchFileSnapshot(`${ROOT}scenarios/README.md`);
+});
+
+test('everything in a group’s folder is a scenario, and no two names are the same', () => {
+  for (const { name } of SCENARIO_GROUPS) {
+    const entries = readdirSync(`${ROOT}scenarios/${name}`).filter(
+      (file) => !/^README|^\./.test(file),
+    );
+    expect(membersOf(name), name).toHaveLength(entries.length);
+  }
+  const names = [...SCENARIO_GROUPS, ...BUNDLED_SCENARIOS].map(({ name }) => name);
+  expect(new Set(names).size).toBe(names.length);
 });
 
 test('the table of slides has the command of each of the lecture’s scenarios, in order', () => {
   const page = readFileSync(`${ROOT}docs/reference/slides.md`, 'utf8');
-  const rows = [...page.matchAll(/`(.*)` +\| .*scenarios\/(.*)\/scenario\.json/g)];
-  const runOf = (name: string) =>
-    JSON.parse(readFileSync(`${ROOT}scenarios/${name}/scenario.json`, 'utf8')).run;
-  expect(rows.map(([, run, name]) => [name, run])).toEqual(
-    bundledNamed('slides').map((name) => [name, runOf(name)]),
+  const rows = [...page.matchAll(/`(.*)` +\| .*scenarios\/(.*)\)/g)];
+  expect(rows.map(([, run, path]) => [path, run])).toEqual(
+    membersOf('slides').map((found) => [pathOf(found), found.scenario.run]),
   );
 });

@@ -5,7 +5,7 @@ import { searchInTestProcess } from '../topics/algorithms/isolation/in-test-proc
 
 searchInTestProcess();
 
-const STORY = 'scenarios/replicate-slides/slides.json';
+const STORY = 'scenarios/replication/replicate-slides/slides.json';
 const PROCESSES = '--process-names Alexandria,Bartholomew,Wilhelmina,Maximilian,Montgomery';
 const NAMES = `${PROCESSES} --value-names withdraw,advance`;
 const LABELLED = `sameview/chain 3

@@ -1,5 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { SCENARIO_GROUPS } from '../../src/scenario/groups.js';
 import { Random } from '../../src/support/random.js';
 import { mutated } from './mutate.js';
 
@@ -67,6 +69,7 @@ const SEEDS: readonly Seed[] = filesIn(fileURLToPath(new URL('../../scenarios/',
 function filesIn(folder: string): readonly Seed[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .sort()
+    .filter((file) => SCENARIO_GROUPS.some(({ name }) => file.startsWith(name + sep)))
     .filter((file) => /\.\w+$/.test(file))
     .map((file) => ({ file, text: readFileSync(folder + file) }))
     .filter(({ text }) => text.length < 20_000)

@@ -107,8 +107,10 @@ describe('a bundled group', () => {
   test('is found by its name, even next to a folder of that name', () => {
     write('slides/notes.json', {});
     const [heading, ...rows] = listed().trimEnd().split('\n');
-    expect(heading).toBe('The lecture, slide by slide (slides)');
-    expect(rows.map((it) => it.split(' ')[0])).toEqual(bundledNamed('slides'));
+    expect(heading).toBe('The lower bound lecture, slide by slide (slides)');
+    expect(rows.map((it) => it.split(' ')[0])).toEqual(
+      bundledNamed('slides').map(({ name }) => name),
+    );
   });
 
   test('gives way to a folder of that name that holds a scenario', () => {

@@ -4,8 +4,8 @@ import { readScenario } from '../../src/scenario/scenario.js';
 const read = (fields: object) =>
   readScenario([Buffer.from(JSON.stringify({ run: 'check a', expect: {}, ...fields }))]);
 
-test('a scenario expects success unless it says otherwise', async () => {
-  expect(await read({})).toMatchObject({ scenario: { title: 'check a', expect: { exit: 0 } } });
+test('a scenario’s title defaults to its command line', async () => {
+  expect(await read({})).toMatchObject({ scenario: { title: 'check a' } });
 });
 
 test.each([

@@ -1,13 +1,10 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { BUNDLED, bundledScenarios } from '../../src/app/cli/commands/scenarios/bundled.js';
 import { replay } from '../../src/scenario/replay.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
 import { ScenarioWorker } from '../../src/scenario/worker.js';
 import { emptyFolder, writerIn } from '../folder.js';
 import { sampled } from '../law.js';
+import { BUNDLED_SCENARIOS } from './bundled.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);
@@ -54,12 +51,10 @@ test('a pipeline streams, so its writer stops when its reader has seen enough', 
   expect(result?.stdout).toContain('n=20');
 });
 
-const names = [...sampled(bundledScenarios())];
+const names = [...sampled(BUNDLED_SCENARIOS)];
 const shuffled = fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), 1).flat();
 
-test.each(shuffled)('%s passes in a shuffled order', async (name) => {
-  const own = join(BUNDLED, name);
-  const scenario: Scenario = JSON.parse(readFileSync(join(own, 'scenario.json'), 'utf8'));
+test.each(shuffled)('$name passes in a shuffled order', async ({ folder: own, scenario }) => {
   const supervision = { worker, seconds: 600, signal };
   const { differences } = await replay(scenario, { folder: own, isTrusted: true }, supervision);
   expect(differences).toEqual([]);

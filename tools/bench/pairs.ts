@@ -77,7 +77,7 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
     sameview(`solve -n 3 -f 1 ${BYZANTINE} --problem broadcast`.split(' '), 'impossible'),
   graph: () => sameview('graph -n 7 -f 4 -r 4 --json'.split(' '), '"shortest": 6831'),
   start: () => [
-    ...sameview(['check', 'scenarios/slides-n3-by-hand/homework.chain'], 'accepted', measureBrief),
+    ...sameview(['check', 'scenarios/slides/slides-n3-by-hand.chain'], 'accepted', measureBrief),
     ['node -e 0', '', () => measureBrief(process.execPath, ['-e', '0'], ROOT)],
   ],
 };

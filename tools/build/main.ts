@@ -10,19 +10,20 @@ const STEPS = {
   code: async () => (await import('./code.js')).buildCode(),
   pages: async () => (await import('./pages.js')).buildPages({ withPlayground: false }),
   playground: async () => (await import('./pages.js')).buildPages({ withPlayground: true }),
+  inputs: async () => (await import('./former-paths.js')).copyToFormerPaths(),
   man: async () => (await import('./man.js')).buildManual(),
   types: async () => (await import('./types.js')).buildTypes(),
 } satisfies Record<string, () => Promise<void>>;
 
 type Step = keyof typeof STEPS;
 
-const EVERYTHING: readonly Step[] = ['clean', 'code', 'playground', 'man', 'types'];
+const EVERYTHING: readonly Step[] = ['clean', 'code', 'playground', 'inputs', 'man', 'types'];
 
 function stepsNamed(names: readonly string[]): readonly Step[] {
   // `npm ci` builds only what the commands need. An install from a git URL runs `npm install`, and
   // must build everything.
   if (names[0] === 'install')
-    return process.env['npm_command'] === 'ci' ? ['clean', 'code', 'pages'] : EVERYTHING;
+    return process.env['npm_command'] === 'ci' ? ['clean', 'code', 'pages', 'inputs'] : EVERYTHING;
   const unknown = names.find((name) => !Object.hasOwn(STEPS, name));
   if (unknown === undefined) return names.length > 0 ? (names as Step[]) : EVERYTHING;
   console.error(`build: unknown step ${unknown}; use ${Object.keys(STEPS).join(', ')}`);

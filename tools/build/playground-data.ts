@@ -1,10 +1,13 @@
 import { isUtf8 } from 'node:buffer';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, join, sep } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, extname, join } from 'node:path';
+import { bundledNamed } from '../../src/app/cli/commands/scenarios/bundled.js';
+import { MANIFEST } from '../../src/app/cli/commands/scenarios/search.js';
 import type { PlaygroundData } from '../../src/app/playground/html.js';
 import { declaredOptions } from '../../src/app/playground/options/declared.js';
 import type { Session } from '../../src/app/playground/session.js';
 import { EXAMPLES, TABS } from '../../src/app/playground/tabs.js';
+import { PROOF_FILE } from '../../src/scenario/proof-comments.js';
 import { isPython } from '../../src/topics/algorithms/isolation/load/modules.js';
 import { declaredProgram } from './program.js';
 
@@ -13,7 +16,7 @@ export async function playgroundData(hasPython: boolean): Promise<PlaygroundData
   const entries = [...TABS.flatMap(({ starts = [] }) => starts), ...EXAMPLES];
   const examples = [...new Set(entries.map((it) => it.example))]
     .filter((name) => hasPython || !isPython(name))
-    .map((name) => ({ name, ...(name.includes('/') ? algorithm(name) : scenario(name)) }));
+    .map((name) => ({ name, ...(name.includes('/') ? algorithm(name) : scenarioSession(name)) }));
   return { examples, options: declaredOptions(await declaredProgram()) };
 }
 
@@ -25,19 +28,25 @@ function algorithm(path: string): Session {
   return { line: line!, files: { [basename(path)]: code! } };
 }
 
-/** People read words, so the command line does not ask for JSON. */
-function scenario(name: string): Session {
-  const folder = join('scenarios', name);
-  const { run } = JSON.parse(readFileSync(join(folder, 'scenario.json'), 'utf8')) as {
-    readonly run: string;
-  };
-  const own = readdirSync(folder, { recursive: true, encoding: 'utf8' });
-  const others = run.split(' ').filter((word) => word.startsWith('../'));
-  const files = [...own, ...others]
-    .filter((file) => file !== 'scenario.json' && statSync(join(folder, file)).isFile())
-    .map((file) => [file.replaceAll(sep, '/'), contentOf(readFileSync(join(folder, file)))]);
+/** A bundled scenario as an example. People read words, so its command does not ask for JSON. */
+export function scenarioSession(name: string): Session {
+  const { path } = bundledNamed(name)[0]!;
+  const text = readFileSync(path, 'utf8');
+  if (PROOF_FILE.test(path)) return proofSession(`homework${extname(path)}`, text);
+  const { run } = JSON.parse(text) as { readonly run: string };
+  const folder = dirname(path);
+  const inputs = basename(path) === MANIFEST ? readdirSync(folder) : [];
+  const files = inputs
+    .filter((file) => file !== MANIFEST)
+    .map((file) => [file, contentOf(readFileSync(join(folder, file)))]);
   const line = run.replace(/ (?:--reporter json|--json|--format json)$/, '');
   return { line, files: Object.fromEntries(files) };
+}
+
+/** The user is going to edit the proof, so its expected result is left out. */
+function proofSession(file: string, text: string): Session {
+  const [, options = ''] = /^# options:(.*)/m.exec(text) ?? [];
+  return { line: `check ${file}${options}`, files: { [file]: text.replace(/^(?:#.*\r?\n)+/, '') } };
 }
 
 function contentOf(bytes: Buffer): string | readonly number[] {

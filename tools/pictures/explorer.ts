@@ -37,7 +37,7 @@ const PICTURES: readonly Picture[] = [
   },
   {
     name: 'explorer-view',
-    line: ['scenarios/difference-deep-in-a-view/homework.chain'],
+    line: ['scenarios/mistakes/difference-deep-in-a-view.chain'],
     hash: '#tab=process',
     colorScheme: 'light',
     viewport: { width: 1280, height: 640 },

@@ -29,6 +29,8 @@ export async function scenarioReport({
     otherFacts: {
       diagnostics: declared?.['diagnostics'],
       files: declared?.['files'],
+      errorCode: errors[0]?.diagnostic.code,
+      errorLine: errors[0]?.diagnostic.at?.line,
       // The rounds are a fact of their own, in `model`.
       warnings: warnings.map((it) => it.code).filter((it) => it !== 'claim.few-rounds'),
     },
@@ -36,6 +38,7 @@ export async function scenarioReport({
     subjects: files?.map(({ file, model }) => (model ? `${file}, n=${model.n}` : file)),
     numberings: files?.map((it) => numberings.get(it.file) ?? 0) ?? [...numberings.values()],
     failure: own.find((it) => couldNotRun(it.diagnostic.code))?.diagnostic,
+    omission: answer.omission,
     shortfall: shortfallOf(answer),
     cause: cause && { source: cause.source, diagnostic: cause.diagnostic },
     inputs: paths.filter((it) => it.kind !== 'output').map((it) => it.value),

@@ -1,13 +1,11 @@
 import type { CheckedSize } from '../../model/size-range.js';
 import type { CheckAnswer } from '../../report/answer.js';
-import { type Answer, combineAnswers } from '../../report/answer.js';
+import { type Answer, combineAnswers, listedAnswers } from '../../report/answer.js';
 import { faultAnswer } from '../../report/chain/check-answer.js';
 import type { CheckReport } from '../../report/chain/check-report.js';
-import { shellWord } from '../../support/text/shell.js';
-import { CommandError, usageError } from '../framework/command-error.js';
+import { usageError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
-import { unreadable } from '../framework/host/files.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../model/model-of.js';
 import { type FoundProof, findProof, proofIn } from '../proof/find-proof.js';
@@ -16,7 +14,7 @@ import { checkChainFile } from './chain-file.js';
 import type { CheckOptions } from './options.js';
 import {
   noteImpliedProcesses,
-  noteUncheckedFaults,
+  noteOmittedSizes,
   type RangeOptions,
   rereadable,
   sizesOf,
@@ -36,12 +34,13 @@ interface CheckedProofs extends Answer {
  */
 export async function checkProofs(
   context: Context,
-  paths: readonly string[],
+  named: readonly string[],
   given: GivenOptions,
 ): Promise<CheckedProofs> {
+  const { paths, hasFolder } = await withFoldersListed(context, named);
   assertShardable(paths, given);
   const sizes = sizesOf(given);
-  await noteUncheckedFaults(context, given, sizes);
+  const omission = await noteOmittedSizes(context, given, sizes);
   const options = {
     ...given,
     processes: sizes?.[0]?.n ?? given.processes,
@@ -50,7 +49,7 @@ export async function checkProofs(
   const answers: Answer[] = [];
   const reports: CheckReport[] = [];
   for (const path of paths.length > 0 ? paths : [undefined]) {
-    if (path !== undefined) await prepareForFile(context, options, path);
+    if (path !== undefined) await prepareForFile(context, options);
     const found = await findProof(context, 'check', path, options);
     if (path === undefined && found.file) await prepareForFile(context, options);
     const answer = await (sizes
@@ -60,7 +59,24 @@ export async function checkProofs(
     reports.push(...answer.reports);
     answers.push(found.file ? answer : withUnreadInputNote(answer, context));
   }
-  return { ...combineAnswers(answers as [Answer, ...Answer[]]), reports };
+  const combine = hasFolder ? listedAnswers : combineAnswers;
+  return { ...combine(answers as [Answer, ...Answer[]]), reports, omission };
+}
+
+/** Replaces each folder with the proofs in it. */
+async function withFoldersListed(
+  context: Context,
+  named: readonly string[],
+): Promise<{ readonly paths: readonly string[]; readonly hasFolder: boolean }> {
+  const lists: (readonly string[])[] = [];
+  let hasFolder = false;
+  for (const path of named) {
+    const status = await context.files.status(path).catch(() => undefined);
+    const isFolder = path !== '-' && status?.kind === 'folder';
+    lists.push(isFolder ? await (await import('./folder.js')).proofsIn(context, path) : [path]);
+    hasFolder ||= isFolder;
+  }
+  return { paths: lists.flat(), hasFolder };
 }
 
 /** @throws CommandError if --shard or --result does not fit the rest of the command line */
@@ -77,17 +93,8 @@ function assertShardable(paths: readonly string[], options: GivenOptions): void 
   if (paths.length > 1) throw usageError('--shard and --result accept only one input file');
 }
 
-async function prepareForFile(
-  { files, shell }: Context,
-  options: GivenOptions,
-  path = '-',
-): Promise<void> {
+async function prepareForFile({ files }: Context, options: GivenOptions): Promise<void> {
   assertApplicable(options, 'file');
-  if (path !== '-' && (await files.status(path).catch(() => undefined))?.kind === 'folder') {
-    const replay = `sameview scenarios ${shellWord(path, shell)}`;
-    const hint = `name the files in it, or if it holds scenarios, run: ${replay}`;
-    throw new CommandError({ ...unreadable(path, 'it is a folder').diagnostic, hint });
-  }
   if (options.result === undefined) return;
   await files.assertWritable(options.result);
   // Opening it now reveals whether another command writes to it during this check.

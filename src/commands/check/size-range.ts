@@ -56,17 +56,17 @@ export function sizesOf({ processes, faulty }: RangeOptions): readonly CheckedSi
   return sizes;
 }
 
-/** Says so if -n is too small for the end of the range of f. */
-export async function noteUncheckedFaults(
+/** Says so if -n is too small for the end of the range of f, and returns that sentence. */
+export async function noteOmittedSizes(
   context: Context,
   { faulty }: RangeOptions,
   sizes: readonly CheckedSize[] | undefined,
-): Promise<void> {
+): Promise<string | undefined> {
   const largest = sizes?.at(-1)?.f;
-  if (typeof faulty === 'object' && largest !== faulty.to)
-    await context.note(
-      `note: f > ${largest} is not checked, because a range of -f covers only n ≥ f+2\n`,
-    );
+  if (typeof faulty !== 'object' || largest === faulty.to) return undefined;
+  const omission = `f > ${largest} is not checked, because a range of -f covers only n ≥ f+2`;
+  await context.note(`note: ${omission}\n`);
+  return omission;
 }
 
 /** A chain is usually written for one n, so it may fail for an n that nobody has typed. */

@@ -10,7 +10,7 @@ import { sameview } from './sameview.js';
 
 const INPUT = /\.(chain|proof|simplices|windows|run|json|ndjson|log)$/;
 
-const isManifest = (file: string) => file.endsWith('scenario.json');
+const isManifest = (file: string) => /scenario\.json$|^[^/]+\/[^/]+\.json$/.test(file);
 
 /** Every input that comes with the project and is text in UTF-8. */
 const inputs = ['scenarios', 'proofs'].map((folder) => ({

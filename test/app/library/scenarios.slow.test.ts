@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { Command } from '@commander-js/extra-typings';
 import { expect, test } from 'vitest';
 import { sameview } from '../../../src/app/cli/index.js';
@@ -9,7 +9,7 @@ import { commandsOf } from '../../../src/scenario/command-line.js';
 import type { Chain } from '../../../src/similarity/chain/chain.js';
 import type { Diagnostic } from '../../../src/support/input/diagnostic.js';
 import { declaredProgram } from '../../../tools/build/program.js';
-import { ROOT } from '../../folder.js';
+import { BUNDLED_SCENARIOS } from '../../scenario/bundled.js';
 
 const program = await declaredProgram();
 
@@ -41,12 +41,14 @@ function callOf([name, ...words]: readonly string[], folder: string) {
 
 /** The first command of every bundled scenario that starts with this one, and its result. */
 async function* casesOf(name: string, operands: number) {
-  for (const scenario of readdirSync(`${ROOT}scenarios`, { recursive: true, encoding: 'utf8' })) {
-    const folder = `${ROOT}scenarios/${scenario}/`;
-    if (!existsSync(`${folder}scenario.json`)) continue;
-    const [words] = commandsOf(JSON.parse(readFileSync(`${folder}scenario.json`, 'utf8')).run);
+  for (const {
+    name: scenario,
+    folder,
+    scenario: { run },
+  } of BUNDLED_SCENARIOS) {
+    const [words] = commandsOf(run);
     if (words![0] !== name || words!.some((it) => ONLY_IN_COMMANDS[name]!.test(it))) continue;
-    const call = callOf(words!, folder);
+    const call = callOf(words!, `${folder}/`);
     if (call.texts.length !== operands || call.texts.some((it) => /^[\w-]+\.\w+$/.test(it)))
       continue;
     yield { ...call, scenario, result: await sameview(words!, { files: call.files }) };

@@ -3,17 +3,14 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Browser, JSHandle } from 'playwright-core';
 import { afterAll, beforeEach, expect, test } from 'vitest';
-import { findScenarios } from '../../../src/app/cli/commands/scenarios/find.js';
-import { shellHost } from '../../../src/app/cli/node-host.js';
 import type { ProgramInput, ProgramOutput } from '../../../src/app/playground/program.js';
-import { contextOf } from '../../../src/app/program/respond.js';
 import { packText } from '../../../src/explorer/editor/packed-text.js';
 import { hashesOf } from '../../../src/explorer/html.js';
 import { commandsOf } from '../../../src/scenario/command-line.js';
 import { differences } from '../../../src/scenario/differences.js';
 import { launchBrowser } from '../../browser.js';
-import { testIo } from '../../io.js';
 import { sampled } from '../../law.js';
+import { BUNDLED_SCENARIOS } from '../../scenario/bundled.js';
 import { searchInTestProcess } from '../../topics/algorithms/isolation/in-test-process.js';
 import { MODULE_CASES } from '../../topics/algorithms/isolation/module-cases.js';
 import { pipeline } from '../cli/pipeline.js';
@@ -32,10 +29,8 @@ beforeEach(async (context) => {
 });
 afterAll(() => browser?.close());
 
-const { found } = await findScenarios(contextOf(await shellHost(testIo())), []);
-
 // `.ci/run` replays all of these on the command line, so only their browser variants are sampled.
-test.each(sampled(found).map((it) => [it.name, it] as const))(
+test.each(sampled(BUNDLED_SCENARIOS).map((it) => [it.name, it] as const))(
   'the scenario %s passes, and a browser prints what the command line prints',
   async (_name, { folder, scenario }) => {
     const commands = commandsOf(scenario.run);

@@ -4,17 +4,16 @@ import { sameview } from '../../../src/app/cli/index.js';
 import { hintFor, TABS, tabFor } from '../../../src/app/playground/tabs.js';
 import { bundled } from '../../../src/topics/algorithms/algorithm/bundled/bundled.js';
 import { refute } from '../../../src/topics/algorithms/analyses/refute.js';
+import { scenarioSession } from '../../../tools/build/playground-data.js';
 import { slowTest } from '../../law.js';
 
 /** A tab's hint and file, and a function that runs its command line on an edited file. */
 function tab(name: string, file: string) {
   const { example, hint } = TABS.find((it) => it.title === name)!.starts!.at(-1)!;
-  const read = (path: string) =>
-    readFileSync(new URL(`../../../scenarios/${example}/${path}`, import.meta.url), 'utf8');
-  const { run: line } = JSON.parse(read('scenario.json')) as { readonly run: string };
+  const { line, files } = scenarioSession(example);
   const run = (text: string, options = '') =>
     sameview(`${line} ${options}`, { files: { [file]: text } });
-  return { hint, text: read(file), run };
+  return { hint, text: files[file] as string, run };
 }
 
 /** Every text that results from replacing one match of the pattern. */
@@ -37,7 +36,7 @@ test('deleting any line that ends in -p1 or -p2 from the example chain breaks a 
 });
 
 test('the example proof needs each "remove" and "restore" line, and holds for n=100', async () => {
-  const { hint, text, run } = tab('Proof', 'shorter.proof');
+  const { hint, text, run } = tab('Proof', 'homework.proof');
   expect(hint).toMatch(/Delete any line that starts with “remove” or “restore”.* to 100/);
   const all = edits(text, /^ *(remove|restore) .*\n/gm);
   expect(all).toHaveLength(9);

@@ -15,7 +15,7 @@ import { readRun } from '../../../src/topics/rollback-recovery/format/read.js';
 import { recoverySubject } from '../../../src/topics/rollback-recovery/page/subject.js';
 import { draws, law } from '../../law.js';
 
-const DOMINO = 'scenarios/recover-domino/domino.run';
+const DOMINO = 'scenarios/recovery/recover-domino/domino.run';
 
 describe('the domino effect step by step', async () => {
   const result = await readRun([readFileSync(DOMINO)]);

@@ -5,7 +5,7 @@ const chromium = sharedChromium();
 
 describe('the page of a run', () => {
   test('shows a domino effect one rollback at a time', async () => {
-    const visit = await chromium.explore('scenarios/recover-domino/domino.run');
+    const visit = await chromium.explore('scenarios/recovery/recover-domino/domino.run');
     expect(await visit.title()).toBe('What happened');
     expect(await visit.count('.drawing .crash')).toBe(0);
     await visit.press('End');
@@ -30,7 +30,7 @@ describe('the page of a run', () => {
   });
 
   test('animates the cut unless the reader prefers reduced motion', async () => {
-    const run = 'scenarios/recover-domino/domino.run';
+    const run = 'scenarios/recovery/recover-domino/domino.run';
     const address = `${await chromium.write(['explore', run])}#link=5`;
     const lines = async (reducedMotion: 'reduce' | 'no-preference'): Promise<readonly string[]> => {
       const { page } = await chromium.open(address, { reducedMotion });
@@ -58,7 +58,7 @@ describe('the page of a run', () => {
   });
 
   test('steps through a replication scenario and fills in the grid of log slots', async () => {
-    const visit = await chromium.explore('scenarios/replicate-slides/slides.json');
+    const visit = await chromium.explore('scenarios/replication/replicate-slides/slides.json');
     expect(await visit.title()).toBe('Before');
     await visit.press('ArrowRight');
     expect(await visit.title()).toMatch(/^p0 campaigns: begins ballot 4/);

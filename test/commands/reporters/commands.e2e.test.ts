@@ -40,7 +40,7 @@ const shard = join(folder, '1.json');
 await sameview(`check -n 4 -f 2 --shard 1/3 --result ${shard}`);
 
 /** Command lines, and the codes of what they find. */
-const grades = 'grade scenarios/grade-a-class/homework.json';
+const grades = 'grade scenarios/grading/grade-a-class/homework.json';
 const COMMANDS: readonly (readonly [line: string, codes: readonly string[]])[] = [
   [`check ${right} ${wrong} --claim similar`, ['link.view-differs']],
   [`check ${file('right.proof', proof)} ${file('wrong.proof', slip)}`, ['proof.still-speaks']],
@@ -50,21 +50,27 @@ const COMMANDS: readonly (readonly [line: string, codes: readonly string[]])[] =
   ['refute floodset -n 4 -f 1', []],
   ['refute floodset -n 4 -f 2 -r 2', ['algorithm.refuted']],
   ["run floodset '0111 p0@1:p1' -f 1 -r 1", ['algorithm.refuted']],
-  [`${grades} scenarios/grade-a-class/handed-in/john`, ['link.no-witness']],
+  [`${grades} scenarios/grading/grade-a-class/handed-in/john`, ['link.no-witness']],
   [`scenarios ${scenario('good', 0)} ${scenario('bad', 1)}`, ['scenario.differs']],
-  ['recover scenarios/recover-no-propagation/contained.run', []],
-  ['recover scenarios/recover-domino/domino.run', ['recovery.domino']],
-  ['recover cut scenarios/cut-consistent/cuts.run p0.2 p1.2 p2.1', []],
-  ['recover cut scenarios/cut-inconsistent/cuts.run p0.2 p1.2 p2.2', ['recovery.orphan']],
-  ['recover zigzag scenarios/recover-useless-checkpoint/useless.run p1.1', ['recovery.zigzag']],
-  ['replicate scenarios/replicate-slides/slides.json', []],
+  ['recover scenarios/recovery/recover-no-propagation/contained.run', []],
+  ['recover scenarios/recovery/recover-domino/domino.run', ['recovery.domino']],
+  ['recover cut scenarios/recovery/cut-consistent/cuts.run p0.2 p1.2 p2.1', []],
+  ['recover cut scenarios/recovery/cut-inconsistent/cuts.run p0.2 p1.2 p2.2', ['recovery.orphan']],
+  [
+    'recover zigzag scenarios/recovery/recover-useless-checkpoint/useless.run p1.1',
+    ['recovery.zigzag'],
+  ],
+  ['replicate scenarios/replication/replicate-slides/slides.json', []],
   [`replicate ${file('story.json', story)}`, ['replication.unsafe']],
   ['replicate explore --break own-value', ['replication.unsafe']],
   ['replicate live --slots 1', []],
   ['replicate schedules --count 10', []],
-  ['replicate trace scenarios/trace-new-leader/log.ndjson', []],
-  ['replicate trace scenarios/trace-lower-ballot/log.ndjson', ['trace.propose-not-highest']],
-  ['merge scenarios/merge-cut-off/1.result', ['format.syntax']],
+  ['replicate trace scenarios/replication/trace-new-leader/log.ndjson', []],
+  [
+    'replicate trace scenarios/replication/trace-lower-ballot/log.ndjson',
+    ['trace.propose-not-highest'],
+  ],
+  ['merge scenarios/shards/merge-cut-off/1.result', ['format.syntax']],
   ['recover nowhere.run', ['file.unreadable']],
 ];
 

@@ -25,7 +25,7 @@ export const anyCluster: fc.Arbitrary<Cluster> = fc
   .map((it) => ({ ...CLUSTER, ...it, leaders: Math.min(it.leaders, it.servers) }));
 
 export const SLIDES = JSON.parse(
-  readFileSync(join(ROOT, 'scenarios/replicate-slides/slides.json'), 'utf8'),
+  readFileSync(join(ROOT, 'scenarios/replication/replicate-slides/slides.json'), 'utf8'),
 );
 
 /** Reads a story with these fields. It has three servers and no steps, unless they say more. */

@@ -17,13 +17,13 @@ import {
   bundledNotice,
   type ReplayedScenario,
   scenariosAnswer,
-  scenarioText,
 } from '../../../scenario/answer.js';
 import { SCENARIO_GROUPS } from '../../../scenario/groups.js';
-import { groupHeading, listAnswer } from '../../../scenario/listing.js';
+import { byGroup, byScenario, listAnswer, type ProgressText } from '../../../scenario/listing.js';
 import { updatedExpectation } from '../../../scenario/record.js';
 import { type FoundScenario, replayAll, type ScenarioOutcome } from '../../../scenario/replay.js';
 import { scenarioWarnings } from '../../../scenario/warnings.js';
+import { visible } from '../../../support/text/escape.js';
 import type { Io } from '../io.js';
 import { assertNoScenario } from '../scenario-guard.js';
 import { bundledScenarios } from './scenarios/bundled.js';
@@ -48,17 +48,18 @@ export const declareScenarios =
   (command, context, toAction) => {
     withExamples(command, EXAMPLES)
       .description(
-        'Replays scenarios and checks their results. A scenario is a folder whose ' +
-          `${MANIFEST} file holds a command line and its expected result.`,
+        'Replays scenarios and checks their results. A scenario is a .chain or .proof file ' +
+          'that starts with a comment such as "# expect: accepted", or a JSON file with a ' +
+          'command line and its expected result.',
       )
       .addArgument(
         withCompletions(
           new Argument(
             '[path...]',
-            'folders, JSON files, or names of bundled scenarios or groups ' +
+            'folders, files, or names of bundled scenarios or groups ' +
               '(default: all bundled scenarios)',
           ),
-          () => [...SCENARIO_GROUPS.map(({ name }) => name), ...bundledScenarios()],
+          () => [...SCENARIO_GROUPS, ...bundledScenarios()].map(({ name }) => name),
         ),
       )
       .addOption(
@@ -74,7 +75,7 @@ export const declareScenarios =
       .addOption(
         option(
           '--update',
-          'record the changed results in the scenarios, and show what has changed',
+          'record the changed results in JSON scenarios; a proof is never rewritten',
           { group: 'other' },
         ),
       )
@@ -133,10 +134,21 @@ async function answerTo(
   // Each command leads its own process group, which Ctrl-C at a terminal does not reach.
   const release = io.holdInterrupts();
   const mode = { isUpdating: update === true, isStrict: strict === true };
-  const options = { ...mode, timeout, liveOutput, skipped };
+  const progressText = paths.length === 0 ? byGroup(found) : byScenario(found);
+  const options = { ...mode, timeout, liveOutput, progressText, skipped };
   const { replayed, warnings } = await replayEach(io, found, options).finally(release);
+  await noteOmissions(context, replayed);
   const answer = scenariosAnswer(replayed, { ...mode, broken, warnings, ownFolders });
   return notice && !liveOutput ? { ...answer, error: () => notice } : answer;
+}
+
+async function noteOmissions(
+  context: Context,
+  replayed: readonly ReplayedScenario[],
+): Promise<void> {
+  for (const { found, outcome } of replayed)
+    for (const { omission } of outcome.result?.reports ?? [])
+      if (omission) await context.note(`${visible(found.manifest)}: note: ${omission}\n`);
 }
 
 interface ReplayOptions {
@@ -144,6 +156,7 @@ interface ReplayOptions {
   readonly isUpdating: boolean;
   readonly isStrict: boolean;
   readonly liveOutput: Stream | undefined;
+  readonly progressText: ProgressText;
   /** The warnings from the search for the scenarios. */
   readonly skipped: readonly Warning[];
 }
@@ -152,28 +165,27 @@ interface ReplayOptions {
 async function replayEach(
   io: Io,
   scenarios: readonly FoundScenario[],
-  { timeout, isUpdating, isStrict, liveOutput, skipped }: ReplayOptions,
+  { timeout, isUpdating, isStrict, liveOutput, progressText, skipped }: ReplayOptions,
 ): Promise<{
   readonly replayed: readonly ReplayedScenario[];
   readonly warnings: readonly Warning[];
 }> {
-  const width = Math.max(...scenarios.map((it) => it.name.length));
   const warnings = [...skipped];
   const replayed: ReplayedScenario[] = [];
   const finish = async (outcome: ScenarioOutcome): Promise<void> => {
     const found = scenarios[replayed.length]!;
     if (outcome.update)
       await saveScenario(io, found.manifest, { ...found.scenario, expect: outcome.update });
-    await liveOutput?.write(groupHeading(scenarios, replayed.length, liveOutput.screen.style));
-    await liveOutput?.write(scenarioText(found, outcome, width, liveOutput.screen.style));
     replayed.push({ found, outcome });
+    await liveOutput?.write(progressText(replayed, liveOutput.screen.style));
   };
   // A strict update has to wait, because even the last scenario's warning cancels it.
   const waiting: ScenarioOutcome[] = [];
   for await (const first of replayAll(scenarios, timeout, io.signal)) {
     io.signal.throwIfAborted();
     const found = scenarios[replayed.length + waiting.length]!;
-    const update = isUpdating ? updatedExpectation(found.scenario.expect, first) : undefined;
+    const mayUpdate = isUpdating && found.scenario.expectedOnLine === undefined;
+    const update = mayUpdate ? updatedExpectation(found.scenario.expect, first) : undefined;
     const outcome = { ...first, update };
     warnings.push(...scenarioWarnings(found, outcome));
     if (isUpdating && isStrict) waiting.push(outcome);

@@ -18,7 +18,7 @@ import { describeInstance, SAFETY_WORDS, violationText } from './text.js';
  * break one protocol rule on purpose.
  */
 
-const FIVE_SERVER_STORY = 'scenarios/replicate-without-promise-not-raised/story.json';
+const FIVE_SERVER_STORY = 'scenarios/replication/replicate-without-promise-not-raised/story.json';
 
 /** An exploration that has found a state in which safety is violated. */
 export type Violated = Exploration & {

@@ -230,7 +230,7 @@ test('a folder with the name of a manifest is not a manifest', async () => {
 test('a folder that has no manifest or does not exist is rejected', async () => {
   expect(await replay(folder)).toMatchObject({
     exit: 2,
-    stderr: expect.stringContaining('no scenario.json'),
+    stderr: expect.stringContaining('no scenario in'),
   });
   expect(await replay(join(folder, 'nowhere'))).toMatchObject({
     exit: 2,

@@ -11,7 +11,7 @@ test.each([
   ['similar 000 111 -f 1', 'not similar'],
   ['solve -n 3 -f 1 -r 1', 'impossible'],
   ['graph -n 3 -f 1 -r 2', 'disconnected'],
-  ['recover scenarios/recover-domino/domino.run', 'domino effect'],
+  ['recover scenarios/recovery/recover-domino/domino.run', 'domino effect'],
   ['generate -n 3 -f 1', undefined],
 ])('the verdict badge for the command "%s" says "%s"', async (line, verdict) => {
   expect(verdictOf(await sameview(line))).toBe(verdict);

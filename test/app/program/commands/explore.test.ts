@@ -124,7 +124,7 @@ describe('explore', () => {
   });
 
   test('--header applies only to a replication log', async () => {
-    const folder = 'scenarios/trace-of-another-log';
+    const folder = 'scenarios/replication/trace-of-another-log';
     const [line, log] = [`explore --header ${folder}/header.json`, `${folder}/server.log`];
     const { file, steps } = await subject(`${line} ${log}`);
     expect([file, steps.length > 2]).toEqual(['server.log', true]);

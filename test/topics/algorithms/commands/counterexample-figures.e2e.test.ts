@@ -153,8 +153,8 @@ const DRAWING = [
   FLOODSET,
   ['run', 'floodset', '011 p0@1:p1', '-f1'],
   ['valence', 'floodset', '-n3', '-f1'],
-  ['recover', 'scenarios/recover-domino/domino.run'],
-  ['replicate', 'scenarios/replicate-slides/slides.json', '--slots'],
+  ['recover', 'scenarios/recovery/recover-domino/domino.run'],
+  ['replicate', 'scenarios/replication/replicate-slides/slides.json', '--slots'],
 ];
 
 test.each(DRAWING.map((args) => [args.join(' '), args] as const))(

@@ -5,8 +5,8 @@ import { sameview } from '../../../app/cli/sameview.js';
 import { refuses } from '../../../commands/refuses.js';
 import { emptyFolder, ROOT } from '../../../folder.js';
 
-const SLIDES = join(ROOT, 'scenarios/replicate-slides/slides.json');
-const CRASH = join(ROOT, 'scenarios/replicate-crash/crash.json');
+const SLIDES = join(ROOT, 'scenarios/replication/replicate-slides/slides.json');
+const CRASH = join(ROOT, 'scenarios/replication/replicate-crash/crash.json');
 
 const folder = emptyFolder();
 

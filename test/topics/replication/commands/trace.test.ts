@@ -42,7 +42,7 @@ describe('replicate trace', () => {
   );
 
   test('reports which servers have executed up to which slot', async () => {
-    const log = join(ROOT, 'scenarios/trace-new-leader/log.ndjson');
+    const log = join(ROOT, 'scenarios/replication/trace-new-leader/log.ndjson');
     const { stdout } = await sameview(['replicate', 'trace', log]);
     expect(stdout.split('\n')[1]).toBe('16 slots have a chosen value; λ executes through slot 16.');
     const all = ['p0', 'p1'].map((server) => line({ event: 'install', server, slot: 16 })).join('');

@@ -150,7 +150,7 @@ describe('recovery diagrams', () => {
     'a single diagram shows the recovery line, the orphans and the numbered rollbacks %s',
     async (width) => {
       const texts = await textsIn(
-        `'${join(ROOT, 'scenarios/recover-domino/domino.run')}' ${width}`,
+        `'${join(ROOT, 'scenarios/recovery/recover-domino/domino.run')}' ${width}`,
       );
       expect(texts[0]).toBe('Domino effect: p0 and p1 lose all their work');
       expect(texts.filter((it) => it === 'p0')).toHaveLength(1);

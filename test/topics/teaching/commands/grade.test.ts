@@ -26,7 +26,9 @@ import { sameview } from '../../../app/cli/sameview.js';
 import { emptyFolder, sharedFolder, writerIn } from '../../../folder.js';
 import { posixTest, slowTest } from '../../../law.js';
 
-const CLASS = fileURLToPath(new URL('../../../../scenarios/grade-a-class', import.meta.url));
+const CLASS = fileURLToPath(
+  new URL('../../../../scenarios/grading/grade-a-class', import.meta.url),
+);
 const SHEET = join(CLASS, 'homework.json');
 
 const [root, folder] = [sharedFolder(), emptyFolder()];

@@ -1,23 +1,54 @@
 import { readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
-import { groupOf, SCENARIO_GROUPS } from '../../../../scenario/groups.js';
+import { dirname, join, parse, relative, resolve } from 'node:path';
+import { SCENARIO_GROUPS, type ScenarioGroup } from '../../../../scenario/groups.js';
+import { realPathOf } from '../../../../scenario/permissions.js';
+import { once } from '../../../../support/collections/lazy.js';
+import { MANIFEST } from './search.js';
 
 const PACKAGE = createRequire(import.meta.url).resolve('sameview/package.json');
 
 /** The folder of the scenarios that come with the program. */
 export const BUNDLED = join(dirname(PACKAGE), 'scenarios');
 
-/** Their names, group by group. The numbered slides come first. */
-export function bundledScenarios(): readonly string[] {
-  const slides = readdirSync(join(BUNDLED, 'slides')).map((name) => `slides/${name}`);
-  const others = readdirSync(BUNDLED).filter((name) => !['README.md', 'slides'].includes(name));
-  const names = [...slides.sort(), ...others.sort()];
-  return SCENARIO_GROUPS.flatMap((group) => names.filter((name) => groupOf(name) === group));
+export interface BundledScenario {
+  readonly name: string;
+  readonly group: ScenarioGroup;
+  /** The file that holds its expected result. */
+  readonly path: string;
+}
+
+/** The bundled scenarios, group by group. The numbered slides come first. */
+export const bundledScenarios: () => readonly BundledScenario[] = once(() =>
+  SCENARIO_GROUPS.flatMap(scenariosOf),
+);
+
+function scenariosOf(group: ScenarioGroup): readonly BundledScenario[] {
+  const folder = join(BUNDLED, group.name);
+  return readdirSync(folder)
+    .filter((entry) => /^[\w-]+(\.(chain|proof|json))?$/.test(entry))
+    .map((entry) => parse(entry))
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ name, base, ext }) => ({
+      name: /^\d/.test(name) ? `${group.name}/${name}` : name,
+      group,
+      path: join(folder, base, ext === '' ? MANIFEST : ''),
+    }));
 }
 
 /** The bundled scenarios that the name of one, or of a group, stands for. */
-export function bundledNamed(given: string): readonly string[] {
-  const name = given.replace(/\/$/, '');
-  return bundledScenarios().filter((it) => it === name || groupOf(it).name === name);
+export function bundledNamed(word: string): readonly BundledScenario[] {
+  const wanted = word.replace(/\/$/, '');
+  return bundledScenarios().filter(({ name, group }) =>
+    [name, group.name, `${group.name}/${name}`].includes(wanted),
+  );
+}
+
+/** Redirects a path of version 1.9, which had no folders for the groups. */
+export async function currentPathOf(path: string): Promise<string> {
+  const inside = relative(BUNDLED, await realPathOf(resolve(path)));
+  const moved = bundledScenarios().find(
+    ({ name }) => !name.includes('/') && [name, join(name, MANIFEST)].includes(inside),
+  );
+  return moved?.path ?? path;
 }

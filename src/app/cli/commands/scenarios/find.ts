@@ -1,17 +1,26 @@
 import { existsSync, realpathSync, statSync } from 'node:fs';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { CommandError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { openFor } from '../../../../commands/framework/input/input.js';
 import type { Warning } from '../../../../report/warning.js';
 import { commandsOf } from '../../../../scenario/command-line.js';
-import { groupOf, SCENARIO_GROUPS } from '../../../../scenario/groups.js';
+import { SCENARIO_GROUPS } from '../../../../scenario/groups.js';
 import { isWithin } from '../../../../scenario/permissions.js';
+import { PROOF_FILE } from '../../../../scenario/proof-comments.js';
 import type { BrokenScenario, FoundScenario } from '../../../../scenario/replay.js';
-import { readScenario } from '../../../../scenario/scenario.js';
-import { diagnosticOf } from '../../../../support/input/diagnostic.js';
-import { BUNDLED, bundledNamed, bundledScenarios } from './bundled.js';
+import { readScenario, type ScenarioResult } from '../../../../scenario/scenario.js';
+import { diagnosticOf, invalid } from '../../../../support/input/diagnostic.js';
+import {
+  BUNDLED,
+  type BundledScenario,
+  bundledNamed,
+  bundledScenarios,
+  currentPathOf,
+} from './bundled.js';
+import { readProofScenario } from './read.js';
 import { MANIFEST, type ScenarioFile, scenarioFilesAt } from './search.js';
+import { EXPECT_HINT, uncheckedNotes } from './unchecked.js';
 
 /** The valid and invalid scenarios that a search found. */
 interface Scenarios {
@@ -28,7 +37,7 @@ interface SearchOptions {
 
 /**
  * Finds the scenarios in the given folders, files or groups. Without paths, it returns the bundled
- * scenarios, which are always trusted.
+ * scenarios, which are always trusted. A note lists the files that no scenario checks.
  */
 export async function findScenarios(
   context: Context,
@@ -37,10 +46,19 @@ export async function findScenarios(
 ): Promise<Scenarios> {
   const { files, warnings } = await filesOf(paths, isUpdating);
   const read = new Map<ScenarioFile, FoundScenario | BrokenScenario>();
-  for (const file of files.filter(({ kind }) => kind !== 'similar'))
-    read.set(file, await scenarioIn(context, file, isTrusted));
+  for (const file of files) {
+    const scenario = await scenarioIn(context, file, isTrusted);
+    if (scenario) read.set(file, scenario);
+  }
   const inputs = inputsOf([...read.values()].filter((it) => 'scenario' in it));
-  const own = files.filter(({ kind, path }) => kind === 'manifest' || !inputs.has(resolve(path)));
+  const own = files.filter(
+    ({ kind, path }) => kind === 'manifest' || kind === 'proof' || !inputs.has(resolve(path)),
+  );
+  const notes = uncheckedNotes(
+    files.filter((file) => !read.has(file)),
+    inputs,
+  );
+  if (notes) await context.note(notes);
   const skipped = own.filter(({ kind }) => kind === 'similar').map(skippedFile);
   const rank = (it: FoundScenario | BrokenScenario): number =>
     'group' in it && it.group ? SCENARIO_GROUPS.indexOf(it.group) : -1;
@@ -54,7 +72,7 @@ export async function findScenarios(
   const lookalikes = skipped.map((it) => `${it.source} looks like one; ${it.hint}`);
   const hint = lookalikes.join('\n') || RECORD_HINT;
   throw new CommandError(
-    diagnosticOf('file.unreadable', undefined, `no ${MANIFEST} in ${paths.join(', ')}`, hint),
+    diagnosticOf('file.unreadable', undefined, `no scenario in ${paths.join(', ')}`, hint),
   );
 }
 
@@ -68,7 +86,14 @@ export async function projectFolders(): Promise<readonly string[]> {
 }
 
 async function hasScenario(folder: string): Promise<boolean> {
-  return isFolder(folder) && (await scenarioFilesAt(folder)).length > 0;
+  return isFolder(folder) && includesScenario(await scenarioFilesAt(folder));
+}
+
+async function includesScenario(files: readonly ScenarioFile[]): Promise<boolean> {
+  if (files.some(({ kind }) => kind !== 'proof' && kind !== 'renamed')) return true;
+  for (const { kind, path } of files)
+    if (kind === 'proof' && (await readProofScenario(path))) return true;
+  return false;
 }
 
 /** Unlike `statSync`, `existsSync` does not throw for a loop of links or a path through a file. */
@@ -89,18 +114,16 @@ async function filesOf(
   paths: readonly string[],
   isUpdating: boolean,
 ): Promise<{ readonly files: readonly ScenarioFile[]; readonly warnings: readonly Warning[] }> {
-  const bundled = (name: string): ScenarioFile => ({
-    path: join(BUNDLED, name, MANIFEST),
-    kind: 'manifest',
-  });
+  const bundled = ({ path }: BundledScenario): ScenarioFile => ({ path, kind: 'manifest' });
   if (paths.length === 0) return { files: bundledScenarios().map(bundled), warnings: [] };
   const warnings: Warning[] = [];
   const files = new Map<string, ScenarioFile>();
-  for (const path of paths.toSorted()) {
+  for (const word of paths.toSorted()) {
+    const path = await currentPathOf(word);
     const names = bundledNamed(path);
     const isName = names.length > 0 && !(await isOwnPath(path, isUpdating));
     const found = isName ? names.map(bundled) : await scenarioFilesAt(path);
-    if (found.length === 0 || (isName && existsSync(path)))
+    if (!(await includesScenario(found)) || (isName && existsSync(path)))
       warnings.push(emptyFolder(path, isName));
     for (const file of found)
       if (file.kind === 'manifest' || !files.has(file.path)) files.set(file.path, file);
@@ -137,23 +160,23 @@ function inputsOf(scenarios: readonly FoundScenario[]): ReadonlySet<string> {
 
 async function scenarioIn(
   context: Context,
-  { path: manifest, kind }: ScenarioFile,
+  file: ScenarioFile,
   isTrusted: boolean,
-): Promise<FoundScenario | BrokenScenario> {
-  if (kind === 'misspelled') return { manifest, diagnostic: MISSPELLED_MANIFEST };
+): Promise<FoundScenario | BrokenScenario | undefined> {
+  const { path: manifest, kind } = file;
   try {
-    const { input } = await openFor(context, manifest, 'scenarios');
-    const result = await readScenario(input);
+    const result = await contentsOf(context, file);
+    if (result === undefined) return undefined;
     if (result.kind === 'invalid') return { manifest, diagnostic: result.diagnostic };
     const folder = dirname(manifest);
-    const isBundled = isWithin(BUNDLED, folder);
-    const path = kind === 'declared' ? manifest : folder;
-    const name = isBundled ? relative(BUNDLED, path).replaceAll(sep, '/') : path;
+    const absolute = resolve(manifest);
+    const bundled = bundledScenarios().find(({ path }) => path === absolute);
+    const isOneFile = kind === 'declared' || PROOF_FILE.test(manifest);
     return {
-      name,
-      group: isBundled ? groupOf(name) : undefined,
+      name: bundled?.name ?? (isOneFile ? manifest : folder),
+      group: bundled?.group,
       folder,
-      isTrusted: isBundled || isTrusted,
+      isTrusted: isTrusted || isWithin(BUNDLED, folder),
       manifest,
       scenario: result.scenario,
     };
@@ -163,7 +186,23 @@ async function scenarioIn(
   }
 }
 
-const MISSPELLED_MANIFEST = diagnosticOf(
+/** Reads a file's scenario. Returns undefined if it has none, and does not need to have one. */
+async function contentsOf(
+  context: Context,
+  { path, kind }: ScenarioFile,
+): Promise<ScenarioResult | undefined> {
+  if (kind === 'similar' || kind === 'renamed') return undefined;
+  if (kind === 'misspelled') return MISSPELLED_MANIFEST;
+  if (kind === 'proof') return readProofScenario(path);
+  if (PROOF_FILE.test(path)) {
+    const stated = await readProofScenario(path);
+    if (stated) return stated;
+    await context.note(`note: ${EXPECT_HINT}\n`);
+  }
+  return readScenario((await openFor(context, path, 'scenarios')).input);
+}
+
+const MISSPELLED_MANIFEST = invalid(
   'file.unreadable',
   undefined,
   `this file is not named ${MANIFEST}`,

@@ -13,6 +13,7 @@ import { replay, type ScenarioOutcome } from '../../../../scenario/replay.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
 import { scenarioWarnings } from '../../../../scenario/warnings.js';
 import { ScenarioWorker } from '../../../../scenario/worker.js';
+import { count } from '../../../../support/text/count.js';
 import { visible } from '../../../../support/text/escape.js';
 import { shellOf, shellWord } from '../../../../support/text/shell.js';
 import { DiskFiles } from '../../disk-files.js';
@@ -45,12 +46,20 @@ export async function recordScenario(io: Io, request: ScenarioRequest): Promise<
     shellOf(io.env),
   );
   const command = `sameview scenarios ${path}${trust ? ' --trust' : ''}`;
+  const warnings = scenarioWarnings({ manifest, scenario }, { result, differences: [] });
+  const accepted = result.reports
+    .flatMap((report) => report.warnings ?? [])
+    .filter(({ code }) => !warnings.some((warning) => warning.code === code));
+  const limits = [
+    ...accepted.map(({ code, message }) => `It accepts the warning ${code}: ${message}.`),
+    ...result.reports.flatMap(({ omission }) => (omission ? `Note that ${omission}.` : [])),
+  ];
   const text =
     `Wrote ${visible(manifest)}, which expects ${visible(summaryOf(expect))}.\n` +
+    limits.map((limit) => `${visible(limit)}\n`).join('') +
     (expect.result ? '' : 'This command declares no result, so only its exit code is checked.\n') +
     (hasOutputs ? 'A scenario discards the files that its command writes.\n' : '') +
     `Replay it with:\n  ${visible(command)}\n`;
-  const warnings = scenarioWarnings({ manifest, scenario }, { result, differences: [] });
   return { outcome: 'holds', text: () => text, warnings };
 }
 
@@ -128,8 +137,12 @@ function portable(path: string): string {
 }
 
 function summaryOf({ exit, result = {} }: Scenario['expect']): string {
-  const { verdict, claim, errors = [] } = Object(result);
-  const extent = claim === 'bound' ? 'proves the bound' : claim && 'does not prove the bound';
+  const { verdict, claim, model, errors = [] } = Object(result);
+  const bound =
+    model?.rounds < model?.f
+      ? `rules out ${count(model.rounds, 'round')} for f=${model.f}`
+      : 'proves the bound';
+  const extent = claim === 'bound' ? bound : claim && 'does not prove the bound';
   const words = [verdict, extent, errors[0]?.code].filter(Boolean);
   const facts = words.length > 0 ? words : Object.keys(result).map((name) => `the same ${name}`);
   return `exit code ${exit}${facts.length > 0 ? ` (${facts.join(', ')})` : ''}`;

@@ -1,0 +1,38 @@
+import type { Facts } from '../report/answer.js';
+
+/** What a scenario expects of its last command. `scenarioSchema` describes the fields. */
+export interface ExpectedResult {
+  readonly exit?: number;
+  readonly result?: Facts;
+  readonly json?: unknown;
+  readonly stdout?: readonly string[];
+  readonly stderr?: readonly string[];
+}
+
+const FAILING_VERDICTS: ReadonlyMap<unknown, number> = new Map([
+  ['rejected', 1],
+  ['refuted', 1],
+  ['violated', 1],
+  ['domino', 1],
+  ['impossible', 1],
+  ['invalid', 2],
+  ['incomplete', 3],
+  ['not-found', 3],
+]);
+
+/** The exit code that goes with a verdict. */
+export function exitOfVerdict(verdict: unknown): number {
+  return FAILING_VERDICTS.get(verdict) ?? 0;
+}
+
+/** The exit code that is stated, or else the one that goes with the expected verdicts. */
+export function expectedExit({ exit, result, json }: ExpectedResult): number {
+  const exits = [result, json].flatMap(verdictsIn).map(({ verdict }) => exitOfVerdict(verdict));
+  return exit ?? exits.reduce((a, b) => Math.max(a, b), 0);
+}
+
+/** The facts about each file or size, from a result or from JSON, whether found or expected. */
+export function verdictsIn(facts: unknown): readonly Facts[] {
+  const { files, verdicts = files } = Object(facts);
+  return (Array.isArray(verdicts) ? verdicts : [facts]).map((it) => Object(it));
+}

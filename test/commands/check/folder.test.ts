@@ -1,0 +1,34 @@
+import { symlinkSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { expect, test } from 'vitest';
+import { sameview } from '../../app/cli/sameview.js';
+import { emptyFolder, writerIn } from '../../folder.js';
+import { posixTest } from '../../law.js';
+
+const folder = emptyFolder();
+const write = writerIn(folder);
+const CHAIN = 'sameview/chain 1\nn=3 f=1\n000 ~ 000 p0@1-p2\n';
+
+posixTest('check FOLDER checks each proof once, outside hidden folders and packages', async () => {
+  const proofs = ['a.chain', 'b/c/D.PROOF'];
+  for (const path of [...proofs, '._a.chain', '.git/x.chain', 'b/node_modules/x.chain', 'x.txt'])
+    write(path, CHAIN);
+  symlinkSync(folder, join(folder, 'b/loop'));
+  const { stdout, stderr } = await sameview(['check', folder, '--reporter', 'json']);
+  expect(
+    JSON.parse(stdout).files.map(({ file }: { file: string }) => relative(folder, file)),
+  ).toEqual(proofs);
+  expect(stderr).not.toContain('scenarios');
+});
+
+test.each([
+  ['a.chain', `# expect: rejected\n${CHAIN}`, 0, 'sameview scenarios'],
+  ['a.json', '{ "format": "sameview/scenario", "version": 1 }', 2, 'sameview scenarios'],
+  ['a.txt', CHAIN, 2, 'there is no .chain or .proof file'],
+])('check FOLDER with only %s says what to do', async (path, text, exit, words) => {
+  write(path, text);
+  expect(await sameview(['check', folder])).toMatchObject({
+    exit,
+    stderr: expect.stringContaining(words),
+  });
+});

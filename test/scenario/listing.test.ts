@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { PLAIN } from '../../src/report/style.js';
+import { byGroup } from '../../src/scenario/listing.js';
+import { BUNDLED_SCENARIOS } from './bundled.js';
+
+test('a replay of all bundled scenarios has a line for each group, and each failure', () => {
+  const replayed = BUNDLED_SCENARIOS.map((found) => {
+    const differences =
+      found.name === 'cut-off' ? [{ kind: 'other', message: 'timed out' } as const] : [];
+    return { found, outcome: { differences, printed: '', seconds: 0 } };
+  });
+  const progressText = byGroup(BUNDLED_SCENARIOS);
+  const text = replayed.map((_, i) => progressText(replayed.slice(0, i + 1), PLAIN)).join('');
+  expect(text).toMatch(
+    /^ok +slides .*\nFAIL +cut-off .*\n +timed out\nFAIL +mistakes .*1 of .*\n(ok .*\n){12}$/,
+  );
+});
