@@ -1,5 +1,6 @@
 import stringWidth from 'fast-string-width';
 import type { Fix, Position } from '../support/input/diagnostic.js';
+import { diffOf } from '../support/input/fix.js';
 import { visible } from '../support/text/escape.js';
 import type { Style } from './style.js';
 
@@ -36,14 +37,16 @@ export function renderExcerpt(
   ].join('\n');
 }
 
-/** The lines of a fix. They are never shortened, so that they can be copied. */
-export function renderFix({ lines }: Fix, style: Style): string {
-  const digits = String(lines.at(-1)?.line).length;
-  return lines
-    .map(
-      ({ line, text }) =>
-        `  ${style.faint(`${String(line).padStart(digits)} │`)} ${style.good(expandTabs(text))}`,
-    )
+/** A fix as a diff. Its lines are never shortened, so that they can be copied. */
+export function renderFix(fix: Fix, style: Style): string {
+  const diff = diffOf(fix);
+  const digits = String(Math.max(...diff.map(({ line }) => line))).length;
+  return diff
+    .map(({ mark, line, text }) => {
+      const colour = mark === '+' ? style.good : style.bad;
+      const number = style.faint(String(line).padStart(digits));
+      return `  ${number} ${colour(`${mark} ${expandTabs(text)}`)}`;
+    })
     .join('\n');
 }
 

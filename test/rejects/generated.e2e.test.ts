@@ -1,4 +1,3 @@
-import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { run } from '../../src/app/cli/run.js';
@@ -107,7 +106,11 @@ test('a line with a million crashes is rejected with an ordinary error', async (
 });
 
 test.each([
-  ['a folder', dirname(fileURLToPath(import.meta.url)), 'it is a folder'],
+  [
+    'a path through a file',
+    `${fileURLToPath(import.meta.url)}/a`,
+    'part of the path is not a folder',
+  ],
   ['a file that is not there', 'no-such-file.chain', 'no such file or folder'],
 ])('checking %s fails with file.unreadable', async (_, path, reason) => {
   const io = testIo();

@@ -47,7 +47,7 @@ test.each(['p2 000 p0@1-p1', 'P2 000 p0@1-p1', '2 000 p0@1-p1', '000 p0@1-p1'])(
   'the link "%s", which lacks its ~, gets a hint with the corrected line',
   async (line) => {
     const { stdout } = await check(START + line);
-    const [, fixed] = /hint: (?:write "|did you.*\n\n.*│ )([^"\n]*)/.exec(stdout) ?? [];
+    const [, fixed] = /hint: (?:write "|did you.*\n\n.*\n.*\+ )([^"\n]*)/.exec(stdout) ?? [];
     expect(stdout).toContain(`before "${line}"`);
     expect(fixed).toMatch(/^~(p2)? 000 p0@1-p1$/);
     expect((await check(START + fixed)).exit).toBe(0);

@@ -4,10 +4,10 @@ import { adviseOn } from '../../proof/advice/advise.js';
 import { checkWindows } from '../../proof/byzantine/format.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { explainLinkFault, isLinkFault } from '../../proof/faults/explain-rejection.js';
-import { withLemmaFix } from '../../proof/fix/lemma-fix.js';
+import { withForms, withLemmaFix, withReadingFix } from '../../proof/fix/lemmas/find-fix.js';
 import { checkingProof } from '../../proof/lemmas/check.js';
 import { explainVerdict } from '../../proof/lemmas/errors/explain.js';
-import { readProof } from '../../proof/lemmas/format/read.js';
+import { readProofDraft } from '../../proof/lemmas/format/read.js';
 import { type ProvenChain, whatIsMissing } from '../../report/chain/conclusion.js';
 import { filledLinksText, writtenGaps } from '../../report/chain/sketch.js';
 import { breakOffSentence } from '../../report/chain/statements.js';
@@ -89,14 +89,16 @@ export async function diagnoseProof(
   signal: AbortSignal,
   lineToFix?: number,
 ): Promise<readonly Diagnostic[]> {
-  const read = await readProof(input);
-  if (read.kind === 'invalid') return [read.diagnostic];
+  const read = await readProofDraft(input);
+  const wantsFix = ({ at }: Diagnostic): boolean => at !== undefined && at.line === lineToFix;
+  if (read.kind === 'invalid')
+    return [wantsFix(read.diagnostic) ? await withReadingFix(read) : withForms(read)];
   if (read.model === undefined) return [];
   const verdict = await runTimeSliced(checkingProof(read.proof, read.model), signal);
   if (verdict.kind === 'accepted') return verdict.claim === 'bound' ? [] : [unfinished(verdict, 0)];
-  const { diagnostic } = await runTimeSliced(explainVerdict(read, read.model, verdict), signal);
-  const wantsFix = lineToFix !== undefined && diagnostic.at?.line === lineToFix;
-  return [wantsFix ? await withLemmaFix(diagnostic, read, read.model) : diagnostic];
+  const error = await runTimeSliced(explainVerdict(read, read.model, verdict), signal);
+  const advised = wantsFix(error.diagnostic) ? await withLemmaFix(error, read, read.model) : error;
+  return [advised.diagnostic];
 }
 
 function unfinished(proven: ProvenChain, first: number): Diagnostic {

@@ -17,8 +17,7 @@ export async function quickFixActions(
   if (document.lineCount > MAX_DRAFT_LINES) return [];
   const { hint = '', fix } = (await fixedError(document, start, signal)) ?? {};
   if (fix === undefined) return [];
-  const lineEnd = /\r\n?/.exec(document.getText())?.[0] ?? '\n';
-  const edit = { changes: { [document.uri]: fix.edits.map((it) => textEdit(it, lineEnd)) } };
+  const edit = { changes: { [document.uri]: fix.edits.map(textEdit) } };
   return [{ title: capitalize(hint), kind: CodeActionKind.QuickFix, isPreferred: true, edit }];
 }
 
@@ -40,8 +39,8 @@ async function fixedError(
   return error && withFix(advice, advice.diagnostics.indexOf(error));
 }
 
-function textEdit({ line, column, length, text }: FixEdit, lineEnd: string): TextEdit {
+function textEdit({ line, column, length, text }: FixEdit): TextEdit {
   const start = { line: line - 1, character: column - 1 };
   const end = { ...start, character: start.character + length };
-  return { range: { start, end }, newText: text.replaceAll('\n', lineEnd) };
+  return { range: { start, end }, newText: text };
 }

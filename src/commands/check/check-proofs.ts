@@ -116,7 +116,8 @@ async function checkSizes(
   };
   for (const size of sizes) {
     const file = await reopen?.();
-    const sized = withSize(options, size, proofIn(file, 'check', options));
+    const skipsFix = answers.some(({ outcome }) => outcome !== 'holds');
+    const sized = withSize({ ...options, skipsFix }, size, proofIn(file, 'check', options));
     answers.push(await checkFound({ ...context, note }, proofIn(file, 'check', sized), sized));
   }
   const { sizesAnswer } = await import('../../report/chain/sizes-answer.js');

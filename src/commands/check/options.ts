@@ -13,6 +13,8 @@ import type { Reporter } from '../options/specs/reporter.js';
 export interface CheckOptions extends Partial<ModelOptions>, RequirementOptions {
   /** One n of a range. It replaces the n of a chain's model line. */
   readonly size?: number | undefined;
+  /** Set if a smaller size of the range has failed, because a range gets only one fix. */
+  readonly skipsFix?: boolean;
   readonly claim?: Claim | undefined;
   readonly strategy?: Strategy | 'shortest' | undefined;
   readonly shard?: Shard | undefined;

@@ -1,5 +1,5 @@
-import { withLemmaFix } from '../../proof/fix/lemma-fix.js';
-import { readProof } from '../../proof/lemmas/format/read.js';
+import { withLemmaFix, withReadingFix } from '../../proof/fix/lemmas/find-fix.js';
+import { readProofDraft } from '../../proof/lemmas/format/read.js';
 import { withWarnings } from '../../report/answer.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
 import { proofErrorAnswer } from '../../report/chain/proof-error.js';
@@ -15,8 +15,12 @@ export const check: CheckFile = async (source, options, context) => {
   const { name: file, input } = source;
   assertApplicable(options, 'proofFile');
   assertTextbookAnswers(options.question, 'a proof');
-  const read = await readProof(input);
-  if (read.kind === 'invalid') return faultAnswer({ ...read, file, expected: 'a proof' });
+  const read = await readProofDraft(input);
+  if (read.kind === 'invalid') {
+    const diagnostic =
+      options.hints === 'few' || options.skipsFix ? read.diagnostic : await withReadingFix(read);
+    return faultAnswer({ kind: 'invalid', diagnostic, file, expected: 'a proof' });
+  }
   const model = await proofModel(context, read.model, options, file);
   const result = await checkProof(context, read, model, options.claim);
   if (result.kind !== 'accepted') {
@@ -24,8 +28,10 @@ export const check: CheckFile = async (source, options, context) => {
     if (kind === 'incomplete') return faultAnswer({ kind, file, diagnostic });
     await saveResult(context, options, model, diagnostic);
     if (options.hints === 'few') return proofErrorAnswer(file, model, { diagnostic: symptom });
-    const fixed = await withLemmaFix(diagnostic, read, model, options.claim);
-    return proofErrorAnswer(file, model, { ...result, diagnostic: fixed });
+    const advised = options.skipsFix
+      ? result
+      : await withLemmaFix(result, read, model, options.claim);
+    return proofErrorAnswer(file, model, advised);
   }
   await saveResult(context, options, model, result.verdict);
   const { shard, question, why } = options;

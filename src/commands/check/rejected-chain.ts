@@ -71,7 +71,7 @@ async function firstDiagnostic(
   const strictness = options.strict && (await strictHint(shown, input));
   if (strictness) return adding(strictness);
   if (options.hints === 'few') return plain;
-  const fixed = await withFix(advice);
+  const fixed = options.skipsFix ? plain : await withFix(advice);
   const validity =
     !fixed.fix &&
     fault.kind === 'rejected' &&

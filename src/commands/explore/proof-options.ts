@@ -10,5 +10,6 @@ export interface ProofPageOptions
     QuestionOptions,
     FigureNameOptions {
   readonly strategy?: Strategy | 'shortest' | undefined;
+  readonly terminal?: true | undefined;
   readonly opensOn?: GeneratedChain['opensOn'];
 }

@@ -1,13 +1,14 @@
 import { basename } from 'node:path';
 import type { ChainSource } from '../../explorer/editable-text.js';
-import { falseLinkSubject } from '../../explorer/subject/false-link.js';
+import { falseLinkSubject, reachedSubject } from '../../explorer/subject/false-link.js';
 import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
 import { givenChainSubject } from '../../explorer/subject/given-chain.js';
 import { givenProofSubject } from '../../explorer/subject/given-proof.js';
 import type { GeneratedChain, PageSubject } from '../../explorer/subject/subject.js';
 import type { Model } from '../../kernel/model/model.js';
 import { problemName } from '../../model/problem/describe.js';
-import { readProof } from '../../proof/lemmas/format/read.js';
+import { withLemmaFix, withReadingFix } from '../../proof/fix/lemmas/find-fix.js';
+import { readProofDraft } from '../../proof/lemmas/format/read.js';
 import { TextWriter } from '../../proof/write/text-writer.js';
 import { impossibility } from '../../report/chain/conclusion.js';
 import { type Chain, stepsFrom } from '../../similarity/chain/chain.js';
@@ -93,8 +94,8 @@ async function proofSubject(
 ): Promise<ProofPage> {
   assertTextbookAnswers(options.question, 'this file');
   assertApplicable(options, 'proofFile');
-  const read = await readProof(input);
-  if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
+  const read = await readProofDraft(input);
+  if (read.kind === 'invalid') throw new CommandError(await withReadingFix(read), name);
   const model = await proofModel(context, read.model, options, name);
   const result = await checkProof(context, read, model);
   const names = figureNames({
@@ -106,11 +107,16 @@ async function proofSubject(
     assertExpandable(model);
     return { subject: givenProofSubject(file, read.proof, result.verdict, names) };
   }
-  const { diagnostic, details } = result;
+  const { diagnostic, details } = options.terminal
+    ? await withLemmaFix(result, read, model)
+    : result;
   const error = new CommandError(diagnostic, name);
   // The error's words number the processes as the file does.
-  if (!details?.instance.standings || details.first !== (names?.first ?? 0)) throw error;
-  const { reached, next, fault } = details.instance;
+  if (details?.first !== (names?.first ?? 0)) throw error;
+  const { reached, next, fault, standings } = details.instance;
+  if (!standings && !options.terminal) throw error;
+  if (!standings)
+    return { subject: reachedSubject({ file, model, names }, diagnostic, reached), error };
   const subject = falseLinkSubject({ file, model, names }, diagnostic, {
     executions: [reached, next!],
     witness: fault.processes[0],

@@ -1,10 +1,10 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { Proof } from '../../kernel/proof/proof.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { withLemmaFix } from '../../proof/fix/lemma-fix.js';
+import { withForms, withLemmaFix, withReadingFix } from '../../proof/fix/lemmas/find-fix.js';
 import { checkingProof } from '../../proof/lemmas/check.js';
 import { explainVerdict } from '../../proof/lemmas/errors/explain.js';
-import { readProof } from '../../proof/lemmas/format/read.js';
+import { readProofDraft } from '../../proof/lemmas/format/read.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import type { Input } from '../../support/input/input.js';
 import { runToEnd } from '../../support/work.js';
@@ -28,8 +28,9 @@ export async function checkEditedProof(
       readonly findFix?: () => Promise<Diagnostic>;
     }
 > {
-  const read = await readProof(input);
-  if (read.kind === 'invalid') return { verdict: 'error', fault: read.diagnostic };
+  const read = await readProofDraft(input);
+  if (read.kind === 'invalid')
+    return { verdict: 'error', fault: withForms(read), findFix: () => withReadingFix(read) };
   const { n, f, rounds } = { ...read.model, ...size };
   if (n === undefined || f === undefined || rounds === undefined)
     return { verdict: 'error', fault: NO_MODEL };
@@ -44,9 +45,14 @@ export async function checkEditedProof(
   }
   const result = step.value;
   if (result.kind === 'accepted') return { verdict: 'accepted', proof: read.proof, result };
-  const fault = runToEnd(explainVerdict(read, model, result)).diagnostic;
+  const error = runToEnd(explainVerdict(read, model, result));
+  const fault = error.diagnostic;
   if (result.kind === 'too-long') return { verdict: 'not finished', fault };
-  return { verdict: 'rejected', fault, findFix: () => withLemmaFix(fault, read, model) };
+  return {
+    verdict: 'rejected',
+    fault,
+    findFix: async () => (await withLemmaFix(error, read, model)).diagnostic,
+  };
 }
 
 const NO_MODEL: Diagnostic = {

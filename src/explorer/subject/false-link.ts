@@ -9,6 +9,24 @@ interface FalseLink {
   readonly reason: string;
 }
 
+/** The subject for an error that is not in a link. It has the execution that the proof reached. */
+export function reachedSubject(
+  origin: Pick<GivenChain, 'file' | 'model' | 'names'>,
+  diagnostic: Diagnostic,
+  reached: Execution,
+): GivenChain {
+  const place = `${origin.file}:${diagnostic.at!.line}:${diagnostic.at!.column}`;
+  return {
+    ...origin,
+    kind: 'given',
+    from: 0,
+    total: 1,
+    executions: [formatExecution(reached)],
+    witnesses: [null],
+    verdict: { ...diagnostic, kind: 'rejected', place, link: undefined, reason: undefined },
+  };
+}
+
 /** The subject for a proof that gives no chain, which has only the link that is false. */
 export function falseLinkSubject(
   origin: Pick<GivenChain, 'file' | 'model' | 'names'>,

@@ -1,7 +1,8 @@
 import type { Accepted, LinkFault, Rejected } from '../../kernel/chain/verdict.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { formatExecution } from '../../model/notation/notation.js';
-import { adviseOn } from '../../proof/advice/advise.js';
+import { adviseOn, withFix } from '../../proof/advice/advise.js';
 import { checkChain } from '../../proof/check/check-chain.js';
 import type {
   ChainContents,
@@ -12,6 +13,7 @@ import type { KeptStep, StepKeeper } from '../../proof/check/kept-steps.js';
 import { deadEndHint } from '../../proof/faults/dead-end.js';
 import { explainFault } from '../../proof/faults/explain-fault.js';
 import { explainLinkFault, isLinkFault } from '../../proof/faults/explain-rejection.js';
+import type { ChainFault } from '../../proof/faults/faults.js';
 import { isUnparsed } from '../../proof/faults/faults.js';
 import { type ChainRequirements, claimOf } from '../../proof/requirements/requirements.js';
 import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
@@ -21,7 +23,7 @@ import { type Step, stepsFrom } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
 import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import type { Chunks } from '../../support/input/input.js';
-import { falseLinkSubject } from './false-link.js';
+import { falseLinkSubject, reachedSubject } from './false-link.js';
 import { statedRows } from './stated-rows.js';
 import { type GivenChain, refused, type SubjectResult } from './subject.js';
 
@@ -35,12 +37,17 @@ const [MAX_KEPT, MAX_CHARACTERS] = [20_000, 6_000_000];
  * @param requirements the model, which replaces the header, and the default problem
  * @param share the part of the usual limit on filled links that there is time for
  * @param firstProcess the number of the first process on the page; by default, as in the file
+ * @param terminal whether it is for the terminal, which has no editor and so shows the fix itself
  */
 export async function givenChainSubject(
   chunks: Chunks,
   file: string,
   requirements: ChainRequirements = {},
-  { share = 1, firstProcess }: { share?: number; firstProcess?: number | undefined } = {},
+  {
+    share = 1,
+    firstProcess,
+    terminal = false,
+  }: { share?: number; firstProcess?: number | undefined; terminal?: boolean | undefined } = {},
 ): Promise<SubjectResult> {
   const kept = new PageKeeper();
   const checked = await checkChain(chunks, {
@@ -54,10 +61,10 @@ export async function givenChainSubject(
   const names = { first: firstProcess ?? checked.first };
   if (checked.status === 'undecided' && !checked.sketch) return refused(checked.diagnostic);
   if (checked.status === 'rejected' && (isUnparsed(checked.faulty) || !kept.hasLinkOrGoodStart))
-    return falseStatement(checked, file, names);
+    return falseStatement(checked, { file, names, terminal });
   const { shown, ...part } =
     checked.status === 'rejected'
-      ? rejectedPart(checked, kept, file, names.first)
+      ? await rejectedPart(checked, kept, { file, names, terminal })
       : 'verdict' in checked
         ? acceptedPart({ ...checked.verdict, statements: checked.statements }, kept, names.first)
         : sketchPart(
@@ -89,30 +96,49 @@ export async function givenChainSubject(
   };
 }
 
+interface Presentation {
+  readonly file: string;
+  readonly names: { readonly first: number };
+  readonly terminal: boolean;
+}
+
 /** Statements or pieces with a false step give no chain, so the page shows only that step. */
 async function falseStatement(
   checked: RejectedChain,
-  file: string,
-  names: { readonly first: number },
+  { file, names, terminal }: Presentation,
 ): Promise<SubjectResult> {
-  const {
-    shown: { faulty, model, requirements },
-    diagnostics: [error],
-  } = await adviseOn(checked);
+  const advice = await adviseOn(checked);
+  const { faulty, model, requirements } = advice.shown;
+  const error = terminal ? await withFix(advice) : advice.diagnostics[0];
   const [fault] = faulty.faults;
   const rejected = fault.kind === 'rejected' ? fault.rejected : undefined;
-  const { before, execution, fault: cause } = rejected ?? {};
-  if (!model || !before || !execution || !cause || !('standings' in cause)) return refused(error);
+  const { execution, fault: cause } = rejected ?? {};
+  const reached = reachedBy(fault);
+  if (!model || !reached) return refused(error);
   const diagnostic =
     names.first === checked.first
       ? error
       : explainFault(fault, model, requirements, 'all', names.first);
+  if (!execution || !cause || !('standings' in cause)) {
+    if (!terminal) return refused(error);
+    return {
+      kind: 'subject',
+      subject: reachedSubject({ file, model, names }, diagnostic, reached),
+      error,
+    };
+  }
   const subject = falseLinkSubject({ file, model, names }, diagnostic, {
-    executions: [before, execution],
+    executions: [reached, execution],
     witness: 'witness' in cause ? cause.witness : undefined,
     reason: linkReason(cause, rejected!, model, names.first),
   });
   return { kind: 'subject', subject, error };
+}
+
+/** The last valid execution before an error, if the error has an instance. */
+function reachedBy(fault: ChainFault): Execution | undefined {
+  if (fault.kind === 'rejected') return fault.rejected.before;
+  return (fault.kind === 'demand' ? fault.gap?.executions : fault.sides)?.[0];
 }
 
 function namingOf(
@@ -217,7 +243,11 @@ function filledSpans({ gaps }: ChainContents): NonNullable<GivenChain['filled']>
 }
 
 /** The executions that lead to a fault. Those of a false ≈ are shown as one invalid link. */
-function rejectedPart(checked: RejectedChain, kept: PageKeeper, file: string, first: number): Part {
+async function rejectedPart(
+  checked: RejectedChain,
+  kept: PageKeeper,
+  { file, names: { first }, terminal }: Presentation,
+): Promise<Part> {
   const [fault] = checked.faulty.faults;
   const model = checked.model!;
   const diagnostic = explainFault(fault, model, checked.requirements, 'all', first);
@@ -227,6 +257,7 @@ function rejectedPart(checked: RejectedChain, kept: PageKeeper, file: string, fi
   const verdict = {
     ...diagnostic,
     ...(hint && { hint }),
+    ...(terminal && first === checked.first && (await withFix(await adviseOn(checked)))),
     kind: 'rejected',
     place,
     link: undefined,

@@ -12,6 +12,7 @@ import type { PlannedStep } from '../../report/figure-content/table/planned-row.
 import { tableRow } from '../../report/figure-content/table/table-row.js';
 import type { NumberedStep } from '../../similarity/chain/excerpt.js';
 import { propagationSentences } from '../../similarity/link/reason-sentences.js';
+import { fixLines } from '../../support/input/fix.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { processRanges } from '../../support/text/list.js';
 import { DEFAULT_NAMES } from '../../support/text/names.js';
@@ -41,7 +42,7 @@ export function stepLines(state: TerminalState, width: number): readonly ScreenL
     ...notation,
     SPACER,
   ];
-  if (level.links === 0n) return [...start, ...words];
+  if (level.links === 0n) return [...start, ...diagramLines(state, shown, width), SPACER, ...words];
   return [
     ...start,
     ...(process === undefined
@@ -74,7 +75,10 @@ function diagramLines(
     relation: relationOf(state, shown),
     marks: isOneChange ? 'news' : 'changes',
   } as const;
-  const steps = [titled(before), { ...titled(after), ...step }];
+  const steps = [titled(before), { ...titled(after), ...step }].slice(
+    0,
+    level.links === 0n ? 1 : 2,
+  );
   const rows = [
     tableRow({ role: level.isLink ? 'close-up' : 'stage', steps }, comparison.model, { names }),
   ];
@@ -105,9 +109,14 @@ function reasonLines(
   const passages = [stepClaim(shown), ...stepReasons(shown)].map((it) => it.text);
   const own = prose(passages.filter(Boolean).join(' '), width);
   if (rejection && level.to === wholeOf(level).to) {
-    const { place, code, link, message, hint } = rejection;
-    const details = link === undefined ? `: ${message}${hint ? ` (${hint})` : ''}` : '';
-    return [...own, ...prose(`${place}: ${code}${details}`, width, 'bad')];
+    const { place, code, link, message, hint, fix } = rejection;
+    const details = link === undefined ? `: ${message}` : '';
+    return [
+      ...(level.links === 0n ? [] : own),
+      ...prose(`${place}: ${code}${details}`, width, 'bad'),
+      ...(hint ? prose(`hint: ${hint}`, width) : []),
+      ...fixLines(fix).map((text) => ({ text })),
+    ];
   }
   if (level.parent) return own;
   if (subject.kind === 'given' && subject.verdict.kind !== 'rejected')

@@ -4,6 +4,7 @@ import { PatternFault } from './parse-pattern.js';
 import type { IndexRange } from './pattern.js';
 import { ascending, EVERYWHERE, plus, type Region } from './region.js';
 import { type ClauseSign, clauseSign, ELLIPSIS } from './signs.js';
+import type { NotationToken } from './token.js';
 
 /** One requirement of a `for` clause, such as `i < n`. */
 export interface ClauseCondition {
@@ -31,13 +32,15 @@ export const CLAUSE_START = new RegExp(clauseSign('for'));
 /**
  * Parses a clause such as `for 0 ≤ i < n`, `for i = 1, …, n`, `for q ≠ k` or `for all i and j`.
  * @param offset the number of columns before `text` in its line
+ * @param tokens receives the bounds and the relations
  */
 export function parseClause(
   text: string,
   offset: number,
+  tokens: NotationToken[] = [],
 ): readonly ClauseCondition[] | PatternFault {
   try {
-    return new ClauseParser(text.replace(/[\s.,;:]+$/, ''), offset).clause();
+    return new ClauseParser(text.replace(/[\s.,;:]+$/, ''), offset, tokens).clause();
   } catch (error) {
     if (error instanceof PatternFault) return error;
     throw error;
@@ -116,6 +119,7 @@ class ClauseParser {
   constructor(
     readonly text: string,
     readonly offset: number,
+    readonly tokens: NotationToken[],
   ) {}
 
   clause(): readonly ClauseCondition[] {
@@ -209,14 +213,23 @@ class ClauseParser {
   }
 
   #relation(): Relation | undefined {
-    return RELATION_TOKENS.find(([, pattern]) => this.#take(pattern) !== undefined)?.[0];
+    for (const [relation, pattern] of RELATION_TOKENS) {
+      const typed = this.#take(pattern);
+      if (typed === undefined) continue;
+      const to = this.offset + this.#at;
+      this.tokens.push({ kind: 'relation', text: relation, from: to - typed.length, to });
+      return relation;
+    }
+    return undefined;
   }
 
   #sum(): IndexSum {
     const text = this.#take(SUM);
     if (text === undefined) throw this.#fault('a variable or a number');
     const at = this.offset + this.#at - text.length;
-    return new IndexSum(text.replaceAll(' ', '').replace(/[−–]/g, '-'), at);
+    const sum = new IndexSum(text.replaceAll(' ', '').replace(/[−–]/g, '-'), at);
+    this.tokens.push({ kind: 'bound', text: sum.text, from: at, to: at + text.length });
+    return sum;
   }
 
   #take(pattern: RegExp): string | undefined {

@@ -13,6 +13,7 @@ import {
 import { constantDifference, plus } from './region.js';
 import { ELLIPSIS } from './signs.js';
 import { parseTextbookName } from './textbook-name.js';
+import type { IndexKind, NotationToken } from './token.js';
 
 /** Why a text is no pattern. `column` counts from 1. */
 export class PatternFault {
@@ -51,6 +52,17 @@ export function parsePattern(
   }
 }
 
+/** The tokens of an execution in any notation, up to its first error. */
+export function patternTokens(text: string, offset: number): readonly NotationToken[] {
+  const parser = new PatternParser(new EditedText(text), offset, 0);
+  try {
+    parser.pattern();
+  } catch (error) {
+    if (!(error instanceof PatternFault)) throw error;
+  }
+  return parser.tokens;
+}
+
 function patternOf(
   start: Exclude<ExecutionPattern['start'], { readonly kind: 'literal' }>,
   failures: readonly FailureTemplate[],
@@ -86,6 +98,7 @@ const AN_INDEX = 'a number, a variable, or a sum in braces';
 class PatternParser {
   /** Whether the text has anything that plain notation lacks. */
   isGeneral = false;
+  readonly tokens: NotationToken[] = [];
   #at = 0;
 
   constructor(
@@ -106,20 +119,24 @@ class PatternParser {
     const typed = this.#take(LETTER);
     if (typed === undefined) return undefined;
     this.isGeneral = true;
+    const plain = { a: 'α', b: 'β' }[typed] ?? plainLetter(typed);
+    this.#record('letter', typed, plain);
     const primes = (this.#take(/['′’]+/y) ?? '').replace(/./g, "'");
-    const letter = ({ a: 'α', b: 'β' }[typed] ?? plainLetter(typed)) + primes;
-    const attached = /\d/.test(this.edited.text[this.#at] ?? '') ? [this.#sum(SINGLE)] : undefined;
-    const before = attached ?? this.#script(/_/y);
-    const upper = this.#script(/\^/y) ?? [];
-    return { kind: 'name', letter, lower: before ?? this.#script(/_/y) ?? [], upper };
+    const letter = plain + primes;
+    const attached = /\d/.test(this.edited.text[this.#at] ?? '')
+      ? [this.#sum('lower', SINGLE)]
+      : undefined;
+    const before = attached ?? this.#script('lower');
+    const upper = this.#script('upper') ?? [];
+    return { kind: 'name', letter, lower: before ?? this.#script('lower') ?? [], upper };
   }
 
   /** The indices of a name after `_` or `^`. A single sum needs no braces. */
-  #script(sign: RegExp): readonly IndexSum[] | undefined {
-    if (!this.#take(sign)) return undefined;
-    if (!this.#take(/[{(] */y)) return [this.#sum(BARE_SUM)];
-    const indices = [this.#sum(SPACED_SUM)];
-    while (this.#take(/ *, */y)) indices.push(this.#sum(SPACED_SUM));
+  #script(kind: 'lower' | 'upper'): readonly IndexSum[] | undefined {
+    if (!this.#take(kind === 'lower' ? /_/y : /\^/y)) return undefined;
+    if (!this.#take(/[{(] */y)) return [this.#sum(kind, BARE_SUM)];
+    const indices = [this.#sum(kind, SPACED_SUM)];
+    while (this.#take(/ *, */y)) indices.push(this.#sum(kind, SPACED_SUM));
     this.#close();
     return indices;
   }
@@ -129,6 +146,7 @@ class PatternParser {
     // Inputs have no spaces between them, except next to a run.
     let next = /\d/y;
     for (let digit = this.#take(next); digit !== undefined; digit = this.#take(next)) {
+      this.#record('input', digit.trim());
       const length = this.#take(/\^/y) ? this.#runLength() : undefined;
       runs.push({ value: Number(digit), length });
       next = length ? / *\d/y : /\d| +\d(?=\d*\^)/y;
@@ -140,7 +158,7 @@ class PatternParser {
   #runLength(): IndexSum {
     this.isGeneral = true;
     const [ambiguous] = /^\d\d+(?![\d^])/.exec(this.edited.text.slice(this.#at)) ?? [];
-    if (ambiguous === undefined) return this.#index(sticky(String.raw`\d|[a-oq-z]`));
+    if (ambiguous === undefined) return this.#index('length', sticky(String.raw`\d|[a-oq-z]`));
     const hint = `write ^{${ambiguous}} for that many inputs, or put a space after the length`;
     throw this.#fault('a single digit, or a length in braces', hint);
   }
@@ -151,7 +169,9 @@ class PatternParser {
     if (sign === undefined) throw this.#fault('"@" and the round of the crash');
     const rounds = this.#rounds(sign === '@');
     // Mathematics has spaces around the sign, and braces around a set.
-    const listSign = this.#take(/ *[:-] *(?=\\?\{|[pP][^\s@!?/]*(?![^\s,]))|[:-]/y)?.trim() ?? '';
+    const typed = this.#take(/ *[:-] *(?=\\?\{|[pP][^\s@!?/]*(?![^\s,]))|[:-]/y) ?? '';
+    const listSign = typed.trim();
+    if (listSign) this.#record('list', typed, listSign);
     const hasList = listSign === ':' || (listSign === '-' && this.#sees(/\S/y));
     return { process, sign, rounds, listSign, listed: hasList ? this.#list() : [] };
   }
@@ -161,7 +181,7 @@ class PatternParser {
       if (isCrash && this.#sees(TO)) throw this.#fault('the single round of the crash');
       return this.#takeRange();
     };
-    return parseList({ term: () => this.#index(), rangeSign, comma: () => false })[0]!;
+    return parseList({ term: () => this.#index('round'), rangeSign, comma: () => false })[0]!;
   }
 
   #list(): readonly IndexRange[] {
@@ -187,13 +207,13 @@ class PatternParser {
 
   #process(expected = 'a process, as in "p_1" or "p_{k+1}"'): IndexSum {
     if (!this.#take(/[pP](?:_|(?=\d))/y)) throw this.#fault(expected);
-    return this.#index();
+    return this.#index('process');
   }
 
   /** A number, a letter, or a sum in braces. */
-  #index(single = SINGLE): IndexSum {
-    if (!this.#take(/[{(] */y)) return this.#sum(single);
-    const index = this.#sum(SPACED_SUM);
+  #index(kind: IndexKind, single = SINGLE): IndexSum {
+    if (!this.#take(/[{(] */y)) return this.#sum(kind, single);
+    const index = this.#sum(kind, SPACED_SUM);
     this.#close();
     return index;
   }
@@ -202,12 +222,20 @@ class PatternParser {
     if (!this.#take(/ *[})]/y)) throw this.#fault('+, - or a closing brace');
   }
 
-  #sum(pattern: RegExp): IndexSum {
+  #sum(kind: IndexKind, pattern: RegExp): IndexSum {
     const at = this.#typedOffset;
     const text = this.#take(pattern);
     if (text === undefined) throw this.#fault(AN_INDEX);
     this.isGeneral ||= /\D/.test(text);
-    return new IndexSum(text.replaceAll(' ', '').replace(/[−–]/g, '-'), at);
+    const sum = new IndexSum(text.replaceAll(' ', '').replace(/[−–]/g, '-'), at);
+    this.#record(kind, text, sum.text);
+    return sum;
+  }
+
+  /** Records the token that has just been taken. */
+  #record(kind: NotationToken['kind'], typed: string, text = typed): void {
+    const to = this.offset + this.#at;
+    this.tokens.push({ kind, text, from: to - typed.length, to });
   }
 
   #sees(pattern: RegExp): boolean {

@@ -1,4 +1,5 @@
 import type { Rejected } from '../../kernel/chain/verdict.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../model/failures/adversary.js';
 import { faultyIn } from '../../model/failures/omissions.js';
@@ -14,7 +15,7 @@ import { LimitReached, runToEnd } from '../../support/work.js';
 import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
 import { deadEndHint, isOnlyFaulty } from '../faults/dead-end.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
-import { codeIn, lineNamingPn, linesIn } from '../fix/draft.js';
+import { codeIn, draftOf, lineNamingPn, linesIn } from '../fix/draft.js';
 import { slideNotationHint } from './slide-notation.js';
 
 /** For each fault, its cause in the lecture's terms, if that says more than the usual hint. */
@@ -26,14 +27,13 @@ export function causesOf(checked: RejectedChain): readonly (string | undefined)[
     if (fault.kind === 'unreadable')
       return (
         slideNotationHint(codeIn(lines[(positionOf(fault)?.line ?? 0) - 1])) ??
-        (statements && roundIndexHint(checked, lines))
+        (statements && roundIndexHint(checked, lines)) ??
+        (fault.sides && stillCrashedHint(fault.sides, first))
       );
     const deadEnd = deadEndHint(fault, { model: model!, requirements, first, noProof });
     if (i === 0 && mayLackLink({ code: codeOf(fault) }))
       return deadEnd ?? roundIndexHint(checked, lines) ?? statements?.breakOff();
-    return (
-      (i === 0 && numberingHint(fault, checked, lines)) || (deadEnd ?? linkCause(fault, checked))
-    );
+    return (i === 0 && numberingHint(fault, checked)) || (deadEnd ?? linkCause(fault, checked));
   });
 }
 
@@ -73,13 +73,10 @@ function roundIndexHint(
 }
 
 /** A link may fail only because its author counts from p1, which a later line then shows. */
-function numberingHint(
-  fault: ChainFault,
-  checked: RejectedChain,
-  lines: readonly string[],
-): string | undefined {
+function numberingHint(fault: ChainFault, checked: RejectedChain): string | undefined {
   const isLink = fault.kind === 'rejected' && 'standings' in fault.rejected.fault;
-  const line = isLink && lineNamingPn(lines, checked);
+  const draft = isLink && draftOf(checked, fault);
+  const line = draft && lineNamingPn(draft);
   if (!line) return undefined;
   const last = `p${checked.model!.n}`;
   return (
@@ -110,6 +107,18 @@ function linkCause(fault: ChainFault, checked: RejectedChain): string | undefine
     `${list(witnesses.slice(0, 6), 'or')} is a witness for these values, but the witness may ` +
     `depend on them, so ${remedy}`
   );
+}
+
+/** The second side of a false equation only lacks a crash of the first. */
+function stillCrashedHint(
+  [before, after]: readonly [Execution, Execution],
+  first: number,
+): string | undefined {
+  const [crash] = before.crashes;
+  const isOnlyDifference =
+    after.crashes.length === 0 && before.inputs.join() === after.inputs.join();
+  if (!crash || !isOnlyDifference) return undefined;
+  return `p${crash.process + first} still crashes here; restore its messages, with one ~ for each`;
 }
 
 /** All failures are in use, and the next process starts to fail. */

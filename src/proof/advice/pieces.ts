@@ -15,15 +15,16 @@ export async function asPieces({
   faulty,
   requirements,
 }: RejectedChain): Promise<RejectedChain | undefined> {
-  if (!source?.hasPieces || !faulty.faults.some(startsPiece) || (await lacksOnlySigns(source)))
-    return undefined;
+  if (!source?.hasPieces || !faulty.faults.some(startsPiece)) return undefined;
   const claim = requirements.from && requirements.to ? requirements.claim : 'bound';
   const checked = await checkAgain(source, {
     asStatements: true,
     gaps: 'reject',
     requirements: { ...source.options.requirements, claim },
   });
-  return checked.status === 'rejected' ? checked : undefined;
+  if (checked.status !== 'rejected') return undefined;
+  const hasFalseLink = codeOf(checked.faulty.faults[0]).startsWith('link.');
+  return hasFalseLink || !(await lacksOnlySigns(source)) ? checked : undefined;
 }
 
 function startsPiece(fault: ChainFault): boolean {

@@ -39,6 +39,8 @@ export type ChainFault = (
       readonly diagnostic: Diagnostic;
       readonly cause?: InvalidExecution;
       readonly startsPiece?: true;
+      /** @internal */
+      readonly sides?: readonly [Execution, Execution];
       readonly lacksModel?: true;
     }
 ) & {
@@ -79,9 +81,11 @@ export function unreadableFault({
   cause,
   startsPiece,
   lacksModel,
+  sides,
 }: Unreadable): ChainFault {
   return {
     kind: 'unreadable',
+    ...(sides && { sides }),
     diagnostic,
     ...(cause && { cause }),
     ...(startsPiece && { startsPiece }),

@@ -1,17 +1,27 @@
 import type { Model } from '../../kernel/model/model.js';
 import { readableText } from '../../support/input/bytes.js';
 import type { FixEdit, Position } from '../../support/input/diagnostic.js';
+import { editedLines } from '../../support/input/fix.js';
 import type { CheckedSource, RejectedChain } from '../check/checked-chain.js';
 import { type ChainFault, positionOf } from '../faults/faults.js';
+import {
+  type DraftSpan,
+  type DraftTerms,
+  type DraftToken,
+  draftTerms,
+  termIndexAt,
+} from './draft-terms.js';
 
 /** A rejected text, and the one error in it that is to be fixed. */
-export interface FaultyDraft {
+export interface FaultyDraft extends DraftTerms {
   readonly checked: RejectedChain;
   readonly source: CheckedSource;
   readonly model: Model;
   readonly fault: ChainFault;
   readonly at: Position;
   readonly lines: readonly string[];
+  /** The index of the term that has the error. */
+  readonly failing: number;
 }
 
 /** A possible fix, which has not been tried yet. */
@@ -21,6 +31,8 @@ export interface FixCandidate {
   readonly question: string;
   /** The number of links or statements that it adds. */
   readonly added?: number;
+  /** Set for an unlikely guess, which is only offered if it completes the proof. */
+  readonly mustComplete?: boolean;
 }
 
 /** A longer text was not written by hand. */
@@ -33,7 +45,12 @@ export function draftOf(checked: RejectedChain, fault: ChainFault): FaultyDraft 
   const { source, model } = checked;
   const at = positionOf(fault);
   const lines = linesIn(source);
-  return source && model && at && lines && { checked, source, model, fault, at, lines };
+  if (!source || !model || !at || !lines) return undefined;
+  const { terms, modelLine } = draftTerms(lines, source);
+  const failing = termIndexAt(terms, at);
+  return failing < 0
+    ? undefined
+    : { checked, source, model, fault, at, lines, terms, modelLine, failing };
 }
 
 export function linesIn(
@@ -51,32 +68,63 @@ export function codeIn(line = ''): string {
   return line.split(/[#%]|\/\//, 1)[0]!.trimEnd();
 }
 
-const MODEL_LINE = /^\W*(?:n|f|rounds|failures|values|first)\s*=\s*\w/;
-
-/** The number of the model line, or 0 if there is none. */
-export function modelLineOf(lines: readonly string[]): number {
-  return lines.findIndex((it) => MODEL_LINE.test(codeIn(it))) + 1;
+export function replacing({ line, from, to }: Omit<DraftSpan, 'typed'>, text: string): FixEdit {
+  return { line, column: from + 1, length: to - from, text };
 }
 
-/** The numbers of the lines that have steps, definitions or clauses. */
-export function bodyLines(lines: readonly string[]): readonly number[] {
-  const header = modelLineOf(lines);
-  return lines.flatMap((it, i) =>
-    i >= header && /^(?!\W*sameview).*\S/.test(codeIn(it)) ? i + 1 : [],
+export function inserting(line: number, offset: number, text: string): FixEdit {
+  return { line, column: offset + 1, length: 0, text };
+}
+
+/** The candidate with some edits on one line, whose question quotes the words that they change. */
+export function slipCandidate(lines: readonly string[], edits: readonly FixEdit[]): FixCandidate {
+  const { line, column } = edits[0]!;
+  const last = edits.at(-1)!;
+  return {
+    edits,
+    get question() {
+      const text = lines[line - 1]!;
+      const start =
+        column -
+        1 -
+        text
+          .slice(0, column - 1)
+          .split(WORD_END)
+          .at(-1)!.length;
+      const rest = text.slice(last.column - 1 + last.length);
+      const tail = rest.length - rest.split(WORD_END)[0]!.length;
+      const words = (whole: string): string => whole.slice(start, whole.length - tail).trim();
+      const meant = words(editedLines(lines, edits)[line - 1]!);
+      return `did you mean ${meant} instead of ${words(text)} on line ${line}?`;
+    },
+  };
+}
+
+const WORD_END = /[\s$|#~≈=]|:$/;
+
+/** All tokens of a draft that are of one of these kinds. */
+export function tokensOf(
+  { terms }: Pick<DraftTerms, 'terms'>,
+  ...kinds: readonly DraftToken['kind'][]
+): readonly DraftToken[] {
+  return terms
+    .flatMap(({ sign, witness, tokens }) => [sign ?? [], witness ?? [], tokens].flat())
+    .filter(({ kind }) => kinds.includes(kind));
+}
+
+/** The first line that names p_n, if the processes count from p0 but no line names that one. */
+export function lineNamingPn(draft: FaultyDraft): number | undefined {
+  const processes = tokensOf(draft, 'process', 'witness');
+  if (draft.checked.first !== 0 || processes.some(({ text }) => text === '0')) return undefined;
+  return processes.find(({ text }) => text === 'n' || Number(text) === draft.model.n)?.line;
+}
+
+/** Whether a draft seems to be written for any n: it uses n, and spells out no inputs. */
+export function isForAnySize(draft: FaultyDraft): boolean {
+  const hasInputs = draft.terms.some(
+    ({ tokens }) => tokens[0]?.kind === 'input' && !tokens.some(({ kind }) => kind === 'length'),
   );
-}
-
-/** Replaces what a pattern has matched in a line. */
-export function replacing(line: number, match: RegExpExecArray, text: string): FixEdit {
-  return { line, column: match.index + 1, length: match[0].length, text };
-}
-
-/** The first line that names p_n although the processes count from p0. */
-export function lineNamingPn(
-  lines: readonly string[],
-  { model, first }: RejectedChain,
-): number | undefined {
-  if (first !== 0 || model === undefined) return undefined;
-  const name = new RegExp(String.raw`(?<![a-z])p(?:_?${model.n}\b|_n\b|_\{(?:${model.n}|n)\})`);
-  return bodyLines(lines).find((it) => name.test(codeIn(lines[it - 1])));
+  const indices = tokensOf(draft, 'lower', 'upper', 'length', 'bound').map(({ text }) => text);
+  const { from, to } = draft.checked.requirements;
+  return !hasInputs && !from && !to && indices.some((index) => index.includes('n'));
 }

@@ -1,92 +1,119 @@
+import { IndexSum } from '../../model/notation/index-expression.js';
 import type { FixEdit } from '../../support/input/diagnostic.js';
-import { bodyLines, codeIn, type FixCandidate, replacing } from './draft.js';
+import { type FaultyDraft, type FixCandidate, slipCandidate, tokensOf } from './draft.js';
+import type { DraftTerm, DraftToken } from './draft-terms.js';
+import type { OwnNotation } from './own-notation.js';
 
-const INDEX = String.raw`\{[^{}]*\}|\w`;
-export const BOTH_INDICES = new RegExp(String.raw`([_^])(${INDEX})(?!\1)([_^])(${INDEX})`, 'g');
-
-export function swapped([, first, one, second, other]: RegExpExecArray): string {
-  return `${first}${other}${second}${one}`;
+/** The names' letters in the whole draft, and the variables on the token's line. */
+interface SlipContext {
+  readonly letters: readonly string[];
+  readonly variables: readonly string[];
 }
 
-/** The letter of a name, which is Greek or a capital. */
-const LETTER = /(?<![\p{L}\\])[\p{Lu}\p{sc=Greek}](?![a-z])/gu;
+/** What may have been meant instead of a token, in plain notation. */
+type Slip = (token: DraftToken, context: SlipContext) => readonly string[];
 
-/** The letters of the names in a text. */
-export function nameLetters(lines: readonly string[]): readonly string[] {
-  const used = bodyLines(lines).flatMap((it) => codeIn(lines[it - 1]).match(LETTER) ?? []);
-  return [...new Set(used.flatMap((it) => ('αβ'.includes(it) ? ['α', 'β'] : it)))];
-}
+const OPPOSITES: Readonly<Record<string, string>> = {
+  '<': '≤',
+  '≤': '<',
+  '>': '≥',
+  '≥': '>',
+};
 
-const VARIABLE = /(?<=[_^{,+-])[a-moq-z](?![a-z])/g;
+const isSymbolic = ({ kind, text }: DraftToken): boolean => kind !== 'letter' && /[a-z]/.test(text);
 
-/** Inputs such as `1^k 0^{n-k}`. */
-const TWO_RUNS = new RegExp(String.raw`(\d\^(?:${INDEX}))( ?)(\d\^(?:${INDEX}))`, 'g');
-
-type Replacements = (
-  match: RegExpExecArray,
-  names: readonly string[],
-  variables: readonly string[],
-) => readonly string[];
-
-/** What may have slipped, and what may have been meant instead. The smallest edits come first. */
-export type SlipTable = readonly (readonly [RegExp, Replacements])[];
-
-const nextTo = (value: number): readonly string[] =>
-  [value - 1, value + 1].filter((it) => it >= 0).map(String);
-
-/** The slips in a chain, whose names are single letters. */
-const SLIPS: SlipTable = [
+/** The smallest edits come first. */
+const SLIPS: readonly Slip[] = [
   // A false equation could also be made true by repeating an execution, so its sign comes first.
-  [/(?<= )=(?= )/g, () => ['~']],
-  // An index, a round or a process. The digits of the inputs are separate numbers.
-  [/(?<=[p@!?/_^{,+-])\d+|\d/g, ([digits]) => nextTo(Number(digits))],
-  [LETTER, (_, letters) => letters],
-  [/alpha|beta|\b[ab](?=[_^])/g, ([name]) => (name.length > 1 ? ['alpha', 'beta'] : ['a', 'b'])],
-  [/~(?= )/g, () => ['≈']],
-  [/(?<=[a-z]) ?[+−-] ?1(?!\d)/g, () => ['', '+1', '-1']],
-  [/(?<=[{,=<≤≥>+-] ?)[a-oq-z](?= ?[},]|$)/g, ([it]) => [`${it}+1`, `${it}-1`]],
-  [/(?<=[_^@])[a-oq-z](?![a-z])/g, ([it]) => [`{${it}+1}`, `{${it}-1}`]],
-  [/(?<=@\d+)[:-]/g, () => [':', '-']],
-  [VARIABLE, (_match, _letters, variables) => variables],
-  [TWO_RUNS, ([, one, space, other]) => [`${other}${space}${one}`]],
-  [BOTH_INDICES, (match) => [swapped(match)]],
+  ({ kind, text }) => (kind === 'sign' && text === '=' ? ['~'] : []),
+  ({ kind, text }) => (kind === 'relation' && text in OPPOSITES ? [OPPOSITES[text]!] : []),
+  ({ text }) => (/\d/.test(text) ? offByOne(text) : []),
+  ({ kind }, { letters }) => (kind === 'letter' ? letters : []),
+  (token) => (isSymbolic(token) && !/\d/.test(token.text) ? offByOne(token.text) : []),
+  ({ kind }) => (kind === 'list' ? [':', '-'] : []),
+  (token, { variables }) => (isSymbolic(token) ? withOtherVariables(token.text, variables) : []),
 ];
 
-/** Every single slip on a line, undone. A long line has far more than a search can try. */
-export function* slipsOn(
-  line: number,
-  lines: readonly string[],
-  names: readonly string[],
-  table = SLIPS,
+/** The sums that are one less or one more, and the one whose 1 has the other sign. */
+export function offByOne(sum: string): readonly string[] {
+  const [, letters = '', number = '0'] = /^(.*?)((?:^|[+-])\d+)?$/.exec(sum)!;
+  const constant = Number(number);
+  const others = constant < 0 ? [constant + 1, constant - 1] : [constant - 1, constant + 1];
+  if (letters === '') return others.filter((other) => other >= 0).map(String);
+  if (Math.abs(constant) === 1) others.push(-constant);
+  return others.map((other) => letters + (other > 0 ? `+${other}` : other || ''));
+}
+
+function withOtherVariables(sum: string, variables: readonly string[]): readonly string[] {
+  return variablesIn(sum).flatMap((own) => variables.map((other) => sum.replace(own, other)));
+}
+
+/** An r counts too, because its author may not know that it is the number of rounds. */
+function variablesIn(sum: string): readonly string[] {
+  return Object.keys(new IndexSum(sum).sum).filter((letter) => letter !== 'n' && letter !== '1');
+}
+
+/** The letters of the names in a draft. Whoever uses α may also mean β. */
+export function nameLetters(draft: Pick<FaultyDraft, 'terms'>): readonly string[] {
+  const used = tokensOf(draft, 'letter').flatMap(({ text }) =>
+    'αβ'.includes(text) ? ['α', 'β'] : text,
+  );
+  return [...new Set(used)];
+}
+
+/**
+ * Every single slip in some terms, undone. There may be far more than a search can try.
+ * @param groups the terms to change, line by line
+ */
+export function* slipsIn(
+  notation: OwnNotation,
+  groups: Iterable<readonly DraftTerm[]>,
 ): Generator<FixCandidate> {
-  const code = codeIn(lines[line - 1]);
-  const variables = [...new Set(code.match(VARIABLE))];
-  for (const [pattern, others] of table)
-    for (const match of code.matchAll(pattern))
-      for (const text of others(match, names, variables)) {
-        if (text === match[0] || addsZero(match, text)) continue;
-        const edit = replacing(line, match, text);
-        yield {
-          edits: [edit],
-          get question() {
-            return questionAbout(edit, code);
-          },
-        };
-      }
+  const { draft } = notation;
+  const letters = nameLetters(draft);
+  for (const terms of groups) {
+    const line = terms[0]?.body.line;
+    const onLine = draft.terms.flatMap(({ body, tokens }) => (body.line === line ? tokens : []));
+    const variables = new Set(onLine.filter(isSymbolic).flatMap(({ text }) => variablesIn(text)));
+    for (const edits of editsOf(notation, terms, { letters, variables: [...variables] }))
+      if (edits.length > 0) yield slipCandidate(draft.lines, edits);
+  }
 }
 
-/** `j+0` is better written as `j`, which is another candidate. */
-function addsZero({ input, index }: RegExpExecArray, text: string): boolean {
-  return text === '0' && /[+−-] ?$/.test(input.slice(Math.max(0, index - 2), index));
+function* editsOf(
+  notation: OwnNotation,
+  terms: readonly DraftTerm[],
+  context: SlipContext,
+): Generator<readonly FixEdit[]> {
+  const tokens = terms.flatMap((term) => [term.sign ?? [], term.witness ?? [], term.tokens].flat());
+  for (const slip of SLIPS)
+    for (const token of tokens)
+      yield* slip(token, context)
+        .filter((meaning) => meaning !== token.text)
+        .map((meaning) => [notation.edit(token, meaning)]);
+  for (const term of terms) {
+    if (term.sign?.text === '~' && !term.witness) yield [notation.edit(term.sign, '≈')];
+    yield swappedRuns(notation, term);
+    yield swappedIndices(notation, term);
+  }
 }
 
-/** Quotes the word that an edit changes. */
-function questionAbout({ line, column, length, text }: FixEdit, code: string): string {
-  const start = code
-    .slice(0, column - 1)
-    .split(' ')
-    .at(-1)!;
-  const [end] = code.slice(column - 1 + length).split(' ');
-  const old = code.slice(column - 1, column - 1 + length);
-  return `did you mean ${start}${text}${end} instead of ${start}${old}${end} on line ${line}?`;
+/** Turns `0^{n-k} 1^k` into `1^k 0^{n-k}`. */
+function swappedRuns(notation: OwnNotation, { tokens }: DraftTerm): readonly FixEdit[] {
+  if (tokens[1]?.kind !== 'length' || tokens[3]?.kind !== 'length') return [];
+  return tokens.slice(0, 4).map((token, i) => notation.edit(token, tokens[(i + 2) % 4]!.text));
+}
+
+/** Exchanges the lower and the upper indices of a term's name, if it has both. */
+export function swappedIndices(notation: OwnNotation, term: DraftTerm): readonly FixEdit[] {
+  const lower = joined(term.tokens.filter(({ kind }) => kind === 'lower'));
+  const upper = joined(term.tokens.filter(({ kind }) => kind === 'upper'));
+  if (!lower || !upper || lower.text === upper.text) return [];
+  const edits = [notation.edit(lower, upper.text), notation.edit(upper, lower.text)];
+  return edits.sort((a, b) => a.column - b.column);
+}
+
+function joined(indices: readonly DraftToken[]): DraftToken | undefined {
+  const text = indices.map((index) => index.text).join();
+  return indices[0] && { ...indices[0], to: indices.at(-1)!.to, text };
 }

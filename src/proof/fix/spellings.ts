@@ -1,55 +1,70 @@
 import { closest } from '../../support/text/closest.js';
-import {
-  bodyLines,
-  codeIn,
-  type FaultyDraft,
-  type FixCandidate,
-  modelLineOf,
-  replacing,
-} from './draft.js';
-import { BOTH_INDICES, nameLetters, swapped } from './slips.js';
+import { codeIn, type FaultyDraft, type FixCandidate, inserting, replacing } from './draft.js';
+import type { DraftSpan, DraftTerm } from './draft-terms.js';
+import type { OwnNotation } from './own-notation.js';
+import { nameLetters, swappedIndices } from './slips.js';
 
-/** The names that an unreadable word may have been meant as, or the ~ that a line lacks. */
-export function otherSpellings({ fault, at, lines }: FaultyDraft): readonly FixCandidate[] {
-  if (fault.kind !== 'unreadable') return [];
-  const { line, column } = at;
-  if (fault.startsPiece)
-    return [
-      {
-        edits: [{ line, column, length: 0, text: '~ ' }],
-        question: 'did you mean to start this line with ~?',
-      },
-    ];
-  const words = [...codeIn(lines[line - 1]).matchAll(/\p{L}+/gu)];
-  const word = words.find((it) => it.index <= column && column <= it.index + it[0].length + 1);
-  if (word === undefined || fault.diagnostic.code !== 'format.syntax') return [];
-  const [typed] = word;
-  // A letter that occurs elsewhere is a name, whose indices are then the mistake.
-  const letters = nameLetters(lines.with(line - 1, lines[line - 1]!.replace(typed, '')));
-  const names =
-    typed.length > 1 ? [closest(typed.toLowerCase(), ['alpha', 'beta']) ?? []].flat() : letters;
-  return (names.includes(typed) ? [] : names).map((name) => ({
-    edits: [replacing(line, word, name)],
-    question: `did you mean ${name} instead of ${typed}?`,
-  }));
+/** The ~ that a line lacks, or the names that an unknown letter may have been meant as. */
+export function otherSpellings(notation: OwnNotation): readonly FixCandidate[] {
+  const { fault, at, terms, failing } = notation.draft;
+  if (fault.kind !== 'unreadable' || fault.diagnostic.code !== 'format.syntax') return [];
+  if (fault.startsPiece) {
+    const question = 'did you mean to start this line with ~?';
+    return [{ edits: [inserting(at.line, at.column - 1, '~ ')], question }];
+  }
+  const word = unreadWord(terms[failing]!);
+  if (word && /^(let|define)$/i.test(word.typed)) {
+    const question = `did you mean a definition, which needs no "${word.typed}"?`;
+    return [{ edits: [replacing({ ...word, to: word.to + 1 }, '')], question }];
+  }
+  if (word?.typed.length !== 1) return [];
+  return nameLetters({ terms }).map((letter) => {
+    const edit = notation.edit({ ...word, kind: 'letter', text: word.typed }, letter);
+    return { edits: [edit], question: `did you mean ${edit.text} instead of ${word.typed}?` };
+  });
+}
+
+const WORDS: readonly string[] = ['alpha', 'beta', 'sim', 'approx'];
+
+/** Corrects a misspelled word such as `alpha` wherever it occurs. */
+export function misspelledWord({ terms, failing, fault }: FaultyDraft): FixCandidate | undefined {
+  const { typed = '' } = unreadWord(terms[failing]!) ?? {};
+  const meant = closest(typed.toLowerCase(), WORDS);
+  if (fault.kind !== 'unreadable' || meant === undefined || meant === typed) return undefined;
+  const words = terms.flatMap((term) => unreadWord(term) ?? []);
+  return {
+    edits: words.filter((word) => word.typed === typed).map((word) => replacing(word, meant)),
+    question: `did you mean ${meant} instead of ${typed}?`,
+  };
+}
+
+/** The word at which the parser has stopped in a term. */
+function unreadWord({ body, tokens }: DraftTerm): DraftSpan | undefined {
+  const start = tokens.at(-1)?.to ?? body.from;
+  const match = /(?<=^[\s})\\]*)[a-z]+/i.exec(body.typed.slice(start - body.from));
+  if (!match) return undefined;
+  const from = start + match.index;
+  return { line: body.line, from, to: from + match[0].length, typed: match[0] };
 }
 
 /** The mistakes that an author makes throughout a file: swapped indices, and the numbering. */
-export function otherConventions({ lines, checked }: FaultyDraft): readonly FixCandidate[] {
-  const edits = bodyLines(lines).flatMap((line) =>
-    [...codeIn(lines[line - 1]).matchAll(BOTH_INDICES)].map((it) =>
-      replacing(line, it, swapped(it)),
-    ),
-  );
+export function otherConventions(notation: OwnNotation): readonly FixCandidate[] {
+  const edits = notation.draft.terms.flatMap((term) => swappedIndices(notation, term));
   const swapping = { edits, question: 'did you swap the lower and upper indices throughout?' };
-  const line = modelLineOf(lines);
-  const first = / ?\bfirst\s*=\s*\d|$/.exec(codeIn(lines[line - 1]))!;
-  const other = 1 - checked.first;
-  const renumbering = {
-    edits: [replacing(line, first, ` first=${other}`)],
-    question: `did you number the processes from p${other}, and mean first=${other}?`,
-  };
+  return [...(edits.length > 2 ? [swapping] : []), ...otherNumbering(notation.draft)];
+}
+
+function otherNumbering({ lines, modelLine, checked }: FaultyDraft): readonly FixCandidate[] {
+  const stated = modelLine?.number('first');
   // Whoever writes the default, first=0, has thought about the numbering.
-  const mayRenumber = line > 0 && !first[0].endsWith('0');
-  return [...(edits.length > 1 ? [swapping] : []), ...(mayRenumber ? [renumbering] : [])];
+  if (modelLine === undefined || stated === 0) return [];
+  const { line, column } = modelLine.at('first');
+  const code = codeIn(lines[line - 1]);
+  const other = 1 - checked.first;
+  const from = code.indexOf('1', column);
+  const edit = stated
+    ? replacing({ line, from, to: from + 1 }, '0')
+    : inserting(line, code.length, ` first=${other}`);
+  const question = `did you number the processes from p${other}, and mean first=${other}?`;
+  return [{ edits: [edit], question, mustComplete: other === 0 }];
 }

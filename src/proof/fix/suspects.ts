@@ -1,22 +1,43 @@
 import { isSame } from '../../model/notation/same-execution.js';
-import type { FixEdit } from '../../support/input/diagnostic.js';
 import { mayLackLink } from '../check/checked-chain.js';
 import { codeOf } from '../faults/faults.js';
 import type { InstanceList } from '../statements/instances.js';
 import { type ChainStatement, isOnLine } from '../statements/statement.js';
-import { bodyLines, codeIn, type FaultyDraft } from './draft.js';
+import type { FaultyDraft } from './draft.js';
+import type { DraftTerm } from './draft-terms.js';
+
+/**
+ * The terms that may have the slip, line by line, the likeliest first. On the line of a false link,
+ * only an edit to that link or to a clause can make it true.
+ */
+export function* suspectTerms(
+  draft: FaultyDraft,
+  statements: readonly ChainStatement[],
+): Generator<readonly DraftTerm[]> {
+  const { terms, failing, fault } = draft;
+  const link = terms.slice(Math.max(0, failing - 1), failing + 1);
+  // An ellipsis has no tokens, and its links depend on the terms around it.
+  const isOneLink =
+    codeOf(fault).startsWith('link.') && link.every(({ tokens }) => tokens.length > 0);
+  const isRelevant = (term: DraftTerm): boolean =>
+    link.includes(term) || term.tokens[0]?.kind === 'bound';
+  for (const line of suspectLines(draft, statements)) {
+    const onLine = terms.filter(({ body }) => body.line === line);
+    yield isOneLink && line === draft.at.line ? onLine.filter(isRelevant) : onLine;
+  }
+}
 
 /**
  * The lines that may have the slip, the likeliest first.
  * @param statements those of the draft, or none if it is a plain chain or has a syntax error
  */
-export function suspectLines(
+function suspectLines(
   draft: FaultyDraft,
   statements: readonly ChainStatement[],
 ): readonly number[] {
-  const { lines, at, fault, checked, model } = draft;
-  const body = bodyLines(lines);
-  const upwards = body.filter((it) => it <= at.line).reverse();
+  const { terms, at, fault, checked, model } = draft;
+  const body = [...new Set(terms.map((term) => term.body.line))];
+  const upwards = body.filter((it) => it <= terms[draft.failing]!.body.line).reverse();
   // A wrong execution may still be similar to the one before it, so the next link fails instead.
   if (!checked.statements) return upwards.slice(0, 2);
   if (statements.length === 0) return upwards;
@@ -67,15 +88,4 @@ function hasIdleStep({ statement, instances }: InstanceList, rounds: number): bo
         return before && after && isSame(before, after, rounds);
       }),
   );
-}
-
-/** On the line of a false link, only an edit to that link or to a clause can make it true. */
-export function relevanceTest({ lines, at, fault }: FaultyDraft): (edit: FixEdit) => boolean {
-  const code = codeIn(lines[at.line - 1]);
-  if (!codeOf(fault).startsWith('link.') || /…|\.\.\.|dots|for/.test(code)) return () => true;
-  const signs = [...code.matchAll(/[~≈]/g)].map((it) => it.index + 1);
-  const own = signs.findLastIndex((it) => it <= at.column);
-  const start = signs[own - 1] ?? 0;
-  const end = signs[own + 1] ?? Infinity;
-  return ({ line, column }) => line !== at.line || (start <= column && column < end);
 }

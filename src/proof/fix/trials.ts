@@ -1,172 +1,146 @@
+import type { Model } from '../../kernel/model/model.js';
 import type { FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines } from '../../support/input/fix.js';
 import { type Input, openInput } from '../../support/input/input.js';
-import { normalizeLine } from '../../support/text/lookalike.js';
 import type { Work } from '../../support/work.js';
 import { checkChain } from '../check/check-chain.js';
 import type { CheckedChain } from '../check/checked-chain.js';
 import { type ChainCheckOptions, run } from '../check/options.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
-import { SIMILAR } from '../read/markup-rules.js';
-import { claimOf, suppliedModel } from '../requirements/requirements.js';
+import type { Unreadable } from '../read/step.js';
+import { suppliedModel } from '../requirements/requirements.js';
 import { readStatements, type StatementText } from '../statements/read-statements.js';
 import { isOnLine } from '../statements/statement.js';
-import { bodyLines, codeIn, type FaultyDraft, type FixCandidate } from './draft.js';
-import { mayHold } from './spot-check.js';
+import type { FixBudget } from './budget.js';
+import type { FaultyDraft, FixCandidate } from './draft.js';
+import { draftTerms, termIndexAt } from './draft-terms.js';
 
-/** Reading a text costs this much, and one more unit for every few characters of statements. */
-const READING = { base: 100, characters: 8 };
-
-/** Any other text costs at least one unit for this many characters, however few links it has. */
-const CHARACTERS_PER_LINK = 32;
-
-const STEP_SIGN = new RegExp(`${SIMILAR}|=`, 'g');
+/** The units of work for reading a text, for each of its terms, and for each character. */
+const READING = { text: 40, term: 5, character: 1 / 16 };
 
 /** Charging for the pauses of a check also stops one that an edit has made very long. */
-const PAUSE_COST = 16;
+const STEPS_PER_PAUSE = 16;
 
-/** Ends a search. It is no `LimitReached`, which a check would take for one of its own limits. */
-export class OutOfWork extends Error {}
-
-/** Checks edited copies of a draft. Every method throws `OutOfWork` once the budget is spent. */
+/** Reads and checks edited copies of a draft, and charges the budget for that. */
 export class FixTrials {
-  #left: number;
-  /** Larger executions take longer to build and to compare. */
-  readonly #weight: number;
-  /** The draft's count of links ends at its error, but a trial may read the whole text. */
-  readonly #writtenSteps: number;
+  readonly model: Model;
+  readonly #options: ChainCheckOptions;
 
-  /** @param budget for one round, in units of work, each of which is about one step with n=4 */
+  /** @param n the number of processes, if the draft is tried at another size than its own */
   constructor(
     readonly draft: FaultyDraft,
-    budget: number,
+    readonly budget: FixBudget,
+    n = draft.model.n,
   ) {
-    const { n, rounds } = draft.model;
-    // A proof with several rounds has more statements, and far more instances.
-    this.#left = rounds > 1 ? 4 * budget : budget;
-    this.#weight = Math.max(1, (n * n * rounds) / 64);
-    this.#writtenSteps = draft.lines.flatMap(
-      (it) => normalizeLine(codeIn(it), () => undefined).match(STEP_SIGN) ?? [],
-    ).length;
-  }
-
-  /** A plain chain needs no such shortcut, because its check stops at the first error. */
-  async passesSpotCheck({ edits }: FixCandidate): Promise<boolean> {
-    if (!this.draft.checked.statements) return true;
-    const text = await this.statements(edits);
-    return text !== undefined && this.perform(mayHold(text, edits, this.draft), 1);
+    const { options } = draft.source;
+    const { requirements = {} } = options;
+    this.model = { ...draft.model, n };
+    const resized = {
+      ...requirements,
+      ...(requirements.model && { model: { ...requirements.model, n } }),
+    };
+    this.#options =
+      n === draft.model.n ? options : { ...options, processes: n, requirements: resized };
   }
 
   /** Whether the edited file proves the bound, or connects the ends that were required. */
   async completesProof({ edits }: FixCandidate): Promise<boolean> {
-    const completes = async (asStatements: boolean): Promise<boolean> => {
-      const { status, requirements } = await this.#check(edits, {
-        all: false,
-        gaps: 'reject',
-        asStatements,
-      });
-      const hasEnds = requirements.from !== undefined && requirements.to !== undefined;
-      return status === 'proof' || (status === 'unfinished' && hasEnds);
-    };
-    // Pieces are read twice by the user's own check, so that comes last.
-    const { asStatements } = this.draft.source.options;
-    return (!asStatements || (await completes(true))) && completes(false);
+    const { status, requirements } = await this.check(edits, {
+      all: false,
+      gaps: 'reject',
+      asStatements: false,
+    });
+    const hasEnds = requirements.from !== undefined && requirements.to !== undefined;
+    return status === 'proof' || (status === 'unfinished' && hasEnds);
   }
 
-  /** The same for a file with gaps, if the user allows those. */
-  async completesSketch({ edits }: FixCandidate): Promise<boolean> {
-    if (this.draft.source.options.gaps === 'reject') return false;
-    const edited = await this.#check(edits, { all: false, gaps: 'decide' });
-    return (
-      edited.status === 'sketch' &&
-      claimOf(edited.model, edited.sketch.start, edited.sketch.end) === 'bound'
-    );
+  /** Whether no step of the edited file is false. */
+  async repairsAll({ edits }: FixCandidate): Promise<boolean> {
+    return stepFaults(await this.check(edits, EVERY_FAULT))?.length === 0;
   }
 
   /**
-   * Whether the edited statement holds and loses no instance or, in a plain chain, whether the
-   * edited links and the next one hold.
+   * Whether the edited statement holds for as many values as before or, without variables, whether
+   * the edited links and the next one hold.
    */
   async repairsStep({ edits, added = 0 }: FixCandidate): Promise<boolean> {
-    const edited = await this.#check(edits, { all: true, gaps: 'decide' });
-    if (edited.status === 'undecided') return false;
-    const { faults = [], more = 0 } = edited.status === 'rejected' ? edited.faulty : {};
-    const inSteps = faults.filter((it) => !/^claim\.(start|end|links|witness)/.test(codeOf(it)));
-    if (more > 0) return false;
-    if (edited.statements) return this.#statementHolds(edited, inSteps);
-    return inSteps.every((it) => !this.#isNear(it, edits, added));
-  }
-
-  /** The statements of the edited text, unless it has a syntax error. */
-  async statements(edits: readonly FixEdit[]): Promise<StatementText | undefined> {
-    const supplied = suppliedModel(this.draft.source.options);
-    const { text } = await readStatements(await this.#open(edits), supplied);
-    return text.kind === 'invalid' ? undefined : text;
-  }
-
-  /** Runs work that costs this many units between two pauses. */
-  perform<T>(work: Work<T>, cost: number): Promise<T> {
-    return run(this.draft.source.options, 'trying fixes', this.#counted(work, cost));
-  }
-
-  #statementHolds(edited: CheckedChain, faults: readonly ChainFault[]): boolean {
-    const { checked, at } = this.draft;
-    const [before, after] = [checked, edited].map((it) =>
-      it.statements?.file?.lines.find(({ statement }) => isOnLine(statement, at.line)),
+    const { lines, source, failing, at, checked } = this.draft;
+    const edited = await this.check(edits, EVERY_FAULT);
+    const places = stepFaults(edited)?.map((fault) => positionOf(fault) ?? at);
+    if (places === undefined) return false;
+    const [before, after] = [checked, edited].map(({ statements }) =>
+      statements?.file?.lines.find(({ statement }) => isOnLine(statement, at.line)),
     );
-    if (after === undefined || after.instances.length < (before?.instances.length ?? 0))
+    if (edited.statements && (after?.instances.length ?? 0) < (before?.instances.length ?? 1))
       return false;
-    return faults.every((it) => !isOnLine(after.statement, positionOf(it)?.line ?? at.line));
+    const own = places.filter(({ line }) => !after || isOnLine(after.statement, line));
+    const { terms } = draftTerms(editedLines(lines, edits), source);
+    return own.every((place) => {
+      const distance = termIndexAt(terms, place) - failing;
+      // A statement is only checked up to its first error.
+      return after
+        ? !place.variables && distance > added + 1
+        : distance < 0 || distance > added + 1;
+    });
   }
 
-  /** Whether a fault of an edited plain chain is in an edited link, or in the next one. */
-  #isNear(found: ChainFault, edits: readonly FixEdit[], added: number): boolean {
-    const { fault, at, lines } = this.draft;
-    if (found.kind === 'rejected' && fault.kind === 'rejected') {
-      const distance = found.rejected.index - fault.rejected.index;
-      return distance >= 0 && distance <= added + 1;
-    }
-    const next = bodyLines(lines).find((it) => it > at.line) ?? at.line;
-    const { line = at.line } = positionOf(found) ?? {};
-    return line >= at.line && line <= next + edits[0]!.text.split('\n').length - 1;
+  async statements(lines: readonly string[]): Promise<StatementText | Unreadable> {
+    return (await readStatements(await this.#open(lines), suppliedModel(this.#options))).text;
   }
 
-  async #check(edits: readonly FixEdit[], options: ChainCheckOptions): Promise<CheckedChain> {
-    const checked = await checkChain(await this.#open(edits), {
-      ...this.draft.source.options,
+  async check(
+    edits: readonly FixEdit[],
+    options: Partial<ChainCheckOptions>,
+  ): Promise<CheckedChain> {
+    const { lines, terms, checked } = this.draft;
+    // A plain chain is checked without pauses, and each of its ellipses may be many links.
+    const ellipses = terms.filter(({ tokens }) => tokens.length === 0).length;
+    const lists = checked.statements?.file?.lists ?? [];
+    this.spendSteps(READING.term * terms.length + ellipses * this.model.n);
+    for (const { instances, statement } of lists)
+      this.spendSteps(instances.length * statement.terms.length);
+    return checkChain(await this.#open(editedLines(lines, edits)), {
+      ...this.#options,
       ...options,
       keep: undefined,
       pool: undefined,
-      perform: (_, work) => this.perform(work, PAUSE_COST),
+      perform: (_, work) => this.perform(work, STEPS_PER_PAUSE),
     });
-    // This is charged before the next trial, so that a finished check is not wasted.
-    for (const { instances, statement } of checked.statements?.file?.lists ?? [])
-      this.#left -= instances.length * statement.terms.length * this.#weight;
-    return checked;
   }
 
-  #open(edits: readonly FixEdit[]): Promise<Input> {
-    const { lines, source, checked } = this.draft;
-    const text = editedLines(lines, edits).join('\n');
-    // A plain chain is checked without pauses, and each of its ellipses may be many links.
-    const links = Math.max(lines.length, checked.faulty.links) * this.#weight;
-    const cost = checked.statements
-      ? text.length / READING.characters
-      : Math.max(links, this.#writtenSteps, text.length / CHARACTERS_PER_LINK);
-    this.#spend(READING.base + cost);
+  /** Runs work that takes as long as this many steps between two pauses. */
+  perform<T>(work: Work<T>, steps: number): Promise<T> {
+    return run(this.#options, 'trying fixes', this.#counted(work, steps));
+  }
+
+  /** Charges for some steps. Larger executions take longer to build and to compare. */
+  spendSteps(steps: number): void {
+    const { n, rounds } = this.model;
+    this.budget.spend(steps * Math.max(1, (n * rounds * Math.ceil(n / 32)) / 8));
+  }
+
+  #open(lines: readonly string[]): Promise<Input> {
+    const { terms, source } = this.draft;
+    const text = lines.join('\n');
+    this.budget.spend(READING.text + READING.term * terms.length + READING.character * text.length);
     return openInput(text, source.reading.withoutNotes());
   }
 
-  *#counted<T>(work: Work<T>, cost: number): Work<T> {
+  *#counted<T>(work: Work<T>, steps: number): Work<T> {
     for (let step = work.next(); ; step = work.next()) {
       if (step.done) return step.value;
-      this.#spend(cost * this.#weight);
+      this.spendSteps(steps);
       yield 0;
     }
   }
+}
 
-  #spend(units: number): void {
-    this.#left -= units;
-    if (this.#left < 0) throw new OutOfWork();
-  }
+const EVERY_FAULT = { all: true, gaps: 'decide' } as const;
+
+/** The faults in the steps themselves. Undefined if they are not all known. */
+function stepFaults(checked: CheckedChain): readonly ChainFault[] | undefined {
+  if (checked.status === 'undecided') return undefined;
+  const { faults = [], more = 0 } = checked.status === 'rejected' ? checked.faulty : {};
+  if (more > 0) return undefined;
+  return faults.filter((fault) => !/^claim\.(start|end|links|witness)/.test(codeOf(fault)));
 }

@@ -98,7 +98,12 @@ export const MARKUP: readonly { readonly message: string; readonly rules: readon
       [/\\(?:label|tag)\{[^{}]*\}|\\(?:nonumber|notag)(?![a-z])|(?<==\s?)\{\}/g, blank],
       [/\$/g, () => ''],
       rule(`~+(?=${COMMAND}|:?=)|(?<=${COMMAND}|=)~+`, blank),
-      rule(String.raw`\\(?:overset|stackrel)\{(${PROCESS})\}\{${SIMILAR}\}`, link),
+      // The sign is replaced first, so that a witness p_i is not traced back to the i of `\sim`.
+      rule(
+        String.raw`\{${SIMILAR}\}(?<=\\(?:overset|stackrel)\{(?:${PROCESS})\}\{[^\{]*)`,
+        () => '{~}',
+      ),
+      rule(String.raw`\\(?:overset|stackrel)\{(${PROCESS})\}\{~\}`, link),
       rule(String.raw`${SIMILAR}\s*[_^][\{\(]?(${PROCESS})[\}\)]?`, link),
       rule(String.raw`(?:~|${spellingsOf('~')})[_^][\{\(]?(\d+)[\}\)]?`, (it) => link(`p${it}`)),
       ...SIGNS.map((sign) => spelling(sign, String.raw`(?=\\)`)),

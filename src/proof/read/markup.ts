@@ -1,6 +1,7 @@
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
 import { NAME_LETTER, withPlainScripts } from '../../model/notation/letters.js';
 import { SCRIPT_LETTERS } from '../../model/notation/math-alphabets.js';
+import { BoundedCache } from '../../support/collections/bounded-cache.js';
 import { EditedText } from '../../support/input/edited-text.js';
 import { type TextLine, textLine, typedPosition, typedSpan } from '../../support/input/lines.js';
 import type { Reading } from '../../support/input/reading.js';
@@ -42,7 +43,25 @@ export function titleOf(line: TextLine): string | undefined {
   return title;
 }
 
+interface RewrittenLine {
+  readonly plain: EditedText;
+  readonly notes: readonly Parameters<Note>[];
+}
+
+/** A line is rewritten to see whether it is wrapped, to parse it, and to try each fix. */
+const REWRITTEN = new BoundedCache<string, RewrittenLine>(512);
+
 function withoutMarkup(text: string, note: Note): EditedText {
+  if (text.length > MAX_MARKUP_LENGTH) return rewritten(text, note);
+  const notes: Parameters<Note>[] = [];
+  const line =
+    REWRITTEN.get(text) ??
+    REWRITTEN.set(text, { plain: rewritten(text, (...args) => notes.push(args)), notes });
+  for (const args of line.notes) note(...args);
+  return line.plain;
+}
+
+function rewritten(text: string, note: Note): EditedText {
   let plain = withPlainScripts(new EditedText(text)).replace(
     NAME_OR_OTHER,
     ([found, name], offset) =>

@@ -278,7 +278,9 @@ export class StepBuilder {
         ? 'write ~ for a link, or ≈ for a chain of links'
         : 'start the line with ~ or ≈, or with the execution that the previous line ends with',
     );
-    return sign ? error : { ...error, startsPiece: true };
+    return sign
+      ? { ...error, sides: [last.execution, text.execution] }
+      : { ...error, startsPiece: true };
   }
 
   #notation(execution: Execution): string {

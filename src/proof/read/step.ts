@@ -1,4 +1,4 @@
-import type { ExecutionFault } from '../../kernel/model/execution.js';
+import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import type { Step } from '../../similarity/chain/chain.js';
@@ -62,6 +62,8 @@ export interface Unreadable extends Invalid {
   readonly isStatement?: true;
   /** Set for an execution that starts a line, but does not continue the plain chain above it. */
   readonly startsPiece?: true;
+  /** The executions of a false equation. @internal */
+  readonly sides?: readonly [Execution, Execution];
   /** Set if neither the text nor the caller states a model. */
   readonly lacksModel?: true;
 }

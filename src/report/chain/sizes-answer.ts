@@ -35,7 +35,9 @@ export function sizesAnswer(
     (it) => it.verdict === first.verdict && it.claim === first.claim && it.links !== undefined,
   );
   // A text that cannot be read has the same error for every size.
-  const errors = new Set(answers.map((it) => JSON.stringify(it.findings)));
+  const errors = new Set(
+    reports.map(({ diagnostics }) => JSON.stringify(diagnostics.map(({ code, at }) => [code, at]))),
+  );
   if (first.verdict === 'invalid' && errors.size === 1)
     return { ...combined, text: answers[0]!.text! };
   if (combined.outcome !== 'holds' || !isAlike || why || others.length === 0) return combined;

@@ -18,14 +18,17 @@ const MAX_TRIED = 12_000;
 /**
  * A shortest chain in which each link changes one input, one message or one crash that loses
  * nothing. Returns its executions, or undefined if it finds none with at most `maxLinks` links.
- * The search starts from both ends, and pauses for each execution that it tries.
+ * The search starts from both ends, and pauses for each execution that it tries. As in the
+ * lecture, it removes the message to the highest receiver first, and restores that one last.
+ * @param mayVisit restricts the executions in between
  */
 export function* smallLinks(
   model: Model,
   ends: readonly [Execution, Execution],
   maxLinks: number,
+  mayVisit: (execution: Execution) => boolean = () => true,
 ): Work<readonly Execution[] | undefined> {
-  const search = new SmallLinkSearch(model);
+  const search = new SmallLinkSearch(model, mayVisit);
   const sides = ends.map((it): Paths => new Map([[search.keyOf(it), [it]]]));
   const [forwards, backwards] = sides as [Paths, Paths];
   for (let links = 0; links < maxLinks; links++) {
@@ -41,7 +44,10 @@ class SmallLinkSearch {
   readonly #test: LinkTest;
   #tried = 0;
 
-  constructor(readonly model: Model) {
+  constructor(
+    readonly model: Model,
+    readonly mayVisit: (execution: Execution) => boolean,
+  ) {
     this.#test = new LinkTest(model);
   }
 
@@ -57,7 +63,7 @@ class SmallLinkSearch {
         yield 0;
         if (this.#test.isLink(path.at(-1)!, next, undefined) !== true) continue;
         const key = this.keyOf(next);
-        if (!paths.has(key) && this.#isOneChange(path.at(-1)!, next))
+        if (!paths.has(key) && this.mayVisit(next) && this.#isOneChange(path.at(-1)!, next))
           paths.set(key, [...path, next]);
       }
   }
@@ -75,8 +81,8 @@ class SmallLinkSearch {
       const crash = crashRound(execution, from);
       if (crash === rounds) yield withCrash(execution, from);
       for (let round = 1; round <= Math.min(rounds, crash); round++)
-        for (const to of receivers(execution, from, round))
-          yield this.#toggled(execution, { from, to, round });
+        for (const slot of slotsInOrder(execution, from, round))
+          yield this.#toggled(execution, slot);
     }
   }
 
@@ -90,6 +96,12 @@ class SmallLinkSearch {
     if (reached.length < running.length) return withCrash(toggled, from, round, reached);
     return withCrash(toggled, from, round < this.model.rounds ? round + 1 : undefined);
   }
+}
+
+function slotsInOrder(execution: Execution, from: number, round: number): readonly MessageSlot[] {
+  const slots = receivers(execution, from, round).map((to) => ({ from, to, round }));
+  const lost = slots.filter((slot) => lossAt(execution, slot));
+  return [...slots.filter((slot) => !lossAt(execution, slot)).reverse(), ...lost];
 }
 
 function receivers(execution: Execution, from: number, round: number): readonly number[] {

@@ -2,7 +2,7 @@ import type { Code } from './codes.js';
 
 /**
  * A location in an input. Lines and columns count from 1, and columns are in UTF-16 code units.
- * `pointer` is a JSON pointer, present only for JSON input.
+ * A byte order mark is not counted. `pointer` is a JSON pointer, present only for JSON input.
  */
 export interface Position {
   readonly line: number;
@@ -40,9 +40,11 @@ export interface Fix {
   readonly edits: readonly FixEdit[];
   /** The lines that the edits change or add, with their numbers in the edited text. */
   readonly lines: readonly { readonly line: number; readonly text: string }[];
+  /** The lines that those replace, with their numbers in the original text. */
+  readonly removed?: Fix['lines'];
 }
 
-/** Replaces `length` UTF-16 code units of one line with a text, which may have line feeds. */
+/** Replaces `length` UTF-16 code units of one line with a text, which may have several lines. */
 export interface FixEdit {
   readonly line: number;
   readonly column: number;

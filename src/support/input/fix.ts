@@ -14,14 +14,33 @@ export function editedLines(
   return edited;
 }
 
-export function fixOf(lines: readonly string[], edits: readonly FixEdit[]): Fix {
-  const all = editedLines(lines, edits).flatMap((edited, i) =>
-    edited.split('\n').map((text) => ({ text, isNew: text !== lines[i] })),
+/** @param lineEnd the text's line ending, which replaces the line feeds in the edits */
+export function fixOf(lines: readonly string[], edits: readonly FixEdit[], lineEnd: string): Fix {
+  const replacements = editedLines(lines, edits).map((edited) => edited.split('\n'));
+  const all = replacements.flatMap((texts, i) =>
+    texts.map((text, k) => ({ text, isNew: k !== texts.indexOf(lines[i]!) })),
   );
   return {
-    edits,
+    edits: edits.map((edit) => ({ ...edit, text: edit.text.replaceAll('\n', lineEnd) })),
     lines: all.flatMap(({ text, isNew }, i) => (isNew ? { line: i + 1, text } : [])),
+    removed: lines.flatMap((text, i) =>
+      replacements[i]!.includes(text) ? [] : { line: i + 1, text },
+    ),
   };
+}
+
+interface DiffLine {
+  readonly mark: '-' | '+';
+  readonly line: number;
+  readonly text: string;
+}
+
+/** A fix as a diff: the lines that it removes, and then those that it adds. */
+export function diffOf({ lines, removed = [] }: Fix): readonly DiffLine[] {
+  return [
+    ...removed.map((line) => ({ ...line, mark: '-' }) as const),
+    ...lines.map((line) => ({ ...line, mark: '+' }) as const),
+  ];
 }
 
 /** A message with its hint and the lines of its fix, for a report that quotes no source. */
@@ -30,13 +49,18 @@ export function messageWithAdvice({ message, hint, fix }: Omit<Diagnostic, 'code
 }
 
 export function fixLines(fix: Fix | undefined): readonly string[] {
-  return (fix?.lines ?? []).map(({ line, text }) => `line ${line}: ${visible(text)}`);
+  const diff = fix ? diffOf(fix) : [];
+  return diff.map(
+    ({ mark, line, text }) => `${mark} line ${line}: ${visible(text.replaceAll('\t', '    '))}`,
+  );
 }
 
 /** Whether a fix's edits give its new lines in this text. */
 export function fitsText({ edits, lines }: Fix, text: string): boolean {
   const old = text.split('\n');
   if (edits.some((it) => it.line > old.length)) return false;
-  const edited = editedLines(old, edits).join('\n').split('\n');
+  const edited = editedLines(old, edits)
+    .join('\n')
+    .split(/\r\n?|\n/);
   return lines.every((it) => edited[it.line - 1] === it.text);
 }

@@ -70,6 +70,7 @@ export async function openInput(chunks: TextSource, reading = new Reading()): Pr
 export async function* linesOf(chunks: TextSource, reading: Reading): AsyncGenerator<Uint8Array> {
   const lineEndings = new LineEndings();
   for await (const chunk of toUtf8(chunksOf(chunks), reading)) yield lineEndings.write(chunk);
+  reading.lineEnd = lineEndings.original ?? reading.lineEnd;
   yield lineEndings.end();
 }
 

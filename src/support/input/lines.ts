@@ -95,6 +95,8 @@ const CARRIAGE_RETURN = 0x0d;
  * supported format allows a carriage return inside a line.
  */
 export class LineEndings {
+  /** The line ending with a carriage return that the input has used, if there is one. */
+  original: '\r\n' | '\r' | undefined;
   #last = LINE_FEED;
   #isAfterReturn = false;
 
@@ -103,7 +105,10 @@ export class LineEndings {
     const isSplit = this.#isAfterReturn && chunk[0] === LINE_FEED;
     const rest = isSplit ? chunk.subarray(1) : chunk;
     if (chunk.length > 0) this.#isAfterReturn = chunk.at(-1) === CARRIAGE_RETURN;
-    const text = rest.includes(CARRIAGE_RETURN) ? normalizeNewlines(rest) : rest;
+    const first = rest.indexOf(CARRIAGE_RETURN);
+    if (isSplit) this.original = '\r\n';
+    if (first >= 0) this.original ??= rest[first + 1] === LINE_FEED ? '\r\n' : '\r';
+    const text = first >= 0 ? normalizeNewlines(rest) : rest;
     this.#last = text.at(-1) ?? this.#last;
     return text;
   }

@@ -33,6 +33,9 @@ export class Reading {
   /** Whether an ellipsis is a gap even if it runs over a family, as it was before version 1.6. */
   ellipsesAreGaps = false;
 
+  /** The input's line ending, which a fix uses for the lines that it adds. @internal */
+  lineEnd = '\n';
+
   /** @param first the number of the first process, unless the input declares it */
   constructor(
     readonly isStrict = false,
@@ -41,8 +44,8 @@ export class Reading {
 
   /** The same mode, for a trial whose notes are not shown. */
   withoutNotes(): Reading {
-    const { isStrict, first, ellipsesAreGaps } = this;
-    return Object.assign(new Reading(isStrict, first), { ellipsesAreGaps });
+    const { isStrict, first, ellipsesAreGaps, lineEnd } = this;
+    return Object.assign(new Reading(isStrict, first), { ellipsesAreGaps, lineEnd });
   }
 
   /** The first note of each kind, in the order they were recorded. */

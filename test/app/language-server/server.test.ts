@@ -111,13 +111,12 @@ test('applying the quick fixes for wrong witnesses makes every link valid', asyn
   const wrong = chain.replace(/~p\d/g, '~p0').split('\n');
   const diagnostics = await editor.write(wrong.join('\n'));
   expect(diagnostics.length).toBeGreaterThan(20);
-  // A fix is only offered if the next link holds too, so this starts at the end.
   for (const { range } of diagnostics.toReversed()) {
     const { line, character } = range.start;
     const [action] = await editor.askAt<CodeAction[]>('codeAction', line, character);
     const [edit] = action!.edit!.changes![editor.uri]!;
-    expect(edit!.range).toEqual({ ...range, start: { line, character: 0 } });
-    wrong[line] = wrong[line]!.replace('~p0', edit!.newText);
+    expect(edit!.range).toEqual({ ...range, start: { line, character: 2 } });
+    wrong[line] = wrong[line]!.replace('~p0', `~p${edit!.newText}`);
     await editor.write(wrong.join('\n'));
   }
   expect(await editor.write(wrong.join('\n'))).toMatchObject([{ code: 'claim.unproven' }]);

@@ -7,13 +7,17 @@ const TALKATIVE = PROOF.replaceAll(/.*silence\(q\).*\n/g, '');
 const check = (stdin: string, options = '') => sameview(`check - ${options}`, { stdin });
 
 test.each([
-  ['no base case', PROOF.replace('k ≤ rounds', 'k > 0'), /reaches no base case/],
+  [
+    'no base case',
+    PROOF.replace('k ≤ rounds', 'k > 0'),
+    /there is no round.*stop after the last round/s,
+  ],
   ['an early base case', PROOF.replace('k ≤', 'k <'), /does nothing for k=2.*≤ instead of </s],
   ['no undo', PROOF.replace(/.*undo silence\(p\).*/, ''), /:20:5: .* p0 has not been restored/],
   ['a receiver that tells', TALKATIVE, /receiver p3 can still tell.*second {2}0000 p0@1-p3/s],
   ['a wrong end', PROOF.replace(/remove p.*/, ''), /reached +0000 p0@2\n +required +0000 p0@1\n/],
   ['a copied slip', PROOF.replaceAll('(q) from round k+1', '(q) from round k'), /lines 13 and 15/],
-  ['r for rounds', PROOF.replace('≤ rounds', '≤ r'), /did you mean rounds\?/],
+  ['r for rounds', PROOF.replace('≤ rounds', '≤ r'), /did you mean rounds instead of r/],
 ])('the error of a proof with %s names its cause', async (_, text, cause) => {
   expect((await check(text)).stdout).toMatch(cause);
 });

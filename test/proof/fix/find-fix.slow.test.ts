@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import type { Diagnostic, Fix } from '../../../src/support/input/diagnostic.js';
+import type { Diagnostic, Fix, Position } from '../../../src/support/input/diagnostic.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { draws, law } from '../../law.js';
 import { draftsOf, PROOFS } from './drafts.js';
@@ -24,14 +24,18 @@ async function expectWorks(text: string, { fix, hint = '', at }: Diagnostic): Pr
   expect(hint).not.toMatch(/sameview [a-z]/);
   if (fix === undefined) return false;
   const edited = applied(text, fix);
-  for (const { line, text } of fix.lines) expect(edited.split('\n')[line - 1]).toBe(text);
+  for (const { line, text } of fix.lines) expect(edited.split(/\r?\n/)[line - 1]).toBe(text);
   const errors = await errorsIn(edited, '--claim bound --all --hints few');
-  expect(hint).toMatch(
-    errors.length === 0 ? /\? The proof is then complete/ : /\? This step then holds/,
-  );
-  const end = at!.line + edited.split('\n').length - text.split('\n').length;
+  expect(/The proof is then complete/.test(hint), hint).toBe(errors.length === 0);
   const left = errors.filter((it) => !it.code.startsWith('claim.'));
-  expect(left.filter((it) => it.at!.line >= at!.line && it.at!.line <= end)).toEqual([]);
+  if (/Every step/.test(hint)) expect(left).toEqual([]);
+  if (/One more edit/.test(hint))
+    expect((await errorsIn(edited))[0]!.hint).toMatch(/then complete/);
+  // The number of signs before an error tells its step, even if an edit has moved its column.
+  const stepOf = (source: string, { line, column }: Position) =>
+    `${line}:${source.split('\n')[line - 1]!.slice(0, column).split(/[~≈=]/).length}`;
+  if (/This step|can then be read/.test(hint))
+    expect(left.map((it) => stepOf(edited, it.at!))).not.toContain(stepOf(text, at!));
   return errors.length === 0;
 }
 
@@ -58,18 +62,26 @@ const LINK = 'n=4 f=1\nα_j^i ~p0 α_{j+1}^i';
 
 test.each([
   ['n=4 f=1\nα^0 ~p3 α_1^0', 'α^0 ~p1 α_1^0'],
+  ['n=4 f=1\nα^0 ~ α_3^0', 'α^0 ~ α_1^0 ~ α_2^0 ~ α_3^0'],
+  ['n=4 f=1\nβ₃⁰ ~ α¹', 'β₃⁰ ~ β₂⁰ ~ β₁⁰ ~ α¹'],
+  ['n=3 f=1\nA_j := 000 p0@1:p_1..p_j\n000 ~ A_0', '000 ~ A_1 ~ A_0'],
+  ['n=3 f=1\n| | 000 |\n| p2 | 000 p0@1 |', '| p1 | 000 p0@1-p2 |'],
+  ['n=4 f=1\n1000 p2@1 ~ 1100 p2@1', 'n=4 f=1 first=1'],
+  ['n=4 f=1\n\\alpha^0 \\sym \\alpha_1^0', '\\alpha^0 \\sim \\alpha_1^0'],
   [LINK, 'α_j^i ~ α_{j+1}^i'],
   // The witness p_{i+1} would lose the last instance.
   ['n=4 f=1\n$\\alpha_3^i \\sim_{p_i} \\beta_3^i$ % flip', '$\\alpha_3^i \\sim \\beta_3^i$ % flip'],
   ['n=4 f=1\nalpha^0 ~ aplha_1^0', 'alpha^0 ~ alpha_1^0'],
   ['n=3 f=1\n000\n000 p0@1-p2', '~ 000 p0@1-p2'],
-  ['n=3 f=1\n000\n  ~p2 000 p0@1 # silent', '  ~p2 000 p0@1-p1\n  ~p1 000 p0@1 # silent'],
+  ['n=3 f=1\n000\n  ~p2 000 p0@1 # silent', '  ~p1 000 p0@1-p2'],
   [PROOFS['one line'].join('\n').replace(/_(\d|\{n-1\})\^i/g, '_i^$1'), PROOFS['one line'][1]],
   [PROOFS.plain.join('\n').replace(/(?<=p)\d/g, (it) => `${Number(it) + 1}`), 'n=3 f=1 first=1'],
 ])('%j is fixed with %j, whatever its line ends', async (text, fixed) => {
   for (const variant of [text, `\ufeff${text.replaceAll('\n', '\r\n')}\r\n`]) {
     const [error] = await errorsIn(variant, '');
     expect(error!.fix?.lines.map((it) => it.text).join('\n')).toBe(fixed);
+    for (const edit of error!.fix!.edits)
+      expect(edit.text).not.toMatch(variant === text ? /\r/ : /(?<!\r)\n/);
     await expectWorks(text, error!);
   }
 });

@@ -1,23 +1,19 @@
 import { assert, expect, test } from 'vitest';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
+import { FixBudget } from '../../../src/proof/fix/budget.js';
 import { draftOf } from '../../../src/proof/fix/draft.js';
-import { FixTrials, OutOfWork } from '../../../src/proof/fix/trials.js';
-
-const BUDGET = 1200;
+import { FixTrials } from '../../../src/proof/fix/trials.js';
 
 /** How often a draft can be checked before the budget is spent. */
 async function affordableTrials(body: string): Promise<number> {
   const checked = await checkChain(`n=3 f=1\n${body}`, { gaps: 'decide' });
   assert(checked.status === 'rejected');
-  const trials = new FixTrials(draftOf(checked, checked.faulty.faults[0])!, BUDGET);
-  for (let count = 0; ; count++) {
-    try {
-      await trials.completesProof({ edits: [], question: '' });
-    } catch (error) {
-      if (error instanceof OutOfWork) return count;
-      throw error;
-    }
-  }
+  const trials = new FixTrials(draftOf(checked, checked.faulty.faults[0])!, new FixBudget());
+  let count = 0;
+  await trials.budget.within(0.01, async () => {
+    for (; ; count++) await trials.completesProof({ edits: [], question: '' });
+  });
+  return count;
 }
 
 const DRAFTS = {

@@ -41,7 +41,7 @@ const CHANGES: Readonly<Record<string, (text: string) => string | Buffer>> = {
 /** Checks a chain. Drops the excerpt from the output, because it shows the text as typed. */
 async function check(stdin: string | Uint8Array, options = ''): ReturnType<typeof sameview> {
   const result = await sameview(`check -${options}`, { stdin });
-  return { ...result, stdout: result.stdout.replace(/^ +\d* │.*\n/gm, '') };
+  return { ...result, stdout: result.stdout.replace(/^ +(\d* │|\d+ [-+] ).*\n/gm, '') };
 }
 
 const { exit: EXIT, stdout: VERDICT } = await check(CHAIN);

@@ -60,7 +60,7 @@ test.each([
   [' first=1\n000\n~p0 000', '4:2: format.syntax: expected p1 or higher'],
   [' first=1\n000 p1@1-p0', '3:10: format.syntax: expected p1 or higher'],
   [' first=2\n000', '2:18: format.schema: first must be 0 or 1'],
-  ['\n000 p1@1-p3', 'add first=1 to the model line'],
+  ['\n000 p1@1-p3', 'first=1'],
 ])('the error for %j explains the process numbering', async (rest, words) => {
   expect(await printed('check -', HEAD + rest)).toContain(words);
 });

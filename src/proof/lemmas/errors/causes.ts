@@ -7,6 +7,7 @@ import { count } from '../../../support/text/count.js';
 import { failures } from '../format/write.js';
 import type { ErrorInstance } from './instance.js';
 import type { Locate } from './locate.js';
+import { runsForwards } from './recursion.js';
 
 /** What is known about an error. A very large proof may have no instance. */
 interface KnownError {
@@ -21,6 +22,13 @@ interface KnownError {
 /** Says what is wrong in a proof with lemmas, and names the cause where it can be told. */
 export function causeOf(error: KnownError): Explanation {
   const symptom = symptomOf(error);
+  const lemma = error.written.lemmas.find(({ name }) => name === error.fault.case.lemma?.name);
+  if (lemma && runsForwards(lemma)) {
+    const hint =
+      `this induction runs forwards, but it has to run backwards: make ${lemma.round} = rounds ` +
+      `the base case, and use the lemma from round ${lemma.round}+1`;
+    return { message: symptom.message, hint };
+  }
   const unrestored = error.instance?.unrestored;
   if (unrestored === undefined) return symptom;
   const name = error.processName(unrestored.process);
@@ -32,7 +40,8 @@ export function causeOf(error: KnownError): Explanation {
   };
 }
 
-function symptomOf(error: KnownError): Explanation {
+/** Says what is wrong, without guessing at the cause. */
+export function symptomOf(error: KnownError): Explanation {
   const { fault, model, processName } = error;
   const [first, second] = fault.processes.map(processName);
   const { found = 0 } = fault;
@@ -145,8 +154,8 @@ function wrongRound({ fault, written, model: { rounds } }: KnownError): Explanat
   const usesItself = part?.kind === 'use' && written.lemmas[part.lemma]!.name === lemma?.name;
   if (lemma && round > rounds && (usesItself || callers.some((it) => it.lemma === lemma)))
     return {
-      message: 'the recursion reaches no base case, and goes on after the last round',
-      hint: `${tooLate}; "if ${lemma.round} ≤ rounds:" can stop the recursion`,
+      message: tooLate,
+      hint: `the recursion goes on after the last round; "if ${lemma.round} ≤ rounds:" can stop it`,
     };
   const isUse = part?.kind === 'use';
   return {

@@ -11,7 +11,7 @@ import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic
 import { LimitReached, type Work, withinLimit } from '../../../support/work.js';
 import type { TracedStatement } from '../body.js';
 import type { ReadProof } from '../format/result.js';
-import { causeOf } from './causes.js';
+import { causeOf, symptomOf } from './causes.js';
 import { type ErrorInstance, instanceOf } from './instance.js';
 import { type Locate, locator } from './locate.js';
 
@@ -21,6 +21,8 @@ export interface ProofError {
   readonly diagnostic: Diagnostic;
   /** The same without the instance, the cause and the hint, which may give away the solution. */
   readonly symptom?: Diagnostic;
+  /** The same error without its supposed cause, for a fix that shows another one. */
+  readonly withoutCause?: ProofError;
   /** The same in parts, for a report with more room. */
   readonly details?: {
     readonly cause: string;
@@ -65,11 +67,13 @@ export function* explainVerdict(
     text: callText(call, first),
   }));
   const place = calls.at(-1)?.text ?? 'the theorem';
-  return {
-    diagnostic: saying(`in ${place}, ${executionsText(instance, first)}: ${cause}`, hint),
+  const trail = [...calls, ...lastLine(instance, locate, first)];
+  const because = (reason: string): ProofError => ({
+    diagnostic: saying(`in ${place}, ${executionsText(instance, first)}: ${reason}`, hint),
     symptom,
-    details: { cause, instance, trail: [...calls, ...lastLine(instance, locate, first)], first },
-  };
+    details: { cause: reason, instance, trail, first },
+  });
+  return { ...because(cause), withoutCause: because(symptomOf({ ...known, instance }).message) };
 }
 
 /** Scenarios record the error that the kernel has found, even if an earlier one is reported. */

@@ -6,6 +6,7 @@ import {
   diagnosticOf,
   type Invalid,
   type Position,
+  toInvalid,
 } from '../../../support/input/diagnostic.js';
 import { FORMATS } from '../../../support/input/format.js';
 import type { ModelGrammar, ModelLine } from '../../../support/input/header.js';
@@ -20,35 +21,54 @@ import {
 } from '../../../support/input/text-reader.js';
 import { firstOfLine, modelGrammar, modelOfLine } from '../../read/model-line.js';
 import { parse } from './parse.js';
-import { type ProofResult, resolved } from './result.js';
+import { type ProofResult, type ProofSource, type ReadProof, resolved } from './result.js';
 import { type Line, tokenize } from './tokens.js';
 
 /** Maximum size of a proof, in bytes. */
 const MAX_BYTES = 1 << 20;
 
 /** Reads a proof, as text or JSON. */
-export function readProof(chunks: TextSource): Promise<ProofResult> {
-  return read<ProofResult>(chunks, async ({ isJson, reading }) =>
+export async function readProof(chunks: TextSource): Promise<ProofResult> {
+  const draft = await readProofDraft(chunks);
+  return draft.kind === 'invalid' ? toInvalid(draft.diagnostic) : draft;
+}
+
+/** A text that is not a proof yet, with what is needed to try fixes on it. */
+export interface UnreadProof extends Invalid {
+  readonly source?: ProofSource;
+  readonly model?: Model | undefined;
+}
+
+/** Like `readProof`, but it also keeps a text that has an error. */
+export function readProofDraft(chunks: TextSource): Promise<ReadProof | UnreadProof> {
+  return read<ReadProof | UnreadProof>(chunks, async ({ isJson, reading }) =>
     isJson
       ? new WholeReader(MAX_BYTES, (await import('#proof-json')).readJson)
       : textReader(reading),
   );
 }
 
+/** After an error, a longer text is not read to its end. */
+const MAX_DRAFT_BYTES = 50_000;
+
 /** Keeps the text, so that fixes can be tried on it. */
-function textReader(reading: Reading): Reader<ProofResult> {
-  const reader = new TextReader(new ProofGrammar(reading), MAX_BYTES, reading);
+function textReader(reading: Reading): Reader<ReadProof | UnreadProof> {
+  const grammar = new ProofGrammar(reading);
+  const reader = new TextReader(grammar, MAX_BYTES, reading);
   const text = new GrowingBuffer();
+  let error: ProofResult | undefined;
   return {
     limit: MAX_BYTES,
     write(chunk) {
       text.add(chunk);
-      return reader.write(chunk);
+      error ??= reader.write(chunk);
+      return text.length > MAX_DRAFT_BYTES ? error : undefined;
     },
-    end() {
-      const read = reader.end();
-      return read.kind === 'proof' ? { ...read, source: { text: text.bytes, reading } } : read;
-    },
+    end: () => ({
+      ...(error ?? reader.end()),
+      model: grammar.statedModel,
+      source: { text: text.bytes, reading },
+    }),
   };
 }
 
@@ -65,7 +85,8 @@ const FIXED: Readonly<Record<string, string | undefined>> = {
 class ProofGrammar implements TextGrammar<ProofResult> {
   readonly format = 'proof';
   readonly #lines: Line[] = [];
-  #model: Model | undefined;
+  #usesTabs: boolean | undefined;
+  statedModel: Model | undefined;
 
   constructor(readonly reading: Reading) {}
 
@@ -84,14 +105,15 @@ class ProofGrammar implements TextGrammar<ProofResult> {
     if (typeof first !== 'number') return first;
     this.reading.first = first;
     const { n, f, rounds } = modelOfLine(line);
-    this.#model = { n, f, rounds };
-    return modelDiagnostic(this.#model, line.at);
+    this.statedModel = { n, f, rounds };
+    return modelDiagnostic(this.statedModel, line.at);
   }
 
   line(line: TextLine, normalize: Normalizer): Invalid | undefined {
-    let tokens = tokenize(line);
+    if (line.indent > 0) this.#usesTabs ??= line.text[0] === '\t';
+    let tokens = tokenize(line, this.#usesTabs);
     const plain = 'kind' in tokens ? normalize(line) : undefined;
-    if (plain) tokens = tokenize(plain);
+    if (plain) tokens = tokenize(plain, this.#usesTabs);
     if ('kind' in tokens) return tokens;
     this.#lines.push(tokens);
     return undefined;
@@ -101,6 +123,6 @@ class ProofGrammar implements TextGrammar<ProofResult> {
     const parsed = parse(this.#lines, end);
     if ('kind' in parsed) return parsed;
     const { proof, places } = parsed;
-    return resolved(proof, this.#model, (path) => places.at(proof, path));
+    return resolved(proof, this.statedModel, (path) => places.at(proof, path));
   }
 }

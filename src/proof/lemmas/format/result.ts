@@ -4,6 +4,9 @@ import { type Invalid, invalid, type Position } from '../../../support/input/dia
 import type { Reading } from '../../../support/input/reading.js';
 import { resolve } from '../resolve.js';
 
+/** The text of a proof, and how it was read. */
+export type ProofSource = NonNullable<ReadProof['source']>;
+
 /** A parsed proof. */
 export interface ReadProof {
   readonly kind: 'proof';

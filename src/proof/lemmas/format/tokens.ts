@@ -12,7 +12,7 @@ import { quote } from '../../../support/text/json.js';
 /** A tokenised line of a proof. */
 export interface Line {
   readonly number: number;
-  /** The number of leading spaces. */
+  /** The number of leading spaces or tabs. */
   readonly indent: number;
   readonly tokens: readonly Token[];
   /** The column after the last token. */
@@ -24,6 +24,8 @@ export interface Token {
   /** The normalised spelling, using →, ≤, ≥, ≠ and an ASCII minus. */
   readonly text: string;
   readonly column: number;
+  /** The length as typed. */
+  readonly length: number;
 }
 
 const WORD = /(?<word>[\p{L}_][\p{L}\p{N}_]*)/u;
@@ -38,15 +40,18 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ['−', '-'],
 ]);
 
-/** Splits a line into tokens. */
-export function tokenize({ text, indent, number }: TextLine): Line | Invalid {
-  const tab = text.slice(0, indent).search(/[^ ]/);
-  if (tab >= 0)
+/**
+ * Splits a line into tokens.
+ * @param usesTabs whether the file indents with tabs instead of spaces
+ */
+export function tokenize({ text, indent, number }: TextLine, usesTabs = false): Line | Invalid {
+  const other = text.slice(0, indent).search(usesTabs ? /[^\t]/ : /[^ ]/);
+  if (other >= 0)
     return invalid(
       'format.syntax',
-      { line: number, column: tab + 1 },
-      'tabs are not allowed in indentation',
-      'indent with spaces',
+      { line: number, column: other + 1 },
+      'the indentation mixes tabs and spaces',
+      `indent this line with ${usesTabs ? 'tabs' : 'spaces'}, like the first indented line`,
     );
   const tokens: Token[] = [];
   TOKEN.lastIndex = 0;
@@ -61,6 +66,7 @@ export function tokenize({ text, indent, number }: TextLine): Line | Invalid {
       kind: word ? 'word' : digits ? 'number' : 'sign',
       text: SPELLINGS.get(found) ?? found,
       column,
+      length: found.length,
     });
   }
   return { number, indent, tokens, end: text.length + 1 };

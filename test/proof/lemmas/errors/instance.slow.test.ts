@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Execution } from '../../../../src/kernel/model/execution.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
-import { withLemmaFix } from '../../../../src/proof/fix/lemma-fix.js';
+import { withLemmaFix } from '../../../../src/proof/fix/lemmas/find-fix.js';
 import { explainVerdict } from '../../../../src/proof/lemmas/errors/explain.js';
 import type { ErrorInstance } from '../../../../src/proof/lemmas/errors/instance.js';
 import { readProof } from '../../../../src/proof/lemmas/format/read.js';
@@ -105,7 +105,7 @@ describe.each(await shipped())('in $name', ({ text: original, read: { written } 
     );
     let fixed = 0;
     for await (const { text, read, diagnostic } of rejected(texts, model)) {
-      const { fix } = await withLemmaFix(diagnostic, read, model);
+      const { fix } = (await withLemmaFix({ diagnostic }, read, model)).diagnostic;
       expect(fix, text).toBeDefined();
       const edited = await proofOf(editedLines(text.split('\n'), fix!.edits).join('\n'));
       const chain = unroll(edited.written, model);

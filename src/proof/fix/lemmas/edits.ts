@@ -1,0 +1,190 @@
+import type { FixEdit } from '../../../support/input/diagnostic.js';
+import { closest } from '../../../support/text/closest.js';
+import { runsForwards } from '../../lemmas/errors/recursion.js';
+import type { ReadProof } from '../../lemmas/format/result.js';
+import { KEYWORDS, type Line, type Token } from '../../lemmas/format/tokens.js';
+import { type FixCandidate, inserting, slipCandidate } from '../draft.js';
+import { offByOne } from '../slips.js';
+import {
+  isName,
+  type LemmaDraft,
+  RELATIONS,
+  replacingRow,
+  replacingToken,
+  sumsIn,
+} from './draft.js';
+
+/* Guesses at what the author of a proof with lemmas has meant. None of them has been tried yet. */
+
+/** The edits to a proof that can be read. Those on the lines nearest to the error come first. */
+export function* lemmaEdits(
+  draft: LemmaDraft,
+  read: ReadProof,
+  errorLine: number,
+): Generator<FixCandidate> {
+  const distance = ({ number }: Line): number => Math.abs(number - errorLine);
+  const statements = draft.rows
+    .filter(({ indent }) => indent > 0)
+    .sort((a, b) => distance(a) - distance(b));
+  yield* reversedInductions(draft, read);
+  for (const row of statements) yield* slipsOn(draft, row);
+  for (const row of statements) yield* counterparts(draft, row);
+  yield* missingProposals(draft, read);
+  yield* baseCases(draft, read);
+  for (const row of statements) yield* copiedSlips(draft, row);
+}
+
+/** Every single slip in a row, undone. */
+export function* slipsOn(draft: LemmaDraft, row: Line): Generator<FixCandidate> {
+  for (const edits of tokenEdits(draft, row)) yield slipCandidate(draft.lines, edits);
+  yield* otherIndentations(draft, row);
+  const reverse = reverseOf(draft, row);
+  if (reverse === undefined) return;
+  const question = `should line ${row.number} be "${reverse}"?`;
+  yield { edits: [replacingRow(row, reverse)], question };
+}
+
+/** Moves a row into the block above it, or out of its own. */
+function* otherIndentations(draft: LemmaDraft, row: Line): Generator<FixCandidate> {
+  const above = draft.rows.slice(0, draft.rows.indexOf(row));
+  for (const other of new Set([
+    above.at(-1),
+    above.findLast(({ indent }) => indent < row.indent),
+  ])) {
+    if (other === undefined || other.indent === row.indent) continue;
+    const edit = { line: row.number, column: 1, length: row.indent, text: draft.marginOf(other) };
+    yield {
+      edits: [edit],
+      question: `should line ${row.number} be indented like line ${other.number}?`,
+    };
+  }
+}
+
+/** Changes an input after each use of a lemma in a theorem that changes none. */
+function* missingProposals(draft: LemmaDraft, { at }: ReadProof): Generator<FixCandidate> {
+  const rows = draft.rows.filter(({ number }) => number > at(['theorem']).line);
+  if (rows.some(({ tokens }) => tokens[1]?.text === 'proposes')) return;
+  for (const row of rows.filter(({ tokens }) => tokens[1]?.text === '(')) {
+    const text = `${row.tokens[2]!.text} proposes 1`;
+    const edit = inserting(
+      row.number,
+      draft.lines[row.number - 1]!.length,
+      `\n${draft.marginOf(row)}${text}`,
+    );
+    yield { edits: [edit], question: `is "${text}" missing after line ${row.number}?`, added: 1 };
+  }
+}
+
+function* tokenEdits(draft: LemmaDraft, row: Line): Generator<readonly FixEdit[]> {
+  const { tokens } = row;
+  const changes = (token: Token, meanings: readonly string[]): readonly (readonly FixEdit[])[] =>
+    meanings
+      .filter((text) => text !== token.text)
+      .map((text) => [replacingToken(row, token, draft.spelled(text))]);
+  // A condition that is off by one is better fixed in its sign than in its numbers.
+  for (const token of tokens) if (RELATIONS.includes(token.text)) yield* changes(token, RELATIONS);
+  const usual = ['rounds', '1', ...draft.rounds.flatMap((round) => [round, `${round}+1`])];
+  for (const sum of sumsIn(row).toReversed())
+    yield* changes(sum, [...new Set([...offByOne(sum.text), ...usual])]);
+  for (const [i, token] of tokens.entries()) {
+    if (isName(token)) yield* changes(token, otherWords(draft, token.text));
+    const [sender, , receiver] = token.text === '→' ? tokens.slice(i - 1) : [];
+    if (sender && receiver)
+      yield [
+        replacingToken(row, sender, receiver.text),
+        replacingToken(row, receiver, sender.text),
+      ];
+  }
+}
+
+/** The other names of the same kind, or the word that an unknown one misspells. */
+function otherWords({ processes, lemmas, rounds }: LemmaDraft, word: string): readonly string[] {
+  if (lemmas.includes(word)) return lemmas;
+  if ([...rounds, 'n', 'f', 'rounds', 'alive'].includes(word)) return [];
+  if (processes.includes(word) || word.length === 1) return processes;
+  return [closest(word.toLowerCase(), [...lemmas, ...KEYWORDS]) ?? lemmas].flat();
+}
+
+/** A statement is often copied to undo it, and its slip with it. */
+function* copiedSlips(draft: LemmaDraft, row: Line): Generator<FixCandidate> {
+  const reverse = reverseOf(draft, row);
+  const copy = draft.rows.find(
+    (other) => other.number > row.number && draft.textOf(other) === reverse,
+  );
+  if (copy === undefined) return;
+  const copied = [...tokenEdits(draft, copy)];
+  const question = `should lines ${row.number} and ${copy.number} be as below?`;
+  for (const [i, edits] of [...tokenEdits(draft, row)].entries())
+    yield { edits: [...edits, ...copied[i]!], question };
+}
+
+/** Adds the reverse of a statement to its block: an `undo` below it, or what it undoes above it. */
+function* counterparts(draft: LemmaDraft, row: Line): Generator<FixCandidate> {
+  const reverse = reverseOf(draft, row);
+  if (reverse === undefined) return;
+  const index = draft.rows.indexOf(row);
+  const isUndoing = ['undo', 'restore'].includes(row.tokens[0]!.text);
+  const others = isUndoing ? draft.rows.slice(0, index).reverse() : draft.rows.slice(index + 1);
+  const text = draft.marginOf(row) + reverse;
+  for (const { number, indent } of others) {
+    if (indent < row.indent) return;
+    const edit = isUndoing
+      ? inserting(number, 0, `${text}\n`)
+      : inserting(number, draft.lines[number - 1]!.length, `\n${text}`);
+    const question = `is "${reverse}" missing ${isUndoing ? 'before' : 'after'} line ${number}?`;
+    yield { edits: [edit], question, added: 1 };
+  }
+}
+
+function reverseOf(draft: LemmaDraft, row: Line): string | undefined {
+  const [first, second] = row.tokens.map(({ text }) => text);
+  if (first === 'undo') return draft.textOf(row, 1);
+  if (first === 'remove') return `restore ${draft.textOf(row, 1)}`;
+  if (first === 'restore') return `remove ${draft.textOf(row, 1)}`;
+  return second === '(' ? `undo ${draft.textOf(row)}` : undefined;
+}
+
+/** The rows of a lemma's body. */
+function bodyOf({ rows }: LemmaDraft, { written, at }: ReadProof, lemma: number): readonly Line[] {
+  if (written.lemmas[lemma]!.body.length === 0) return [];
+  const start = at(['lemmas', lemma, 'body', 0]).line;
+  const end = at(written.lemmas[lemma + 1] ? ['lemmas', lemma + 1] : ['theorem']).line;
+  return rows.filter(({ number }) => start <= number && number < end);
+}
+
+/** Puts a lemma's whole body under the condition that its round exists. */
+function* baseCases(draft: LemmaDraft, read: ReadProof): Generator<FixCandidate> {
+  for (const [i, { name, round }] of read.written.lemmas.entries()) {
+    const [first, ...others] = bodyOf(draft, read, i);
+    if (first === undefined) continue;
+    const margin = draft.marginOf(first);
+    const edits = [
+      inserting(first.number, 0, `${margin}${draft.spelled(`if ${round} ≤ rounds:`)}\n${margin}`),
+      ...others.map(({ number }) => inserting(number, 0, margin)),
+    ];
+    yield { edits, question: `should the lemma ${name} stop after the last round?`, added: 1 };
+  }
+}
+
+/** Makes the last round the base case of a lemma that builds on earlier rounds. */
+function* reversedInductions(draft: LemmaDraft, read: ReadProof): Generator<FixCandidate> {
+  for (const [i, lemma] of read.written.lemmas.entries()) {
+    if (!runsForwards(lemma)) continue;
+    const { round } = lemma;
+    const mirrored = new Map([
+      [`${round}-1`, `${round}+1`],
+      ['1', 'rounds'],
+      ['0', 'rounds+1'],
+      ['>', '<'],
+      ['≥', '≤'],
+    ]);
+    const edits = bodyOf(draft, read, i).flatMap((row) =>
+      [...row.tokens.filter(({ kind }) => kind === 'sign'), ...sumsIn(row)]
+        .filter(({ text }) => mirrored.has(text))
+        .sort((a, b) => a.column - b.column)
+        .map((token) => replacingToken(row, token, draft.spelled(mirrored.get(token.text)!))),
+    );
+    const question = 'this induction runs forwards; should it run backwards, from the last round?';
+    if (edits.length > 0) yield { edits, question };
+  }
+}

@@ -1,0 +1,93 @@
+import type { Claim } from '../../../kernel/chain/verdict.js';
+import { type Model, modelFault } from '../../../kernel/model/model.js';
+import { whyNoProof } from '../../../similarity/generate/provable.js';
+import type { Diagnostic } from '../../../support/input/diagnostic.js';
+import { fixOf } from '../../../support/input/fix.js';
+import { capitalize } from '../../../support/text/capitalize.js';
+import { quote } from '../../../support/text/json.js';
+import type { ProofError } from '../../lemmas/errors/explain.js';
+import type { UnreadProof } from '../../lemmas/format/read.js';
+import type { ReadProof } from '../../lemmas/format/result.js';
+import { FixBudget } from '../budget.js';
+import { linesIn } from '../draft.js';
+import { OUTCOMES } from '../offer.js';
+import { LemmaDraft } from './draft.js';
+import { formsHint } from './forms.js';
+import { progressOf } from './progress.js';
+import { bestLemmaEdit, completeFor } from './search.js';
+
+/** An edit may work by coincidence in a small model, so one that also works here is preferred. */
+const GENERAL_MODEL: Model = { n: 6, f: 4, rounds: 4 };
+
+/** With more processes, the search uses the general model if the proof fails there too. */
+const MAX_SEARCHED = 12;
+
+/**
+ * Adds a fix to the error of a proof with lemmas, if the kernel gets further after a small edit.
+ * @param claim what the proof is required to show
+ */
+export async function withLemmaFix(
+  error: ProofError,
+  read: ReadProof,
+  model: Model,
+  claim?: Claim,
+): Promise<ProofError> {
+  const lines = linesIn(read.source);
+  const { at } = error.diagnostic;
+  if (lines === undefined || at === undefined || whyNoProof(model)) return error;
+  const { reading } = read.source!;
+  const budget = new FixBudget();
+  const proves = (proof: ReadProof, size: Model): Promise<boolean | undefined> =>
+    budget.within(0.5, async () => progressOf(proof, size, budget).claim === 'bound');
+  const isScaledDown =
+    model.n > MAX_SEARCHED &&
+    model.rounds >= GENERAL_MODEL.rounds &&
+    !(await proves(read, GENERAL_MODEL));
+  const models = isScaledDown ? ([GENERAL_MODEL] as const) : ([model, GENERAL_MODEL] as const);
+  const offer = await bestLemmaEdit({ models, claim, reading, budget }, { lines, read }, at);
+  if (offer === undefined) return error;
+  const { edits, question, added } = offer.candidate;
+  const isConfirmed = !isScaledDown || (await proves(offer.read as ReadProof, model));
+  const size = `(This was checked for n=${GENERAL_MODEL.n}, f=${GENERAL_MODEL.f}.)`;
+  const hint = `${question} ${offer.outcome}${isConfirmed ? '' : ` ${size}`}`;
+  // "Has not been restored" is only the cause if a statement is missing.
+  const explained = added ? error : (error.withoutCause ?? error);
+  const fix = fixOf(lines, edits, reading.lineEnd);
+  return { ...explained, diagnostic: { ...explained.diagnostic, hint, fix } };
+}
+
+/** Adds the nearest forms of statement to a syntax error. This tries no fixes, so it is quick. */
+export function withForms({ diagnostic, source }: UnreadProof): Diagnostic {
+  const { code, at } = diagnostic;
+  const lines = linesIn(source);
+  if (!lines || !at || code !== 'format.syntax') return diagnostic;
+  const draft = new LemmaDraft(lines);
+  const row = draft.rowAt(at.line);
+  // An error at the start of a line is about its indentation or its place.
+  const hint = row && at.column > row.indent + 1 && formsHint(draft, row);
+  if (!hint) return diagnostic;
+  // The token that the parser expects may belong to another form than the intended one.
+  const token = row.tokens.find(({ column }) => column === at.column);
+  const message = token ? `unexpected ${quote(token.text)} in this statement` : diagnostic.message;
+  return { ...diagnostic, message, hint };
+}
+
+/** Adds those forms and a fix to the error of a text that cannot be read as a proof. */
+export async function withReadingFix(read: UnreadProof): Promise<Diagnostic> {
+  const diagnostic = withForms(read);
+  const lines = linesIn(read.source);
+  const model = read.model ?? GENERAL_MODEL;
+  if (!lines || !diagnostic.at || modelFault(model)) return diagnostic;
+  const { reading } = read.source!;
+  const own = model.n > MAX_SEARCHED ? GENERAL_MODEL : model;
+  const search = { models: [own, GENERAL_MODEL], reading, budget: new FixBudget() } as const;
+  const offer = await bestLemmaEdit(search, { lines, read }, diagnostic.at);
+  if (offer === undefined) return diagnostic;
+  const { edits, question } = offer.candidate;
+  // The command line may ask for another size than the text does.
+  const outcome = offer.outcome === OUTCOMES.complete ? completeFor(own) : offer.outcome;
+  const advice = `${question} ${outcome}`;
+  const hint =
+    diagnostic === read.diagnostic ? advice : `${diagnostic.hint}. ${capitalize(advice)}`;
+  return { ...diagnostic, hint, fix: fixOf(lines, edits, reading.lineEnd) };
+}

@@ -1,0 +1,81 @@
+import type { Claim } from '../../../kernel/chain/verdict.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { ProofChecker } from '../../../kernel/proof/checker.js';
+import { evaluate, holds, type Statement } from '../../../kernel/proof/proof.js';
+import type { Case, ProofVerdict } from '../../../kernel/proof/verdict.js';
+import { locator } from '../../lemmas/errors/locate.js';
+import type { ReadProof } from '../../lemmas/format/result.js';
+import type { FixBudget } from '../budget.js';
+
+/** How far the kernel gets with a proof in one model. */
+export interface ProofProgress {
+  /** What the proof shows, if every step holds. */
+  readonly claim?: Claim;
+  /** Otherwise, the lines that have passed in some case. A lemma's line stands for its `to`. */
+  readonly passed: ReadonlySet<number>;
+  readonly errorLine?: number;
+}
+
+/** The limit on one check, so that no single case can overrun the budget by much. */
+const MAX_UNITS = 30_000;
+
+/** Runs the kernel, and works out from its verdict which statements have passed. */
+export function progressOf(read: ReadProof, model: Model, budget: FixBudget): ProofProgress {
+  const verdict = verdictOf(read, model, budget);
+  if (verdict.kind === 'too-long') return { passed: new Set() };
+  const locate = locator(read);
+  const partsOf = ({
+    lemma,
+    alive,
+    round,
+    numbers,
+  }: Case): readonly Parameters<typeof locate>[0][] => [
+    ...stepsIn(lemma?.body ?? read.proof.theorem, [
+      model.n,
+      model.f,
+      model.rounds,
+      alive,
+      round,
+      ...numbers,
+    ]),
+    lemma,
+  ];
+  const linesOf = (parts: ReturnType<typeof partsOf>): ReadonlySet<number> =>
+    new Set([...new Set(parts)].map((part) => locate(part).at.line));
+  if (verdict.kind === 'accepted') return { claim: verdict.claim, passed: new Set() };
+  // The kernel checks a whole body before the cases that this body uses.
+  const { callers = [], case: failing, part, code } = verdict.fault;
+  const own = partsOf(failing);
+  // Any other error of a lemma itself may come before its first statement.
+  const end = part === failing.lemma && code !== 'proof.end' ? 0 : own.indexOf(part);
+  const passed = linesOf([...callers.flatMap(partsOf), ...own.slice(0, Math.max(0, end))]);
+  return { passed, errorLine: locate(part).at.line };
+}
+
+function verdictOf({ proof }: ReadProof, model: Model, budget: FixBudget): ProofVerdict {
+  // A step takes longer with more processes, because it handles sets of them.
+  const unitsPerStep = (1 + model.n / 40) / 50;
+  budget.spend(model.n);
+  const checker = new ProofChecker(proof, model, undefined, MAX_UNITS / unitsPerStep);
+  for (;;) {
+    const before = checker.steps;
+    const verdict = checker.advance();
+    budget.spend((1 + checker.steps - before) * unitsPerStep);
+    if (verdict) return verdict;
+  }
+}
+
+/** The links and the uses of lemmas in one case, in the order in which they first run. */
+function stepsIn(
+  block: readonly Statement<number>[],
+  numbers: readonly number[],
+): readonly Statement<number>[] {
+  return block.flatMap((statement) => {
+    if (statement.kind === 'undo') return stepsIn(statement.body, numbers).toReversed();
+    if ('body' in statement) return stepsIn(statement.body, numbers);
+    if (statement.kind !== 'if') return statement;
+    const { left, relation, right, then, otherwise } = statement;
+    const isMet = holds(evaluate(left, numbers), relation, evaluate(right, numbers));
+    return stepsIn(isMet ? then : otherwise, numbers);
+  });
+}

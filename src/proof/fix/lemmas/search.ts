@@ -1,0 +1,177 @@
+import type { Claim } from '../../../kernel/chain/verdict.js';
+import type { Model } from '../../../kernel/model/model.js';
+import type { Diagnostic, Position } from '../../../support/input/diagnostic.js';
+import { editedLines } from '../../../support/input/fix.js';
+import { openInput } from '../../../support/input/input.js';
+import type { Reading } from '../../../support/input/reading.js';
+import { readProof } from '../../lemmas/format/read.js';
+import type { ProofResult, ReadProof } from '../../lemmas/format/result.js';
+import type { FixBudget } from '../budget.js';
+import type { FixCandidate } from '../draft.js';
+import { type FixOffer, OUTCOMES } from '../offer.js';
+import { LemmaDraft } from './draft.js';
+import { lemmaEdits, slipsOn } from './edits.js';
+import { rewrittenRows } from './forms.js';
+import { type ProofProgress, progressOf } from './progress.js';
+
+/** What all parts of one search share. */
+export interface LemmaSearch {
+  /** The model of the error, and then a larger one in which a fix should hold too. */
+  readonly models: readonly [Model, ...Model[]];
+  /** What the proof is required to show. */
+  readonly claim?: Claim | undefined;
+  readonly reading: Reading;
+  readonly budget: FixBudget;
+}
+
+/** A text, and what the reader has made of it. */
+interface ProofVersion {
+  readonly lines: readonly string[];
+  readonly read: ProofResult;
+}
+
+interface Trial extends ProofVersion {
+  readonly candidate: FixCandidate;
+  /** In the first model. Undefined if the text cannot be read. */
+  readonly progress: ProofProgress | undefined;
+}
+
+/** The number of the best edits after which a second edit is searched for. */
+const MAX_FINALISTS = 2;
+
+/** Reading this many characters is one unit of work. */
+const CHARACTERS_PER_UNIT = 12;
+
+/** The edit that completes a proof with lemmas, or else the one that clearly gets furthest. */
+export async function bestLemmaEdit(
+  search: LemmaSearch,
+  original: ProofVersion,
+  at: Position,
+): Promise<(FixOffer & ProofVersion) | undefined> {
+  const { budget, models, claim } = search;
+  const trials: Trial[] = [];
+  const completing = await budget.within(0.5, () => tryEach(search, original, at, trials));
+  if (completing) return { ...completing, outcome: OUTCOMES.complete };
+  const furthest = await budget.within(0.8, () => furthestOf(search, original, trials));
+  if (furthest && furthest.progress?.claim !== 'bound') return furthest;
+  const forOneSize = furthest ?? trials.find(({ progress }) => progress?.claim === 'bound');
+  if (forOneSize) return { ...forOneSize, outcome: completeFor(models[0]) };
+  // An edit elsewhere could hide the error by making the proof skip the false statement.
+  const repair = trials.find(
+    ({ progress, candidate: { added, edits } }) =>
+      progress?.claim && (added || edits[0]!.line === at.line),
+  );
+  return repair && claim !== 'bound' ? { ...repair, outcome: OUTCOMES.allHold } : undefined;
+}
+
+export function completeFor({ n, f, rounds }: Model): string {
+  return OUTCOMES.completeFor(`n=${n}, f=${f}${rounds === f ? '' : `, rounds=${rounds}`}`);
+}
+
+/** Returns the first trial that proves the bound in all models, and collects the others. */
+async function tryEach(
+  { models: [model, ...larger], reading, budget }: LemmaSearch,
+  original: ProofVersion,
+  at: Position,
+  trials: Trial[] = [],
+): Promise<Trial | undefined> {
+  const seen = new Set<string>();
+  for (const candidate of candidatesFor(original, at)) {
+    const text = editedLines(original.lines, candidate.edits).join('\n');
+    budget.spend(text.length / CHARACTERS_PER_UNIT);
+    const read = await readProof(await openInput(text, reading.withoutNotes()));
+    const meaning = read.kind === 'proof' ? JSON.stringify(read.written) : text;
+    if (seen.has(meaning)) continue;
+    seen.add(meaning);
+    const progress = read.kind === 'proof' ? progressOf(read, model, budget) : undefined;
+    const trial = { candidate, lines: text.split('\n'), read, progress };
+    trials.push(trial);
+    const proves = (size: Model): boolean =>
+      progressOf(read as ReadProof, size, budget).claim === 'bound';
+    if (progress?.claim === 'bound' && larger.every(proves)) return trial;
+  }
+  return undefined;
+}
+
+function* candidatesFor({ lines, read }: ProofVersion, at: Position): Generator<FixCandidate> {
+  const draft = new LemmaDraft(lines);
+  if (read.kind === 'proof') return yield* lemmaEdits(draft, read, at.line);
+  const row = draft.rowAt(at.line);
+  if (row === undefined) return;
+  yield* slipsOn(draft, row);
+  if (read.diagnostic.code === 'format.syntax') return yield* rewrittenRows(draft, row, at.column);
+  // A name may also be wrong where it is introduced.
+  const header = draft.rows.findLast(({ number, indent }) => number < at.line && indent === 0);
+  if (header) yield* slipsOn(draft, header);
+}
+
+/** Offers a clear winner, or else an edit after which one more completes the proof. */
+async function furthestOf(
+  search: LemmaSearch,
+  original: ProofVersion,
+  trials: readonly Trial[],
+): Promise<(FixOffer & Trial) | undefined> {
+  const ranked = trials.toSorted((a, b) => scoreOf(b) - scoreOf(a));
+  const advances = ranked.filter(progressTest(search, original.read));
+  const [first, second] = advances;
+  const isRead = original.read.kind === 'proof';
+  if (first && (!second || scoreOf(first) > scoreOf(second)))
+    return { ...first, outcome: isRead ? OUTCOMES.getsFurther : OUTCOMES.lineIsRead };
+  const finalists = first || !isRead ? advances.slice(0, MAX_FINALISTS) : ranked.slice(0, 1);
+  for (const trial of finalists) {
+    const { read, progress } = trial;
+    const at =
+      read.kind === 'invalid' ? read.diagnostic.at! : { line: progress!.errorLine ?? 0, column: 1 };
+    const next = await tryEach(search, trial, at);
+    // A second edit that takes back the first one shows nothing.
+    if (next && next.candidate.edits[0]!.line !== trial.candidate.edits[0]!.line)
+      return { ...trial, outcome: OUTCOMES.oneMoreEdit };
+  }
+  return undefined;
+}
+
+function scoreOf({ progress, candidate: { added = 0 }, lines }: Trial): number {
+  if (progress === undefined) return -1;
+  return progress.claim ? lines.length - added : progress.passed.size - added;
+}
+
+/** In every model, each statement that passed must still pass, and more must pass. */
+function progressTest(
+  { models, budget }: LemmaSearch,
+  original: ProofResult,
+): (trial: Trial) => boolean {
+  if (original.kind === 'invalid') {
+    const { code, at } = original.diagnostic;
+    // Names are resolved only after the whole text has been parsed.
+    const phase = (error: string): number => (error === 'format.syntax' ? 0 : 1);
+    const isLater = (other: Diagnostic): boolean =>
+      other.at!.line !== at!.line &&
+      (phase(other.code) - phase(code) || other.at!.line - at!.line) > 0;
+    return ({ read, progress }) =>
+      read.kind === 'invalid'
+        ? isLater(read.diagnostic)
+        : code === 'format.syntax' || progress!.errorLine !== at!.line;
+  }
+  const before = models.map((model) => progressOf(original, model, budget));
+  return ({ read, progress, candidate }) =>
+    read.kind === 'proof' &&
+    models.every((model, i) =>
+      isFurther(before[i]!, i === 0 ? progress! : progressOf(read, model, budget), candidate),
+    );
+}
+
+function isFurther(
+  before: ProofProgress,
+  after: ProofProgress,
+  { edits, added = 0 }: FixCandidate,
+): boolean {
+  if (before.claim || after.claim) return after.claim === 'bound';
+  const { line: place, column } = edits[0]!;
+  const moved = (line: number): number =>
+    line > place || (line === place && column === 1) ? line + added : line;
+  return (
+    [...before.passed].every((line) => after.passed.has(moved(line))) &&
+    after.passed.size > before.passed.size + added &&
+    after.errorLine !== moved(before.errorLine ?? 0)
+  );
+}

@@ -1,0 +1,195 @@
+import type { Definitions } from '../../model/notation/definitions.js';
+import { LinkTest } from '../../similarity/link/link-test.js';
+import type { FixEdit } from '../../support/input/diagnostic.js';
+import { editedLines } from '../../support/input/fix.js';
+import { LimitReached, type Work, withinLimit } from '../../support/work.js';
+import type { ParsedTerm } from '../read/terms.js';
+import { constraintsOf, variablesIn } from '../statements/instances.js';
+import { placeOf, type StatementText } from '../statements/read-statements.js';
+import { type ChainStatement, isOnLine } from '../statements/statement.js';
+import { OUTCOMES } from './offer.js';
+import { type SignState, SignStates } from './sign-states.js';
+import { compareScores, DraftSurvey, isTrivial, type SurveyedSign } from './survey.js';
+import type { FixTrials } from './trials.js';
+
+/** The maximum number of unreadable lines that are left out. */
+const MAX_UNREADABLE = 8;
+
+/** Surveys a draft and its edited copies at one size. It evaluates each statement only once. */
+export class Surveyor {
+  /** The statements of the draft, apart from its unreadable lines. */
+  statements: readonly ChainStatement[] = [];
+  #original: DraftSurvey | undefined;
+  /** The identifier of the sign whose error is reported. */
+  #reported = '';
+  readonly #known = new Map<string, readonly SignState[]>();
+  readonly #test: LinkTest;
+
+  private constructor(readonly trials: FixTrials) {
+    this.#test = new LinkTest(trials.model);
+  }
+
+  static async of(trials: FixTrials): Promise<Surveyor> {
+    const surveyor = new Surveyor(trials);
+    const { terms, failing, at } = trials.draft;
+    const original =
+      (await surveyor.survey([])) ?? new DraftSurvey(new Map(), [at.line], trials.model);
+    surveyor.#original = original;
+    const { line, from } = terms[failing]!.body;
+    const isReported = ({ term }: SurveyedSign): boolean => {
+      const place = placeOf(term);
+      return term.value.kind !== 'ellipsis' && place.line === line && place.column > from;
+    };
+    const place = failing - terms.findIndex(({ body }) => body.line === line);
+    const [id = `${line}:${place}`] =
+      [...original.signs].find(([, sign]) => isReported(sign)) ?? [];
+    surveyor.#reported = id;
+    return surveyor;
+  }
+
+  get original(): DraftSurvey {
+    return this.#original!;
+  }
+
+  /**
+   * Surveys the edited draft. It stops and returns undefined as soon as the edits turn out to make
+   * a sign false, or to leave all false signs on the error's line false.
+   */
+  async survey(edits: readonly FixEdit[]): Promise<DraftSurvey | undefined> {
+    const { draft } = this.trials;
+    let lines = editedLines(draft.lines, edits);
+    const unreadable: number[] = [];
+    while (unreadable.length <= MAX_UNREADABLE) {
+      const text = await this.trials.statements(lines);
+      if (text.kind === 'statements') {
+        const signs = await this.trials.perform(withinLimit(this.#signsOf(text, edits)), 1);
+        const isKnown = signs && !(signs instanceof LimitReached);
+        return isKnown ? new DraftSurvey(signs, unreadable, this.trials.model) : undefined;
+      }
+      const { line = 0 } = text.diagnostic.at ?? {};
+      const mayStay =
+        !this.#original || (line !== draft.at.line && this.original.unreadable.includes(line));
+      if (!mayStay || !lines[line - 1]) break;
+      unreadable.push(line);
+      lines = lines.with(line - 1, '');
+      if (draft.terms.every(({ body }) => unreadable.includes(body.line))) break;
+    }
+    return undefined;
+  }
+
+  /** Whether an edited draft has got further, without a sign that has become empty of meaning. */
+  isProgress(edited: DraftSurvey): boolean {
+    const isWeakened = [...this.original.signs].some(([id, before]) => {
+      const after = edited.signs.get(id);
+      if (after === undefined || (isTrivial(after) && !isTrivial(before))) return true;
+      // A ≈ is nearly always true, so it counts only if the stated links establish it.
+      return after.term.sign !== before.term.sign && edited.isUnproven(after);
+    });
+    return !isWeakened && compareScores(edited.score, this.original.score) < 0;
+  }
+
+  /** Says what an edit achieves, if it mends the reported error and weakens no sign. */
+  achievement(edited: DraftSurvey): string | undefined {
+    const saysLess = [...this.original.signs].some(([id, sign]) => {
+      const changed = edited.signs.get(id)!;
+      const losesLinks = !sign.isFalse && 2 * changed.links.length < sign.links.length;
+      return (
+        losesLinks ||
+        (changed.gaps.length > 0 && sign.gaps.length === 0 && edited.isUnproven(changed))
+      );
+    });
+    if (saysLess) return undefined;
+    const before = this.original.signs.get(this.#reported);
+    const after = edited.signs.get(this.#reported);
+    const fails = (survey: DraftSurvey, sign: SignState): boolean =>
+      sign.isFalse || survey.isUnproven(sign);
+    if (after && fails(edited, after)) return undefined;
+    if (before) return fails(this.original, before) ? OUTCOMES.stepHolds : undefined;
+    if (edited.unreadable.length === this.original.unreadable.length) return undefined;
+    return after?.term.sign ? OUTCOMES.stepHolds : OUTCOMES.lineIsRead;
+  }
+
+  *#signsOf(
+    { groups, definitions }: StatementText,
+    edits: readonly FixEdit[],
+  ): Work<ReadonlyMap<string, SurveyedSign> | undefined> {
+    const all = groups.flat();
+    if (!this.#original) this.statements = all;
+    const defining = all.filter((statement) =>
+      definitions.all.some(({ line }) => isOnLine(statement, line)),
+    );
+    const context = [definitions.first, ...defining.map(sourceOf)].join('\n');
+    const claims = all.filter(({ definition }) => !definition);
+    const onLine = ({ line }: { readonly line: number }): readonly ChainStatement[] =>
+      claims.filter((statement) => isOnLine(statement, line));
+    const signs = new Map<string, SurveyedSign>();
+    // Most edits fail in the statement of the error or in their own, so these come first.
+    for (const statement of new Set([
+      ...[this.trials.draft.at, ...edits].flatMap(onLine),
+      ...claims,
+    ])) {
+      const ids = signIds(statement.terms);
+      const isHopeless = this.#hopelessTest(ids);
+      const key = `${context}\n${sourceOf(statement)}`;
+      const states =
+        this.#known.get(key) ?? (yield* this.#statesOf(statement, definitions, isHopeless));
+      if (isHopeless(states)) return undefined;
+      this.#known.set(key, states);
+      for (const [i, term] of statement.terms.entries())
+        signs.set(ids[i]!, { ...states[i]!, term });
+    }
+    for (const { links } of signs.values()) this.trials.spendSteps(links.length / 8);
+    return signs;
+  }
+
+  #hopelessTest(ids: readonly string[]): (states: readonly SignState[]) => boolean {
+    const before = ids.map((id) => this.#original?.signs.get(id));
+    const { line } = this.trials.draft.at;
+    const failing = before.flatMap((sign, i) =>
+      sign?.isFalse && sign.term.line.number === line ? i : [],
+    );
+    return (states) =>
+      states.some(({ isFalse }, i) => isFalse && before[i]?.isFalse === false) ||
+      (failing.length > 0 && failing.every((i) => states[i]!.isFalse));
+  }
+
+  *#statesOf(
+    statement: ChainStatement,
+    definitions: Definitions,
+    isHopeless: (states: readonly SignState[]) => boolean,
+  ): Work<readonly SignState[]> {
+    const states = new SignStates(statement, definitions, this.#test, (steps) =>
+      this.trials.spendSteps(steps),
+    );
+    let hasInstance = false;
+    for (const assignment of definitions.assignments.of(constraintsOf(statement, definitions))) {
+      yield 0;
+      if (assignment === undefined) {
+        this.trials.spendSteps(FRUITLESS_STEPS);
+        continue;
+      }
+      hasInstance = true;
+      states.add(variablesIn(statement, assignment));
+      if (isHopeless(states.signs)) break;
+    }
+    return hasInstance ? states.signs : states.signs.map((sign) => ({ ...sign, isFalse: true }));
+  }
+}
+
+/** The search for an instance pauses after about as much work as this many steps. */
+const FRUITLESS_STEPS = 200;
+
+function sourceOf({ terms, clauses, conditions }: ChainStatement): string {
+  const lines = new Set([...terms, ...clauses].map(({ line }) => line));
+  // A condition may come from a clause on another line.
+  const borrowed = conditions.map(({ region }) => JSON.stringify(region));
+  return [...[...lines].map(({ text }) => text), ...borrowed].join('\n');
+}
+
+function signIds(terms: readonly ParsedTerm[]): readonly string[] {
+  let lineStart = 0;
+  return terms.map(({ line }, i) => {
+    if (line.number !== terms[lineStart]!.line.number) lineStart = i;
+    return `${line.number}:${i - lineStart}`;
+  });
+}
