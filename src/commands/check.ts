@@ -17,13 +17,10 @@ A chain in which ≈ leaves out links is a sketch. It exits with 0, so use --cla
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Check a chain from a file or a pipe', 'generate -n 4 -f 2 | sameview check -'],
+  ['Check your proof, and require the whole lower bound', 'check mine.chain --claim bound'],
+  ['Check every proof in a folder, for several sizes', 'check ./proofs -n 3..8'],
   ['Check one claim', 'check "alpha^0 ~ ... ~ alpha^1" -n 4 -f 1'],
-  [
-    'Check a proof for several sizes',
-    'generate -n 3 -f 1 --format proof | sameview check - -f 1..8',
-  ],
-  ['Require a proof of the lower bound', 'generate -n 3 -f 1 | sameview check - --claim bound'],
+  ['Check a chain from a pipe', 'generate -n 4 -f 2 | sameview check -'],
   ['Generate a chain, check it and explain the verdict', 'check -n 4 -f 2 --why'],
   ['Check the third of eight shards of a long chain', 'check -n 6 -f 4 --shard 3/8'],
 ];

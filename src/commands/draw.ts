@@ -8,14 +8,12 @@ import { askingQuestion } from './options/problem.js';
 import { withTable } from './options/with-options.js';
 
 const EXAMPLES: readonly HelpExample[] = [
+  ['Draw your proof for a LaTeX document', 'draw mine.chain -o proof.tex'],
+  ['Leave blanks for an assignment', 'draw -n 3 -f 1 --blank-executions 2,3 --blank-witnesses'],
   ['Draw one execution with two rounds', 'draw "0110 p0@1-p3" -r 2'],
   ['Compare two executions', 'draw "0000 p0@1-p3" "0000 p0@1:p1"'],
   ['Draw an execution of the one-round proof', 'draw "alpha_1^2" -n 4 -f 1 --messages silenced'],
   ['Draw a family of executions', 'draw "alpha_j^1" -n 4'],
-  [
-    'Leave gaps for an assignment',
-    'draw "alpha_j^1" -n 4 --blank-executions alpha_2^1 --blank-witnesses',
-  ],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
   ['Draw the proof that Byzantine agreement needs n > 3f', 'draw -n 3 -f 1 --failures byzantine'],
   ['Draw the proof for two crashes on one page', 'draw -n 4 -f 2 -o argument.svg'],

@@ -26,10 +26,9 @@ import { withExecutions } from './options/chain.js';
 import {
   agreementOption,
   failuresOrByzantineOption,
-  faultyOption,
-  processesOption,
   roundsOption,
   valuesOption,
+  withSize,
 } from './options/model.js';
 import { numberBetween } from './options/number.js';
 import { formatOption, outputOption } from './options/output.js';
@@ -52,9 +51,7 @@ const EXAMPLES: readonly HelpExample[] = [
 ];
 
 export const declare: Declare = (command, context, toAction) => {
-  const baseCommand = withExamples(command, EXAMPLES)
-    .addOption(processesOption().makeOptionMandatory())
-    .addOption(faultyOption().makeOptionMandatory())
+  const baseCommand = withSize(withExamples(command, EXAMPLES))
     .addOption(roundsOption())
     .addOption(failuresOrByzantineOption())
     .addOption(valuesOption())

@@ -13,6 +13,7 @@ import { type HelpExample, withExamples } from './framework/declare/examples.js'
 import { option, pathArgument } from './framework/declare/option.js';
 import { type ResultOf, reportFields } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
+import { exists } from './framework/host/files.js';
 import { perform } from './framework/host/perform.js';
 import { type InspectOptions, inspectedExecutions, processIn } from './inspect/executions.js';
 import { withExecutionModel } from './options/model.js';
@@ -58,7 +59,7 @@ export const declare: Declare = (command, context, toAction) => {
         'inputs and failures, such as "0000 p0@1-p3", a name such as alpha_1^0, or a chain file',
       ),
     )
-    .argument('[name]', 'after a file: a name that it defines, such as A_{2,0}');
+    .argument('[name]', 'a process such as p0, or after a file, a name that it defines');
   withExecutionModel(baseCommand)
     .addOption(
       option('-p, --process <process>', 'show only this process, such as p2', {
@@ -78,10 +79,13 @@ interface ViewOptions extends InspectOptions {
 async function view(
   context: Context,
   argument: string,
-  nameInFile: string | undefined,
+  second: string | undefined,
   options: ViewOptions,
 ): Promise<Answer> {
-  const { text, process: number } = withoutProcess(nameInFile ?? argument, options.process);
+  const isProcess = /^p_?\d+$/i.test(second ?? '') && !(await exists(context.files, argument));
+  const nameInFile = isProcess ? undefined : second;
+  const typed = isProcess ? `${argument}|${second}` : (second ?? argument);
+  const { text, process: number } = withoutProcess(typed, options.process);
   const inspected =
     nameInFile === undefined
       ? inspectedExecutions([text], options)

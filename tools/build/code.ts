@@ -2,6 +2,7 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { type BuildOptions, build } from 'esbuild';
 import { algorithmSources } from './algorithm-sources.js';
 import { commonChunk } from './common-chunk.js';
+import { libraryRequire, writeAjvLoader } from './library-require.js';
 import { licensesIn } from './licenses.js';
 import { origin } from './origin.js';
 import { STAND_INS, standIns } from './stand-ins.js';
@@ -72,7 +73,7 @@ export async function buildCode(): Promise<void> {
   for (const folder of ['dist/shared', 'dist/browser'])
     rmSync(folder, { recursive: true, force: true });
   const builds = await Promise.all([
-    build({ ...OPTIONS, entryPoints: LIBRARY }),
+    build({ ...OPTIONS, entryPoints: LIBRARY, plugins: [libraryRequire(version)] }),
     build({
       ...OPTIONS,
       entryPoints: ['src/app/library/portable.ts'],
@@ -116,6 +117,7 @@ export async function buildCode(): Promise<void> {
     'dist/topics/algorithms/isolation/node/type-stripper.cjs',
     "module.exports = require('./sucrase.cjs');\n",
   );
+  writeAjvLoader();
   writeFileSync('dist/licenses.txt', licensesIn(builds.map(({ metafile }) => metafile)));
   writeFileSync('dist/algorithm-sources.json', JSON.stringify(algorithmSources()));
   writeFileSync('dist/build.json', JSON.stringify(origin()));

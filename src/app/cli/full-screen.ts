@@ -4,7 +4,9 @@ import { PassThrough } from 'node:stream';
 import type { FullScreenProgram } from '../../commands/framework/host/context.js';
 import type { TerminalSize } from '../../explorer/terminal/state.js';
 import type { Style } from '../../report/style.js';
+import { exitWithSignal } from './interrupts.js';
 import type { ProcessState } from './io.js';
+import { Interrupted } from './io.js';
 
 /** Switches to the alternate screen, without a cursor or line wrapping, and back. */
 const ENTER = '\x1b[?1049h\x1b[?25l\x1b[?7l';
@@ -28,6 +30,7 @@ export async function runFullScreen<State>(
   // Without an interface, Esc would take half a second to be told from an arrow key.
   emitKeypressEvents(stdin, createInterface({ input: new PassThrough(), escapeCodeTimeout: 50 }));
   stdout.on('resize', redraw);
+  stdin.on('error', hangUp);
   try {
     enter();
     paint(program.screenOf(state, size(), style));
@@ -37,17 +40,22 @@ export async function runFullScreen<State>(
       if (name === 'ctrl-c') process.emit('SIGINT', 'SIGINT');
       if (name === 'ctrl-z') suspend();
       const next = key === REDRAW || key.ctrl ? state : program.afterKey(state, name, size());
-      if (next === undefined) break;
+      if (next === undefined) return state;
       state = next;
       paint(program.screenOf(state, size(), style));
     }
-    return state;
+    return hangUp();
   } finally {
     stdout.off('resize', redraw);
     leave();
     stdin.pause();
     await release();
   }
+}
+
+/** The window was closed. An ordinary exit would abort, because Node cannot reset the terminal. */
+function hangUp(): never {
+  return exitWithSignal(new Interrupted('SIGHUP'));
 }
 
 function enter(): void {

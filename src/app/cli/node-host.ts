@@ -56,6 +56,10 @@ export function nodeHost(io: ProcessState, argv: readonly string[]): HostWithout
     signal: io.signal,
     holdInterrupts: io.holdInterrupts,
     progress: () => ({ at: yieldToEventLoop, end: async () => undefined }),
+    manual: () =>
+      createRequire(import.meta.url)
+        .resolve('sameview/package.json')
+        .replace(/package\.json$/, 'docs'),
     pageAssets,
     checkPool: async (jobs) => (await import('./check-pool.js')).checkPool(jobs),
     scratch: async () => (await import('./scratch-space.js')).scratchSpace,

@@ -1,11 +1,10 @@
 import { CommandError } from '../../commands/framework/command-error.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { CheckReport, CheckVerdict } from '../../report/chain/check-report.js';
-import type { Chain } from '../../similarity/chain/chain.js';
 import { isIncomplete } from '../../support/input/code-kinds.js';
 import type { Diagnostic, Position } from '../../support/input/diagnostic.js';
 import { jsonDocument } from '../../support/text/json.js';
-import { proofInput } from './given-proof.js';
+import { type GivenProof, proofInput } from './given-proof.js';
 import { memoryContext } from './memory-context.js';
 import { inProgramWords } from './options/program-words.js';
 import { parsedOptions } from './options/read.js';
@@ -52,7 +51,7 @@ export interface CheckResult extends CheckVerdict {
  * options give n and f. Either may be a range, such as `'3..20'`. Bad input gets a verdict too.
  */
 export async function check(
-  proof: string | Chain,
+  proof: GivenProof,
   options: SharedSettings<Omit<CheckSettings, 'n' | 'f'>> & {
     readonly n?: number | string | undefined;
     readonly f?: number | string | undefined;
@@ -69,12 +68,13 @@ export async function check(
 }
 
 async function checked(
-  proof: string | Chain,
+  proof: GivenProof,
   settings: Pick<CheckSettings, 'strict'>,
 ): Promise<CheckResult> {
   const { checkProofs } = await import('../../commands/check/check-proofs.js');
-  const { operands, text, options } = proofInput('check', proof, settings);
-  const context = memoryContext(text, settings);
+  const input = proofInput('check', proof, settings);
+  const { operands, options } = input;
+  const context = memoryContext(input, settings);
   const parsed = { ...parsedOptions('check', options), strict: settings.strict || undefined };
   let verdicts: readonly CheckVerdict[] = [];
   try {
@@ -91,7 +91,7 @@ async function checked(
       provesBound: verdicts.every(provesBound),
       // The program that built a chain has chosen its rounds.
       warnings: warnings
-        .filter(({ code }) => typeof proof === 'string' || code !== 'claim.few-rounds')
+        .filter(({ code }) => !Object(proof).derivation || code !== 'claim.few-rounds')
         .map(inProgramWords),
       notes: context.notes(),
     };

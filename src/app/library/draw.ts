@@ -2,9 +2,8 @@ import { usageError } from '../../commands/framework/command-error.js';
 import { textOf } from '../../commands/options/execution.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { isExecution } from '../../model/notation/parse.js';
-import type { Chain } from '../../similarity/chain/chain.js';
 import type { DrawSettings } from './draw-settings.js';
-import { type CommandInput, proofInput } from './given-proof.js';
+import { type CommandInput, type GivenProof, isStepList, proofInput } from './given-proof.js';
 import { memoryContext } from './memory-context.js';
 import { rethrow } from './options/program-words.js';
 import { ownOptions, parsedOptions } from './options/read.js';
@@ -17,7 +16,7 @@ import type { SharedSettings } from './settings.js';
  * @throws CommandError if the input cannot be read, or the figure would be too large
  */
 export async function draw(
-  subject: string | Chain | Execution | readonly (string | Execution)[],
+  subject: GivenProof | Execution | readonly (string | Execution)[],
   options: SharedSettings<DrawSettings> = {},
 ): Promise<string> {
   const { drawFigure } = await import('../../commands/draw/draw-figure.js');
@@ -28,7 +27,7 @@ export async function draw(
       ? proofInput('draw', subject, options)
       : executionsInput([subject].flat(), options);
     const parsed = parsedOptions('draw', input.options);
-    const answer = await drawFigure(memoryContext(input.text, options), input.operands, parsed);
+    const answer = await drawFigure(memoryContext(input, options), input.operands, parsed);
     if (answer.failure) throw answer.failure;
     return answer.document === undefined
       ? renderedFigure(answer.picture(), parsed)
@@ -38,10 +37,10 @@ export async function draw(
   }
 }
 
-function isProof(subject: unknown): subject is string | Chain {
+function isProof(subject: unknown): subject is GivenProof {
   return typeof subject === 'string'
     ? subject.includes('\n') || !isExecution(subject)
-    : 'derivation' in Object(subject);
+    : isStepList(subject) || ['derivation', 'executions'].some((key) => key in Object(subject));
 }
 
 function executionsInput(

@@ -6,7 +6,7 @@ import { modelOf } from '../../commands/model/model-of.js';
 import { withRequiredProblem } from '../../commands/model/question.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Failures } from '../../kernel/model/model.js';
-import { type IterableChain, iterable } from '../../similarity/chain/chain.js';
+import { type Chain, type IterableChain, type Step, Walk } from '../../similarity/chain/chain.js';
 import { runToEnd } from '../../support/work.js';
 import { asConstructed } from './given-proof.js';
 import { rethrow } from './options/program-words.js';
@@ -24,13 +24,18 @@ export interface GenerateSettings extends ModelSettings {
   readonly between?: readonly [from: string | Execution, to: string | Execution] | undefined;
 }
 
+/** A chain whose steps have the names that `sameview generate` prints, such as `α_1^0`. */
+export interface NamedChain extends IterableChain {
+  [Symbol.iterator](): Iterator<Step & { readonly name: string }>;
+}
+
 /**
  * The chain that proves the lower bound, or one `between` two executions. Its steps are computed on
- * demand, as in `for (const { execution, witness } of chain)`, so it may have any length.
+ * demand, as in `for (const { execution, witness, name } of chain)`, so it may have any length.
  * `countLinks(chain.derivation)` gives that length.
  * @throws CommandError if the options are invalid, or there is no such chain
  */
-export function generate(options: SharedSettings<GenerateSettings>): IterableChain {
+export function generate(options: SharedSettings<GenerateSettings>): NamedChain {
   try {
     assertKnownOptions('generate', options);
     return chainFor(options);
@@ -39,14 +44,37 @@ export function generate(options: SharedSettings<GenerateSettings>): IterableCha
   }
 }
 
-function chainFor(options: SharedSettings<GenerateSettings>): IterableChain {
+function chainFor(options: SharedSettings<GenerateSettings>): NamedChain {
   const { between } = options;
   const own = ownOptions('generate', options);
   const parsed = parsedOptions('generate', own);
   const { processes = options.n, faulty = options.f, strategy, first } = parsed;
   const model = withRequiredProblem(modelOf({ ...parsed, processes, faulty }), parsed);
-  if (between) return iterable(runToEnd(betweenChain(model, between, { strategy, first })).chain);
+  if (between) return withNames(runToEnd(betweenChain(model, between, { strategy, first })).chain);
   const constructed = chainWithoutSearch(model, parsed);
-  if (constructed) return asConstructed(iterable(constructed), own);
-  return iterable(runToEnd(model.problem ? problemChain(model, strategy) : shortestChain(model)));
+  if (constructed) return asConstructed(withNames(constructed), own);
+  return withNames(runToEnd(model.problem ? problemChain(model, strategy) : shortestChain(model)));
+}
+
+function withNames(chain: Chain): NamedChain {
+  return { ...chain, [Symbol.iterator]: namedSteps };
+}
+
+/** A name takes several times as long as its step, so it is only computed if it is read. */
+function* namedSteps(this: Chain): Generator<Step & { readonly name: string }> {
+  const walk = new Walk(this, 0n);
+  let count = 0;
+  const nameAt = (index: number): string =>
+    (index === count ? walk : new Walk(this, BigInt(index))).name;
+  for (let step: Step | undefined = walk.current; step !== undefined; step = walk.next()) {
+    const index = count;
+    yield {
+      execution: step.execution,
+      witness: step.witness,
+      get name() {
+        return nameAt(index);
+      },
+    };
+    count++;
+  }
 }

@@ -1,19 +1,35 @@
 import { CommandError, usageError } from '../../commands/framework/command-error.js';
 import type { OptionTable } from '../../commands/framework/declare/option-spec.js';
+import { textOf } from '../../commands/options/execution.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
 import { bytesOf } from '../../support/input/bytes.js';
 import { diagnosticOf } from '../../support/input/diagnostic.js';
 import type { Chunks } from '../../support/input/input.js';
 import { abbreviated } from '../../support/text/count.js';
+import { jsonDocument } from '../../support/text/json.js';
 import { type NamedValues, ownOptions } from './options/read.js';
 import { MODEL_OPTIONS, TABLES } from './options/tables.js';
+
+/** A proof as text, as a `Chain`, as a list of steps, or as a JSON chain that has been parsed. */
+export type GivenProof =
+  | string
+  | Chain
+  | readonly {
+      readonly execution: string | Execution;
+      readonly witness?: number | null | undefined;
+      readonly name?: string | undefined;
+    }[]
+  | { readonly model: object; readonly executions: readonly object[] };
 
 /** What `check` or `draw` works on. The argument `-` stands for `text`. */
 export interface CommandInput {
   readonly operands: readonly string[];
   readonly text: Chunks;
   readonly options: NamedValues;
+  /** Whether the text is read like a chain in quotes, which needs neither header nor model. */
+  readonly isBare?: boolean;
 }
 
 /** The options with which `generate` has constructed a chain. */
@@ -35,13 +51,15 @@ const MAX_WRITTEN_LINKS = 10n ** 8n;
 /** @throws CommandError for a chain that is too long to write out */
 export function proofInput(
   name: 'check' | 'draw',
-  proof: string | Chain,
+  proof: GivenProof,
   settings: object,
 ): CommandInput {
   // The proof exists already, so a strategy is only meant for `generate`.
   const { strategy: _, ...options } = ownOptions(name, settings);
   if (typeof proof === 'string') return { operands: ['-'], text: [bytesOf(proof)], options };
-  if (proof?.derivation === undefined) throw usageError('expected a proof, as text or as a Chain');
+  if (isStepList(proof)) return stepsInput(proof, options);
+  if (Object(proof) !== proof || !('derivation' in proof))
+    return { operands: ['-'], text: [bytesOf(jsonOf(proof))], options };
   const construction = CONSTRUCTIONS.get(proof);
   const model = ownOptions(name, { failures: 'crash', ...proof.model });
   if (construction && selectsSameChain(TABLES[name], options, [model, construction]))
@@ -56,6 +74,28 @@ export function proofInput(
   const message = `the chain has ${abbreviated(links)} links, which are too many to write out`;
   const hint = 'pass a chain from generate(), without requirements or another model';
   throw new CommandError(diagnosticOf('chain.too-large', undefined, message, hint));
+}
+
+type StepList = Extract<GivenProof, readonly unknown[]>;
+
+export function isStepList(value: unknown): value is StepList {
+  return Array.isArray(value) && value.length > 0 && value.every((step) => step?.execution);
+}
+
+/** Writes steps as a chain. Without f, they get the smallest model that contains them. */
+function stepsInput(steps: StepList, options: NamedValues): CommandInput {
+  const first = Number(options['first'] ?? 0);
+  const lines = steps.map(({ execution, witness, name }, i) => {
+    const sign = witness === undefined || witness === null ? '~ ' : `~p${Number(witness) + first} `;
+    const line = `${i > 0 ? sign : ''}${textOf(execution, first)}${name ? ` # ${name}` : ''}`;
+    return line.replace(/[\r\n]/g, ' ');
+  });
+  return { operands: ['-'], text: [bytesOf(lines.join('\n'))], options, isBare: true };
+}
+
+function jsonOf(proof: unknown): string {
+  if (Array.isArray(Object(proof).executions)) return jsonDocument(proof as object);
+  throw usageError('expected a proof, as text, a Chain, a list of steps or a JSON chain');
 }
 
 /** Options that a given chain is compared with must not select another chain instead. */

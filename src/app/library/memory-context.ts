@@ -2,8 +2,8 @@ import { usageError } from '../../commands/framework/command-error.js';
 import type { Context } from '../../commands/framework/host/context.js';
 import { MemoryFiles } from '../../commands/framework/host/memory-files.js';
 import { performOnStream } from '../../commands/framework/host/perform.js';
-import type { Chunks } from '../../support/input/input.js';
 import { Reading, type ReadingNote } from '../../support/input/reading.js';
+import type { CommandInput } from './given-proof.js';
 
 interface MemoryContext extends Context {
   /** The corrections and guesses that were made while reading. */
@@ -13,7 +13,7 @@ interface MemoryContext extends Context {
 const ignore = async (): Promise<void> => undefined;
 
 /** What a command sees of a program: one text, and neither files nor a terminal. */
-export function memoryContext(text: Chunks, settings: object): MemoryContext {
+export function memoryContext({ text, isBare }: CommandInput, settings: object): MemoryContext {
   const isStrict = ('strict' in settings ? settings.strict : undefined) ?? false;
   if (typeof isStrict !== 'boolean') throw usageError('strict must be true or false');
   const readings: (readonly [source: string, reading: Reading])[] = [];
@@ -29,6 +29,7 @@ export function memoryContext(text: Chunks, settings: object): MemoryContext {
     stdinIsTerminal: false,
     reading(source) {
       const reading = new Reading(isStrict);
+      reading.expectsHeader = !isBare;
       readings.push([source, reading]);
       return reading;
     },

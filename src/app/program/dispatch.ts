@@ -75,7 +75,7 @@ export async function dispatch(
   await declareProgram(program, commandsToLoad(argv), hostCommands, (declareCommand, command) =>
     declareCommand(command, context, toAction),
   );
-  if (argv.includes('-h')) withDescendants(program).forEach(useShortHelp);
+  if (argv.includes('-h')) useShortHelp(program, context.manual?.());
   // Remembers which subcommand rejected the command line, so that the hint can be about it.
   let failed: CommandUnknownOpts | undefined;
   for (const command of withDescendants(program))
@@ -232,6 +232,7 @@ async function withoutHelpCommand(
 const HELP = `
 Run "sameview help COMMAND" for a command's examples and options.
 Run "sameview help notation" to see how executions and chains are written.
+The manual is in sameview's folder docs, whose path "sameview -h" shows.
 
 Exit codes: 0 success, 1 negative verdict, 2 invalid input or usage,
 3 limit reached, 70 internal error, 130 interrupted.`;
@@ -267,7 +268,6 @@ export async function declareProgram(
       addFileOptions(it as Command);
       const json = option('--json', 'short for --reporter json', {
         group: 'output',
-        common: ['check'],
       });
       addAlias(it as Command, '--reporter', json, 'json');
       addAlias(

@@ -5,7 +5,7 @@ import { failedAnswer } from '../../commands/framework/output/failed-answer.js';
 import { isReporter, type Reporter } from '../../commands/options/specs/reporter.js';
 import { REFUTATION, RUN_RESULT, VALENCE } from '../../topics/algorithms/report/refute/formats.js';
 
-/** The JSON headers of the commands for which `--json` is short for `--reporter json`. */
+/** The JSON headers of the commands whose results have a format of their own. */
 const HEADERS: Readonly<Record<string, object>> = {
   refute: REFUTATION,
   run: RUN_RESULT,
@@ -31,5 +31,5 @@ function reporterIn(argv: readonly string[]): Reporter {
   const words = argv.flatMap((it) => (it.startsWith('--reporter=') ? it.split('=', 2) : [it]));
   const named = words[words.indexOf('--reporter') + 1] ?? '';
   if (words.includes('--reporter') && isReporter(named)) return named;
-  return words.includes('--json') && Object.hasOwn(HEADERS, argv[0] ?? '') ? 'json' : 'human';
+  return words.includes('--json') ? 'json' : 'human';
 }

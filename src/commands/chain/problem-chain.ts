@@ -2,6 +2,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { describeModel } from '../../model/variant.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { constructedChain } from '../../similarity/generate/construction.js';
+import { whyNoProof } from '../../similarity/generate/provable.js';
 import type { Strategy } from '../../similarity/generate/strategy.js';
 import {
   DEFAULT_SEARCH_LIMIT,
@@ -25,9 +26,11 @@ export function* problemChain(
   const found = yield* withinLimit(search(model, DEFAULT_SEARCH_LIMIT));
   if (found instanceof LimitReached) {
     const message = `too many executions to search for a chain for ${describeModel(model)}`;
-    const hint = constructedChain(model)
+    const remedy = constructedChain(model)
       ? 'use --strategy textbook, which needs no search'
       : 'use fewer processes or rounds';
+    const reason = whyNoProof(model);
+    const hint = reason ? `these rounds are enough for an algorithm: ${reason}` : remedy;
     throw new CommandError(diagnosticOf('chain.too-large', undefined, message, hint));
   }
   if (found.kind === 'chain') return found.chain;

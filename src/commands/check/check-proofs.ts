@@ -6,8 +6,8 @@ import type { CheckReport } from '../../report/chain/check-report.js';
 import { usageError } from '../framework/command-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
-import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../model/model-of.js';
+import { impliedProcesses } from '../model/model-of.js';
 import { type FoundProof, findProof, proofIn } from '../proof/find-proof.js';
 import { withUnreadInputNote } from '../proof/standard-input.js';
 import { checkChainFile } from './chain-file.js';
@@ -53,7 +53,7 @@ export async function checkProofs(
     const found = await findProof(context, 'check', path, options);
     if (path === undefined && found.file) await prepareForFile(context, options);
     const answer = await (sizes
-      ? checkSizes(context, found.file, sizes, options)
+      ? checkSizes(context, found, sizes, options)
       : checkFound(context, found, options).then((it) => ({ ...it, reports: [it.data] })));
     await noteImpliedProcesses(context, given, found, answer.reports);
     reports.push(...answer.reports);
@@ -103,11 +103,12 @@ async function prepareForFile({ files }: Context, options: GivenOptions): Promis
 
 async function checkSizes(
   context: Context,
-  opened: InputFile | undefined,
+  found: FoundProof<OrByzantine<CheckOptions>>,
   sizes: readonly CheckedSize[],
-  options: OrByzantine<CheckOptions>,
+  given: OrByzantine<CheckOptions>,
 ): Promise<CheckedProofs> {
-  const reopen = opened && (await rereadable(opened));
+  const options = found.kind === 'chain' ? found.options : given;
+  const reopen = found.file && (await rereadable(found.file));
   const answers: CheckAnswer[] = [];
   const noted = new Set<unknown>();
   const note: Context['note'] = async (text) => {
@@ -146,10 +147,13 @@ async function checkFound(
       const expected = 'a chain, a proof, simplices or windows';
       return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
     }
-    case 'none':
+    case 'none': {
+      const { faulty = 1, processes = impliedProcesses(faulty) } = given;
+      const generated = `sameview check -n ${processes} -f ${faulty}`;
       throw usageError(
         'nothing to check: pass a file, or -n and -f',
-        'try "sameview check FILE", or "sameview check -n 3 -f 1" for a generated chain',
+        `try "sameview check FILE", or "${generated}" for a generated chain`,
       );
+    }
   }
 }

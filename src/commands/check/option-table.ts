@@ -31,7 +31,7 @@ export const CHECK_OPTIONS = {
   strategy: strategies('shortest'),
   claim: {
     flags: '--claim <claim>',
-    description: 'what the chain must prove (default: bound if it runs from all-0 to all-1 inputs)',
+    description: 'what the chain must prove; without it, a valid part or sketch passes too',
     group: 'requirements',
     common: true,
     notFor: ['shard', 'simplicesFile'],
@@ -114,6 +114,7 @@ export const CHECK_OPTIONS = {
     flags: '--all',
     description: 'report every error in a chain, and count the valid links',
     group: 'output',
+    common: true,
     notFor: ALL_BUT_CHAIN_FILES,
   },
   jobs: {

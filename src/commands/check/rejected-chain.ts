@@ -66,7 +66,7 @@ async function firstDiagnostic(
     ...plain,
     hint: plain.hint ? `${plain.hint}; ${hint}` : hint,
   });
-  if (fault.kind === 'unreadable' && fault.lacksModel && !hasCause)
+  if (fault.kind === 'unreadable' && fault.lacksModel && !hasCause && input.reading.expectsHeader)
     return { ...plain, hint: `${plain.hint}, or pass -n and -f` };
   const strictness = options.strict && (await strictHint(shown, input));
   if (strictness) return adding(strictness);

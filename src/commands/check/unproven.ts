@@ -5,6 +5,7 @@ import { allPropose } from '../../model/failures/omissions.js';
 import { isPlainConsensus } from '../../model/problem/question.js';
 import { describeModel } from '../../model/variant.js';
 import { claimOf } from '../../proof/requirements/requirements.js';
+import { needsStandardValidity } from '../../report/chain/conclusion.js';
 import type { Warning } from '../../report/warning.js';
 import type { Sketch } from '../../similarity/connect/fill-gaps.js';
 import { count } from '../../support/text/count.js';
@@ -39,6 +40,7 @@ export function unprovenWarnings(
       ...(asksForBound ? fewRoundsWarnings(name, model) : []),
       ...lateDeadlineWarnings(name, model),
     ];
+  if (!gap && needsStandardValidity({ model, start, end })) return [validityWarning(name, model)];
   const subject = gap ? 'this sketch' : 'this file';
   return [
     {
@@ -51,6 +53,13 @@ export function unprovenWarnings(
         `or ${gap ? '--allow-gaps' : '--claim similar'} if it is intended`,
     },
   ];
+}
+
+function validityWarning(source: string, model: Model): Warning {
+  const size = describeModel(model);
+  const message = `under weak validity, this file does not prove the bound for ${size}`;
+  const hint = 'add --problem consensus to accept it under standard validity';
+  return { source, code: 'claim.unproven', at: undefined, message, hint };
 }
 
 /** A chain stays valid if only its f is raised, but it then proves less than the theorem. */

@@ -90,7 +90,8 @@ export async function drawExcerpt(
   if (options.ends) return { picture: endsTable(excerpt, style), facts };
   const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
   const listed = options.blankExecutions;
-  const blankIndices = listed === undefined ? undefined : blankIndicesIn(excerpt, listed);
+  const blankIndices =
+    listed === undefined ? undefined : blankIndicesIn(excerpt, listed, options.first);
   const showsNotation = (options.link ?? options.at) !== undefined;
   const work = chainFigure(excerpt, arrangement, { ...style, blankIndices, showsNotation });
   const picture = await perform(context, task, work);

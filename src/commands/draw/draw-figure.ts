@@ -6,7 +6,7 @@ import { type CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { exists } from '../framework/host/files.js';
 import { failedAnswer } from '../framework/output/failed-answer.js';
-import { asChainOptions, modelOf, type OrByzantine } from '../model/model-of.js';
+import { asChainOptions, impliedProcesses, modelOf, type OrByzantine } from '../model/model-of.js';
 import { assertTextbookAnswers, withRequiredProblem } from '../model/question.js';
 import { cleanCrashError } from '../options/specs/model.js';
 import { withoutProcess } from '../options/view-suffix.js';
@@ -93,10 +93,21 @@ async function draw(
   const given = { ...others, failures };
   if (argument === undefined || isQuotedChain || !looksLikeName(argument))
     return drawProof(context, argument, names, given);
-  const { processes } = given;
+  return drawNamesOrFile(context, [argument, ...names], given);
+}
+
+/** The first argument looks like a name, but a file may be called that too. */
+async function drawNamesOrFile(
+  context: Context,
+  what: readonly [string, ...string[]],
+  given: OrByzantine<DrawOptions>,
+): Promise<Drawn> {
+  const [argument, ...names] = what;
+  const isFile = await exists(context.files, argument);
+  const processes = given.processes ?? (isFile ? undefined : impliedProcesses(given.faulty));
   if (processes !== undefined && names.every(looksLikeName))
     return drawNamed(context, what, { ...given, processes });
-  if (processes === undefined && !(await exists(context.files, argument)))
+  if (processes === undefined && !isFile)
     throw usageError(`${visible(argument)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
   return drawProof(context, argument, names, given);
 }

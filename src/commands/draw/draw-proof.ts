@@ -15,12 +15,12 @@ import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../model/model-of.js';
 import { figureNames } from '../options/figure-names.js';
-import { findProof, type ProofFile } from '../proof/find-proof.js';
+import { findProof, type ProofFile, withImpliedSize } from '../proof/find-proof.js';
 import { assertShort } from './animation.js';
 import { type Drawn, drawExcerpt, drawGiven } from './draw-excerpt.js';
 import { fileExcerpt, generatedExcerpt } from './excerpt.js';
 import { drawFalseStep } from './false-step.js';
-import { assertNames, rangeIn } from './named.js';
+import { assertNames, noteIndices, rangeIn } from './named.js';
 import { type DrawOptions, drawnNames, selectionOf } from './options.js';
 import { drawOutline } from './outline.js';
 
@@ -44,7 +44,8 @@ export async function drawProof(
     const proof = found.kind === 'windows' ? 'a Byzantine proof' : 'a proof with lemmas';
     throw usageError(`${proof} has no named executions`, 'pass only the file');
   }
-  if (found.kind === 'windows') return drawByzantineProof(context, given, found.file);
+  if (found.kind === 'windows')
+    return drawByzantineProof(context, found.file ? given : withImpliedSize(given), found.file);
   if (found.kind === 'generated') {
     const chain = await generatedChain(context, { ...found.options, values: given.valueCount });
     return drawChain(context, chain, { ...found.options, isGenerated: true });
@@ -104,6 +105,7 @@ async function drawChain(
   const names = drawnNames(model, options);
   const last = length(chain.derivation);
   const [from, to] = selection ? rangeIn(chain, selection, options.first) : [0n, last];
+  await noteIndices(context, options, { model, last: to });
   if (options.animate) assertShort(to - from);
   if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS)
     return (await import('./long-proof.js')).drawLongChain(chain, options);
@@ -139,6 +141,7 @@ async function drawChainFile(
   if ('diagnostic' in read) return drawFalseStep(context, file, read, options);
   const { excerpt, checked } = read;
   const { status, first } = checked;
+  await noteIndices(context, options, { model: excerpt.model, last: excerpt.steps.at(-1)!.index });
   // The decision before the excerpt would appear out of nowhere in a single execution or link.
   const shown = arrangement === 'strip' ? excerpt : { ...excerpt, forced: undefined };
   const hidesDecisions = hasWrongEnd(checked) && options.marks !== false;

@@ -6,13 +6,19 @@ import { textbookNameIn } from '../../model/notation/parse.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import type { ChainPlace } from '../../proof/check/places.js';
-import { type ExcerptRequest, readExcerpt } from '../../proof/check/read-excerpt.js';
+import {
+  type ExcerptRequest,
+  type ReadExcerpt,
+  readExcerpt,
+} from '../../proof/check/read-excerpt.js';
 import { falseStepOf } from '../../proof/faults/false-step.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../similarity/chain/excerpt.js';
+import { GrowingBuffer } from '../../support/input/bytes.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
-import { textLine } from '../../support/input/lines.js';
+import { type Input, openInput } from '../../support/input/input.js';
+import { MAX_LINE_BYTES, textLine } from '../../support/input/lines.js';
 import { count } from '../../support/text/count.js';
 import type { MissingChain } from '../chain/described-chain.js';
 import { type CommandError, usageError } from '../framework/command-error.js';
@@ -32,7 +38,7 @@ import { inferredModel } from '../options/inferred-model.js';
 import { modelRequirements } from '../options/requirements.js';
 import { placeName } from './named.js';
 import type { DrawOptions, GivenOptions } from './options.js';
-import { drawnNames } from './options.js';
+import { drawnNames, placeIn } from './options.js';
 
 /*
  * Gets the executions that `draw` shows from a generated chain, a file or the command line. An
@@ -66,14 +72,23 @@ export async function fileExcerpt(
   { from, to }: Omit<ExcerptRequest, 'limit'>,
   options: DrawOptions,
 ): Promise<FileExcerpt | MissingChain> {
-  const read = await readExcerpt(
-    input,
-    { from, to, limit: MAX_EXECUTIONS },
-    {
-      requirements: modelRequirements({ ...options, values: options.valueCount }),
-      perform: (task, work) => perform(context, task, work),
-    },
+  const readFrom = (source: Input, chain?: Parameters<typeof placeIn>[1]): Promise<ReadExcerpt> =>
+    readExcerpt(
+      source,
+      { from: placeIn(from, chain), to: to && placeIn(to, chain), limit: MAX_EXECUTIONS },
+      {
+        requirements: modelRequirements({ ...options, values: options.valueCount }),
+        perform: (task, work) => perform(context, task, work),
+      },
+    );
+  // Only the end of the file shows whether 100 is an index, so it may have to be read twice.
+  const isAmbiguous = [from, to].some((place) => place && placeIn(place) !== place);
+  const copy = new GrowingBuffer();
+  let read = await readFrom(
+    isAmbiguous ? await openInput(copied(input, copy), input.reading) : input,
   );
+  if (read.kind === 'beyond-end' && isAmbiguous && copy.length <= MAX_LINE_BYTES)
+    read = await readFrom(await openInput(copy.bytes, input.reading), read);
   switch (read.kind) {
     case 'invalid':
       return withCause(read.diagnostic, read.checked);
@@ -87,6 +102,14 @@ export async function fileExcerpt(
       assertSameProblem(read.excerpt.model, options.question);
       assertChainDrawable(read.excerpt.model, read.excerpt.steps.length);
       return read;
+  }
+}
+
+/** Passes an input on, and copies it unless it is too long. */
+async function* copied(input: Input, copy: GrowingBuffer): AsyncGenerator<Uint8Array> {
+  for await (const chunk of input) {
+    if (copy.length <= MAX_LINE_BYTES) copy.add(chunk);
+    yield chunk;
   }
 }
 

@@ -98,7 +98,8 @@ export function proofOptions(model: Model, options: DrawOptions): ProofTableOpti
     ...options,
     names: drawnNames(model, options),
     highlight: highlightedProcess(options, model.n),
-    chooseBlanks: listed === undefined ? undefined : (drawn) => blankIndicesIn(drawn, listed),
+    chooseBlanks:
+      listed === undefined ? undefined : (drawn) => blankIndicesIn(drawn, listed, options.first),
   };
 }
 

@@ -1,3 +1,4 @@
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
 import { Definitions, indicesOf } from '../../model/notation/definitions.js';
@@ -8,15 +9,18 @@ import {
 } from '../../model/notation/index-expression.js';
 import { textbookNameIn } from '../../model/notation/parse.js';
 import { type ExecutionPattern, formatName, formatPattern } from '../../model/notation/pattern.js';
+import { isSame } from '../../model/notation/same-execution.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { type ChainPlace, isAt, knownPattern } from '../../proof/check/places.js';
 import { parseLeniently, readExecution, resolvePattern } from '../../proof/read/execution.js';
 import { plainNotation } from '../../proof/read/markup.js';
 import type { Chain } from '../../similarity/chain/chain.js';
+import { stepsFrom } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
 import type { Excerpt, NumberedStep } from '../../similarity/chain/excerpt.js';
 import { findMilestone } from '../../similarity/chain/find-milestone.js';
 import { Reading } from '../../support/input/reading.js';
+import { grouped } from '../../support/text/count.js';
 import { visible } from '../../support/text/escape.js';
 import { quote } from '../../support/text/json.js';
 import { list } from '../../support/text/list.js';
@@ -27,7 +31,14 @@ import { exists } from '../framework/host/files.js';
 import { assertChainDrawable } from '../framework/output/drawable.js';
 import { noExecutionError } from '../options/execution.js';
 import { itemsOf } from '../options/list.js';
-import { parsePlace, type Selection, type SelectionOptions, selectionOf } from './options.js';
+import {
+  parsePlace,
+  placeIn,
+  type Selection,
+  type SelectionOptions,
+  selectionOf,
+  spellsInputs,
+} from './options.js';
 
 /* Finds the executions that the arguments and options of `draw` give by name. */
 
@@ -102,19 +113,18 @@ function familyMembers(
 
 /** The first and last index of a selection in a generated chain. */
 export function rangeIn(chain: Chain, selection: Selection, first = 0): readonly [bigint, bigint] {
-  const indexOf = (place: ChainPlace): bigint => {
+  const last = length(chain.derivation);
+  const indexOf = (typed: ChainPlace): bigint => {
+    const place = placeIn(typed, { model: chain.model, last });
     if (typeof place === 'bigint') return place;
     const read = readExecution(place, { model: chain.model, reading: new Reading(false, first) });
     if (read.kind === 'no-execution') throw noExecutionError(read, place);
-    const isUnnamed = read.kind === 'execution' && textbookNameOf(read.execution) === undefined;
-    const index =
-      read.kind === 'invalid' || isUnnamed ? undefined : findMilestone(chain, read.execution);
+    const index = read.kind === 'invalid' ? undefined : findExecution(chain, read.execution);
     if (index !== undefined) return index;
+    const searched = last > MAX_SEARCHED ? ` among its first ${grouped(MAX_SEARCHED)}` : '';
     throw usageError(
-      isUnnamed
-        ? `${placeName(place)} has no textbook name, so it cannot be found in a generated chain`
-        : `this chain has no execution ${placeName(place)}`,
-      `use an index from 0 to ${length(chain.derivation)}`,
+      `this chain has no execution ${placeName(place)}${searched}`,
+      `use an index from 0 to ${last}`,
     );
   };
   const [from, to] = [indexOf(selection.from), indexOf(selection.to)];
@@ -122,8 +132,48 @@ export function rangeIn(chain: Chain, selection: Selection, first = 0): readonly
   return [from, to];
 }
 
+/** The number of links that are searched for an execution without a textbook name. */
+const MAX_SEARCHED = 20_000;
+
+function findExecution(chain: Chain, wanted: Execution): bigint | undefined {
+  const milestone = textbookNameOf(wanted) === undefined ? undefined : findMilestone(chain, wanted);
+  if (milestone !== undefined) return milestone;
+  const { rounds } = chain.model;
+  let index = 0n;
+  for (const { execution } of stepsFrom(chain)) {
+    if (execution.crashes.length === wanted.crashes.length && isSame(execution, wanted, rounds))
+      return index;
+    if (++index > MAX_SEARCHED) break;
+  }
+  return undefined;
+}
+
+/** Points out each index in the options that could be taken for inputs. */
+export async function noteIndices(
+  context: Context,
+  options: SelectionOptions & { readonly blankExecutions?: string | undefined },
+  chain: { readonly model: Model; readonly last: bigint },
+): Promise<void> {
+  for (const place of new Set(askedPlaces(options))) {
+    const index = placeIn(place, chain);
+    if (index === place || index === 0n || !spellsInputs(place, chain.model)) continue;
+    const inputs = String(place).replace(/^./, '$&^{1}');
+    await context.note(
+      `note: ${place} is read as the index ${index}; for these inputs, write "${inputs}"\n`,
+    );
+  }
+}
+
+function askedPlaces(
+  options: SelectionOptions & { readonly blankExecutions?: string | undefined },
+): readonly ChainPlace[] {
+  const selection = selectionOf(options);
+  const blanks = placesIn(options.blankExecutions ?? '').flatMap((item) => item.split('..'));
+  return selection ? [selection.from, selection.to, ...blanks] : blanks;
+}
+
 /** The indices of the executions in the list of `--blank-executions`. */
-export function blankIndicesIn(excerpt: Excerpt, listed: string): ReadonlySet<bigint> {
+export function blankIndicesIn(excerpt: Excerpt, listed: string, first = 0): ReadonlySet<bigint> {
   const indices = placesIn(listed).flatMap((item) => {
     const ends = item.split('..').map(parsePlace);
     if (ends.length > 2 || ends.includes(undefined))
@@ -131,7 +181,7 @@ export function blankIndicesIn(excerpt: Excerpt, listed: string): ReadonlySet<bi
         `--blank-executions: ${quote(item)} is not an index, a name or a range`,
         'write a list such as 2,4..6 or alpha_1^0,alpha_2^0',
       );
-    const places = ends.map((end) => positionIn(excerpt, end!));
+    const places = ends.map((end) => positionIn(excerpt, end!, first));
     return excerpt.steps.slice(Math.min(...places), Math.max(...places) + 1).map((it) => it.index);
   });
   return new Set(indices);
@@ -144,10 +194,8 @@ export function withAskedNames(
 ): Excerpt {
   const { definitions } = excerpt;
   if (definitions === undefined) return excerpt;
-  const { from, to } = selectionOf(options) ?? {};
-  const blanks = placesIn(options.blankExecutions ?? '').flatMap((it) => it.split('..'));
   const labels = new Set(excerpt.steps.map((it) => it.name));
-  const asked = [from, to, ...blanks].flatMap((place) => {
+  const asked = askedPlaces(options).flatMap((place) => {
     const pattern = typeof place === 'string' ? knownPattern(place, definitions) : undefined;
     if (pattern?.start.kind !== 'name') return [];
     const name = formatPattern(pattern, modelValues(definitions.model));
@@ -155,7 +203,7 @@ export function withAskedNames(
     const own = [formatPattern(pattern), name].find((it) => labels.has(it));
     const isWanted: ReturnType<typeof isAt> = own
       ? (it) => it.label === own
-      : isAt(place!, definitions);
+      : isAt(place, definitions);
     return { name: own ?? name, isWanted };
   });
   const steps = excerpt.steps.map((step, i) => {
@@ -206,17 +254,26 @@ export function assertNames(texts: readonly string[]): void {
   }
 }
 
-/** The items of a list, in which a comma between braces belongs to a name such as `A_{1,2}`. */
+/** The items of a list, which may have commas and spaces, as `A_{1,2}` and `000 p0@1-p1,p2` do. */
 function placesIn(listed: string): readonly string[] {
   const hidden = listed.replace(/\{[^{}]*\}/g, (indices) =>
     indices.replace(/\s/g, '').replaceAll(',', '\0'),
   );
-  return itemsOf(hidden).map((it) => it.replaceAll('\0', ','));
+  const joined = hidden
+    .replace(/(?<=[:,-]p\d+),(?=p\d)/g, '\0')
+    .replace(/ +(?=p\d+[@!?/])/g, '\x01');
+  return itemsOf(joined).map((item) => item.replaceAll('\0', ',').replaceAll('\x01', ' '));
 }
 
 /** @throws CommandError if the excerpt has no such execution */
-function positionIn({ model, steps, definitions }: Excerpt, place: ChainPlace): number {
-  const isWanted = isAt(place, definitions ?? new Definitions(model, 0));
+function positionIn(
+  { model, steps, definitions }: Excerpt,
+  typed: ChainPlace,
+  first: number,
+): number {
+  const isIndex = steps.some(({ index }) => index === placeIn(typed));
+  const place = !isIndex && spellsInputs(typed, model) ? typed : placeIn(typed);
+  const isWanted = isAt(place, definitions ?? new Definitions(model, first));
   const position = steps.findIndex((step) => isWanted({ ...step, label: step.name }));
   if (position >= 0) return position;
   throw usageError(

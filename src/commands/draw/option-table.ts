@@ -22,7 +22,7 @@ export const DRAW_OPTIONS = {
   first: { ...FIRST, notFor: [] },
   at: {
     flags: '--at <execution>',
-    description: 'draw only this execution: its index (counted from 0) or its name',
+    description: 'draw only this execution: its index (counted from 0), name or notation',
     group: 'chain',
     notFor: ['executions', 'windows'],
     parse: (text: string) => parsePlace(text) ?? parseBigInt(text),
@@ -32,6 +32,7 @@ export const DRAW_OPTIONS = {
     flags: '--link <index>',
     description: 'draw only this link (counted from 1)',
     group: 'chain',
+    common: true,
     notFor: ['executions', 'windows'],
     parse: parseBigInt,
     conflicts: ['strip'],
@@ -48,7 +49,6 @@ export const DRAW_OPTIONS = {
     description:
       'draw a row for each statement, or each level of the recursion (--link picks the path)',
     group: 'chain',
-    common: true,
     notFor: ['executions', 'windows'],
     conflicts: ['at', 'strip', 'ends', 'animate'],
   },
@@ -95,15 +95,16 @@ export const DRAW_OPTIONS = {
   },
   blankExecutions: {
     flags: '--blank-executions <list>',
-    description:
-      'leave these executions empty: names, indices counted from 0, or ranges such as 2..4',
+    description: 'leave these executions empty, such as 2,4..6 or alpha^1',
     group: 'diagram',
+    common: true,
     conflicts: ['at', 'link', 'ends', 'animate'],
   },
   blankWitnesses: {
     flags: '--blank-witnesses',
     description: 'leave a box for each witness, or for the sign of a pair',
     group: 'diagram',
+    common: true,
     conflicts: ['at', 'ends', 'animate'],
   },
 } as const satisfies OptionTable;

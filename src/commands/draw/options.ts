@@ -1,4 +1,4 @@
-import type { Failures } from '../../kernel/model/model.js';
+import type { Failures, Model } from '../../kernel/model/model.js';
 import type { AlgorithmModel } from '../../model/failures/adversary.js';
 import { namesFor } from '../../model/problem/describe.js';
 import type { ChainPlace } from '../../proof/check/places.js';
@@ -76,10 +76,30 @@ function parseStrip(text: string): Selection {
 
 /**
  * An index, an execution or a label. Anything else that starts like a number is a mistyped index.
+ * Digits that may also be inputs stay as they were typed, until `placeIn` decides.
  */
 export function parsePlace(text: string): ChainPlace | undefined {
-  if (/^\d{1,1000}$/.test(text)) return BigInt(text);
+  if (/^\d{1,1000}$/.test(text)) return MAY_BE_INPUTS.test(text) ? text : BigInt(text);
   return /^\s*[^\s\d.+-]/.test(text) || /^\s*\d+(?:\^|[²-⁹]|\s+p)/i.test(text) ? text : undefined;
+}
+
+const MAY_BE_INPUTS = /^[0-2]{2,}$/;
+
+/** Whether a place is a number that also spells the inputs of an execution. */
+export function spellsInputs(place: ChainPlace, { n, values = 2 }: Model): boolean {
+  const isDigits = typeof place === 'string' && MAY_BE_INPUTS.test(place);
+  return isDigits && place.length === n && [...place].every((digit) => Number(digit) < values);
+}
+
+/** Reads digits as an index, unless the chain is known to end before it and they spell inputs. */
+export function placeIn(
+  place: ChainPlace,
+  chain?: { readonly model: Model; readonly last: bigint },
+): ChainPlace {
+  if (typeof place === 'bigint' || !MAY_BE_INPUTS.test(place)) return place;
+  return chain && BigInt(place) > chain.last && spellsInputs(place, chain.model)
+    ? place
+    : BigInt(place);
 }
 
 /** A diagram numbers processes as its input does, and names values as its problem does. */

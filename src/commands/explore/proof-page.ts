@@ -33,6 +33,7 @@ import { figureNames } from '../options/figure-names.js';
 import { modelRequirements } from '../options/requirements.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
 import type { FoundProof } from '../proof/find-proof.js';
+import { withImpliedSize } from '../proof/find-proof.js';
 import type { ProofPageOptions } from './proof-options.js';
 import { ringSubject } from './ring-subject.js';
 import { editorSource, withText } from './source-text.js';
@@ -54,7 +55,8 @@ export async function proofPage(
   given: OrByzantine<ProofPageOptions>,
 ): Promise<ProofPage> {
   if (found.kind === 'other') throw new CommandError(found.diagnostic, found.file.name);
-  if (found.kind === 'windows') return { subject: await ringSubject(given, found.file) };
+  if (found.kind === 'windows')
+    return { subject: await ringSubject(found.file ? given : withImpliedSize(given), found.file) };
   if (found.kind === 'generated')
     return { subject: await generatedSubject(context, found.options) };
   const { kind, file, options } = found;

@@ -13,6 +13,7 @@ import {
 import { explainModelFault } from '../../model/notation/explain-execution.js';
 import { normalizeModel } from '../../model/variant.js';
 import { notProvable } from '../../similarity/generate/provable.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { CommandError } from '../framework/command-error.js';
 
 /* The model that parsed options describe. The library uses this too, so it has no commander. */
@@ -35,6 +36,20 @@ export interface AlgorithmModelOptions extends Omit<ModelOptions, 'failures'> {
 export type OrByzantine<O> = Omit<O, 'failures'> & {
   readonly failures?: Failures | 'lying' | undefined;
 };
+
+/** The n that a command uses if nothing else gives one: the smallest for which the bound holds. */
+export function impliedProcesses(faulty: number | undefined): number | undefined {
+  return faulty === undefined ? undefined : faulty + 2;
+}
+
+/** Names the -n that works, if an error is in a model with too few processes for its rounds. */
+export function withProcessesHint(diagnostic: Diagnostic, model: Model): Diagnostic {
+  const { n, f, rounds, problem } = model;
+  if (problem || failuresName(model) !== 'crash' || rounds > f || n >= rounds + 2)
+    return diagnostic;
+  const hints = [diagnostic.hint ?? [], `for f=${f}, use -n ${impliedProcesses(f)}`];
+  return { ...diagnostic, hint: hints.flat().join('; ') };
+}
 
 /** The model that the options describe. @throws CommandError if there is no such model */
 export function modelOf(options: ModelOptions): Model {

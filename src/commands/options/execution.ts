@@ -19,7 +19,11 @@ import { count } from '../../support/text/count.js';
 import { visible } from '../../support/text/escape.js';
 import { quote } from '../../support/text/json.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import { type AlgorithmModelOptions, algorithmModelOf } from '../model/model-of.js';
+import {
+  type AlgorithmModelOptions,
+  algorithmModelOf,
+  impliedProcesses,
+} from '../model/model-of.js';
 
 /** An execution given as an argument. It has not been checked against a model. */
 export interface ExecutionArgument {
@@ -43,7 +47,7 @@ interface ArgumentOptions extends Pick<KnownModel, 'rounds' | 'failures'> {
 
 /**
  * Reads a command's executions. The number of processes comes from `-n`, or else from an execution
- * that has its inputs written out.
+ * that has its inputs written out, or else from `-f`.
  * @param sources what diagnostics call the executions
  * @throws CommandError if a text stands for no execution, or if one contradicts `-n`
  */
@@ -64,7 +68,7 @@ export function parseArguments(
     const diagnostic = diagnosticOf('execution.inputs-length', at, message, hint);
     throw new CommandError(diagnostic, 'the execution', texts[other]);
   }
-  const n = processes ?? sizes.find((size) => size > 0);
+  const n = processes ?? sizes.find((size) => size > 0) ?? impliedProcesses(f);
   return alone.map((read, i) => {
     const sized =
       read.kind === 'no-execution' ? readArgument(texts[i]!, { ...model, n }, first) : read;

@@ -3,16 +3,29 @@ import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
 import type { AlgorithmFailures } from '../../model/failures/adversary.js';
 import { ALGORITHM_FAILURES, FAILURES } from '../../model/failures/failure-kinds.js';
 import { option, optionFrom } from '../framework/declare/option.js';
+import { impliedProcesses } from '../model/model-of.js';
 import { parseWholeNumber } from './number.js';
 import { failuresAmong, failuresOrByzantine, SIZE_OPTIONS, VALUES } from './specs/model.js';
 
-/** Adds the model options to a command. Both n and f are required. */
+/** Adds -f, which is required, and -n, which follows from it unless it is given. */
+export function withSize<A extends unknown[], O extends OptionValues, G extends OptionValues>(
+  command: Command<A, O, G>,
+) {
+  const sized = command
+    .addOption(faultyOption().makeOptionMandatory())
+    .addOption(processesOption('number of processes (default: f+2)').makeOptionMandatory());
+  return sized.on('option:faulty', () => {
+    if (sized.getOptionValueSource('processes') === 'cli') return;
+    const processes = impliedProcesses(Number(sized.getOptionValue('faulty')));
+    sized.setOptionValueWithSource('processes', processes, 'implied');
+  });
+}
+
+/** Adds the model options to a command. */
 export function withModel<A extends unknown[], O extends OptionValues, G extends OptionValues>(
   command: Command<A, O, G>,
 ) {
-  return command
-    .addOption(processesOption().makeOptionMandatory())
-    .addOption(faultyOption().makeOptionMandatory())
+  return withSize(command)
     .addOption(roundsOption())
     .addOption(failuresOptionWith([...FAILURES, 'clean-crash']))
     .addOption(valuesOption());

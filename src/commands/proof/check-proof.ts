@@ -1,5 +1,6 @@
 import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
+import { modelFault } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { checkingProof } from '../../proof/lemmas/check.js';
 import { explainVerdict, type ProofError } from '../../proof/lemmas/errors/explain.js';
@@ -7,7 +8,7 @@ import type { ReadProof } from '../../proof/lemmas/format/result.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
-import { modelOf } from '../model/model-of.js';
+import { impliedProcesses, modelError, withProcessesHint } from '../model/model-of.js';
 
 /** Checks a proof in a model, one case at a time. */
 export async function checkProof(
@@ -27,7 +28,11 @@ export async function checkProof(
     { doing: 'explaining' },
     explainVerdict(read, model, verdict),
   );
-  return { ...error, kind: verdict.kind === 'too-long' ? 'incomplete' : 'rejected' };
+  return {
+    ...error,
+    diagnostic: withProcessesHint(error.diagnostic, model),
+    kind: verdict.kind === 'too-long' ? 'incomplete' : 'rejected',
+  };
 }
 
 /** The options that choose the model in which a proof is checked. */
@@ -47,7 +52,8 @@ export async function proofModel(
   { processes, faulty, rounds }: ProofModelOptions,
   source: string,
 ): Promise<Model> {
-  const [n, f] = [processes ?? written?.n, faulty ?? written?.f];
+  const f = faulty ?? written?.f;
+  const n = processes ?? written?.n ?? impliedProcesses(f);
   if (n === undefined || f === undefined) {
     const message = 'the proof does not declare a model';
     const hint = 'pass -n and -f, for example -n 7 -f 5';
@@ -55,7 +61,9 @@ export async function proofModel(
   }
   // As for a chain, -f also asks for f rounds, so that a file cannot choose an easier question.
   const own = faulty === undefined ? written?.rounds : undefined;
-  const model = modelOf({ processes: n, faulty: f, rounds: rounds ?? own });
+  const model = { n, f, rounds: rounds ?? own ?? f };
+  const fault = modelFault(model);
+  if (fault) throw new CommandError(withProcessesHint(modelError(fault, model).diagnostic, model));
   if (rounds === undefined && written && ![written.f, model.rounds].includes(written.rounds))
     await context.note(
       `note: the proof states rounds=${written.rounds}, but -f ${f} selects rounds=${f}\n` +

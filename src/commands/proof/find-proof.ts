@@ -5,7 +5,12 @@ import type { Input } from '../../support/input/input.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import { otherCommand } from '../framework/input/other-command.js';
-import { asChainOptions, type ModelOptions, type OrByzantine } from '../model/model-of.js';
+import {
+  asChainOptions,
+  impliedProcesses,
+  type ModelOptions,
+  type OrByzantine,
+} from '../model/model-of.js';
 import type { QuestionOptions } from '../model/question.js';
 import { openFileOrChain } from './chain-argument.js';
 import { redirectedProof, standardInput } from './standard-input.js';
@@ -56,7 +61,26 @@ export async function findProof<O extends ProofOptions>(
 ): Promise<FoundProof<O>> {
   const found = proofIn(await inputOf(context, command, argument, given), command, given);
   if (found.kind === 'other') await found.file.input.close();
-  return found;
+  if (found.kind !== 'chain' || !mayNeedModel(found.file.input, given)) return found;
+  const { impliedModel } = await import('./implied-model.js');
+  const { values, ...implied } = await impliedModel(
+    context,
+    found.file,
+    found.options as ForChain<ProofOptions>,
+  );
+  // In `draw`, the field `values` belongs to --no-values.
+  const inputs = values && values > 2 && { [command === 'draw' ? 'valueCount' : 'values']: values };
+  return { ...found, options: { ...inputs, ...found.options, ...implied } };
+}
+
+function mayNeedModel({ isJson, reading }: Input, { processes, faulty }: ProofOptions): boolean {
+  if (isJson || reading.isStrict) return false;
+  return faulty === undefined ? !reading.expectsHeader : processes === undefined;
+}
+
+/** The options for a generated proof, in which -n is optional. */
+export function withImpliedSize<O extends ProofOptions>(given: O): O {
+  return { ...given, processes: given.processes ?? impliedProcesses(given.faulty) };
 }
 
 function inputOf(
@@ -80,7 +104,9 @@ export function proofIn<O extends ProofOptions>(
   command: ProofCommand,
   given: O,
 ): FoundProof<O> {
-  if (file === undefined) return generatedProof(given);
+  // `check -f 2` must not pass because its pipe happens to be empty.
+  if (file === undefined)
+    return generatedProof(command === 'check' ? given : withImpliedSize(given));
   const diagnostic = otherCommand(file, command);
   if (diagnostic) return { kind: 'other', file, diagnostic };
   file.input.reading.first = given.first ?? 0;

@@ -23,7 +23,12 @@ import { type ChainPlace, isAt } from './places.js';
 export type ReadExcerpt =
   | { readonly kind: 'excerpt'; readonly excerpt: Excerpt; readonly checked: CheckedChain }
   | { readonly kind: 'too-long' | 'reversed' }
-  | { readonly kind: 'beyond-end'; readonly last: bigint; readonly missing: ChainPlace }
+  | {
+      readonly kind: 'beyond-end';
+      readonly model: Model;
+      readonly last: bigint;
+      readonly missing: ChainPlace;
+    }
   | (Invalid & { readonly checked?: CheckedChain });
 
 /** The executions to read: from `from` to `to` or the end, and at most `limit`. */
@@ -143,7 +148,12 @@ class ExcerptKeeper implements StepKeeper {
     if (to === undefined || this.isComplete) return undefined;
     if (hasPassedEnd && steps.length > 0) return { kind: 'reversed' };
     const lacksStart = steps.length === 0 && (typeof from !== 'bigint' || hasPassedEnd);
-    return { kind: 'beyond-end', last: BigInt(this.count - 1), missing: lacksStart ? from : to };
+    return {
+      kind: 'beyond-end',
+      model: this.model,
+      last: BigInt(this.count - 1),
+      missing: lacksStart ? from : to,
+    };
   }
 
   #track({ index, execution, isLinked, isAfterGap }: KeptStep): void {

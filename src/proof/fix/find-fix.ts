@@ -1,3 +1,4 @@
+import { whyNoProof } from '../../similarity/generate/provable.js';
 import { once } from '../../support/collections/lazy.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { fixOf } from '../../support/input/fix.js';
@@ -162,6 +163,8 @@ class FixSearch {
 
   /** Offers a clear winner, or else an advance after which one more edit completes the proof. */
   async #furthest(): Promise<FixOffer | undefined> {
+    // If no proof exists, a false step is hardly a slip, and the usual hint says why.
+    if (whyNoProof(this.draft.model)) return undefined;
     const surveyor = await this.#surveyor();
     const finalists = await this.#finalists();
     const [first, second] = finalists;

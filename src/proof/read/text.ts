@@ -1,6 +1,9 @@
 import type { Model } from '../../kernel/model/model.js';
+import { parseClause } from '../../model/notation/clause.js';
 import { Definitions } from '../../model/notation/definitions.js';
 import { modelDiagnostic } from '../../model/notation/explain-execution.js';
+import { isExecution } from '../../model/notation/parse.js';
+import { PatternFault } from '../../model/notation/parse-pattern.js';
 import {
   type Diagnostic,
   diagnosticOf,
@@ -25,6 +28,7 @@ import {
 import { parseLine } from './parse-line.js';
 import type { ChainHeader, Unreadable } from './step.js';
 import type { ParsedTerm } from './terms.js';
+import { termsOf } from './terms.js';
 
 const NO_MODEL = 'the chain has no model';
 
@@ -75,7 +79,9 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
   missingModel(lines: readonly TextLine[]): Unreadable | undefined {
     if (!lines.some(({ text }) => /[~≈]/.test(plainNotation(text)))) return undefined;
     const [line] = lines as [TextLine];
-    const hint = 'add a line such as "n=4 f=1" above the chain';
+    const hint = this.reading.expectsHeader
+      ? 'add a line such as "n=4 f=1" above the chain'
+      : 'pass -n and -f, as in -n 4 -f 1';
     return {
       ...invalid('format.syntax', typedPosition(line, line.indent), NO_MODEL, hint),
       lacksModel: true,
@@ -135,6 +141,15 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
       typedAt: (offset) =>
         offset < start ? typedSpan(first, offset) : typedSpan(second, offset - start + indent),
     };
+  }
+
+  /** Whether a line is neither notation nor, as far as one can tell, a mistyped step. */
+  isProse({ text }: TextLine): boolean {
+    const plain = plainNotation(text);
+    const [first] = termsOf(plain);
+    if (first?.sign === 'for') return parseClause(first.text, 0) instanceof PatternFault;
+    if (!first || first.sign || first.text === '…' || isExecution(first.text)) return false;
+    return !/[~≈@]/.test(plain) || /(?<![\p{L}\\])(?!alpha|beta)\p{L}{2,} /u.test(first.text);
   }
 
   comment(text: string): void {

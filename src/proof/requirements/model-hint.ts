@@ -15,8 +15,11 @@ export function modelHint(
   const inFile =
     key === 'n' ? `write the chain for ${wanted}` : `write ${wanted} in the model line`;
   if (origins === undefined) return inFile;
-  if (key === 'problem')
-    return `the options decide the problem; leave them out to check the file's own, or ${inFile}`;
+  if (key === 'problem') {
+    // Each field of the problem has an option of the same name.
+    const options = found.replace(/(\w+)=/g, '--$1 ').replace('--uniform 1', '--uniform');
+    return `the options decide the problem; use ${options} for the file as it is, or ${inFile}`;
+  }
   const { option, requiredBy } = origins[key];
   const own = `${option} ${found.slice(key.length + 1)}`;
   return requiredBy.startsWith(`${option} `)

@@ -1,9 +1,12 @@
 import type { Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../model/failures/adversary.js';
+import { parseExecution } from '../../model/notation/notation.js';
 import { deadlineClause, problemName } from '../../model/problem/describe.js';
 import { deadlineWithin } from '../../model/problem/problem.js';
 import type { ProblemQuestion } from '../../model/problem/question.js';
 import type { CheckedSize } from '../../model/size-range.js';
+import { claimOf } from '../../proof/requirements/requirements.js';
+import { whyNoProof } from '../../similarity/generate/provable.js';
 import { groupBy } from '../../support/collections/groups.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { abbreviated, count } from '../../support/text/count.js';
@@ -11,7 +14,12 @@ import type { CheckAnswer } from '../answer.js';
 import { type Answer, combineAnswers, type Screen } from '../answer.js';
 import { verdictHead, withOrigin, withSizeNamed } from './check-answer.js';
 import type { CheckReport } from './check-report.js';
-import { askedModel, byzantineCorollary, impossibility } from './conclusion.js';
+import {
+  askedModel,
+  byzantineCorollary,
+  impossibility,
+  needsStandardValidity,
+} from './conclusion.js';
 
 /**
  * Combines the answers for one file and each size of a range. If all have the same result, the text
@@ -32,7 +40,7 @@ export function sizesAnswer(
   const first = reports[0]!;
   // A proof with windows has no links, and its verdict covers any number of rounds.
   const isAlike = reports.every(
-    (it) => it.verdict === first.verdict && it.claim === first.claim && it.links !== undefined,
+    (it) => it.links !== undefined && conclusionOf(it) === conclusionOf(first),
   );
   // A text that cannot be read has the same error for every size.
   const errors = new Set(
@@ -58,6 +66,17 @@ export function sizesAnswer(
   return { ...combined, text };
 }
 
+/** What a report concludes. Even if only similarity was claimed, the ends may prove the bound. */
+function conclusionOf(report: CheckReport): string {
+  const { verdict, claim } = report;
+  const model = report.model as Model;
+  const [start, end] = [report.start, report.end].map((text) => parseExecution(text ?? ''));
+  if (start?.kind !== 'parsed' || end?.kind !== 'parsed') return [verdict, claim].join();
+  const chain = { model, start: start.execution, end: end.execution };
+  const reach = claimOf(model, chain.start, chain.end);
+  return [verdict, claim, reach, needsStandardValidity(chain), !whyNoProof(model)].join();
+}
+
 /** `each n from 3 to 20`, or `each f from 1 to 8 and n=f+2`. */
 function sizesText(sizes: readonly CheckedSize[]): string {
   const first = sizes[0]!;
@@ -69,16 +88,20 @@ function sizesText(sizes: readonly CheckedSize[]): string {
   return `${eachF} and ${first.n === last.n ? `n=${first.n}` : `each n ≥ f+2 ${range}`}`;
 }
 
+const FAILURE_WORDS: Readonly<Record<string, string>> = {
+  crash: 'crashes',
+  byzantine: 'Byzantine failures',
+  'message-loss': 'lost messages per round',
+  'one-per-round': 'crashes, at most one per round',
+};
+
 function theoremFor(models: readonly Model[]): string {
   const first = models[0]!;
   const last = models.at(-1)!;
   if (first.f === last.f) return impossibility(first, { from: first.n, to: last.n });
   const rounds = first.rounds === last.rounds ? count(first.rounds, 'round') : 'f rounds';
   const kind = failuresName(first);
-  const failures =
-    kind === 'crash'
-      ? 'with up to f crashes'
-      : `with up to f ${kind === 'byzantine' ? 'Byzantine' : kind} failures`;
+  const failures = `with up to f ${FAILURE_WORDS[kind] ?? `${kind} failures`}`;
   const deadline = deadlineWithin(last);
   const condition = deadlineClause(deadline && { deadline });
   const solves = `solves ${problemName(first)} in ${rounds} ${failures}${condition}`;

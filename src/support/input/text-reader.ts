@@ -51,6 +51,8 @@ export interface TextGrammar<Result> {
   line(line: TextLine, normalize: Normalizer): Result | Invalid | undefined;
   /** Joins a wrapped line with the next one. Returns undefined if `next` does not continue it. */
   readonly join?: (line: TextLine, next: TextLine) => TextLine | undefined;
+  /** Whether a line after a closing code fence is prose, which then ends the body. */
+  readonly isProse?: (line: TextLine) => boolean;
   /** Receives the text of a comment-only line. */
   readonly comment?: (text: string) => void;
   /** Parses common lines faster than `line`, with the same result. */
@@ -97,6 +99,12 @@ export class TextReader<Result> implements Reader<Result> {
   readonly #titles: TextLine[] = [];
   /** A line that is held back from the grammar because the next line may continue it. */
   #held: TextLine | undefined;
+  /** The numbers of the lines with a code fence. */
+  readonly #fences: number[] = [];
+  /** The first line of the header or, without one, of the model. */
+  #firstLine = 0;
+  /** Whether the prose after a code fence has begun. */
+  #isInProse = false;
 
   constructor(
     readonly grammar: TextGrammar<Result>,
@@ -150,7 +158,7 @@ export class TextReader<Result> implements Reader<Result> {
   ): Result | Invalid | undefined {
     const { fastPath } = this.grammar;
     const isNotContinued = this.reading.isStrict || fastPath?.beginsLine(bytes[end + 1]);
-    if (isScanned && isNotContinued) {
+    if (isScanned && isNotContinued && !this.#isInProse) {
       const result = this.#held && this.flush();
       if (result) return result;
       if (fastPath?.canTake(line)) return fastPath.take(bytes, end, line);
@@ -191,7 +199,7 @@ export class TextReader<Result> implements Reader<Result> {
   #take(line: TextLine): Result | Invalid | undefined {
     if (line.text[line.indent] === '`' && this.#isFence(line)) return undefined;
     if (this.#expectedModel) return this.#takeModel(line, this.#expectedModel);
-    if (this.#hasStarted) return this.#hold(line);
+    if (this.#hasStarted) return this.#takeBody(line);
     const isHeader = this.#isHeader(line);
     if (!isHeader && this.#collectTitle(line)) return undefined;
     this.#hasStarted = true;
@@ -199,6 +207,31 @@ export class TextReader<Result> implements Reader<Result> {
     if (this.grammar.isFirstLineOptional) return this.grammar.line(line, this.#normalize);
     this.#titles.push(line);
     return this.#retryWithoutHeader();
+  }
+
+  /** Skips the prose after a code fence, but never a second text in the same format. */
+  #takeBody(line: TextLine): Result | Invalid | undefined {
+    const { grammar } = this;
+    const at = { line: line.number, column: line.indent + 1 };
+    const fence = this.#fences.findLastIndex((number) => number < line.number);
+    const isAfterFence = fence % 2 === 1 && this.#fences[fence]! > this.#firstLine;
+    if (!isAfterFence && !this.#isInProse) return this.#hold(line);
+    const isProse = !this.#isHeader(line) && grammar.isProse?.(line);
+    if (this.#isInProse) {
+      if (isProse || !/[\p{L}\d]/u.test(line.text)) return undefined;
+      const message = `this looks like a second ${grammar.format}, but a file can hold only one`;
+      return invalid(
+        'format.syntax',
+        at,
+        message,
+        'move it into the first code fence, or to its own file',
+      );
+    }
+    if (!isProse) return this.#hold(line);
+    this.#isInProse = true;
+    const lines = `lines ${this.#firstLine} to ${this.#fences[fence]! - 1}`;
+    this.reading.note(at, `read ${lines}, and ignored the text after the code fence`);
+    return this.flush();
   }
 
   /** Records no notes, because the line may be a title or contain names that must stay intact. */
@@ -214,6 +247,7 @@ export class TextReader<Result> implements Reader<Result> {
     const { format, isModelKnown } = this.grammar;
     const lines = this.#titles.splice(0);
     const [{ text, number, indent }] = lines as [TextLine];
+    this.#firstLine = number;
     const model = this.grammar.modelLine?.(FORMATS[format].latest ?? 1);
     const hasModel = model !== undefined && startsModel(text, model);
     // If the header is required after all, parsing the first line as one produces the error.
@@ -249,6 +283,7 @@ export class TextReader<Result> implements Reader<Result> {
   #isFence({ text, indent, number }: TextLine): boolean {
     if (this.reading.isStrict || !/^\s*```\w*$/.test(text)) return false;
     this.reading.note({ line: number, column: indent + 1 }, 'ignored the code fence ```');
+    this.#fences.push(number);
     return true;
   }
 
@@ -274,6 +309,7 @@ export class TextReader<Result> implements Reader<Result> {
     const first = readFirstLine(line, format, this.reading.isStrict);
     if (first.kind === 'invalid') return first;
     this.#expectedModel = this.grammar.modelLine?.(first.version);
+    this.#firstLine = line.number;
     this.#noteTitles();
     return first.rest && this.#take(first.rest);
   }

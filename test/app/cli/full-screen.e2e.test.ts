@@ -80,3 +80,21 @@ posixTest('control characters in a file’s name and comments stay text', async 
   expect(output).toContain('␛]0;x␇.chain:4');
   expect(output).not.toContain('\x1b]');
 });
+
+posixTest(
+  'closing the window ends the explorer with SIGHUP instead of aborting',
+  async (context) => {
+    const script = `import os, pty, sys
+pid, terminal = pty.fork()
+if pid == 0: os.execv(sys.argv[1], sys.argv[1:])
+shown = b''
+while b'quit' not in shown: shown += os.read(terminal, 65536)
+os.close(terminal)
+print(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))`;
+    const words = ['-c', script, process.execPath, ...GENERATED];
+    const env = { ...process.env, TERM: 'xterm' };
+    expect((await promisify(execFile)(tool('Python', context), words, { env })).stdout).toBe(
+      '-1\n',
+    );
+  },
+);

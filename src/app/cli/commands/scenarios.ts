@@ -37,6 +37,10 @@ A scenario can read any file that you can read.
 Run "sameview schema scenario" for the format of ${MANIFEST}.`;
 
 const EXAMPLES: readonly HelpExample[] = [
+  [
+    'Replay your proofs that start with "# expect: accepted" or "rejected"',
+    'scenarios ./proofs --strict',
+  ],
   ['Replay all bundled scenarios', 'scenarios'],
   ['Replay the lecture, slide by slide', 'scenarios slides'],
   ['List the bundled groups and their scenarios', 'scenarios --list'],
@@ -76,16 +80,18 @@ export const declareScenarios =
         option(
           '--update',
           'record the changed results in JSON scenarios; a proof is never rewritten',
-          { group: 'other' },
+          { group: 'other', common: true },
         ),
       )
       .addOption(
-        option('--list', 'show the titles without running anything', { group: 'output' }).conflicts(
-          'update',
-        ),
+        option('--list', 'show the titles without running anything', {
+          group: 'output',
+          common: true,
+        }).conflicts('update'),
       )
       .addOption(
         option('--strict', 'fail on any warning, and then update nothing', {
+          common: true,
           group: 'other',
         }).conflicts('list'),
       )

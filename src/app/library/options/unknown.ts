@@ -1,8 +1,9 @@
-import { usageError } from '../../../commands/framework/command-error.js';
+import { CommandError, usageError } from '../../../commands/framework/command-error.js';
 import type { OptionSpec } from '../../../commands/framework/declare/option-spec.js';
+import { isWithin, MAX_VALUES } from '../../../kernel/model/model.js';
 import { closest, editDistance } from '../../../support/text/closest.js';
 import { quote } from '../../../support/text/json.js';
-import { type NamedValues, nameInTable, ownOptions } from './read.js';
+import { type NamedValues, nameInTable, ownOptions, parsedOptions } from './read.js';
 import { type FunctionName, isStrict, TABLES, UNPARSED } from './tables.js';
 
 const FUNCTIONS = Object.keys(TABLES) as readonly FunctionName[];
@@ -18,7 +19,7 @@ export function assertKnownOptions(name: FunctionName, settings: object, model?:
   const names = [...Object.keys(TABLES[name]), ...UNPARSED[name]];
   for (const [key, value] of Object.entries({ ...settings })) {
     if (value === undefined || value === null || isOption(key)) continue;
-    const meant = names.find((it) => isNear(key, it));
+    const meant = names.find((it) => isNear(key, it) && isValidFor(name, it, value));
     // `check` and `draw` have always taken `false` for the absence of any flag.
     const isHarmless = meant
       ? String(value) === String(inEffect(name, settings, model)[meant] ?? false)
@@ -33,6 +34,21 @@ export function assertKnownOptions(name: FunctionName, settings: object, model?:
 
 function isOption(key: string): boolean {
   return FUNCTIONS.some((it) => nameInTable(it, key) || UNPARSED[it].includes(key));
+}
+
+/** A key whose value the option would not take is the program's own, and no misspelling. */
+function isValidFor(name: FunctionName, option: string, value: unknown): boolean {
+  if (option === 'between') return Array.isArray(value) && value.length === 2;
+  if (option === 'process') return /^p?\d+$/.test(String(value));
+  if (option === 'values' && typeof value !== 'boolean')
+    return isWithin(Number(value), 2, MAX_VALUES);
+  try {
+    parsedOptions(name, ownOptions(name, { [option]: value }));
+    return true;
+  } catch (error) {
+    if (error instanceof CommandError) return false;
+    throw error;
+  }
 }
 
 /** Any letter is one edit away from `n`, so a short name must have the same letters. */

@@ -26,6 +26,7 @@ import { withLogOptions } from '../../../topics/rollback-recovery/commands/log-o
 import { choosePage } from './explore/choose-page.js';
 
 const EXAMPLES: readonly HelpExample[] = [
+  ['Open your own proof', 'explore mine.chain'],
   ['Open the proof for 4 processes and 2 crashes', 'explore -n 4 -f 2'],
   ['Explore it without a browser', 'explore -n 4 -f 2 --terminal'],
   [
@@ -72,7 +73,6 @@ export const declare: Declare = (command, context, toAction) => {
       withCompletions(
         option('--algorithm <algorithm>', 'algorithm to step through, such as mine.py', {
           group: 'algorithm',
-          common: true,
           path: 'code',
           notFor: ['file', 'windows'],
         }),
@@ -92,7 +92,7 @@ export const declare: Declare = (command, context, toAction) => {
       option(
         '--crash <processes>',
         'processes to crash at the end of the run instead, such as p1,p2',
-        { group: 'recovery', common: true, notFor: ['generated', 'windows'] },
+        { group: 'recovery', notFor: ['generated', 'windows'] },
       ),
     );
   withLimits(

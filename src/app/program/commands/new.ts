@@ -88,11 +88,11 @@ Python, or in TypeScript if the output file ends in .ts.
 Overwriting a file requires --force. In Windows PowerShell, use -o, because > writes UTF-16.`;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Start an algorithm in Python', 'new python -o mine.py'],
-  ['Start an assignment', 'new assignment -o homework.json'],
   ['Start a proof by hand', 'new chain -n 4 -f 1 -o mine.chain'],
-  ['Start the proof for every f', 'new proof -o mine.proof'],
+  ['Start an assignment', 'new assignment -o homework.json'],
   ['Record a result for CI', 'new scenario checks/bound -- check -n 3 -f 1'],
+  ['Start the proof for every f', 'new proof -o mine.proof'],
+  ['Start an algorithm in Python', 'new python -o mine.py'],
   ['Start a run with a domino effect', 'new run -o domino.run'],
   ['Start a Paxos story', 'new story -o story.json'],
   ['Start an algorithm in Java', 'new java -o Mine.java'],

@@ -38,10 +38,47 @@ export const HELP_LAYOUT: HelpConfiguration = {
 };
 
 /** Makes a command's help fit one screen: its purpose, a few examples and its common options. */
-export function useShortHelp(command: CommandUnknownOpts): void {
+export function useShortHelp(command: CommandUnknownOpts, manual = "sameview's folder docs"): void {
+  for (const subcommand of command.commands) useShortHelp(subcommand);
   // The notes that a command adds after its options are left to --help.
   (command as unknown as EventEmitter).removeAllListeners('afterHelp');
-  command.configureHelp({ ...HELP_LAYOUT, formatHelp: shortHelp });
+  command.configureHelp({
+    ...HELP_LAYOUT,
+    formatHelp: command.parent ? shortHelp : (program) => mainSummary(program, manual),
+  });
+}
+
+/** The commands for the three main uses, each with its usual arguments. */
+const MAIN_USES = `Check a proof:
+  sameview check mine.chain            check a chain or a proof
+  sameview new chain -o mine.chain     start one of your own
+  sameview generate -n 3 -f 1          write the textbook's chain
+  sameview explore mine.chain          step through a proof in your browser
+
+Draw it, and set an assignment:
+  sameview draw mine.chain -o a.svg    draw a chain, a link or an execution
+  sameview worksheet -o sheet.html     create a worksheet or its solution
+  sameview grade SEED FOLDER           grade students' submissions
+
+Keep it checked in CI:
+  sameview scenarios ./proofs          compare files with their expected results
+`;
+
+function mainSummary(program: CommandUnknownOpts, manual: string): string {
+  const others = program.commands
+    .map((command) => command.name())
+    .filter((name) => !MAIN_USES.includes(`sameview ${name} `));
+  return `Usage: sameview [options] [command]
+
+Generates, checks and draws the proof that consensus needs f+1 rounds.
+
+${MAIN_USES}
+${new Help().boxWrap(`Other commands: ${others.join(', ')}`, 80)}
+
+Run "sameview COMMAND -h" for its options, "sameview help notation" for the
+notation, or "sameview --help" for the full help.
+The manual is in ${manual}
+`;
 }
 
 function shortHelp(command: CommandUnknownOpts, help: Help): string {
@@ -50,7 +87,6 @@ function shortHelp(command: CommandUnknownOpts, help: Help): string {
     const lines = items.map(([term, text]) => `${help.formatItem(term, width, text, help)}\n`);
     return items.length === 0 ? '' : `${heading}:\n${lines.join('')}\n`;
   };
-  const isProgram = command.parent === null;
   const options = command.options.filter((it) => !it.hidden && isCommon(command, it));
   const summary = command.summary() || command.description();
   const purpose = summary.replace(/^./, (it) => it.toUpperCase()).replace(/\.?$/, '.');
@@ -58,7 +94,7 @@ function shortHelp(command: CommandUnknownOpts, help: Help): string {
   return [
     `Usage: ${help.commandUsage(command)}\n\n`,
     `${help.boxWrap(purpose, help.helpWidth ?? 80)}\n\n`,
-    isProgram ? `${GET_STARTED}\n` : examplesSection(command, SHORT_EXAMPLES),
+    examplesSection(command, SHORT_EXAMPLES),
     section(
       'Commands',
       command.commands.map((it) => [it.name(), help.subcommandDescription(it)]),
@@ -67,12 +103,10 @@ function shortHelp(command: CommandUnknownOpts, help: Help): string {
       'Arguments',
       command.registeredArguments.map((it) => [it.name(), help.argumentDescription(it)]),
     ),
-    isProgram
-      ? ''
-      : section(
-          'Common options',
-          options.map((it) => [it.flags, help.optionDescription(it)]),
-        ),
+    section(
+      'Common options',
+      options.map((it) => [it.flags, help.optionDescription(it)]),
+    ),
     `Run "${path} --help" for the full help.\n`,
   ].join('');
 }

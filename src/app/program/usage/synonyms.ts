@@ -2,7 +2,7 @@
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { Files } from '../../../commands/framework/host/files.js';
-import { closest } from '../../../support/text/closest.js';
+import { closest, editDistance } from '../../../support/text/closest.js';
 import { CATALOGUE } from '../../../topics/algorithms/algorithm/bundled/catalogue.js';
 import { withUnusedOutputs } from './overwrite.js';
 
@@ -44,6 +44,10 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--problem commit': '--atomic-commit',
   '--format': '--type --to',
   '--format tikz': '--latex --tex',
+  '--theme': '--style',
+  '--theme mono': '--grayscale --greyscale --monochrome --bw --black-and-white',
+  '--blank-witnesses': '--hide-witnesses --no-witnesses --omit-witnesses',
+  '--blank-executions': '--hide-executions --omit-executions',
   '--terminal': '--text --tui --tty --cli --interactive',
   '--export': '--format',
   '--signatures': '--signed --sign --authenticated',
@@ -56,6 +60,17 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--servers': '-n --processes',
   '--processes': '-n',
 };
+
+/** How to do what an option would do that no command has. */
+const OTHER_WAYS: Readonly<Record<string, string>> = {
+  'the exit code gives the result, so you can discard the output': '-q --quiet --silent',
+  'use another --seed for each version of a worksheet, or --roster': '--versions --variants',
+  'for a chain with a mistake, run: sameview worksheet --exercises mistake': '--mistake --mistakes',
+};
+
+export function otherWayFor(flag: string): string | undefined {
+  return synonymsOf(OTHER_WAYS, flag)[0];
+}
 
 /** The intended command line, if an unknown command is a synonym, a subject or an algorithm. */
 export async function suggestCommand(
@@ -90,7 +105,7 @@ export function suggestOption(
     long && !hidden ? long.slice(2) : [],
   );
   const closestSpelling =
-    flag.startsWith('--') && flag !== '--format' && closest(flag.slice(2), names);
+    flag.startsWith('--') && flag !== '--format' && misspelled(flag.slice(2), names);
   // A longer option may take the value, as --blank-executions does for `--blanks 3,5`.
   const spellings = closestSpelling
     ? [closestSpelling, ...names.filter((it) => it.startsWith(`${closestSpelling}-`))]
@@ -100,7 +115,6 @@ export function suggestOption(
   const byValue = equivalentArguments(command, `--${value}`);
   const hiding = /^--(hide|omit|without)$/.test(flag) ? [`no-${value}`, `blank-${value}`] : [];
   return [
-    ...withStrip(argv),
     ...hiding
       .filter((it) => names.includes(it))
       .map((it) => argv.toSpliced(at, 2 - rest.length, `--${it}`)),
@@ -109,11 +123,12 @@ export function suggestOption(
   ];
 }
 
-/** `generate` selects executions with --from, but `draw` takes a range. */
-function withStrip(argv: readonly string[]): readonly (readonly string[])[] {
-  const at = argv.indexOf('--from');
-  const [, from, option, to] = argv.slice(at);
-  return at >= 0 && option === '--to' ? [argv.toSpliced(at, 4, '--strip', `${from}..${to}`)] : [];
+/** In a short word, two differences make another word, as in --style and --scale. */
+function misspelled(typed: string, names: readonly string[]): string | undefined {
+  const name = closest(typed, names);
+  const isOtherWord =
+    name && typed.length <= 5 && editDistance(typed, name) > 1 && !name.startsWith(typed);
+  return isOtherWord ? undefined : name;
 }
 
 /** The command line with the option that writes a format which `--format` does not offer. */
@@ -137,6 +152,8 @@ export function suggestArgument(
   typed: string,
 ): readonly string[] | undefined {
   const isOutput = /\.\w+$/.test(typed) && command.getOptionValueSource('output') === 'default';
+  if (/^p\d+$/.test(typed) && command.options.some(({ long }) => long === '--process'))
+    return argv.toSpliced(argv.lastIndexOf(typed), 0, '--process');
   const words = isOutput ? ['-o', typed] : equivalentArguments(command, `--${typed}`);
   return words && argv.toSpliced(argv.lastIndexOf(typed), 1, ...words);
 }

@@ -13,8 +13,15 @@ import { isExecution } from '../../../model/notation/parse.js';
 import { closest } from '../../../support/text/closest.js';
 import { shellWord } from '../../../support/text/shell.js';
 import { withUnusedOutputs } from './overwrite.js';
+import { siblingHint, withOwnSelection } from './siblings.js';
 import { didYouMean, type UsageContext } from './suggestion.js';
-import { suggestArgument, suggestCommand, suggestFormat, suggestOption } from './synonyms.js';
+import {
+  otherWayFor,
+  suggestArgument,
+  suggestCommand,
+  suggestFormat,
+  suggestOption,
+} from './synonyms.js';
 
 /**
  * Returns the error to report for a command line that has failed. Guessing at mistakes only after a
@@ -151,7 +158,10 @@ async function usageDiagnostic(
   if (code === 'commander.invalidArgument')
     return usageError(
       reason,
-      (await didYouMean([suggestFormat(command, argv), linksAsStrip(argv)], context)) ?? seeHelp,
+      (await didYouMean([suggestFormat(command, argv)], context)) ??
+        (await selectionHint(command, context)) ??
+        (await siblingHint(context)) ??
+        seeHelp,
     );
   if (!MAY_BE_MISTYPED.includes(code)) return usageError(reason, seeHelp);
   // Commander checks for missing options first, but a mistyped word is the usual cause.
@@ -174,13 +184,13 @@ async function usageDiagnostic(
   return usageError(isMissing ? `unexpected argument '${surplus}'` : reason, hint ?? seeHelp);
 }
 
-/** `--link 1..6` asks for a strip, which starts one execution earlier. */
-function linksAsStrip(argv: readonly string[]): readonly string[] | undefined {
-  const at = argv.findIndex((it) => it === '--link' || it === '--at');
-  const [, from, to] = /^(\d+)(?:\.\.|-)(\d+)$/.exec(argv[at + 1] ?? '') ?? [];
-  if (at < 0 || from === undefined) return undefined;
-  const start = argv[at] === '--link' && BigInt(from) > 0n ? BigInt(from) - 1n : from;
-  return argv.toSpliced(at, 2, '--strip', `${start}..${to}`);
+/** Offers this command's way to select a part of a chain, if that makes the command line valid. */
+async function selectionHint(
+  command: CommandUnknownOpts,
+  context: UsageContext,
+): Promise<string | undefined> {
+  const words = withOwnSelection(command, context.argv);
+  return words && (await context.dryRun(words)) && didYouMean([words], context);
 }
 
 /** `generate A B` asks for a chain between two executions. */
@@ -211,10 +221,13 @@ async function optionHint(
     if (await context.dryRun(words))
       return `try: ${commandLine({ argv: words, shell })} > ${shellWord(value!, shell)}`;
   }
-  const guess = await didYouMean(suggestOption(command, argv, typed), context, value);
-  if (guess !== undefined) return guess;
-  const example = await exampleHint(command, context);
-  return example ? `${seeHelp}, or ${example}` : seeHelp;
+  if (/^(-o|--output)$/.test(typed) && value && !/\.(svg|tex|png|pdf|html|chain)$/.test(value))
+    return `to save the output, redirect it with > ${shellWord(value, shell)}`;
+  const guess =
+    (await selectionHint(command, context)) ??
+    (await didYouMean(suggestOption(command, argv, typed), context, value)) ??
+    (await siblingHint(context));
+  return guess ?? otherWayFor(typed) ?? seeHelp;
 }
 
 const MAY_BE_MISTYPED = [
@@ -266,7 +279,7 @@ async function exampleHint(
 }
 
 /** The name of a file or of a class's folder that does not follow an option for an output. */
-const INPUT_FILE = /(?<! (?:-o|--result)) (?:[\w/*-]+\.[a-z]+|submissions)\b/;
+const INPUT_FILE = /(?<! (?:-o|--result)) (?:[\w/*-]+\.[a-z]+|submissions|\.\/proofs)\b/;
 
 const MODEL_FIELD = /^(n|f|t|r|rounds)=(\d\S*?),?$/;
 

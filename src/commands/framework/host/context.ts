@@ -16,6 +16,8 @@ export interface System {
   readonly progress: (task: TaskDescription) => Progress;
   /** Until the returned function is called, Ctrl-C only aborts `signal`, so work can be saved. */
   readonly holdInterrupts: () => () => Promise<void>;
+  /** The folder of the manual, if the host has one. */
+  readonly manual?: () => string;
   readonly pageAssets: () => Promise<PageAssets>;
   /** Threads for checking a long chain, by default one per core. Absent if the host has none. */
   readonly checkPool?: ((jobs?: number) => Promise<CheckPool | undefined>) | undefined;

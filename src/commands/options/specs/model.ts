@@ -61,7 +61,7 @@ export function failuresAmong<Name extends AlgorithmFailures>(
     flags: '--failures <kind>',
     description: 'failure model (default: crash)',
     group: 'model',
-    common: true,
+    common: ['solve', 'refute', 'run', 'valence', 'graph'],
     notFor: ['proofFile', 'simplicesFile', 'runFile'],
     choices,
     parse(text) {

@@ -119,6 +119,10 @@ class ProofGrammar implements TextGrammar<ProofResult> {
     return undefined;
   }
 
+  isProse({ text, indent }: TextLine): boolean {
+    return indent === 0 && !/^(?:lemma|theorem)\b/.test(text);
+  }
+
   end(end: Position): ProofResult {
     const parsed = parse(this.#lines, end);
     if ('kind' in parsed) return parsed;

@@ -14,9 +14,8 @@ import {
 import {
   agreementOption,
   algorithmFailuresOption,
-  faultyOption,
-  processesOption,
   roundsOption,
+  withSize,
 } from '../../../commands/options/model.js';
 import { firstOption } from '../../../commands/options/naming.js';
 import { parseWholeNumber } from '../../../commands/options/number.js';
@@ -65,13 +64,11 @@ const RESULT = reportFields(
 );
 
 export const declare: Declare = (command, context, toAction) => {
-  const baseCommand = withExamples(command, EXAMPLES)
+  const baseCommand = withSize(withExamples(command, EXAMPLES))
     .description(
       'Finds the number of rounds that an agreement problem needs: a chain shows that fewer are ' +
         'impossible, and an algorithm shows that they are enough.',
     )
-    .addOption(processesOption().makeOptionMandatory())
-    .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption('only ask whether this many rounds are enough'))
     .addOption(algorithmFailuresOption())
     .addOption(firstOption());

@@ -10,7 +10,7 @@ export function headerOption() {
   return option(
     '--header <file>',
     'header file for a Raft log or Paxos trace; can map your own field names',
-    { group: 'log', common: true, path: 'input', ...ONLY_FOR_FILES },
+    { group: 'log', common: ['trace'], path: 'input', ...ONLY_FOR_FILES },
   );
 }
 

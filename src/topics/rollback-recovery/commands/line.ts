@@ -63,6 +63,10 @@ const RESULT = reportFields(
   'useless',
 );
 
+const REPLAY_NOTE =
+  'with --logged, every process is assumed to be deterministic, so it can replay its ' +
+  'events up to the first receipt that is not logged';
+
 export const declareLine: Declare = (recoverCommand, context, toAction) => {
   const line = recoverCommand
     .command('line', { isDefault: true })
@@ -105,7 +109,8 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
         const { crash } = options;
         const logged =
           options.logged === undefined ? undefined : loggedMessages(read, options.logged);
-        for (const note of logged?.notes ?? []) await context.note(`note: ${note}\n`);
+        for (const note of logged ? [...logged.notes, REPLAY_NOTE] : [])
+          await context.note(`note: ${note}\n`);
         const findingsIn = (named: NamedRun): Findings =>
           findingsOf(
             crash === undefined ? named : crashedRun(named, crash, namingOf(options)?.processes),

@@ -38,7 +38,7 @@ export type LogFileOptions = {
 const OPTIONS: readonly Option[] = [
   option('--log', 'read the file as a vector-clock log (ShiViz, GoVector and others)', {
     group: 'log',
-    common: true,
+    common: ['line', 'cut', 'zigzag'],
     ...ONLY_FOR_FILES,
   }),
   option(

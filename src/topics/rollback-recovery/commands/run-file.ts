@@ -11,6 +11,7 @@ import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';
 import { shellWord } from '../../../support/text/shell.js';
+import { DECREASE_HINT } from '../format/log/entries.js';
 import { readRun } from '../format/read.js';
 import type { ParserSuggestion, ReadRun } from '../format/result.js';
 import { type LogFileOptions, logOptions, withLogOptions } from './log-options.js';
@@ -121,6 +122,7 @@ function withParserHint(
 function withOptionHint(fault: Diagnostic, mayBeLog: boolean, given: LogFileOptions): Diagnostic {
   if (mayBeLog && fault.hint !== undefined && fault.code !== 'format.encoding')
     return { ...fault, hint: `${fault.hint}; use --log for a vector-clock log` };
+  if (fault.hint === DECREASE_HINT) return fault;
   const help = Object.entries(HELP[fault.code] ?? {})
     .filter(([name]) => given[name as keyof LogFileOptions] === undefined)
     .map(([, advice]) => advice);

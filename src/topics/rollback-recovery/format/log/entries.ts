@@ -1,6 +1,6 @@
 import { bisect } from '../../../../support/collections/bisect.js';
 import { addToGroup } from '../../../../support/collections/groups.js';
-import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
+import { type Invalid, invalid, type Position } from '../../../../support/input/diagnostic.js';
 import { quote } from '../../../../support/text/json.js';
 import { list } from '../../../../support/text/list.js';
 import {
@@ -143,15 +143,26 @@ export function clockGap(
     const first = entries[0]!.clock.size === 0 ? 0 : 1;
     for (const [i, entry] of entries.entries()) {
       const before = entries[i - 1];
-      const message =
-        (isIncomplete ? describeRepeat(entry, before) : describeSkip(entry, first + i)) ??
-        describeDecrease(entry, before, hosts);
-      if (message !== undefined)
-        return invalid('log.clock-gap', positionIn(logText, entry.start), message, HINT);
+      const skip = isIncomplete ? describeRepeat(entry, before) : describeSkip(entry, first + i);
+      const message = skip ?? describeDecrease(entry, before, hosts);
+      if (message)
+        return gapError(positionIn(logText, entry.start), message, { isDecrease: !skip });
     }
   }
   return undefined;
 }
+
+function gapError(
+  at: Position,
+  message: string,
+  { isDecrease }: { readonly isDecrease: boolean },
+): Invalid {
+  return invalid('log.clock-gap', at, message, isDecrease ? DECREASE_HINT : HINT);
+}
+
+/** No option helps here, because missing events cannot make a clock decrease. */
+export const DECREASE_HINT =
+  'log the whole vector clock with each event; its entries never decrease';
 
 const HINT =
   'each host must number its events 1, 2, 3 … and clocks must never decrease; check for ' +

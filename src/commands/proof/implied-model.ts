@@ -1,0 +1,69 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { Definitions } from '../../model/notation/definitions.js';
+import { executionOf } from '../../model/notation/instantiate.js';
+import { type ParsedExecution, parseTyped } from '../../model/notation/parse.js';
+import { plainNotation } from '../../proof/read/markup.js';
+import { termsOf } from '../../proof/read/terms.js';
+import { readableText } from '../../support/input/bytes.js';
+import type { Context } from '../framework/host/context.js';
+import type { InputFile } from '../framework/input/input.js';
+import { impliedProcesses, type ModelOptions, modelArguments, modelOf } from '../model/model-of.js';
+import { inferredModel } from '../options/inferred-model.js';
+
+interface ChainOptions extends Partial<Omit<ModelOptions, 'values'>> {
+  readonly first?: number | undefined;
+  readonly claim?: string | undefined;
+}
+
+/** The number of bytes at the start of a file in which its model line is looked for. */
+const MAX_BYTES = 20_000;
+
+/**
+ * The model options that a chain without a model line still needs. Its n comes from its inputs or
+ * from f. Only a chain in quotes may lack f too, and it then gets the model that `similar` infers.
+ */
+export async function impliedModel(
+  context: Context,
+  { input }: InputFile,
+  options: ChainOptions,
+): Promise<Partial<ModelOptions>> {
+  const { faulty, first = 0, claim } = options;
+  const isQuoted = !input.reading.expectsHeader;
+  // A proof of the bound must not choose the number of failures that it is about.
+  if (faulty === undefined && (!isQuoted || claim === 'bound')) return {};
+  const head = readableText(isQuoted ? input.head : input.head.subarray(0, MAX_BYTES));
+  const lines = head.split('\n').map((line) => plainNotation(line.replace(/[#%].*/, '')));
+  const stated = faulty === undefined ? /\b[nft]\s*=/i : /\bn\s*=/i;
+  if (lines.some((line) => stated.test(line))) return {};
+  const parsed = lines
+    .flatMap((line) => [...termsOf(line)])
+    .map(({ text }) => parseTyped(text, 0, undefined, first))
+    .filter((syntax) => syntax.kind !== 'invalid');
+  const written = parsed.find((syntax) => syntax.kind === 'parsed')?.execution.inputs.length;
+  const processes = options.processes ?? written ?? impliedProcesses(faulty);
+  if (processes === undefined || parsed.length === 0) return {};
+  const { rounds, failures } = options;
+  const size = { processes, faulty: faulty ?? 0, rounds, failures };
+  const executions = faulty === undefined ? examplesOf(parsed, size, first) : [];
+  const inferred = executions.length > 0 && inferredModel(executions, { rounds, failures });
+  const implied = { ...size, ...inferred } as ModelOptions;
+  if (!inferred && faulty === undefined) return {};
+  await context.note(`note: the chain is read with ${modelArguments(modelOf(implied))}\n`);
+  return implied;
+}
+
+/** One execution for each term. With 1 for its variables, a name such as α_j^i has its crash. */
+function examplesOf(
+  terms: readonly ParsedExecution[],
+  { processes: n, rounds = n, failures }: ModelOptions,
+  first: number,
+): readonly Execution[] {
+  const definitions = new Definitions({ n, f: n, rounds, ...(failures && { failures }) }, first);
+  return terms.flatMap((term) => {
+    if (term.kind === 'parsed') return term.execution;
+    const { start, variables } = term.pattern;
+    if (start.kind === 'name' && !definitions.has(start)) return [];
+    const values = Object.fromEntries(variables.map((variable) => [variable, 1]));
+    return executionOf(term.pattern, values, definitions) ?? [];
+  });
+}

@@ -1,0 +1,177 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { commandsOf } from '../../src/scenario/command-line.js';
+import { sameview } from '../app/cli/sameview.js';
+import { draws, law } from '../law.js';
+
+const { stdout: CHAIN } = await sameview('generate -n 3 -f 1 --format chain');
+const { stdout: LEMMAS } = await sameview('generate -n 3 -f 1 --format proof');
+const READERS = ['check', 'draw', 'expand', 'explore --terminal'];
+
+/** Expects a command line to succeed, and to print what a more explicit one prints. */
+async function expectSame(line: string, explicit: string, stdin = '', explicitInput = stdin) {
+  const { exit, stdout, stderr } = await sameview(line, { stdin });
+  expect(exit, `${line}\n${stderr}`).toBe(0);
+  expect(stdout, line).toBe((await sameview(explicit, { stdin: explicitInput })).stdout);
+  return stderr;
+}
+
+test.each([
+  'generate',
+  'draw',
+  'explore --terminal',
+  'graph',
+  'solve',
+  'view α^1',
+  'draw α^1',
+  'similar α^0 α_1^0',
+  'draw --failures byzantine',
+])(
+  '%s takes f+2 for a missing -n',
+  async (command) => void (await expectSame(`${command} -f 1`, `${command} -n 3 -f 1`)),
+);
+
+test.each(READERS)('%s completes the model of a proof in any form', async (command) => {
+  await expectSame(`${command} - -f 2`, `${command} - -n 4 -f 2`, LEMMAS.replace(/^n=.*/m, ''));
+  await expectSame(`${command} - -f 1`, `${command} - -n 3 -f 1`, 'α^0 ~ α_1^0');
+  for (const [chain, model] of [
+    ["'α^0 ~ α_1^0' -n 4", '-n 4 -f 1'],
+    ["'α^0 ~ α_1^0' -f 1", '-n 3 -f 1'],
+    ["'0000 ~ 0000 p0@2-p3'", '-n 4 -f 1 -r 2'],
+    ["'020 ~ 020 p0!1-p2'", '-n 3 -f 1 --failures send-omission --values 3'],
+  ])
+    expect(await expectSame(`${command} ${chain}`, `${command} ${chain} ${model}`)).toContain(
+      model,
+    );
+});
+
+test.each(READERS)('%s names the -n that a proof needs for a larger f', async (command) => {
+  for (const f of [2, 5]) {
+    const { stdout, stderr } = await sameview(`${command} - -f ${f}`, { stdin: LEMMAS });
+    expect(stdout + stderr).toContain(`use -n ${f + 2}`);
+  }
+});
+
+test.each([
+  ['check -f 2', '-n 4 -f 2'],
+  ["check '000 ~ 000 p0@1-p2' --claim bound", 'pass -n and -f'],
+])('%s does not choose its own question', async (line, hint) => {
+  const { exit, stdout, stderr } = await sameview(line, { stdin: '' });
+  expect([exit, stdout + stderr]).toEqual([2, expect.stringContaining(hint)]);
+});
+
+const fenced = (text: string) => `Notes\n\n\`\`\`\n${text}\`\`\`\n`;
+const anyProse = fc.array(
+  fc.constantFrom(
+    'So we need two.',
+    'For two crashes, see below.',
+    '- Thus α^0 ≈ α^n holds.',
+    '2 rounds suffice',
+    '```sh\nsameview check a.md\n```',
+  ),
+  { maxLength: 3 },
+);
+
+law(
+  [
+    fc.constantFrom(...READERS),
+    anyProse,
+    fc.constantFrom(CHAIN, '~p1 111\n~p1 111\n', '000 ~ 111\n'),
+  ],
+  { numRuns: draws(80) },
+)(
+  'the prose after a code fence is skipped with a note, but a second chain never is',
+  async (command, prose, second) => {
+    const line = `${command} -`;
+    const notes = `${fenced(CHAIN)}Done.\n${prose.join('\n')}\n`;
+    expect(await expectSame(line, line, notes, fenced(CHAIN))).toContain('read lines 4 to');
+    const { exit, stdout, stderr } = await sameview(line, { stdin: notes + fenced(second) });
+    expect([exit, stdout + stderr]).toEqual([2, expect.stringContaining('a second chain')]);
+  },
+);
+
+test.each([
+  ['-n 3 -f 1', ''],
+  ['-', CHAIN],
+  ['-', LEMMAS],
+])(
+  'draw %s selects executions by their notation, unless that is an index (%#)',
+  async (source, stdin) => {
+    const same = (one: string, other: string) =>
+      expectSame(`draw ${source} ${one}`, `draw ${source} ${other}`, stdin);
+    await same('--at 100', '--at 5');
+    await same('--strip 000..100', '--strip 0..5');
+    await same('--strip 100..7', '--strip 5..7');
+    await same("--blank-executions '000 p0@1-p1,p2,110'", '--blank-executions 2,10');
+    expect(await same('--at 010', '--at 10')).toContain('010 is read as the index 10');
+  },
+);
+
+test('view takes its process as a second argument', async () => {
+  await expectSame('view α_2^1 p0 -n 4', 'view α_2^1 --process p0 -n 4');
+});
+
+const SIBLING_OPTIONS = [
+  '--from α^0 --to α^1',
+  '--between α^0 α^1',
+  '--strip 0..5',
+  '--from 0 --count 6',
+  '--step 1..5',
+  '--link 2',
+  '--format latex',
+  '--levels',
+  '--why',
+];
+
+test.each(['check -', 'draw -', 'expand -', 'explore - --terminal', 'generate -n 3 -f 1'])(
+  '%s answers a sibling’s option with no command line that fails',
+  async (command) => {
+    let hints = 0;
+    for (const option of SIBLING_OPTIONS) {
+      const { stderr } = await sameview(`${command} ${option}`, { stdin: CHAIN });
+      const [, line] = /did you mean "(sameview .*)"\?/.exec(stderr) ?? [];
+      if (line === undefined) continue;
+      expect((await sameview(commandsOf(line)[0]!, { stdin: CHAIN })).exit, line).toBeLessThan(2);
+      hints++;
+    }
+    expect(hints).toBeGreaterThanOrEqual(3);
+  },
+);
+
+test('--style is not taken for a typo of --scale', async () => {
+  expect((await sameview('draw -n 3 -f 1 --style 2')).stderr).not.toContain('--scale');
+});
+
+test.each(['check missing.chain', 'check -n 3 -f 5', 'scenarios ./missing', 'merge missing.json'])(
+  'the error of %s is the same with --json as with --reporter json',
+  async (line) =>
+    expect(await sameview(`${line} --json`)).toEqual(await sameview(`${line} --reporter json`)),
+);
+
+test.each([
+  ["'α^0 ≈ α^3' -f 1..3", false],
+  ["'α^0 ≈ α^n' -f 1..2", true],
+  ["'α^0 ≈ α^3' -n 4..5 -f 1", true],
+])('check %s says that the verdict is the same: %s', async (line, isSame) => {
+  expect((await sameview(`check ${line}`)).stdout.includes('verdict is the same')).toBe(isSame);
+});
+
+test.each([
+  ['', CHAIN.replace(/~.*\n$/, ''), /add (--problem consensus)/],
+  [
+    '-n 3',
+    CHAIN.replace('chain 1', 'chain 3').replace('f=1', 'f=1 uniform=1'),
+    /use (--.*) for the file/,
+  ],
+])(
+  'a chain for another problem names the options that accept it (%#)',
+  async (given, stdin, hint) => {
+    const { stdout, stderr } = await sameview(`check - ${given}`, { stdin });
+    const [, options] = hint.exec(stdout + stderr)!;
+    expect((await sameview(`check - ${given} ${options} --claim bound`, { stdin })).exit).toBe(0);
+  },
+);
+
+test('sameview -h fits 24 lines, and says where the manual is', async () => {
+  expect((await sameview('-h')).stdout).toMatch(/^(.{0,80}\n){1,23}The manual is in .*docs\n$/);
+});
