@@ -63,7 +63,9 @@ test.each([
 ])('with %s, check prints the links to paste between %s and %s', async (model, from, to) => {
   const header = `sameview/chain 2\n${model}\n`;
   const gap = write('gap.chain', `${header}${from}\n~ ${to}\n`);
-  const links = (await sameview(['check', gap])).stdout.split('hint:')[1]!.match(/(?<=│ ).*\n/g)!;
+  const links = (await sameview(['check', gap])).stdout
+    .split('hint:')[1]!
+    .match(/(?<=\d \+ ).*\n/g)!;
   const filled = write('filled.chain', `${header}${from}\n${links.join('')}~ ${to}\n`);
   expect((await sameview(['check', filled, '--from', from, '--to', to])).exit).toBe(0);
   const few = (await sameview(['check', gap, '--hints', 'few'])).stdout;

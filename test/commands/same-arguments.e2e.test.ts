@@ -139,7 +139,9 @@ test.each(['check -', 'draw -', 'expand -', 'explore - --terminal', 'generate -n
 );
 
 test('--style is not taken for a typo of --scale', async () => {
-  expect((await sameview('draw -n 3 -f 1 --style 2')).stderr).not.toContain('--scale');
+  expect((await sameview('draw -n 3 -f 1 --style 2')).stderr).toContain(
+    'run "sameview draw --help"',
+  );
 });
 
 test.each(['check missing.chain', 'check -n 3 -f 5', 'scenarios ./missing', 'merge missing.json'])(

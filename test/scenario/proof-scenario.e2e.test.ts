@@ -113,3 +113,14 @@ test('a former path selects a bundled scenario only inside sameview’s own fold
   expect((await list(ROOT)).stdout).toMatch(/^step-too-big /);
   expect((await list(folder)).exit).toBe(2);
 });
+
+test('an older comment that resembles an expectation does not fail a JSON scenario', async () => {
+  const files = {
+    'scenario.json': json('check a.chain'),
+    'a.chain': `# Expected: accepted\n${PROOF}`,
+  };
+  expect(await replay(files)).toMatchObject({
+    exit: 0,
+    stderr: expect.stringContaining('ignored the expectation'),
+  });
+});

@@ -25,7 +25,7 @@ export interface GenerateSettings extends ModelSettings {
 }
 
 /** A chain whose steps have the names that `sameview generate` prints, such as `α_1^0`. */
-export interface NamedChain extends IterableChain {
+interface NamedChain extends IterableChain {
   [Symbol.iterator](): Iterator<Step & { readonly name: string }>;
 }
 

@@ -3,8 +3,7 @@
 export { type CheckResult, type CheckSettings, check } from './check.js';
 export { draw } from './draw.js';
 export type { DrawSettings } from './draw-settings.js';
-export { type GenerateSettings, generate, type NamedChain } from './generate.js';
-export type { GivenProof } from './given-proof.js';
+export { type GenerateSettings, generate } from './generate.js';
 export { type SimilarResult, type SimilarSettings, similar } from './similar.js';
 export { view } from './view.js';
 

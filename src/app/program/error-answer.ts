@@ -12,6 +12,17 @@ const HEADERS: Readonly<Record<string, object>> = {
   valence: VALENCE,
 };
 
+/** The commands in which `--json` is short for `--reporter json`. */
+const HAVE_REPORTERS: readonly string[] = [
+  ...Object.keys(HEADERS),
+  'check',
+  'scenarios',
+  'merge',
+  'grade',
+  'recover',
+  'replicate',
+];
+
 /**
  * Turns a `CommandError` into an answer for the requested reporter. The reporter is read from the
  * raw arguments, because parsing them may be what failed.
@@ -31,5 +42,5 @@ function reporterIn(argv: readonly string[]): Reporter {
   const words = argv.flatMap((it) => (it.startsWith('--reporter=') ? it.split('=', 2) : [it]));
   const named = words[words.indexOf('--reporter') + 1] ?? '';
   if (words.includes('--reporter') && isReporter(named)) return named;
-  return words.includes('--json') ? 'json' : 'human';
+  return words.includes('--json') && HAVE_REPORTERS.includes(argv[0] ?? '') ? 'json' : 'human';
 }

@@ -31,7 +31,7 @@ export async function proofsIn(context: Context, folder: string): Promise<readon
 /** macOS and Emacs put such files next to the user's own, with the same extension. */
 const COMPANION_FILE = /^\.[_#]/;
 
-/** Follows symbolic links, but visits each folder only once. */
+/** Lists the files below a folder. It follows symbolic links, but visits each folder only once. */
 async function filesBelow(
   files: Files,
   folder: string,

@@ -58,7 +58,7 @@ export function unprovenWarnings(
 function validityWarning(source: string, model: Model): Warning {
   const size = describeModel(model);
   const message = `under weak validity, this file does not prove the bound for ${size}`;
-  const hint = 'add --problem consensus to accept it under standard validity';
+  const hint = 'add --problem consensus to accept it, or --claim bound to make this an error';
   return { source, code: 'claim.unproven', at: undefined, message, hint };
 }
 

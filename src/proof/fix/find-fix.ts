@@ -142,7 +142,7 @@ class FixSearch {
     return undefined;
   }
 
-  /** Spares most candidates a whole check. */
+  /** Whether the surveyed draft may be complete, and so needs a full check. */
   #mayBeComplete({ falseSigns, connectsEnds, model }: DraftSurvey): boolean {
     const hasOtherEnds = Boolean(
       model.problem || model.values || this.draft.checked.requirements.to,

@@ -62,7 +62,7 @@ export class OwnNotation {
     return needsGroup ? this.#grouped(plain) : plain;
   }
 
-  /** An index that shrinks to one character loses its braces. */
+  /** Returns the span to replace, including the braces if the index shrinks to one character. */
   #spanOf(token: DraftToken, meaning: string): DraftToken {
     const { line, from, to, text } = token;
     const around = this.draft.lines[line - 1]!;

@@ -48,7 +48,7 @@ function withOtherVariables(sum: string, variables: readonly string[]): readonly
   return variablesIn(sum).flatMap((own) => variables.map((other) => sum.replace(own, other)));
 }
 
-/** An r counts too, because its author may not know that it is the number of rounds. */
+/** Returns a sum's variables. This includes r, which its author may take for one. */
 function variablesIn(sum: string): readonly string[] {
   return Object.keys(new IndexSum(sum).sum).filter((letter) => letter !== 'n' && letter !== '1');
 }

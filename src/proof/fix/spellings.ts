@@ -1,6 +1,8 @@
+import { editedLines } from '../../support/input/fix.js';
 import { closest } from '../../support/text/closest.js';
 import { codeIn, type FaultyDraft, type FixCandidate, inserting, replacing } from './draft.js';
 import type { DraftSpan, DraftTerm } from './draft-terms.js';
+import { draftTerms } from './draft-terms.js';
 import type { OwnNotation } from './own-notation.js';
 import { nameLetters, swappedIndices } from './slips.js';
 
@@ -17,7 +19,8 @@ export function otherSpellings(notation: OwnNotation): readonly FixCandidate[] {
     const question = `did you mean a definition, which needs no "${word.typed}"?`;
     return [{ edits: [replacing({ ...word, to: word.to + 1 }, '')], question }];
   }
-  if (word?.typed.length !== 1) return [];
+  // A letter without indices, such as the n of a second model line, is hardly a name.
+  if (word?.typed.length !== 1 || word.to >= terms[failing]!.body.to) return [];
   return nameLetters({ terms }).map((letter) => {
     const edit = notation.edit({ ...word, kind: 'letter', text: word.typed }, letter);
     return { edits: [edit], question: `did you mean ${edit.text} instead of ${word.typed}?` };
@@ -26,16 +29,17 @@ export function otherSpellings(notation: OwnNotation): readonly FixCandidate[] {
 
 const WORDS: readonly string[] = ['alpha', 'beta', 'sim', 'approx'];
 
-/** Corrects a misspelled word such as `alpha` wherever it occurs. */
-export function misspelledWord({ terms, failing, fault }: FaultyDraft): FixCandidate | undefined {
+/** Corrects a misspelled word such as `alpha` wherever it occurs, if the parser then reads it. */
+export function misspelledWord(draft: FaultyDraft): FixCandidate | undefined {
+  const { terms, failing, fault, lines, source } = draft;
   const { typed = '' } = unreadWord(terms[failing]!) ?? {};
   const meant = closest(typed.toLowerCase(), WORDS);
   if (fault.kind !== 'unreadable' || meant === undefined || meant === typed) return undefined;
   const words = terms.flatMap((term) => unreadWord(term) ?? []);
-  return {
-    edits: words.filter((word) => word.typed === typed).map((word) => replacing(word, meant)),
-    question: `did you mean ${meant} instead of ${typed}?`,
-  };
+  const edits = words.filter((word) => word.typed === typed).map((word) => replacing(word, meant));
+  const edited = draftTerms(editedLines(lines, edits), source).terms;
+  if (edited.some((term) => unreadWord(term)?.typed === meant)) return undefined;
+  return { edits, question: `did you mean ${meant} instead of ${typed}?` };
 }
 
 /** The word at which the parser has stopped in a term. */

@@ -88,7 +88,7 @@ export class Surveyor {
     return !isWeakened && compareScores(edited.score, this.original.score) < 0;
   }
 
-  /** Says what an edit achieves, if it mends the reported error and weakens no sign. */
+  /** Says what an edit achieves, if it fixes the reported error and weakens no sign. */
   achievement(edited: DraftSurvey): string | undefined {
     const saysLess = [...this.original.signs].some(([id, sign]) => {
       const changed = edited.signs.get(id)!;

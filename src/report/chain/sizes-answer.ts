@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../model/failures/adversary.js';
-import { parseExecution } from '../../model/notation/notation.js';
+import { parseTyped } from '../../model/notation/parse.js';
 import { deadlineClause, problemName } from '../../model/problem/describe.js';
 import { deadlineWithin } from '../../model/problem/problem.js';
 import type { ProblemQuestion } from '../../model/problem/question.js';
@@ -70,7 +70,7 @@ export function sizesAnswer(
 function conclusionOf(report: CheckReport): string {
   const { verdict, claim } = report;
   const model = report.model as Model;
-  const [start, end] = [report.start, report.end].map((text) => parseExecution(text ?? ''));
+  const [start, end] = [report.start, report.end].map((text) => parseTyped(text ?? ''));
   if (start?.kind !== 'parsed' || end?.kind !== 'parsed') return [verdict, claim].join();
   const chain = { model, start: start.execution, end: end.execution };
   const reach = claimOf(model, chain.start, chain.end);

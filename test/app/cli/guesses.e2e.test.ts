@@ -50,7 +50,7 @@ test.each([
 });
 
 test('an unknown option that only resembles a real one gets no suggestion', async () => {
-  const { stderr } = await run('explore proof.chain --format pdf');
+  const { stderr } = await run('explore proof.chain --format docx');
   expect(stderr).toContain('run "sameview explore --help"');
 });
 

@@ -29,7 +29,7 @@ describe('the rounds of a proof with lemmas', () => {
 
 test.each([
   ['-n 5', 2],
-  ['-f 2', 2],
+  ['-f 2', 0],
   ['-n 5 -f 2', 0],
 ])('a proof without a model, checked with %s, exits with %i', async (options, expected) => {
   const stdin = (await generated('-n 4 -f 1 --format proof')).replace(/^n=.*\n/m, '');

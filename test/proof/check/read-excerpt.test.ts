@@ -56,6 +56,7 @@ test('reading an excerpt returns "too-long" if it exceeds the limit on execution
 });
 
 test('a range past the end of the chain reports the index of the last execution', async () => {
-  expect(await read(FILE, 0n, 4n)).toEqual({ kind: 'beyond-end', last: 3n, missing: 4n });
-  expect(await read(FILE, 7n, 8n)).toEqual({ kind: 'beyond-end', last: 3n, missing: 8n });
+  const model = { n: 3, f: 1, rounds: 1 };
+  expect(await read(FILE, 0n, 4n)).toEqual({ kind: 'beyond-end', model, last: 3n, missing: 4n });
+  expect(await read(FILE, 7n, 8n)).toEqual({ kind: 'beyond-end', model, last: 3n, missing: 8n });
 });

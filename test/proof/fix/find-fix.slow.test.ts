@@ -88,6 +88,7 @@ test.each([
 
 test.each([
   ['witnesses are required', LINK, '--require-witnesses'],
+  ['the corrected word would not be read either', 'n=3 f=1\n000\n~ 000 p0@1 beat', ''],
   ['hints are few', LINK, '--hints few'],
   ['the next link would fail', 'n=3 f=1\n000\n~p2 000 p0@1-p2\n~ 111', ''],
   ['more than six links are missing', 'n=4 f=1\n0000\n~ 1110', ''],

@@ -105,7 +105,7 @@ function otherWords({ processes, lemmas, rounds }: LemmaDraft, word: string): re
   return [closest(word.toLowerCase(), [...lemmas, ...KEYWORDS]) ?? lemmas].flat();
 }
 
-/** A statement is often copied to undo it, and its slip with it. */
+/** Yields edits that fix the same slip in a statement and its reverse. */
 function* copiedSlips(draft: LemmaDraft, row: Line): Generator<FixCandidate> {
   const reverse = reverseOf(draft, row);
   const copy = draft.rows.find(

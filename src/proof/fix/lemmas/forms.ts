@@ -60,6 +60,8 @@ const MAX_FORMS = 2;
 /** The forms that share the most words with a row. A cue counts most if it starts the row. */
 function nearestForms({ lemmas }: LemmaDraft, { tokens }: Line): readonly StatementForm[] {
   const words = tokens.map(({ text }) => (lemmas.includes(text) ? 'L' : text.toLowerCase()));
+  // No form helps a lemma whose name is a keyword, and the parser's own hint says so.
+  if (words[0] === 'lemma' && tokens[1] && !isName(tokens[1])) return [];
   if (['from', 'to'].includes(words[0]!)) words[0] += ':';
   const scored = FORMS.map((form) => {
     const cues = form.cues.split(' ');
@@ -103,6 +105,7 @@ function statementsOf(
     ),
     R: firstOf(
       sumsIn(row)
+        .filter(({ text }) => !draft.processes.includes(text))
         .slice(0, 1)
         .map(({ text }) => text),
       template.startsWith('lemma') ? ['k'] : rounds,

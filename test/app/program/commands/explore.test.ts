@@ -31,7 +31,7 @@ describe('explore', () => {
   slowTest.each([
     ['--algorithm floodset', '-n and -f', '--algorithm floodset -n 4 -f 2'],
     ['--algorithm floodset -n 3 -r 1', '-f', '--algorithm floodset -n 3 -f 1 -r 1'],
-    ['-f 1 --failures send-omission', '-n', '-n 3 -f 1 --failures send-omission'],
+    ['-n 3 --failures send-omission', '-f', '-n 3 -f 1 --failures send-omission'],
   ])(
     'with the options "%s", the error names the missing %s and suggests a working command',
     async (given, missing, complete) => {

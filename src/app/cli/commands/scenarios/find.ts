@@ -11,6 +11,7 @@ import { PROOF_FILE } from '../../../../scenario/proof-comments.js';
 import type { BrokenScenario, FoundScenario } from '../../../../scenario/replay.js';
 import { readScenario, type ScenarioResult } from '../../../../scenario/scenario.js';
 import { diagnosticOf, invalid } from '../../../../support/input/diagnostic.js';
+import { visible } from '../../../../support/text/escape.js';
 import {
   BUNDLED,
   type BundledScenario,
@@ -51,6 +52,7 @@ export async function findScenarios(
     if (scenario) read.set(file, scenario);
   }
   const inputs = inputsOf([...read.values()].filter((it) => 'scenario' in it));
+  await forgiveInputs(context, read, inputs);
   const own = files.filter(
     ({ kind, path }) => kind === 'manifest' || kind === 'proof' || !inputs.has(resolve(path)),
   );
@@ -74,6 +76,25 @@ export async function findScenarios(
   throw new CommandError(
     diagnosticOf('file.unreadable', undefined, `no scenario in ${paths.join(', ')}`, hint),
   );
+}
+
+/**
+ * Turns an unreadable expectation into a note if a JSON scenario checks that proof. Such a scenario
+ * may be older than expectations, and its proof may have a comment like "# expected: accepted".
+ */
+async function forgiveInputs(
+  context: Context,
+  read: Map<ScenarioFile, FoundScenario | BrokenScenario>,
+  inputs: ReadonlySet<string>,
+): Promise<void> {
+  for (const [file, scenario] of read) {
+    if (file.kind !== 'proof' || 'scenario' in scenario || !inputs.has(resolve(file.path)))
+      continue;
+    read.delete(file);
+    const { at, message } = scenario.diagnostic;
+    const note = `${file.path}:${at?.line ?? 1}: note: ignored the expectation (${message})`;
+    await context.note(`${visible(note)}\n`);
+  }
 }
 
 /** The usual folders of the current project that hold scenarios of its own. */

@@ -1,4 +1,4 @@
-import { createReadStream, statSync } from 'node:fs';
+import { createReadStream, existsSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { basename, join, sep } from 'node:path';
 import { reasonOf, unreadable } from '../../../../commands/framework/host/files.js';
@@ -49,7 +49,7 @@ function isCandidate(entry: string): boolean {
 async function kindOf(path: string): Promise<ScenarioFile['kind'] | undefined> {
   const name = basename(path);
   if (name === MANIFEST) return 'manifest';
-  if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return undefined;
+  if (!existsSync(path) || !statSync(path).isFile()) return undefined;
   if (PROOF_FILE.test(name)) return 'proof';
   if (!/\.json$/i.test(name)) return 'renamed';
   const input = await openInput(createReadStream(path));
