@@ -46,7 +46,7 @@ async function filesBelow(
   const lists: (readonly string[])[] = [];
   for (const entry of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
     const path = join(folder, entry.name);
-    // A broken link stays in the list, so that a proof behind it is reported as missing.
+    // A broken link stays in the list, so that its proof is reported as missing.
     const { kind } = entry.kind === 'link' ? await files.status(path).catch(() => entry) : entry;
     if (kind === 'other' || COMPANION_FILE.test(entry.name)) continue;
     if (kind !== 'folder') lists.push([path]);

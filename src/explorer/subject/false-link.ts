@@ -14,7 +14,7 @@ export function reachedSubject(
   origin: Pick<GivenChain, 'file' | 'model' | 'names'>,
   diagnostic: Diagnostic,
   reached: Execution,
-): GivenChain {
+): GivenChain & { readonly verdict: { readonly kind: 'rejected' } } {
   const place = `${origin.file}:${diagnostic.at!.line}:${diagnostic.at!.column}`;
   return {
     ...origin,
@@ -33,14 +33,12 @@ export function falseLinkSubject(
   diagnostic: Diagnostic,
   { executions, witness, reason }: FalseLink,
 ): GivenChain {
-  const place = `${origin.file}:${diagnostic.at!.line}:${diagnostic.at!.column}`;
+  const subject = reachedSubject(origin, diagnostic, executions[0]);
   return {
-    ...origin,
-    kind: 'given',
-    from: 0,
+    ...subject,
     total: 2,
     executions: executions.map((it) => formatExecution(it)),
     witnesses: [null, witness ?? null],
-    verdict: { ...diagnostic, kind: 'rejected', place, link: 1, reason },
+    verdict: { ...subject.verdict, link: 1, reason },
   };
 }
