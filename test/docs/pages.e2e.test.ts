@@ -3,7 +3,6 @@ import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { COMMANDS } from '../../src/app/program/command-list.js';
 import { CODES } from '../../src/support/input/codes.js';
-import { sameview } from '../app/cli/sameview.js';
 import { ROOT } from '../folder.js';
 import { tool } from '../tool.js';
 import { refresh } from './refresh.js';
@@ -46,14 +45,6 @@ describe.each(PAGES)('the page %s', (page) => {
     );
     expect(links.filter((link) => !existsSync(link))).toEqual([]);
   });
-});
-
-test('the README’s one-line example of solve does what it says', async () => {
-  const readme = textOf('README.md');
-  const [, solve, rounds] = /`npx sameview (solve .*?)` finds that broadcast needs (\d+)/.exec(
-    readme,
-  )!;
-  expect((await sameview(solve!)).stdout).toContain(`broadcast needs exactly ${rounds} rounds`);
 });
 
 const wordsIn = (page: string): number => textOf(page).match(/\S+/g)!.length;

@@ -193,19 +193,19 @@ test('an explorer URL without a size shows n=3 and f=1, and fields change it', a
 test('a tutorial command can be copied, and opens in the playground', async (context) => {
   await chromium.start(context);
   const permissions = ['clipboard-read', 'clipboard-write'];
-  const { page } = await chromium.visit(`${site.home}docs/tutorials/first-proof`, { permissions });
+  const { page } = await chromium.visit(`${site.home}docs/tutorials/every-f`, { permissions });
   await page.waitForFunction(() => '__vue_app__' in document.querySelector('#app')!);
-  const block = page.locator('.language-console', { hasText: 'check two-rounds.chain' }).first();
+  const block = page.locator('.language-console', { hasText: 'link.no-witness' }).first();
   await block.locator('button.copy').click();
   await block.locator('.copied').waitFor();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-    'sameview check two-rounds.chain',
+    'sameview check mine.proof',
   );
   const [playground] = await Promise.all([
     page.waitForEvent('popup'),
     block.locator('+ .try-it a').click(),
   ]);
-  await playground.locator('.result', { hasText: 'two-rounds.chain:5:2' }).waitFor();
+  await playground.locator('.result', { hasText: 'mine.proof:16:7' }).waitFor();
   await playground.getByRole('link', { name: 'Docs' }).click();
   await playground.waitForURL(`${site.home}docs/`);
 });
@@ -249,7 +249,7 @@ test('the search ranks guides above diagnostics, unless it is given a code', asy
     expect((await search(code))[0]).toMatch(new RegExp(`diagnostics/.*${code.replace('.', '')}$`));
 });
 
-test.for(['tutorials/first-proof', 'explanation/speed', 'explanation/graph'])(
+test.for(['tutorials/every-f', 'explanation/speed', 'explanation/graph'])(
   'in a window of 1280 pixels no output and no table is cut off in %s',
   async (path, context) => {
     await chromium.start(context);

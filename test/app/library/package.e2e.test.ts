@@ -16,10 +16,10 @@ import { launchBrowser } from '../../browser.js';
 import { ROOT } from '../../folder.js';
 import { sameview } from '../cli/sameview.js';
 
-/* The README's example, in a project that has the packed package and no configuration. */
+/* The manual's example, in a project that has the packed package and no configuration. */
 
 const EXAMPLE = /^```ts bound.test.ts\n(.*?)^```/ms.exec(
-  readFileSync(`${ROOT}README.md`, 'utf8'),
+  readFileSync(`${ROOT}docs/reference/library.md`, 'utf8'),
 )![1]!;
 const project = mkdtempSync(join(tmpdir(), 'sameview-package-'));
 const write = (name: string, text: string) => writeFileSync(join(project, name), text);

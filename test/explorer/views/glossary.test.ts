@@ -10,6 +10,7 @@ describe('the glossary of the documentation', () => {
   test('has a group of terms for each topic, each term with its meaning', () => {
     expect(groups.map(({ title }) => title)).toEqual([
       'The lower bound',
+      'Figures',
       'Rollback-recovery',
       'State machine replication',
     ]);
