@@ -114,13 +114,16 @@ test('a former path selects a bundled scenario only inside sameview’s own fold
   expect((await list(folder)).exit).toBe(2);
 });
 
-test('an older comment that resembles an expectation does not fail a JSON scenario', async () => {
-  const files = {
-    'scenario.json': json('check a.chain'),
-    'a.chain': `# Expected: accepted\n${PROOF}`,
-  };
-  expect(await replay(files)).toMatchObject({
-    exit: 0,
-    stderr: expect.stringContaining('ignored the expectation'),
-  });
-});
+test.each([
+  ['check a.chain', {}, 0],
+  ['check a.chain', { 'b.chain': `# expect: accepted\n${PROOF}` }, 0],
+  ['check -n 3 -f 1', {}, 0],
+  ['check -n 3 -f 1', { 'b.chain': `# expect: accepted\n${PROOF}` }, 1],
+])(
+  'next to the JSON scenario "%s", a mistyped expectation fails only if it may be meant (%#)',
+  async (run, others, exit) => {
+    const files = { 'scenario.json': json(run), 'a.chain': `# Expected: accepted\n${PROOF}` };
+    const result = await replay({ ...files, ...others });
+    expect([result.exit, result.stderr.includes('ignored the expectation')]).toEqual([exit, !exit]);
+  },
+);

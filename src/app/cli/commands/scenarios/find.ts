@@ -52,7 +52,7 @@ export async function findScenarios(
     if (scenario) read.set(file, scenario);
   }
   const inputs = inputsOf([...read.values()].filter((it) => 'scenario' in it));
-  await forgiveInputs(context, read, inputs);
+  await forgiveOlderComments(context, read, inputs);
   const own = files.filter(
     ({ kind, path }) => kind === 'manifest' || kind === 'proof' || !inputs.has(resolve(path)),
   );
@@ -79,17 +79,19 @@ export async function findScenarios(
 }
 
 /**
- * Turns an unreadable expectation into a note if a JSON scenario checks that proof. Such a scenario
- * may be older than expectations, and its proof may have a comment like "# expected: accepted".
+ * Turns an unreadable expectation into a note if a JSON scenario checks that proof, or if all valid
+ * scenarios are JSON. They may be older than expectations, so "# expected: accepted" may be prose.
  */
-async function forgiveInputs(
+async function forgiveOlderComments(
   context: Context,
   read: Map<ScenarioFile, FoundScenario | BrokenScenario>,
   inputs: ReadonlySet<string>,
 ): Promise<void> {
+  const valid = [...read.values()].filter((it) => 'scenario' in it);
+  const isAllJson = valid.length > 0 && !valid.some(({ manifest }) => PROOF_FILE.test(manifest));
   for (const [file, scenario] of read) {
-    if (file.kind !== 'proof' || 'scenario' in scenario || !inputs.has(resolve(file.path)))
-      continue;
+    if (file.kind !== 'proof' || 'scenario' in scenario) continue;
+    if (!isAllJson && !inputs.has(resolve(file.path))) continue;
     read.delete(file);
     const { at, message } = scenario.diagnostic;
     const note = `${file.path}:${at?.line ?? 1}: note: ignored the expectation (${message})`;
