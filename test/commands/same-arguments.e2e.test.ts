@@ -102,8 +102,24 @@ test.each([
     await same('--at 100', '--at 5');
     await same('--strip 000..100', '--strip 0..5');
     await same('--strip 100..7', '--strip 5..7');
+    expect(await same('--strip 0..100', '--strip 0..5')).toContain('100 is read as inputs');
     await same("--blank-executions '000 p0@1-p1,p2,110'", '--blank-executions 2,10');
     expect(await same('--at 010', '--at 10')).toContain('010 is read as the index 10');
+  },
+);
+
+test.each(['f=1', 'rounds=1 f=1', 'r = 1', 'first=0 t=1'])(
+  'the numbers in the model line "%s" are not taken for inputs',
+  async (model) => {
+    for (const chain of ['000 ~ 000 p0@1-p2', 'α^0 ≈ α^n'])
+      await expectSame('check - -f 1', 'check - -n 3 -f 1', `${model}\n${chain}\n`);
+  },
+);
+
+test.each(['000 ≈ 111', '000 ~ ... ~ 111', '000 ~~ 100', '000 \\approx 100'])(
+  'without -f, the gap in "%s" may use a crash, as it does for "similar"',
+  async (chain) => {
+    await expectSame(`check '${chain}'`, `check '${chain}' -n 3 -f 1`);
   },
 );
 

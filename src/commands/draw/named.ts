@@ -148,15 +148,19 @@ function findExecution(chain: Chain, wanted: Execution): bigint | undefined {
   return undefined;
 }
 
-/** Points out each index in the options that could be taken for inputs. */
+/** Points out each number in the options that could be meant as an index or as inputs. */
 export async function noteIndices(
   context: Context,
   options: SelectionOptions & { readonly blankExecutions?: string | undefined },
   chain: { readonly model: Model; readonly last: bigint },
 ): Promise<void> {
-  for (const place of new Set(askedPlaces(options))) {
+  const places = [...new Set(askedPlaces(options))];
+  const hasIndex = places.some((it) => /^\d+$/.test(String(it)) && !spellsInputs(it, chain.model));
+  for (const place of places.filter((it) => spellsInputs(it, chain.model))) {
     const index = placeIn(place, chain);
-    if (index === place || index === 0n || !spellsInputs(place, chain.model)) continue;
+    if (index === place && hasIndex)
+      await context.note(`note: ${place} is read as inputs, because there is no such index\n`);
+    if (index === place || index === 0n) continue;
     const inputs = String(place).replace(/^./, '$&^{1}');
     await context.note(
       `note: ${place} is read as the index ${index}; for these inputs, write "${inputs}"\n`,

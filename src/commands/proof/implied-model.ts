@@ -18,6 +18,9 @@ interface ChainOptions extends Partial<Omit<ModelOptions, 'values'>> {
 /** The number of bytes at the start of a file in which its model line is looked for. */
 const MAX_BYTES = 20_000;
 
+const MODEL_LINE = /^\s*(?:sameview\S* \d+\s+)?(?:[ftr]|rounds|first|failures|values)\s*=/;
+const GAP_SIGN = /[≈…]|\.{3}/;
+
 /**
  * The model options that a chain without a model line still needs. Its n comes from its inputs or
  * from f. Only a chain in quotes may lack f too, and it then gets the model that `similar` infers.
@@ -36,6 +39,7 @@ export async function impliedModel(
   const stated = faulty === undefined ? /\b[nft]\s*=/i : /\bn\s*=/i;
   if (lines.some((line) => stated.test(line))) return {};
   const parsed = lines
+    .filter((line) => !MODEL_LINE.test(line))
     .flatMap((line) => [...termsOf(line)])
     .map(({ text }) => parseTyped(text, 0, undefined, first))
     .filter((syntax) => syntax.kind !== 'invalid');
@@ -45,11 +49,23 @@ export async function impliedModel(
   const { rounds, failures } = options;
   const size = { processes, faulty: faulty ?? 0, rounds, failures };
   const executions = faulty === undefined ? examplesOf(parsed, size, first) : [];
-  const inferred = executions.length > 0 && inferredModel(executions, { rounds, failures });
+  const inferred =
+    executions.length > 0 &&
+    withFailuresForGaps(inferredModel(executions, { rounds, failures }), lines, processes);
   const implied = { ...size, ...inferred } as ModelOptions;
   if (!inferred && faulty === undefined) return {};
   await context.note(`note: the chain is read with ${modelArguments(modelOf(implied))}\n`);
   return implied;
+}
+
+/** Allows one failure per round if a chain has a gap, which no model without failures can fill. */
+function withFailuresForGaps(
+  inferred: ReturnType<typeof inferredModel>,
+  lines: readonly string[],
+  processes: number,
+): typeof inferred {
+  if (inferred.faulty > 0 || !lines.some((line) => GAP_SIGN.test(line))) return inferred;
+  return { ...inferred, faulty: Math.min(inferred.rounds ?? 1, processes - 1) };
 }
 
 /** One execution for each term. With 1 for its variables, a name such as α_j^i has its crash. */
