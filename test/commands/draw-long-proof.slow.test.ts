@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../app/cli/sameview.js';
+import { sharedFolder } from '../folder.js';
 
+const folder = sharedFolder();
 const draw = (line: string, stdin = '') => sameview(`draw ${line}`, { stdin });
 const generated = async (line: string) => (await sameview(`generate ${line}`)).stdout;
 
@@ -145,6 +147,17 @@ test.each([
     expect(titlesOf(stdout)).toContain('γ_70');
   },
 );
+
+test('the key’s command keeps the question’s format, and writes another file', async () => {
+  const { stderr } = await draw(`- --no-marks -o '${folder}/v1.2.tex'`, SAVED);
+  await sameview(/ {2}sameview (.*)/.exec(stderr)![1]!, { stdin: SAVED });
+  expect(readFileSync(`${folder}/v1.2-key.tex`, 'utf8')).toContain('tikzpicture');
+});
+
+test('the note does not suggest a whole strip in a format that may not hold it', async () => {
+  const { stderr } = await draw('-n 5 -f 3 --format beamer');
+  expect(stderr).toContain('write an SVG file with --strip 0..1805');
+});
 
 test('the plan in Mermaid ends in the contradiction', async () => {
   expect((await draw('-n 4 -f 2 --format mermaid')).stdout).toMatch(/Contradiction.*\n$/);

@@ -7,6 +7,7 @@ import { planOf } from '../../proof/plan/plan.js';
 import type { Facts } from '../../report/answer.js';
 import { brokenLink } from '../../report/figure-content/chain-links.js';
 import { excerptFacts } from '../../report/figure-content/facts.js';
+import { PICTURE_FORMATS } from '../../report/figure-content/formats.js';
 import {
   crashNotationIn,
   definitionsIn,
@@ -23,6 +24,7 @@ import { groupedCount } from '../../support/text/count.js';
 import { shellWord } from '../../support/text/shell.js';
 import type { Context } from '../framework/host/context.js';
 import { MAX_EXECUTIONS } from '../framework/output/drawable.js';
+import { formatOf } from '../options/specs/output.js';
 import { type Drawn, drawGiven } from './draw-excerpt.js';
 import type { FileExcerpt } from './excerpt.js';
 import { authorsChain, hasLevels, proofOptions } from './levels.js';
@@ -44,7 +46,7 @@ export function drawLongChain(
     ...proofOptions(chain.model, options),
     hasOwnWitness: () => !options.isGenerated,
   };
-  const note = foldingNote('folds the repeated steps', plan.whole.links);
+  const note = foldingNote('folds the repeated steps', plan.whole.links, options);
   return { picture: argumentPicture(plan, style), takesBlanks: true, facts: outline.facts, note };
 }
 
@@ -62,15 +64,16 @@ export async function drawLongFile(
     ...(await drawGiven(context, excerpt, options, 'strip')),
     note,
   });
-  if (options.marks === false || options.blank) return table(keyNote(context, links));
+  if (options.marks === false || options.blank) return table(keyNote(context, links, options));
   const { blankExecutions: listed } = options;
   const blankIndices = listed === undefined ? undefined : blankIndicesIn(excerpt, listed);
   const blanks = steps.filter((it) => blankIndices?.has(it.index));
   const broken = brokenLink(excerpt);
   if (broken !== undefined) {
     const part = around(excerpt, Number(broken));
-    if (!blanks.every((it) => part.steps.includes(it))) return table(keyNote(context, links));
-    const note = foldingNote(`shows only link ${broken} and its neighbours`, links);
+    if (!blanks.every((it) => part.steps.includes(it)))
+      return table(keyNote(context, links, options));
+    const note = foldingNote(`shows only link ${broken} and its neighbours`, links, options);
     return { ...(await drawGiven(context, part, options, 'strip')), facts, note };
   }
   const draw =
@@ -80,19 +83,19 @@ export async function drawLongFile(
   const folded = new Set(blanks);
   const chooseBlanks = ({ model, steps: drawn }: Excerpt): ReadonlySet<bigint> => {
     const chosen = blanks.flatMap((blank) => {
-      const found = drawn.find((it) => isSame(it.execution, blank.execution, model.rounds));
-      if (found) folded.delete(blank);
-      return found?.index ?? [];
+      const drawnStep = drawn.find((it) => isSame(it.execution, blank.execution, model.rounds));
+      if (drawnStep) folded.delete(blank);
+      return drawnStep?.index ?? [];
     });
     return new Set(chosen);
   };
   const picture = draw(blankIndices && chooseBlanks);
-  if (folded.size > 0) return table(keyNote(context, links));
+  if (folded.size > 0) return table(keyNote(context, links, options));
   const folding =
     picture.kind === 'argument'
       ? 'folds the repeated steps'
       : 'shows one instance of each statement';
-  return { picture, takesBlanks: true, facts, note: foldingNote(folding, links) };
+  return { picture, takesBlanks: true, facts, note: foldingNote(folding, links, options) };
 }
 
 /** The link that leads to an execution, with one more execution on each side. */
@@ -128,10 +131,12 @@ function summaryOf(
   );
 }
 
-function foldingNote(folding: string, links: bigint): string {
+/** Says what a figure leaves out, and how to see the rest. */
+function foldingNote(folding: string, links: bigint, options: DrawOptions): string {
+  const hasSizeLimit = ['png', 'beamer'].includes(formatOf(PICTURE_FORMATS, options));
   const advice =
     links < MAX_EXECUTIONS
-      ? `add --strip 0..${links}`
+      ? `${hasSizeLimit ? 'write an SVG file with' : 'add'} --strip 0..${links}`
       : 'use "sameview explore", or draw parts with --strip';
   return (
     `note: the chain has ${groupedCount(links, 'link')}, so this figure ${folding}; ` +
@@ -143,11 +148,14 @@ function foldingNote(folding: string, links: bigint): string {
 const OF_QUESTION = /^(?:--no-marks$|--blank|-o|--output)/;
 const TAKES_VALUE = /^(?:--blank-executions|-o|--output)$/;
 
-/** Without the question's options, the same command would draw another figure. */
-function keyNote({ argv, shell }: Context, links: bigint): string {
+/** Gives the command for a question's key, which needs `--strip` so that it is not folded. */
+function keyNote({ argv, shell }: Context, links: bigint, { output }: DrawOptions): string {
   const kept = argv.filter(
     (word, i) => !OF_QUESTION.test(word) && !TAKES_VALUE.test(argv[i - 1] ?? ''),
   );
-  const command = ['sameview', ...kept, '--strip', `0..${links}`].map((it) => shellWord(it, shell));
+  const keyFile = output === '-' ? [] : ['-o', output.replace(/(\.\w+)?$/, '-key$&')];
+  const command = ['sameview', ...kept, '--strip', `0..${links}`, ...keyFile].map((it) =>
+    shellWord(it, shell),
+  );
   return `note: this question shows every execution; for its key, run\n  ${command.join(' ')}\n`;
 }
