@@ -9,17 +9,17 @@ import { withTable } from './options/with-options.js';
 
 const HELP = `
 Without a file, -n and -f select a chain to generate and check; without them, standard input
-is read. With a proof, they select the model to check it in. With a chain, they complete its
-model line or must match it, except that a chain which is written for any n is read for -n.
-A range of -f is checked with n=f+2, or with each n of -n that is at least that.
+is read. A .proof file is checked for the size that they give. For a .chain file, they must match
+its model line, unless the file is written in terms of n, in which case -n overrides that line.
+With a range of -f, n is f+2, or each value of -n that is at least f+2.
 With --failures byzantine, n ≤ 3f is impossible in any number of rounds. For n > 3f, give -r.
 A chain in which ≈ leaves out links is a sketch. It exits with 0, so use --claim to grade.
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Check your proof, and require the whole lower bound', 'check mine.chain --claim bound'],
+  ['Check your proof, and require the whole lower bound', 'check mine.chain -f 1 --claim bound'],
   ['Check every proof in a folder, for several sizes', 'check ./proofs -n 3..8'],
-  ['Check one claim', 'check "alpha^0 ~ ... ~ alpha^1" -n 4 -f 1'],
+  ['Check whether a chain connects two executions', 'check "alpha^0 ~ ... ~ alpha^1" -n 4 -f 1'],
   ['Check a chain from a pipe', 'generate -n 4 -f 2 | sameview check -'],
   ['Generate a chain, check it and explain the verdict', 'check -n 4 -f 2 --why'],
   ['Check the third of eight shards of a long chain', 'check -n 6 -f 4 --shard 3/8'],

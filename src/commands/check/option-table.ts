@@ -31,7 +31,7 @@ export const CHECK_OPTIONS = {
   strategy: strategies('shortest'),
   claim: {
     flags: '--claim <claim>',
-    description: 'what the chain must prove; without it, a valid part or sketch passes too',
+    description: 'require the whole bound, or only valid links; by default, even a sketch passes',
     group: 'requirements',
     common: true,
     notFor: ['shard', 'simplicesFile'],

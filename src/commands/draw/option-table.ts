@@ -46,8 +46,7 @@ export const DRAW_OPTIONS = {
   },
   levels: {
     flags: '--levels',
-    description:
-      'draw a row for each statement, or each level of the recursion (--link picks the path)',
+    description: 'draw a row for each statement, or each level of the recursion down to a --link',
     group: 'chain',
     notFor: ['executions', 'windows'],
     conflicts: ['at', 'strip', 'ends', 'animate'],
@@ -102,7 +101,7 @@ export const DRAW_OPTIONS = {
   },
   blankWitnesses: {
     flags: '--blank-witnesses',
-    description: 'leave a box for each witness, or for the sign of a pair',
+    description: 'leave a box for each witness, or for the ~ or ≁ of a pair',
     group: 'diagram',
     common: true,
     conflicts: ['at', 'ends', 'animate'],

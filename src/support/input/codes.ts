@@ -133,7 +133,7 @@ export const CODES = {
   'merge.chain': 'the results are for chains that were built differently',
   'merge.ends': 'a result does not match the generated chain that it belongs to',
   'merge.duplicate': 'there are two results for the same shard',
-  'merge.range': 'consecutive shards overlap or leave a gap in the chain',
+  'merge.range': 'consecutive shards overlap or skip a part of the chain',
   'merge.rejected': 'a shard was rejected',
   'merge.gap': 'a shard does not start with the last execution of the previous shard',
   'merge.missing': 'some shard results are missing',

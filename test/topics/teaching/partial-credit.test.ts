@@ -261,7 +261,7 @@ test.each([
     const feedback = text('out/ada.md').replaceAll('\\', '');
     expect(feedback).toContain('? of 70');
     expect(feedback).not.toMatch(/\b10\b/);
-    expect(feedback.includes('gap between 0000 p1@1-p4 and the required end')).toBe(isLocated);
+    expect(feedback.includes('do not connect 0000 p1@1-p4 and the required end')).toBe(isLocated);
     expect(feedback.includes('6 missing changes')).toBe(isSized);
   },
 );

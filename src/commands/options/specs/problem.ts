@@ -35,7 +35,7 @@ export const PROBLEM_OPTIONS = {
   deadline: {
     flags: '--deadline <rounds>',
     description:
-      'the round by which to decide if 0, 1, … processes fail, such as 1,2 (default: the last)',
+      'decision deadlines: 1,2 means by round 1 without failures, and by round 2 with one',
     group: 'problem',
     parse: (text: string) => itemsOf(text).map((round) => parseWholeNumber(round)),
   },

@@ -4,7 +4,6 @@ import { whyNoProof } from '../../../similarity/generate/provable.js';
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import { fixOf } from '../../../support/input/fix.js';
 import { capitalize } from '../../../support/text/capitalize.js';
-import { quote } from '../../../support/text/json.js';
 import type { ProofError } from '../../lemmas/errors/explain.js';
 import type { UnreadProof } from '../../lemmas/format/read.js';
 import type { ReadProof } from '../../lemmas/format/result.js';
@@ -67,25 +66,29 @@ export function withForms({ diagnostic, source }: UnreadProof): Diagnostic {
   const hint = row && at.column > row.indent + 1 && formsHint(draft, row);
   if (!hint) return diagnostic;
   // The token that the parser expects may belong to another form than the intended one.
-  const token = row.tokens.find(({ column }) => column === at.column);
-  const message = token ? `unexpected ${quote(token.text)} in this statement` : diagnostic.message;
+  const isAtToken = row.tokens.some(({ column }) => column === at.column);
+  const message = isAtToken ? 'cannot parse this statement' : diagnostic.message;
   return { ...diagnostic, message, hint };
 }
 
-/** Adds those forms and a fix to the error of a text that cannot be read as a proof. */
+/** Adds the nearest forms and a fix to the error of a text that cannot be read as a proof. */
 export async function withReadingFix(read: UnreadProof): Promise<Diagnostic> {
   const diagnostic = withForms(read);
   const lines = linesIn(read.source);
   const model = read.model ?? GENERAL_MODEL;
   if (!lines || !diagnostic.at || modelFault(model)) return diagnostic;
   const { reading } = read.source!;
-  const own = model.n > MAX_SEARCHED ? GENERAL_MODEL : model;
-  const search = { models: [own, GENERAL_MODEL], reading, budget: new FixBudget() } as const;
+  const searchedModel = model.n > MAX_SEARCHED ? GENERAL_MODEL : model;
+  const search = {
+    models: [searchedModel, GENERAL_MODEL],
+    reading,
+    budget: new FixBudget(),
+  } as const;
   const offer = await bestLemmaEdit(search, { lines, read }, diagnostic.at);
   if (offer === undefined) return diagnostic;
   const { edits, question } = offer.candidate;
   // The command line may ask for another size than the text does.
-  const outcome = offer.outcome === OUTCOMES.complete ? completeFor(own) : offer.outcome;
+  const outcome = offer.outcome === OUTCOMES.complete ? completeFor(searchedModel) : offer.outcome;
   const advice = `${question} ${outcome}`;
   const hint =
     diagnostic === read.diagnostic ? advice : `${diagnostic.hint}. ${capitalize(advice)}`;

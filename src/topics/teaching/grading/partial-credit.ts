@@ -59,13 +59,13 @@ function creditForSteps(
   const stretches = stretchesOf(steps, model);
   if (stretches.length === 0) return { share: 0 };
   const task = taskEnds(requirements, model);
-  const found = task && task.steps > 0 && gapsOf(stretches, task);
-  if (!task || !found) return { status: 'open', review: NOT_MEASURABLE };
-  const missing = Math.max(1, totalSteps(found));
+  const answerGaps = task && task.steps > 0 && gapsOf(stretches, task);
+  if (!task || !answerGaps) return { status: 'open', review: NOT_MEASURABLE };
+  const missing = Math.max(1, totalSteps(answerGaps));
   const covered = (task.steps - missing) / task.steps;
   const links = stretches.flat().reduce((sum, it) => sum + it.neighbours.size, 0) / 2;
   const share = Math.min(covered, links / (requirements.links || links));
-  const gaps = found.map(({ from, to, steps: size }) => ({
+  const gaps = answerGaps.map(({ from, to, steps: size }) => ({
     from: from && formatNamed(from, { first }),
     to: to && formatNamed(to, { first }),
     steps: size,
@@ -79,7 +79,7 @@ function creditForSteps(
   };
   const invalid = steps.slice(1).filter((it) => !it.isLinked && !it.startsPiece).length;
   if (Math.max(invalid, stretches.length - 1) > MAX_FAULTS)
-    return proposal(`the chain has more than ${MAX_FAULTS} invalid links or gaps`);
+    return proposal(`the chain has more than ${MAX_FAULTS} invalid links or breaks`);
   // One link of a short proof can take most of the steps for an input.
   const hasBothEnds = [task.start, task.end].every(({ has }) =>
     steps.some((it) => it.execution && has(it.execution)),

@@ -164,7 +164,7 @@ export const en = {
     witnesses: 'Witnesses',
     onlyAnswer: 'No other execution is right.',
     anyValid:
-      'Accept other answers within the crash limit if each witness survives and has equal views.',
+      'Accept other answers within the crash limit if each witness is correct with the same view.',
     sameMessages:
       'A crash that loses no message may be added or left out, within the limit on crashes.',
   },
@@ -371,7 +371,7 @@ export const en = {
     lines: (right: number, all: number) =>
       `${right} of ${count(all, 'line')} ${plural(right, 'is', 'are')} correct.`,
     gap: (from = 'the required start', to = 'the required end') =>
-      `The valid links leave a gap between ${from} and ${to}.`,
+      `The valid links do not connect ${from} and ${to}.`,
     gapSize: (steps: number) =>
       `It counts as ${count(steps, 'missing change')} of a message or an input.`,
     test: (number: number, title: string, status: 'right' | 'wrong' | 'open') =>
