@@ -29,6 +29,9 @@ const COMPLAINTS = {
   gradescope: /"failed"|warning:/,
 };
 
+/** Such a long line turns off the search for a fix. `--hints few` would also forbid sketches. */
+const NO_FIXES = `#${' '.repeat(10_000)}`;
+
 test.each(Object.entries(PROOFS))(
   'every output says so if the proof %s is damaged',
   async (name, text) => {
@@ -37,7 +40,7 @@ test.each(Object.entries(PROOFS))(
     await sameview(['new', 'scenario', `${folder}/${name}/recorded`, '--', 'check', path]);
     const lines = text.split('\n').filter((it) => /^[^#]/.test(it));
     const damaged = lines.flatMap((_, i) => [lines.toSpliced(i, 1), lines.slice(0, i)]);
-    for (const stdin of [lines, ...damaged].map((it) => `${it.join('\n')}\n`)) {
+    for (const stdin of [lines, ...damaged].map((it) => `${it.join('\n')}\n${NO_FIXES}\n`)) {
       write(`${name}/p.chain`, stdin);
       const isProof = (await sameview('check - --claim bound', { stdin })).exit === 0;
       const human = await sameview('check -', { stdin });
