@@ -159,3 +159,13 @@ test('an error about a cycle in a log uses no invented names', async () => {
   const { stderr } = await recover('-', 'A {"A":1,"B":1} work\nB {"A":1,"B":1} work');
   expect(stderr).toContain('A cannot receive this message yet: A waits for B');
 });
+
+test('--logged says that it assumes deterministic processes', async () => {
+  expect((await recover('- --crash A,B --logged 5')).stderr).toContain('to be deterministic');
+});
+
+test('a decreasing clock is not blamed on missing events', async () => {
+  const stdin = 'b {"b":1} send\na {"a":1, "b":1} receive\na {"a":2} work\n';
+  const { stderr } = await sameview('recover - --log', { stdin });
+  expect(stderr).toMatch(/hint: log the whole vector clock.* never decrease$/m);
+});
