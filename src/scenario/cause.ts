@@ -22,13 +22,13 @@ export interface FailureCause {
  */
 export function failureCause(
   reports: readonly CommandReport[],
-  found: FoundScenario,
+  scenarioFile: FoundScenario,
 ): FailureCause | undefined {
-  const cause = reportedCause(reports, found);
-  const line = found.scenario.expectedOnLine;
+  const cause = reportedCause(reports, scenarioFile);
+  const line = scenarioFile.scenario.expectedOnLine;
   if (line === undefined) return cause;
   const message = 'the result is not the expected one';
-  return { message, file: found.manifest, at: { line, column: 1 }, ...cause };
+  return { message, file: scenarioFile.manifest, at: { line, column: 1 }, ...cause };
 }
 
 function reportedCause(

@@ -56,7 +56,7 @@ export async function linesQuotedBy(chunks: Chunks, quote: string): Promise<read
   return equal.length > 0 ? equal : containing;
 }
 
-/** Prose such as "expect: 28 links" is no directive, because it does not resemble a verdict. */
+/** Parses a comment as a directive. Returns undefined for prose such as "expect: 28 links". */
 function directiveIn(comment: string): Omit<Directive, 'line' | 'isAtTop'> | undefined {
   const [, word, separator, value = ''] = /^([a-z]+)( ?[:=]| |$) ?(.*)$/i.exec(comment) ?? [];
   if (word === undefined) return undefined;

@@ -67,7 +67,7 @@ export function commentsExpecting(
   return needsClaim ? [expectation, '# options: --claim similar'] : [expectation];
 }
 
-/** Without a claim, a proof that has lost its last line would still be accepted. */
+/** Returns the `--claim` that an expectation implies, so that a truncated proof does not pass. */
 function impliedClaim(facts: ExpectedFacts, options: readonly string[]): readonly string[] {
   const isAboutClaim = facts.verdict === 'accepted' || facts.errorCode?.startsWith('claim.');
   return isAboutClaim && !hasClaim(options) ? ['--claim', 'bound'] : [];

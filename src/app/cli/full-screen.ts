@@ -53,7 +53,10 @@ export async function runFullScreen<State>(
   }
 }
 
-/** The window was closed. An ordinary exit would abort, because Node cannot reset the terminal. */
+/**
+ * Exits with SIGHUP after the window was closed. An ordinary exit would abort, because Node cannot
+ * reset the terminal.
+ */
 function hangUp(): never {
   return exitWithSignal(new Interrupted('SIGHUP'));
 }

@@ -60,7 +60,10 @@ function withNames(chain: Chain): NamedChain {
   return { ...chain, [Symbol.iterator]: namedSteps };
 }
 
-/** A name takes several times as long as its step, so it is only computed if it is read. */
+/**
+ * Yields the chain's steps with their names. A name takes several times as long as its step, so it
+ * is only computed if it is read.
+ */
 function* namedSteps(this: Chain): Generator<Step & { readonly name: string }> {
   const walk = new Walk(this, 0n);
   let count = 0;

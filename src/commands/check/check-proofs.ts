@@ -103,12 +103,12 @@ async function prepareForFile({ files }: Context, options: GivenOptions): Promis
 
 async function checkSizes(
   context: Context,
-  found: FoundProof<OrByzantine<CheckOptions>>,
+  proof: FoundProof<OrByzantine<CheckOptions>>,
   sizes: readonly CheckedSize[],
-  given: OrByzantine<CheckOptions>,
+  requested: OrByzantine<CheckOptions>,
 ): Promise<CheckedProofs> {
-  const options = found.kind === 'chain' ? found.options : given;
-  const reopen = found.file && (await rereadable(found.file));
+  const options = proof.kind === 'chain' ? proof.options : requested;
+  const reopen = proof.file && (await rereadable(proof.file));
   const answers: CheckAnswer[] = [];
   const noted = new Set<unknown>();
   const note: Context['note'] = async (text) => {

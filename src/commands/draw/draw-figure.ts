@@ -96,20 +96,21 @@ async function draw(
   return drawNamesOrFile(context, [argument, ...names], given);
 }
 
-/** The first argument looks like a name, but a file may be called that too. */
+/** Draws named executions, or a file whose path looks like a name. */
 async function drawNamesOrFile(
   context: Context,
   what: readonly [string, ...string[]],
-  given: OrByzantine<DrawOptions>,
+  requested: OrByzantine<DrawOptions>,
 ): Promise<Drawn> {
   const [argument, ...names] = what;
   const isFile = await exists(context.files, argument);
-  const processes = given.processes ?? (isFile ? undefined : impliedProcesses(given.faulty));
+  const processes =
+    requested.processes ?? (isFile ? undefined : impliedProcesses(requested.faulty));
   if (processes !== undefined && names.every(looksLikeName))
-    return drawNamed(context, what, { ...given, processes });
+    return drawNamed(context, what, { ...requested, processes });
   if (processes === undefined && !isFile)
     throw usageError(`${visible(argument)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
-  return drawProof(context, argument, names, given);
+  return drawProof(context, argument, names, requested);
 }
 
 /** Draws executions by their textbook names, such as alpha_1^2. */

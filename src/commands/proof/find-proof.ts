@@ -79,8 +79,8 @@ function mayNeedModel({ isJson, reading }: Input, { processes, faulty }: ProofOp
 }
 
 /** The options for a generated proof, in which -n is optional. */
-export function withImpliedSize<O extends ProofOptions>(given: O): O {
-  return { ...given, processes: given.processes ?? impliedProcesses(given.faulty) };
+export function withImpliedSize<O extends ProofOptions>(requested: O): O {
+  return { ...requested, processes: requested.processes ?? impliedProcesses(requested.faulty) };
 }
 
 function inputOf(

@@ -36,10 +36,10 @@ export function decimal(value: number): string {
 /** The items in drawing order, with absolute coordinates. */
 export function flattened(items: readonly Item[], origin = { x: 0, y: 0 }): readonly SimpleItem[] {
   const placed = (point: Point): Point => moved(point, origin.x, origin.y);
-  return items.flatMap((it) => {
-    if (it.kind === 'group') return flattened(it.items, placed(it.at));
-    return it.kind === 'line'
-      ? { ...it, from: placed(it.from), to: placed(it.to) }
-      : { ...it, at: placed(it.at) };
+  return items.flatMap((item) => {
+    if (item.kind === 'group') return flattened(item.items, placed(item.at));
+    return item.kind === 'line'
+      ? { ...item, from: placed(item.from), to: placed(item.to) }
+      : { ...item, at: placed(item.at) };
   });
 }

@@ -47,7 +47,10 @@ export function pgf(
   return lines.map((line) => `${line}%\n`).join('');
 }
 
-/** Each item gets a line, which ends in a comment with the name of its look. */
+/**
+ * Writes items as PGF commands. Each item gets a line, which ends in a comment with the name of its
+ * look.
+ */
 class Writer {
   /** The arguments with which each command that sets a style was last called. */
   readonly #settings = new Map<string, string>();
@@ -113,7 +116,7 @@ class Writer {
     return `\\${command}${value}`;
   }
 
-  /** PGF's origin is the lower left corner. */
+  /** Formats points as PGF coordinates. PGF's origin is the lower left corner. */
   #points(...points: readonly Point[]): string {
     const { height } = this.figure;
     return points.map(({ x, y }) => `(${this.length(x)},${this.length(height - y)})`).join('');

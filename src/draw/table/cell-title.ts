@@ -22,8 +22,8 @@ export function titleBlock(title: string | undefined, style: TitleStyle): Block 
     lines = proseLines(words, limit, font);
   const leading = (/[_^]/.test(words) ? 1.5 : 1.25) * font;
   const width = Math.max(0, ...lines.map((it) => proseWidth(it, font)));
-  const items = lines.map((it, i) =>
-    text({ x: width / 2, y: 0.75 * style.nameFont + i * leading }, 'middle', it, font, 'name'),
+  const items = lines.map((line, i) =>
+    text({ x: width / 2, y: 0.75 * style.nameFont + i * leading }, 'middle', line, font, 'name'),
   );
   return { width, height: 1.5 * style.nameFont + Math.max(0, lines.length - 1) * leading, items };
 }

@@ -13,9 +13,9 @@ export function describeTable(table: Omit<Table, 'description'>): string {
   const isSmall = rows.flatMap((it) => it.cells).length <= MAX_CELLS;
   const body = rows.flatMap((row) => {
     const isDetailed = isSmall || row.cells.some(isQuestion);
-    const cells = row.cells.flatMap((it, i) => [
-      isDetailed ? cellSentence(it, i === 0 ? 'The row starts with' : 'Next is') : undefined,
-      it.outcome?.shown,
+    const cells = row.cells.flatMap((cell, i) => [
+      isDetailed ? cellSentence(cell, i === 0 ? 'The row starts with' : 'Next is') : undefined,
+      cell.outcome?.shown,
     ]);
     return [headingOf(row), row.explanation?.shown, ...cells, row.remark?.shown];
   });

@@ -106,7 +106,7 @@ interface ChainLayout extends Block, Pick<Table, 'rows'> {
   readonly grid: TableGrid;
 }
 
-/** Undefined if the cells are too wide. */
+/** Lays out a chain as rows of cells. Returns undefined if two cells do not fit side by side. */
 function chainLayout(table: ChainTable, style: TableStyle): ChainLayout | undefined {
   const rows = rowsFor(table, tableGrid(table.rows, style).capacity);
   const cells = tableGrid(rows, style);

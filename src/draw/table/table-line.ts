@@ -83,9 +83,15 @@ export function roundsBlocks(
   const font = grid.metrics.small;
   const left = leftOf(grid, column) + grid.start - start;
   const y = font / 2;
-  const numbers = diagram.columns.map((it, i) => {
+  const numbers = diagram.columns.map((roundColumn, i) => {
     const at = { x: left + (edges[i]! + edges[i + 1]!) / 2, y };
-    return text(at, 'middle', it.kind === 'round' ? `${it.round}` : '⋯', font, 'round');
+    return text(
+      at,
+      'middle',
+      roundColumn.kind === 'round' ? `${roundColumn.round}` : '⋯',
+      font,
+      'round',
+    );
   });
   const word = diagram.roundWord ?? 'round';
   const x = left + edges[0]!;

@@ -75,8 +75,8 @@ function wordSlides(
   const limits = Array.from({ length: MAX_LINES }, (_, i) => (i + 1.9) * line);
   const parts = paragraphs.flatMap((words, i) => {
     const sentences = splitLabel(words, /(?<=\.) (?=[A-Zβ])/).flatMap((it) => paragraph(it, grid));
-    const layouts = limits.map((it) =>
-      pagesOf(i === 0 ? [...heading, ...sentences] : sentences, it, line),
+    const layouts = limits.map((limit) =>
+      pagesOf(i === 0 ? [...heading, ...sentences] : sentences, limit, line),
     );
     const even = layouts.find((it) => it.length === layouts.at(-1)!.length)!;
     return even.map((it) => stack(it, line, 'left'));
@@ -90,7 +90,7 @@ function rowSlides(table: Table, room: Room, legend: boolean): readonly Block[] 
   const styles = stylesFor(table, room);
   const tightest = rows.map((row) => rowLayout(row, styles.at(-1)!, room, legend));
   const smallest = tightest.flatMap((it) => it.slides);
-  const isTooWide = (it: Block): boolean => it.width > room.width + 1;
+  const isTooWide = (slide: Block): boolean => slide.width > room.width + 1;
   if (table.kind === 'chain-table' && smallest.some(isTooWide))
     return rows.flatMap((row) =>
       pictureSlides(
@@ -99,7 +99,7 @@ function rowSlides(table: Table, room: Room, legend: boolean): readonly Block[] 
         legend,
       ),
     );
-  const fits = (it: Block): boolean => it.height <= room.height + 1 && !isTooWide(it);
+  const fits = (slide: Block): boolean => slide.height <= room.height + 1 && !isTooWide(slide);
   for (const style of styles) {
     const slides: Block[] = [];
     const allFit = rows.every((row, i) => {
@@ -113,7 +113,7 @@ function rowSlides(table: Table, room: Room, legend: boolean): readonly Block[] 
   return legend ? rowSlides(table, room, false) : smallest;
 }
 
-/** From the largest diagrams to the smallest. */
+/** Returns the styles to try, with the largest diagrams first. */
 function stylesFor({ kind, rows }: Table, { width }: Room): readonly TableStyle[] {
   const hasPairs = kind === 'chain-table' && rows.every((it) => it.cells.length <= 2);
   const filling = (hasPairs ? [28, 24, 20, 16] : []).map((row) => ({
@@ -136,7 +136,10 @@ interface RowLayout {
   readonly parts: number;
 }
 
-/** The text keeps its size, so a row whose parts do not fit together takes several slides. */
+/**
+ * Lays out one row as slides. The text keeps its size, so a row whose parts do not fit together
+ * takes several slides.
+ */
 function rowLayout(row: TableRow, style: TableStyle, { height }: Room, legend: boolean): RowLayout {
   const grid = tableGrid([row], style);
   const [wrapped] = wrapRows(

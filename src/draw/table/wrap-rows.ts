@@ -78,7 +78,10 @@ function partsOf({ cells }: TableRow, capacity: number): readonly (readonly Tabl
   });
 }
 
-/** A cell between two wrong links keeps the marks of the first. */
+/**
+ * Gives a cell the marks of the wrong link after it. A cell between two wrong links keeps the marks
+ * of the first.
+ */
 function lookingAhead(cell: TableCell): TableCell {
   return cell.ahead && cell.relation?.kind !== 'different'
     ? { ...cell, diagram: cell.ahead }

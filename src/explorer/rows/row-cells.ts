@@ -70,9 +70,11 @@ export function rowCells({ executions, signs }: ShownRow, drawing: RowDrawing): 
   const footnoteOf = failureCounter(executions, model);
   const relations = steps.map((step, i) => relationOf(step, signs[i]!));
   // A witness whose views differ after it has decided gets no band over its whole line.
-  const witnesses = relations.map((it, i) =>
-    it.kind === 'similar' && viewer === undefined && !steps[i]!.comparisons[it.witness!]!.difference
-      ? it.witness
+  const witnesses = relations.map((relation, i) =>
+    relation.kind === 'similar' &&
+    viewer === undefined &&
+    !steps[i]!.comparisons[relation.witness!]!.difference
+      ? relation.witness
       : undefined,
   );
   const cells = executions.map((it, i): LevelCell => {

@@ -30,7 +30,7 @@ export function headingsOf(
   };
 }
 
-/** The last step has one turn for each input. */
+/** Returns the heading for one input's change. The last step has one turn for each input. */
 function inputHeading(turn: ProofLevel, process: string, { steps, instanceAt }: Plan): string {
   const last = steps.at(-1)!;
   const opening = last.piece.parts().find((it) => it.level.from === turn.from);

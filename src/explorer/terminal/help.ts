@@ -36,9 +36,9 @@ export function helpLines(model: Model, width: number): readonly ScreenLine[] {
   const undrawn = `In a diagram, ${UNDRAWN_NOTE}${cross}.`;
   return [
     ...KEYS.flatMap(([keys, meaning]) => prose(meaning, width, undefined, keys.padEnd(11))),
-    ...[`${PLAN[1]} ${TERMS}`, NOTATION_NOTE, undrawn].flatMap((it) => [
+    ...[`${PLAN[1]} ${TERMS}`, NOTATION_NOTE, undrawn].flatMap((paragraph) => [
       SPACER,
-      ...prose(it, width),
+      ...prose(paragraph, width),
     ]),
   ];
 }

@@ -53,7 +53,7 @@ export function stepLines(state: TerminalState, width: number): readonly ScreenL
   ];
 }
 
-/** The whole of a proof starts with what it is going to refute. */
+/** Returns the assumption to refute, if the whole proof is shown. */
 function assumptionLines({ subject, level }: TerminalState, width: number): readonly ScreenLine[] {
   const isProof = level.parent === undefined && !rejectionOf(subject) && contradictionAt(level, {});
   return isProof ? prose(supposition(subject.model), width) : [];

@@ -38,8 +38,8 @@ function embeddedStep(step: PlanStep, whole: ProofLevel, subject: ChainSubject):
   const { names = DEFAULT_NAMES, model } = subject;
   const { level } = step.piece;
   const isRedefined = subject.kind === 'given' && subject.definesAlpha;
-  const nameOf = (it: Execution): string | undefined =>
-    whole.nameOf(it) ?? (isRedefined ? undefined : textbookNameOf(it));
+  const nameOf = (execution: Execution): string | undefined =>
+    whole.nameOf(execution) ?? (isRedefined ? undefined : textbookNameOf(execution));
   const executions = [step.signs[0]!.first.first, ...step.signs.map((it) => it.last.last)];
   const titles = isRedefined ? '' : executions.map(nameOf).join(' ');
   return {

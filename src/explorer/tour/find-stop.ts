@@ -7,11 +7,11 @@ export function findPlace(
   wanted: string | number,
 ): { readonly level: ProofLevel; readonly stop: number | undefined } {
   const { numbered } = tour[0]!;
-  const found =
+  const stop =
     numbered && typeof wanted === 'number' && wanted > 0
       ? (numbered[wanted - 1] ?? numbered.at(-1)!)
       : tour[findStop(tour, wanted)]!;
-  return { level: found.level, stop: tour.includes(found) ? tour.indexOf(found) : undefined };
+  return { level: stop.level, stop: tour.includes(stop) ? tour.indexOf(stop) : undefined };
 }
 
 /**

@@ -36,9 +36,9 @@ export function inductionStop(turn: ProofLevel, names: Names): TourStop {
   });
   // In each, the process has crashed in its round, and the next one is about to be silenced.
   const inner = nested.map(({ level: { deeper } }) => (deeper.isLink ? deeper.last : deeper.first));
-  const executions = [turn.first, ...inner].map((it) => ({
-    execution: it,
-    name: textbookNameOf(it),
+  const executions = [turn.first, ...inner].map((execution) => ({
+    execution,
+    name: textbookNameOf(execution),
   }));
   // If only one process may crash in each round, a spare crash is not always usable.
   const lemma = turn.chain.model.failures === 'one-per-round' ? LEMMA : WITH_SPARE_CRASHES;

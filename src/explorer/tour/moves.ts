@@ -93,7 +93,10 @@ export class Moves {
     }));
   }
 
-  /** Only the first restoring is drawn, because the others are alike. */
+  /**
+   * Returns the stops without their definitions. Only the first restoring is drawn, because the
+   * others are alike.
+   */
   #stops(): readonly TourStop[] {
     const last = this.#rounds;
     const lastRound = [this.#plan(), this.#firstLink(), this.#firstChain()];

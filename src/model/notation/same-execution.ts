@@ -7,10 +7,12 @@ import { formatExecution } from './notation.js';
  * 2.
  */
 export function isSame(one: Execution, other: Execution, rounds: number): boolean {
-  return (
-    one === other ||
-    formatExecution(canonical(one, rounds)) === formatExecution(canonical(other, rounds))
-  );
+  return one === other || executionKey(one, rounds) === executionKey(other, rounds);
+}
+
+/** Returns a text that is the same for every way to write an execution. */
+export function executionKey(execution: Execution, rounds: number): string {
+  return formatExecution(canonical(execution, rounds));
 }
 
 /**

@@ -109,7 +109,7 @@ function linkCause(fault: ChainFault, checked: RejectedChain): string | undefine
   );
 }
 
-/** The second side of a false equation only lacks a crash of the first. */
+/** Returns a hint if an equation's second side only lacks a crash of the first. */
 function stillCrashedHint(
   [before, after]: readonly [Execution, Execution],
   first: number,

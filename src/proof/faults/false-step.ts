@@ -14,7 +14,7 @@ export interface FalseStep {
   readonly isGap?: boolean;
 }
 
-/** Undefined unless the first fault is a false step between two valid executions. */
+/** Returns the first fault's instance, if it is a false step between two valid executions. */
 export function falseStepOf({ faults: [fault], model, first }: FaultyChain): FalseStep | undefined {
   if (model === undefined || fault.kind === 'unreadable') return undefined;
   if (fault.kind === 'demand') return fault.gap && { ...fault.gap, model, first, isGap: true };

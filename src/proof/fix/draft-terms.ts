@@ -117,7 +117,7 @@ function spanIn(plain: TextLine, span: TextSpan): DraftSpan {
   return { line, from: first.from, to, typed: typed.slice(first.from, to) };
 }
 
-/** The indices of `Aₖ,ⱼ` all come from the whole subscript, so each is narrowed to its part. */
+/** Narrows a token to its own index, because those of `Aₖ,ⱼ` all span the whole subscript. */
 function withinScript(token: DraftToken, i: number, all: readonly DraftToken[]): DraftToken {
   if (!token.typed.includes(',')) return token;
   const earlier = all.slice(0, i).filter(({ from }) => from === token.from).length;

@@ -6,6 +6,7 @@ import type { CheckedSource, RejectedChain } from '../check/checked-chain.js';
 import { type ChainFault, positionOf } from '../faults/faults.js';
 import {
   type DraftSpan,
+  type DraftTerm,
   type DraftTerms,
   type DraftToken,
   draftTerms,
@@ -102,14 +103,17 @@ export function slipCandidate(lines: readonly string[], edits: readonly FixEdit[
 
 const WORD_END = /[\s$|#~≈=]|:$/;
 
+/** All tokens of a term, starting with its sign and its witness. */
+export function termTokens({ sign, witness, tokens }: DraftTerm): readonly DraftToken[] {
+  return [sign ?? [], witness ?? [], tokens].flat();
+}
+
 /** All tokens of a draft that are of one of these kinds. */
 export function tokensOf(
   { terms }: Pick<DraftTerms, 'terms'>,
   ...kinds: readonly DraftToken['kind'][]
 ): readonly DraftToken[] {
-  return terms
-    .flatMap(({ sign, witness, tokens }) => [sign ?? [], witness ?? [], tokens].flat())
-    .filter(({ kind }) => kinds.includes(kind));
+  return terms.flatMap(termTokens).filter(({ kind }) => kinds.includes(kind));
 }
 
 /** The first line that names p_n, if the processes count from p0 but no line names that one. */

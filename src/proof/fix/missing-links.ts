@@ -4,6 +4,7 @@ import { modelValues, variablesOf } from '../../model/notation/index-expression.
 import { executionOf } from '../../model/notation/instantiate.js';
 import { formatNumbered } from '../../model/notation/notation.js';
 import { formatPattern } from '../../model/notation/pattern.js';
+import { executionKey } from '../../model/notation/same-execution.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import { smallLinks } from '../../similarity/connect/small-links.js';
 import { compare } from '../../similarity/link/comparison.js';
@@ -19,7 +20,6 @@ import {
   tokensOf,
 } from './draft.js';
 import type { OwnNotation } from './own-notation.js';
-import { executionKey } from './sign-states.js';
 
 /** The maximum number of links that take the place of the invalid one. */
 const MAX_LINKS = 6;
@@ -92,7 +92,7 @@ function* namesIn(draft: FaultyDraft): Work<(execution: Execution) => string | u
     tokensOf(draft, 'letter').some(({ text }) => 'αβ'.includes(text)) &&
     definitions.namesWith('α').length === 0;
   return (execution) =>
-    defined.get(executionKey(execution, draft.model)) ??
+    defined.get(executionKey(execution, draft.model.rounds)) ??
     (usesTextbook ? textbookNameOf(execution) : undefined);
 }
 
@@ -107,7 +107,7 @@ function* definedNames(definitions: Definitions): Work<ReadonlyMap<string, strin
       yield 0;
       if (++members > MAX_MEMBERS) break;
       const execution = member && executionOf(pattern, member.values, definitions);
-      const key = execution && executionKey(execution, model);
+      const key = execution && executionKey(execution, model.rounds);
       if (key && !names.has(key))
         names.set(key, formatPattern(pattern, { ...modelValues(model), ...member.values }));
     }

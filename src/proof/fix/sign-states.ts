@@ -3,8 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import type { IndexValues } from '../../model/notation/index-expression.js';
-import { formatExecution } from '../../model/notation/notation.js';
-import { canonical } from '../../model/notation/same-execution.js';
+import { executionKey } from '../../model/notation/same-execution.js';
 import type { LinkTest } from '../../similarity/link/link-test.js';
 import { Reading } from '../../support/input/reading.js';
 import { LabelReader } from '../read/labels.js';
@@ -28,9 +27,9 @@ export interface SignState {
 
 const KEYS = new WeakMap<Execution, string>();
 
-/** A text that all spellings of an execution share. */
-export function executionKey(execution: Execution, { rounds }: Model): string {
-  const key = KEYS.get(execution) ?? formatExecution(canonical(execution, rounds));
+/** Caches `executionKey`, because the candidate edits share most of their executions. */
+function cachedKey(execution: Execution, { rounds }: Model): string {
+  const key = KEYS.get(execution) ?? executionKey(execution, rounds);
   KEYS.set(execution, key);
   return key;
 }
@@ -82,7 +81,7 @@ export class SignStates {
 
   #addStep(sign: SignState, before: Execution, step: ReadStep): void {
     const { model } = this.test;
-    const pair = [executionKey(before, model), executionKey(step.execution, model)] as const;
+    const pair = [cachedKey(before, model), cachedKey(step.execution, model)] as const;
     const holds =
       step.sign === '=' ? pair[0] === pair[1] : !step.gap?.isEllipsis && this.#isLink(before, step);
     if (holds) sign.links.push(pair);

@@ -1,6 +1,12 @@
 import { IndexSum } from '../../model/notation/index-expression.js';
 import type { FixEdit } from '../../support/input/diagnostic.js';
-import { type FaultyDraft, type FixCandidate, slipCandidate, tokensOf } from './draft.js';
+import {
+  type FaultyDraft,
+  type FixCandidate,
+  slipCandidate,
+  termTokens,
+  tokensOf,
+} from './draft.js';
 import type { DraftTerm, DraftToken } from './draft-terms.js';
 import type { OwnNotation } from './own-notation.js';
 
@@ -45,7 +51,7 @@ export function offByOne(sum: string): readonly string[] {
 }
 
 function withOtherVariables(sum: string, variables: readonly string[]): readonly string[] {
-  return variablesIn(sum).flatMap((own) => variables.map((other) => sum.replace(own, other)));
+  return variablesIn(sum).flatMap((typed) => variables.map((other) => sum.replace(typed, other)));
 }
 
 /** Returns a sum's variables. This includes r, which its author may take for one. */
@@ -85,7 +91,7 @@ function* editsOf(
   terms: readonly DraftTerm[],
   context: SlipContext,
 ): Generator<readonly FixEdit[]> {
-  const tokens = terms.flatMap((term) => [term.sign ?? [], term.witness ?? [], term.tokens].flat());
+  const tokens = terms.flatMap(termTokens);
   for (const slip of SLIPS)
     for (const token of tokens)
       yield* slip(token, context)

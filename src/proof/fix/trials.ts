@@ -73,9 +73,9 @@ export class FixTrials {
     );
     if (edited.statements && (after?.instances.length ?? 0) < (before?.instances.length ?? 1))
       return false;
-    const own = places.filter(({ line }) => !after || isOnLine(after.statement, line));
+    const inStatement = places.filter(({ line }) => !after || isOnLine(after.statement, line));
     const { terms } = draftTerms(editedLines(lines, edits), source);
-    return own.every((place) => {
+    return inStatement.every((place) => {
       const distance = termIndexAt(terms, place) - failing;
       // A statement is only checked up to its first error.
       return after

@@ -102,7 +102,10 @@ class Expansion {
     return action.back ? reverse(lemma) : lemma;
   }
 
-  /** An iteration with several parts becomes one part, named after the link whose change lasts. */
+  /**
+   * Returns the derivation of one iteration. An iteration with several parts becomes one part,
+   * named after the link whose change lasts.
+   */
   #iteration({ process, from, steps }: LoopIteration): Derivation {
     const inside = steps();
     if (inside.length === 1) return this.#derivation(inside[0]!.action);

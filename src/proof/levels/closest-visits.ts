@@ -1,6 +1,5 @@
 import type { Execution } from '../../kernel/index.js';
-import { formatExecution } from '../../model/notation/notation.js';
-import { canonical } from '../../model/notation/same-execution.js';
+import { executionKey } from '../../model/notation/same-execution.js';
 import { groupBy } from '../../support/collections/groups.js';
 
 interface Visit {
@@ -16,7 +15,7 @@ export function closestVisits<V extends Visit>(
   steps: readonly V[],
   rounds: number,
 ): (from: Execution, to: Execution) => readonly [V, V] | undefined {
-  const keyOf = (it: Execution): string => formatExecution(canonical(it, rounds));
+  const keyOf = (it: Execution): string => executionKey(it, rounds);
   const visits = groupBy(steps, (it) => keyOf(it.execution));
   return (from, to) => {
     const [starts, ends] = [from, to].map((it) => visits.get(keyOf(it)) ?? []);

@@ -29,10 +29,10 @@ export function groupSteps(
   const rounds = steps.map((it) => least(effect(it).map(roundOf)));
   const group = (from: number, to: number): Lemma => {
     const cuts = once(() => {
-      const own = rounds.slice(from, to);
-      const earliest = least(own);
+      const groupRounds = rounds.slice(from, to);
+      const earliest = least(groupRounds);
       const failures = executions.slice(from, to + 1).map((it) => failuresIn(it, earliest));
-      return cutsOf(own, failures).map((i) => from + i);
+      return cutsOf(groupRounds, failures).map((i) => from + i);
     });
     const part = (i: number, j: number): Derivation => (j === i + 1 ? steps[i]! : group(i, j));
     return {

@@ -29,7 +29,7 @@ export interface Effect {
 
 const MIXED: Effect = { kind: 'mixed', round: 0, isForwards: true, process: -1, receivers: [] };
 
-/** A heading has no room for more. */
+/** The maximum number of senders in one effect, because a row's heading must name them all. */
 const MAX_SENDERS = 3;
 
 export function effectOf(model: Model, first: Execution, last: Execution): Effect {
@@ -43,7 +43,7 @@ export function effectOf(model: Model, first: Execution, last: Execution): Effec
   const messages = changes.flatMap((it) => ('messages' in it ? it.messages : []));
   const senders = [...new Set(messages.map((it) => it.from))]
     .map((process) => messages.filter((it) => it.from === process))
-    .map((own) => senderEffect(own, comparison))
+    .map((sent) => senderEffect(sent, comparison))
     .sort((a, b) => a.round - b.round);
   const main = senders[0]!;
   const hasDirection = senders.every(
@@ -68,10 +68,10 @@ function senderEffect(messages: readonly MessageSlot[], comparison: Comparison):
 
 /** Writes a crash that reaches everyone as silence from the next round, which looks the same. */
 export function withLateCrashes(execution: Execution, { n, rounds }: Model): Execution {
-  const crashes = execution.crashes.map((it) =>
-    it.round < rounds && it.reaches.length === n - 1
-      ? { ...it, round: it.round + 1, reaches: [] }
-      : it,
+  const crashes = execution.crashes.map((crash) =>
+    crash.round < rounds && crash.reaches.length === n - 1
+      ? { ...crash, round: crash.round + 1, reaches: [] }
+      : crash,
   );
   return { ...execution, crashes };
 }

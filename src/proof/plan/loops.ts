@@ -33,7 +33,10 @@ export function loopsIn(pieces: readonly Piece[], subject: number): readonly Loo
   return loops;
 }
 
-/** A turn for a message must undo what hides the change, or "repeat for p2" would omit a change. */
+/**
+ * Whether a turn can be repeated on its own. A turn for a message must undo what hides the change,
+ * or "repeat for p2" would omit a change.
+ */
 function isSelfContained(turn: Turn): boolean {
   const earliest = Math.min(...turn.map((it) => it.round));
   const isUndone = ({ process, isForwards }: Piece): boolean =>
@@ -73,7 +76,10 @@ function haveSameEffects([example, subject]: TurnAbout, [turn, ownSubject]: Turn
   );
 }
 
-/** A link for several messages is also an example for one, because fewer processes may be left. */
+/**
+ * Whether a piece makes the same kind of change as the example. A link for several messages is also
+ * an example for one, because fewer processes may be left.
+ */
 function isSameKind(example: Piece, piece: Piece): boolean {
   if (example.round !== piece.round || example.level.isLink !== piece.level.isLink) return false;
   if (example.senders?.length !== piece.senders?.length) return false;

@@ -26,7 +26,10 @@ const LIMITS = { pieces: 12_000, parts: 400 };
  */
 export function wholePiece(whole: ProofLevel, keepsCompounds: boolean): Piece {
   let examined = 0;
-  /** A detour around one input or one message is spelled out in its parent. */
+  /**
+   * Returns a piece, or the parts that replace it. A detour around one input or one message is
+   * spelled out in its parent.
+   */
   const spelledOut = (piece: Piece): readonly Piece[] => {
     const { level, kind, receivers, key, parts } = piece;
     if (level.isLink) return kind === 'idle' ? [] : [piece];
@@ -54,7 +57,10 @@ function partsOf(level: ProofLevel): readonly ProofLevel[] {
   return Array.from({ length: level.size }, (_, i) => level.part(i));
 }
 
-/** Only a lemma's calls and the generator's own recursion share a key. */
+/**
+ * Returns a key for a level's links. Only a lemma's calls and the generator's own recursion share a
+ * key.
+ */
 function keyOf({ derivation, links, from, faulty }: ProofLevel): string {
   const lemma = derivation.kind === 'reversal' ? derivation.of : derivation;
   if (lemma.kind === 'lemma' && lemma.call) return `call ${lemma.call.case}`;

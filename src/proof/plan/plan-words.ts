@@ -10,7 +10,10 @@ import type { Plan, PlanSign, PlanStep } from './plan.js';
 
 /* What the figure and the explorers say about a plan. Each sentence is checked on the links. */
 
-/** Such as `Step 1. Silence p0 from round 2`, for the step's own ≈ or another that follows it. */
+/**
+ * Returns a heading such as `Step 1. Silence p0 from round 2`, for the step's own ≈ or another that
+ * follows it.
+ */
 export function headingOf(step: PlanStep, names: Names, piece = step.piece): string {
   const { number } = step;
   if (piece.level.parent)
@@ -78,12 +81,15 @@ export function signWords(sign: PlanSign, step: PlanStep, names: Names): string 
   return piece.process === cites.piece.process ? `undo ${steps}` : `${action} (undo ${steps})`;
 }
 
-/** A step's ≈ includes the steps that it continues. */
+/** Returns the numbers of a step and of the steps that it continues. */
 function numbersOf({ number, continues }: PlanStep): readonly number[] {
   return [...(continues ? numbersOf(continues) : []), number];
 }
 
-/** Turns that have other links than the first one only say what they change. */
+/**
+ * Returns the words above a folded loop. Turns that have other links than the first one only say
+ * what they change.
+ */
 function loopWords({ pieces, repeats, last }: PlanSign, names: Names): string {
   const round = Math.min(...pieces.map((it) => it.round));
   const main = pieces.filter((it) => it.round === round);
@@ -161,8 +167,10 @@ export function lemmaOf(
   { piece: { level }, signs }: PlanStep,
   { whole }: Plan,
 ): string | undefined {
-  const own = whole.link(level.to).path.find((it) => it.from === level.from && it.to === level.to);
-  const main = own && innermostCall(own.derivation);
+  const writtenLevel = whole
+    .link(level.to)
+    .path.find((it) => it.from === level.from && it.to === level.to);
+  const main = writtenLevel && innermostCall(writtenLevel.derivation);
   const inside = signs.flatMap(({ first, last, cites }) =>
     whole
       .link(last.to)
@@ -180,11 +188,14 @@ function callOf(derivation: Derivation): string | undefined {
   return (derivation.kind === 'lemma' ? derivation : derivation.of).call?.name;
 }
 
-/** A lemma that only calls another one is known by that one's name. */
+/**
+ * Names the lemma that a derivation calls. A lemma that only calls another one is known by that
+ * one's name.
+ */
 function innermostCall(derivation: Derivation): string | undefined {
   if (derivation.kind === 'link') return undefined;
   const [only, another] = children(derivation);
   const call = callOf(derivation);
-  const own = call && `lemma ${call}${derivation.kind === 'lemma' ? '' : ', backwards'}`;
-  return (only && !another && innermostCall(only)) || own;
+  const label = call && `lemma ${call}${derivation.kind === 'lemma' ? '' : ', backwards'}`;
+  return (only && !another && innermostCall(only)) || label;
 }

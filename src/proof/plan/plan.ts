@@ -52,7 +52,7 @@ export interface PlanSign {
   readonly repeats?: Turn | undefined;
 }
 
-/** Larger executions do not fit the rows of a page. */
+/** Whether a model's executions fit the rows of a page. */
 export function fitsPlan({ n, rounds }: Model): boolean {
   return n <= 10 && rounds <= 6;
 }
@@ -110,7 +110,7 @@ function regrouped({ chain }: ProofLevel): ProofLevel {
   });
 }
 
-/** Only an omission in a later round can hide a change. */
+/** Counts the failures that can hide a change in this round: crashes, and later omissions. */
 function hidingFailures({ crashes, omissions = [] }: Execution, round: number): number {
   return crashes.length + omissions.filter((it) => it.round > round).length;
 }
@@ -191,7 +191,10 @@ class Planner {
     });
   }
 
-  /** A loop of single pieces fills its row if it has one to itself. */
+  /**
+   * Returns the number of turns to draw. A loop of single pieces fills its row if it has one to
+   * itself.
+   */
   #shownTurns(turns: number, parent: Piece): number {
     const fullRow = this.whole.chain.model.rounds === 1 ? 5 : 4;
     const signs = turns === parent.parts().length ? fullRow : 2;

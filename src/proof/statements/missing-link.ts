@@ -17,7 +17,7 @@ import {
   formatPattern,
   type NamePattern,
 } from '../../model/notation/pattern.js';
-import { canonical, isSame } from '../../model/notation/same-execution.js';
+import { executionKey, isSame } from '../../model/notation/same-execution.js';
 import { LinkTest } from '../../similarity/link/link-test.js';
 import { variablesText } from '../../support/input/diagnostic.js';
 import { LimitReached } from '../../support/work.js';
@@ -203,7 +203,7 @@ function skippedInstance(
     [from, to].some(({ inputs }) => inputs.every((input, p) => input === it.inputs[p]));
   const keyOf = (pair: readonly Execution[]): string =>
     pair
-      .map((it) => formatExecution(canonical(it, rounds)))
+      .map((it) => executionKey(it, rounds))
       .sort()
       .join('\n');
   const wanted = keyOf([from, to]);

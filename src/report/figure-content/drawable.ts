@@ -129,9 +129,9 @@ export const FIGURE_KINDS: {
     options: KIND_OPTIONS,
     hasOwnScale: true,
     shorter: 'draw a part of the chain with --strip',
-    withoutTitle: (it) => ({
-      ...it,
-      rows: it.rows.map((row) =>
+    withoutTitle: (table) => ({
+      ...table,
+      rows: table.rows.map((row) =>
         row.cells.length === 1 ? { ...row, cells: [{ ...row.cells[0]!, name: undefined }] } : row,
       ),
     }),

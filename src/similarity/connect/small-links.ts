@@ -2,8 +2,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { crashRound, lossAt, type MessageSlot } from '../../model/failures/delivery.js';
 import { withCrash, withMessageToggled } from '../../model/failures/edits.js';
-import { formatExecution } from '../../model/notation/notation.js';
-import { canonical } from '../../model/notation/same-execution.js';
+import { executionKey } from '../../model/notation/same-execution.js';
 import type { Work } from '../../support/work.js';
 import { compare } from '../link/comparison.js';
 import { linkReason } from '../link/link-reason.js';
@@ -52,7 +51,7 @@ class SmallLinkSearch {
   }
 
   keyOf(execution: Execution): string {
-    return formatExecution(canonical(execution, this.model.rounds));
+    return executionKey(execution, this.model.rounds);
   }
 
   /** Adds one link to each path that has this many. */

@@ -14,7 +14,10 @@ export function editedLines(
   return edited;
 }
 
-/** @param lineEnd the text's line ending, which replaces the line feeds in the edits */
+/**
+ * Returns the fix that these edits make.
+ * @param lineEnd the text's line ending, which replaces the line feeds in the edits
+ */
 export function fixOf(lines: readonly string[], edits: readonly FixEdit[], lineEnd: string): Fix {
   const replacements = editedLines(lines, edits).map((edited) => edited.split('\n'));
   const all = replacements.flatMap((texts, i) =>

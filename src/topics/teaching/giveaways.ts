@@ -1,7 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { formatExecution } from '../../model/notation/notation.js';
-import { canonical } from '../../model/notation/same-execution.js';
+import { executionKey } from '../../model/notation/same-execution.js';
 import { once } from '../../support/collections/lazy.js';
 import type { Exercise, ExerciseSteps, Exposure, MakeExercise } from './exercise.js';
 
@@ -61,7 +60,7 @@ interface ExposedSteps {
  */
 export function exposureOf(model: Model, steps: ExposedSteps): () => Exposure {
   const { shown, solution = [], isAnswer } = steps;
-  const keyOf = (execution: Execution) => formatExecution(canonical(execution, model.rounds));
+  const keyOf = (execution: Execution) => executionKey(execution, model.rounds);
   return once(() => {
     const shownKeys = shown.map((it) => keyOf(it.execution));
     const solutionKeys = solution.map((it) => keyOf(it.execution));

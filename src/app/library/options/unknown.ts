@@ -36,7 +36,10 @@ function isOption(key: string): boolean {
   return FUNCTIONS.some((it) => nameInTable(it, key) || UNPARSED[it].includes(key));
 }
 
-/** A key whose value the option would not take is the program's own, and no misspelling. */
+/**
+ * Whether an option accepts this value. A key whose value the option would not take is the
+ * program's own, and no misspelling.
+ */
 function isValidFor(name: FunctionName, option: string, value: unknown): boolean {
   if (option === 'between') return Array.isArray(value) && value.length === 2;
   if (option === 'process') return /^p?\d+$/.test(String(value));

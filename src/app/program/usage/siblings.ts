@@ -79,7 +79,7 @@ function selectedPart(argv: readonly string[]): SelectedPart | undefined {
   return from && to ? { from, to, others } : undefined;
 }
 
-/** Link k starts at execution k−1. */
+/** Returns the indices at the ends of a range of links. Link k starts at execution k−1. */
 function endsOfLinks(links: readonly string[] | undefined): readonly string[] | undefined {
   if (!links?.every(isIndex)) return undefined;
   return [String(Math.max(0, Number(links[0]) - 1)), links.at(-1)!];
@@ -95,7 +95,7 @@ function endsOf(from?: string, to?: string, count?: string): readonly string[] {
   return [from ?? (isIndex(to) ? '0' : 'alpha^0'), to];
 }
 
-/** Three or more binary digits are more likely inputs. */
+/** Whether a text is an index. Three or more binary digits are more likely inputs. */
 function isIndex(text: string): boolean {
   return /^\d{1,15}$/.test(text) && !/^[01]{3,}$/.test(text);
 }

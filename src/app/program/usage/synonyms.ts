@@ -123,7 +123,10 @@ export function suggestOption(
   ];
 }
 
-/** In a short word, two differences make another word, as in --style and --scale. */
+/**
+ * Returns the option that a word misspells. In a short word, two differences make another word, as
+ * in --style and --scale.
+ */
 function misspelled(typed: string, names: readonly string[]): string | undefined {
   const name = closest(typed, names);
   const isOtherWord =

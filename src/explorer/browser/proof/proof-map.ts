@@ -69,12 +69,12 @@ export class ProofMap {
   /** An algorithm's decisions along the whole chain stay above the moves. */
   #entries(current: TourStop): Child {
     const { subject, chain, go } = this.page;
-    const own = this.tour.indexOf(current);
+    const currentIndex = this.tour.indexOf(current);
     // The stops that prepare a step count as that step.
     const isPreparing = current.kind === 'move' || current.name === 'attempt';
     const position = Math.max(
-      own,
-      this.tour.findIndex((it, i) => isPreparing && i >= own && it.entry),
+      currentIndex,
+      this.tour.findIndex((it, i) => isPreparing && i >= currentIndex && it.entry),
     );
     const entries = this.tour.map(({ entry, level }, stop) => {
       if (entry === undefined) return undefined;

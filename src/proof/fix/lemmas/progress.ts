@@ -45,10 +45,10 @@ export function progressOf(read: ReadProof, model: Model, budget: FixBudget): Pr
   if (verdict.kind === 'accepted') return { claim: verdict.claim, passed: new Set() };
   // The kernel checks a whole body before the cases that this body uses.
   const { callers = [], case: failing, part, code } = verdict.fault;
-  const own = partsOf(failing);
+  const body = partsOf(failing);
   // Any other error of a lemma itself may come before its first statement.
-  const end = part === failing.lemma && code !== 'proof.end' ? 0 : own.indexOf(part);
-  const passed = linesOf([...callers.flatMap(partsOf), ...own.slice(0, Math.max(0, end))]);
+  const end = part === failing.lemma && code !== 'proof.end' ? 0 : body.indexOf(part);
+  const passed = linesOf([...callers.flatMap(partsOf), ...body.slice(0, Math.max(0, end))]);
   return { passed, errorLine: locate(part).at.line };
 }
 

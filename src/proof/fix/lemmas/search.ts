@@ -135,7 +135,10 @@ function scoreOf({ progress, candidate: { added = 0 }, lines }: Trial): number {
   return progress.claim ? lines.length - added : progress.passed.size - added;
 }
 
-/** In every model, each statement that passed must still pass, and more must pass. */
+/**
+ * Returns a test of whether a trial gets further. In every model, each statement that passed must
+ * still pass, and more must pass.
+ */
 function progressTest(
   { models, budget }: LemmaSearch,
   original: ProofResult,

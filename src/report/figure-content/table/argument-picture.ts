@@ -106,13 +106,16 @@ class ArgumentRows {
     }));
   }
 
-  /** An author who defines names gets no second system of them. */
+  /**
+   * Returns the author's or the textbook's name for an execution. An author who defines names gets
+   * no second system of them.
+   */
   nameOf(execution: Execution): string | undefined {
     const { model, ownNames } = this.plan.whole.chain;
     const { definitions, ownDefinitions = [] } = this.options;
-    const own = ownNames?.[formatExecution(execution)];
+    const authorsName = ownNames?.[formatExecution(execution)];
     return (
-      own ??
+      authorsName ??
       (ownDefinitions.length > 0 ? undefined : textbookTitle({ model, definitions }, execution))
     );
   }
@@ -163,8 +166,8 @@ class ArgumentRows {
     const { round, receivers, isForwards } = effect;
     if (receivers.length !== 1 || !isForwards || round !== model.rounds - 1) return undefined;
     if (compare(model, start.execution, end.execution).witnesses.length > 0) return undefined;
-    const [sender, receiver] = [effect.process, receivers[0]!].map((it) =>
-      processName(this.names, it),
+    const [sender, receiver] = [effect.process, receivers[0]!].map((process) =>
+      processName(this.names, process),
     );
     const label = this.isTextbook
       ? `The same step fails in round ${round}`

@@ -102,8 +102,8 @@ export class CellBuilder {
     const arrows = diagram.arrows.filter((it) => it.tells || isWhole(broadcastOf(it, diagram)));
     return {
       ...diagram,
-      arrows: arrows.map((it) =>
-        isMissedByViewer(it, diagram) ? { ...it, emphasis: 'plain' } : it,
+      arrows: arrows.map((arrow) =>
+        isMissedByViewer(arrow, diagram) ? { ...arrow, emphasis: 'plain' } : arrow,
       ),
       decision,
       isCell: true,
@@ -135,7 +135,10 @@ export class CellBuilder {
     };
   }
 
-  /** A pair compares the views of all correct processes, and a longer row only the witness's. */
+  /**
+   * Returns the lines that get a band, = or ≠. A pair compares the views of all correct processes,
+   * and a longer row only the witness's.
+   */
   #views(i: number, { rows }: Diagram): Pick<TableCell, 'band' | 'bandUntil' | 'differ' | 'same'> {
     const step = this.row.steps[i]!;
     const { comparison } = this.#visible[i] ?? {};
@@ -180,7 +183,10 @@ export class CellBuilder {
   }
 }
 
-/** Words such as "commit" would take half of a cell, so the legend explains their initials. */
+/**
+ * Returns the values' names if the discs show only initials. Words such as "commit" would take half
+ * of a cell, so the legend explains their initials.
+ */
 function shortenedValues({ names, legend, labels }: TableOptions): readonly string[] | undefined {
   const values = names?.values ?? [];
   const initials = new Set(values.flatMap((it) => /^\p{L}(?=\p{L})/u.exec(it)?.[0] ?? []));
@@ -192,7 +198,10 @@ function broadcastOf({ from }: Arrow, { rows, columns }: Diagram): Broadcast {
   return { from: rows[from.row]!.process, round: lastRoundOf(columns[from.column]!) };
 }
 
-/** A view also includes that a message did not arrive, so such a loss is not faded. */
+/**
+ * Whether the highlighted process misses this message. A view also includes that a message did not
+ * arrive, so such a loss is not faded.
+ */
 function isMissedByViewer({ fate, to }: Arrow, { rows }: Diagram): boolean {
   return fate === 'lost' && rows[to.row]!.emphasis === 'lit';
 }

@@ -20,7 +20,10 @@ export interface TurnSpan extends RowSpan {
   readonly changesInput: boolean;
 }
 
-/** Undefined unless each row loses the messages of one sender, and changes at most its input. */
+/**
+ * Divides a one-round chain into rows by sender. Undefined unless each row loses the messages of
+ * one sender, and changes at most its input.
+ */
 export function turnSpans(excerpt: Excerpt): readonly TurnSpan[] | undefined {
   if (excerpt.model.rounds !== 1) return undefined;
   const executions = excerpt.steps.map((it) => it.execution);
@@ -41,7 +44,7 @@ export function turnSpans(excerpt: Excerpt): readonly TurnSpan[] | undefined {
  * as a shortest one does, has no such pattern.
  */
 function stageBreaks({ steps }: Excerpt): ReadonlySet<number> {
-  const fails = steps.map(({ execution: it }) => it.crashes.length > 0 || !!it.omissions?.length);
+  const fails = steps.map(({ execution }) => !isFailureFree(execution));
   if (fails[0] && steps[0]!.index === 0n) return new Set();
   return new Set(
     fails.flatMap((_, i) => (fails[i - 1] && !fails[i] && i + 1 < fails.length ? [i] : [])),

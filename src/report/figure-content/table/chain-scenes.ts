@@ -17,7 +17,7 @@ export interface ChainScenes {
   readonly closing?: TableRow | undefined;
 }
 
-/** Every step but the first must have a relation. */
+/** Builds the scenes of a chain's slides. Every step but the first must have a relation. */
 export function chainScenes(
   excerpt: Excerpt,
   steps: readonly ChainStep[],

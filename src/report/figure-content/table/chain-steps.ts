@@ -57,7 +57,10 @@ export function* chainSteps(
   return steps;
 }
 
-/** Executions that are only listed get no sign where they are not similar. */
+/**
+ * Returns the sign to draw before an execution. Executions that are only listed get no sign where
+ * they are not similar.
+ */
 function shownRelation(excerpt: Excerpt, i: number): PlannedStep['relation'] {
   const relation = i === 0 ? undefined : relationTo(excerpt, i);
   return isMereList(excerpt) && relation?.kind === 'different' ? undefined : relation;

@@ -94,15 +94,15 @@ function titleOf(
 function* rowsOf(
   excerpt: Excerpt,
   steps: readonly ChainStep[],
-  given: TableOptions,
+  requested: TableOptions,
 ): Work<Pick<ChainTable, 'rows' | 'rowsWithin'>> {
   const { model } = excerpt;
   // These executions have no failing sender to single out, and no stages.
   const isPlain =
-    given.blank ||
+    requested.blank ||
     steps.length === 1 ||
     (isMereList(excerpt) && steps.every((it) => isFailureFree(it.execution)));
-  const options = isPlain && !given.blankIndices ? withAllMessages(given) : given;
+  const options = isPlain && !requested.blankIndices ? withAllMessages(requested) : requested;
   const isOneRow = isPlain || isShort(model, steps.length);
   const columns = columnsOf(excerpt);
   const rowOf = (span: RowSpan | TurnSpan, i: number, all: readonly RowSpan[]): TableRow => {

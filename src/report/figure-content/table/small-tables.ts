@@ -119,7 +119,7 @@ function notationOf(steps: readonly PlannedStep[], options: TableOptions): reado
   return steps.map((it) => notationLine(it, names));
 }
 
-/** In text, an execution on its own has room for a full diagram. */
+/** Returns one execution's full diagram for the text formats. */
 function executionText(excerpt: Excerpt, options: TableOptions): Picture {
   const { model, steps, isSketch } = excerpt;
   const { blank, names } = options;

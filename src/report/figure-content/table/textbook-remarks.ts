@@ -39,7 +39,10 @@ export function textbookWords(
   };
 }
 
-/** With three or more rounds, the link with all crashes has already given the reasons. */
+/**
+ * Explains why the argument goes no further. With three or more rounds, the link with all crashes
+ * has already given the reasons.
+ */
 function limitText(model: Model): string {
   const reason = 'Each further round lets one more receiver tell the others, so it must crash too.';
   return [...(model.rounds < 3 ? [processesNeeded(model), reason] : []), noCrashLeft(model)].join(

@@ -42,10 +42,10 @@ export function visibleRow(row: PlannedRow, model: Model, options: TableOptions)
   });
   const sendersIn = (neighbour: readonly PlannedStep[] | undefined): readonly BroadcastSet[] =>
     neighbour ? visibleRow({ role: row.role, steps: neighbour }, model, options).senders : [];
-  const senders = ownSenders(row, steps, model, options).map((own, i) => {
+  const senders = ownSenders(row, steps, model, options).map((broadcasts, i) => {
     const above = i === 0 ? sendersIn(row.above).slice(-1) : [];
     const below = i === steps.length - 1 ? sendersIn(row.below).slice(0, 1) : [];
-    return new BroadcastSet([own, ...above, ...below].flatMap((it) => it.all));
+    return new BroadcastSet([broadcasts, ...above, ...below].flatMap((it) => it.all));
   });
   return { steps, senders };
 }
@@ -54,7 +54,10 @@ export function isBlank({ index }: PlannedStep, { blank, blankIndices }: TableOp
   return blank === true || (blankIndices?.has(index) ?? false);
 }
 
-/** In a wrong link, the news goes to its witness, or to every correct process if it names none. */
+/**
+ * Returns the messages that reveal a change. In a wrong link, the news goes to its witness, or to
+ * every correct process if it names none.
+ */
 function newsOf(
   { relation, marks }: PlannedStep,
   { comparison: { comparisons, model }, reason }: Omit<VisibleStep, 'news'>,

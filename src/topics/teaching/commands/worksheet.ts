@@ -67,8 +67,8 @@ export const declare: Declare = (command, context, toAction) => {
  * Produces one document with all worksheets, a file for each of them with --split, and with
  * --roster a record of which student has which variant.
  */
-async function writeWorksheets(context: Context, given: WorksheetOptions): Promise<Reply> {
-  const options = withAnswerDefaults(given);
+async function writeWorksheets(context: Context, requested: WorksheetOptions): Promise<Reply> {
+  const options = withAnswerDefaults(requested);
   const { files } = context;
   const { output, split, seed = randomSeed() } = options;
   const [format, style] = [formatOf(FORMATS, options), styleOf(options)];
@@ -106,7 +106,10 @@ async function writeWorksheets(context: Context, given: WorksheetOptions): Promi
   return options.seed === undefined ? reply : { ...reply, facts };
 }
 
-/** No sheet for paper predates edition 3, so they all start there. @throws CommandError */
+/**
+ * Checks a paper worksheet's format, and makes edition 3 its default.
+ * @throws CommandError
+ */
 function withAnswerDefaults(options: WorksheetOptions): WorksheetOptions {
   if (options.answers !== 'paper') return options;
   const format = formatOf(FORMATS, options);

@@ -1,4 +1,4 @@
-import type { Execution } from '../../../kernel/model/execution.js';
+import { isFailureFree } from '../../../model/failures/omissions.js';
 import { type Chain, Walk } from '../../../similarity/chain/chain.js';
 import { length } from '../../../similarity/chain/derivation.js';
 import { excerpt } from '../../../similarity/chain/excerpt.js';
@@ -50,8 +50,4 @@ function failureFreePositions(chain: Chain): readonly bigint[] {
   return Array.from({ length: n }, (_, i) => (all * BigInt(i + 1)) / BigInt(n)).filter((at) =>
     isFailureFree(new Walk(chain, at).current.execution),
   );
-}
-
-function isFailureFree({ crashes, omissions }: Execution): boolean {
-  return crashes.length === 0 && (omissions ?? []).length === 0;
 }

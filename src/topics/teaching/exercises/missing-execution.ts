@@ -48,9 +48,9 @@ export const missingExecution: MakeExercise = (source) => {
       const pair = [first!.execution, last!.execution] as const;
       const all = copy.isSolved ? executionsBetween(model, ...pair) : undefined;
       // An easy exercise has a hint, which the key's first answer must follow.
-      const followsHint = (it: Execution): boolean =>
+      const followsHint = (candidate: Execution): boolean =>
         difficulty !== 'easy' ||
-        pair.every((end, i) => witnesses(model, end, it).includes(steps[i + 1]!.witness!));
+        pair.every((end, i) => witnesses(model, end, candidate).includes(steps[i + 1]!.witness!));
       const execution = all?.find(followsHint) ?? middle!.execution;
       const { key = [], ...row } = answerRow(
         source,

@@ -11,7 +11,10 @@ import { cellsAcross, sheetTable, stepCells } from './step-tables.js';
 
 type PaperSource = Pick<ExerciseSource, 'model' | 'texts'>;
 
-/** Longer lists of witnesses go below the figure. A subscript takes little room. */
+/**
+ * Whether a list of witnesses fits its box. Longer lists of witnesses go below the figure. A
+ * subscript takes little room.
+ */
 function fitsBox(answer: string): boolean {
   return answer.replace(/\bp\d\b/g, 'p').length <= 8;
 }
@@ -72,8 +75,8 @@ function witnessLists(
   executions: readonly Execution[],
   names: Names,
 ): readonly string[] {
-  return executions.slice(1).map((it, i) =>
-    witnesses(model, executions[i]!, it)
+  return executions.slice(1).map((execution, i) =>
+    witnesses(model, executions[i]!, execution)
       .map((p) => processName(names, p))
       .join(', '),
   );
@@ -99,7 +102,10 @@ export function describedSteps(source: PaperSource, steps: ExerciseSteps, names:
   return steps.map((it) => `${it.name}: ${executionWords(source, it.execution, names)}.`).join(' ');
 }
 
-/** @param others the other executions between these ends, or undefined if they are unknown */
+/**
+ * Returns the key's sentences about other correct answers.
+ * @param others the other executions between these ends, or undefined if they are unknown
+ */
 export function alternativeWords(
   source: PaperSource,
   [first, last]: readonly [Execution, Execution],
@@ -108,9 +114,9 @@ export function alternativeWords(
   const words = source.texts.paper;
   if (others === undefined || others.flatMap((it) => it.crashes).length > MAX_LISTED_CRASHES)
     return [words.anyValid];
-  const lines = others.map((it) => (names: Names) => {
-    const both = witnessLists(source, [first, it, last], names).join(' / ');
-    return `${executionWords(source, it, names)}. ${words.witnesses}: ${both}.`;
+  const lines = others.map((execution) => (names: Names) => {
+    const both = witnessLists(source, [first, execution, last], names).join(' / ');
+    return `${executionWords(source, execution, names)}. ${words.witnesses}: ${both}.`;
   });
   return [others.length === 0 ? words.onlyAnswer : words.alsoRight, ...lines];
 }

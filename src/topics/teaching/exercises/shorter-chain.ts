@@ -51,27 +51,27 @@ export const shorterChain: MakeExercise = (source) => {
 
 function paperTasks(
   source: ExerciseSource,
-  given: ExerciseSteps,
-  found: ExerciseSteps,
+  longSteps: ExerciseSteps,
+  shortSteps: ExerciseSteps,
   copy: PaperCopy,
 ): readonly PaperTask[] {
   const {
     model,
     texts: { paper },
   } = source;
-  const drawn = [...found.keys()].slice(1, -1);
-  const steps = found.map((step, i) => ({
+  const drawn = [...shortSteps.keys()].slice(1, -1);
+  const steps = shortSteps.map((step, i) => ({
     ...step,
     name:
       drawn.includes(i) && !copy.isSolved
         ? undefined
-        : given.find((it) => it.index === step.index)!.name,
+        : longSteps.find((it) => it.index === step.index)!.name,
   }));
   const { key = [], ...row } = answerRow(source, steps, { drawn }, copy);
-  const picture = questionSteps(model, given, { links: 'claimed' })(false, copy.names);
+  const picture = questionSteps(model, longSteps, { links: 'claimed' })(false, copy.names);
   return [
-    { task: paper.longChain(given.length - 1), picture },
-    { ...row, task: paper.shorter(found.length - 1), key: [...key, paper.anyValid] },
+    { task: paper.longChain(longSteps.length - 1), picture },
+    { ...row, task: paper.shorter(shortSteps.length - 1), key: [...key, paper.anyValid] },
   ];
 }
 

@@ -16,21 +16,21 @@ export interface StepsLook extends Pick<TableOptions, 'names' | 'highlight' | 'm
   readonly blank?: readonly number[];
 }
 
-/** Nothing in these cells, not even their size, depends on a blank. */
+/** Builds an exercise's cells. Nothing in them, not even their size, depends on a blank. */
 export function stepCells(
   model: Model,
-  given: ExerciseSteps,
+  chain: ExerciseSteps,
   { links, blank = [], ...options }: StepsLook,
 ): readonly TableCell[] {
-  const claims = { model, steps: given.map((it) => ({ ...it, isClaimed: links !== 'judged' })) };
-  const steps = given.map(({ execution, name }, i) => ({
+  const claims = { model, steps: chain.map((it) => ({ ...it, isClaimed: links !== 'judged' })) };
+  const steps = chain.map(({ execution, name }, i) => ({
     execution,
     name,
     index: BigInt(i),
     relation: i > 0 && links !== 'none' ? relationTo(claims, i) : undefined,
     marks: 'changes' as const,
   }));
-  const senders = given.flatMap((it, i) => (blank.includes(i) ? [] : failingIn(it.execution)));
+  const senders = chain.flatMap((it, i) => (blank.includes(i) ? [] : failingIn(it.execution)));
   const { cells } = tableRow({ role: 'stage', steps, senders }, model, {
     ...options,
     marks: links === 'judged',

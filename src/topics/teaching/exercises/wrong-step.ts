@@ -74,7 +74,8 @@ export const wrongStep: MakeExercise = (source) => {
 };
 
 /**
- * The sheet always has two cells to draw in, however many the repair needs.
+ * Returns the task of repairing the invalid link. The sheet always has two cells to draw in,
+ * however many the repair needs.
  * @param repair a valid chain between the ends of the invalid link
  */
 function repairTask(source: ExerciseSource, repair: ExerciseSteps, copy: PaperCopy): PaperTask {

@@ -151,7 +151,7 @@ function section(
   ];
 }
 
-/** The ends of a gap are its location, and its size is a further hint. */
+/** Describes each break in the chain, with its size if all hints are allowed. */
 function gapParagraphs({ gaps = [] }: Grade, { hints, texts }: Assignment): readonly Block[] {
   const { gap, gapSize } = texts.feedback;
   const shown = hints === 'none' ? [] : gaps.slice(0, MAX_SHOWN);

@@ -1,7 +1,8 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { executionKey } from '../../../model/notation/same-execution.js';
 import { groupBy } from '../../../support/collections/groups.js';
-import { type AnswerStep, executionKey } from './answer-steps.js';
+import type { AnswerStep } from './answer-steps.js';
 import { type Snapshot, snapshotOf, stepsBetween } from './step-distance.js';
 import type { TaskEnd, TaskEnds } from './task-ends.js';
 
@@ -22,7 +23,7 @@ function linkedExecutions(steps: readonly AnswerStep[], model: Model): readonly 
   let before: WrittenExecution | undefined;
   for (const { execution, isLinked } of steps) {
     if (execution === undefined) continue;
-    const key = executionKey(execution, model);
+    const key = executionKey(execution, model.rounds);
     const here: WrittenExecution = written.get(key) ?? { execution, neighbours: new Set() };
     written.set(key, here);
     if (isLinked && before && before !== here) {
@@ -111,9 +112,9 @@ function measured(stretch: Stretch, { start, end, round, steps }: TaskEnds): Mea
   }));
   const gapTo = (goal: TaskEnd, side: 'from' | 'to'): AnswerGap =>
     all
-      .map((it) => ({
-        [side]: it.execution,
-        steps: goal.stepsFrom(it) || Number(!goal.has(it.execution)),
+      .map((snapshot) => ({
+        [side]: snapshot.execution,
+        steps: goal.stepsFrom(snapshot) || Number(!goal.has(snapshot.execution)),
       }))
       .reduce((a: AnswerGap, b) => (b.steps < a.steps ? b : a), { steps });
   const different = [...groupBy(all, (it) => it.key).values()].map((it) => it[0]!);
@@ -140,8 +141,9 @@ function smallestGap(
         if (steps < best.steps) best = { from: exit.execution, to: entry.execution, steps };
       }
   };
-  const [own, others] = [[...one.keys()], [...other.keys()]];
-  const apart = others.reduce((a, b) => Math.min(a, b)) - own.reduce((a, b) => Math.max(a, b));
+  const lastExitLayer = [...one.keys()].reduce((a, b) => Math.max(a, b));
+  const firstEntryLayer = [...other.keys()].reduce((a, b) => Math.min(a, b));
+  const apart = firstEntryLayer - lastExitLayer;
   for (let offset = Math.max(0, apart); offset < best.steps; offset++)
     for (const [layer, exits] of one)
       for (const near of new Set([layer - offset, layer + offset]))

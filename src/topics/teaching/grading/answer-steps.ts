@@ -1,8 +1,7 @@
 import { similarity } from '../../../kernel/chain/similarity.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { formatExecution } from '../../../model/notation/notation.js';
-import { canonical, isSame } from '../../../model/notation/same-execution.js';
+import { executionKey, isSame } from '../../../model/notation/same-execution.js';
 import type { ChainSink } from '../../../proof/check/chain-sink.js';
 import { readChain } from '../../../proof/check/library.js';
 import { codeIn } from '../../../proof/fix/draft.js';
@@ -88,14 +87,9 @@ function isOneChain(
 ): boolean {
   const indices = new Set([0, ...breaks.flatMap((i) => [i - 1, i]), steps.length - 1]);
   const ends = [...indices].flatMap((i) => steps[i]?.execution ?? []);
-  if (new Set(ends.map((it) => executionKey(it, model))).size === ends.length) return true;
+  if (new Set(ends.map((it) => executionKey(it, model.rounds))).size === ends.length) return true;
   const [first, last] = [ends[0]!, ends.at(-1)!];
   return claimOf(model, first, last) === 'bound' || claimOf(model, last, first) === 'bound';
-}
-
-/** The same text for every way to write an execution. */
-export function executionKey(execution: Execution, { rounds }: Model): string {
-  return formatExecution(canonical(execution, rounds));
 }
 
 interface AnswerPieces {

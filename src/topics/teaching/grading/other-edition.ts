@@ -36,12 +36,12 @@ export async function reviewOtherEdition(
   });
 }
 
-/** Equal for parts that ask the same. */
+/** Returns a key that parts with the same question share. */
 function questionOf(part: Part): string {
   return JSON.stringify('requirements' in part ? part.requirements : 'codes' in part && part.codes);
 }
 
-function fitsBetter(other: Grade, own: Grade): boolean {
+function fitsBetter(other: Grade, grade: Grade): boolean {
   const isAttempt = other.tally !== undefined && !isForOtherSheet(other);
-  return other.status === 'right' || (isAttempt && isForOtherSheet(own));
+  return other.status === 'right' || (isAttempt && isForOtherSheet(grade));
 }

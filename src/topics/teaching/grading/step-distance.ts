@@ -51,7 +51,7 @@ export function stepsToInput(p: number, value: number, { inputs, lost }: Snapsho
   return inputs[p] === value ? 0 : inputs.length - (lost.get(p)?.size ?? 0);
 }
 
-/** Lose n−1 messages, change the input, and restore them. */
+/** Counts the steps for one input: lose n−1 messages, change the input, and restore them. */
 export function stepsPerInput(n: number): number {
   return 2 * n - 1;
 }

@@ -69,7 +69,7 @@ function forcedEnd(value: 0 | 1, model: Model): TaskEnd {
   const validity = model.problem?.validity;
   const unanimous = allPropose(model.n, value);
   const goal = snapshotOf(unanimous, 1);
-  const has = (it: Execution): boolean => forcedValue(model, it) === value;
+  const has = (execution: Execution): boolean => forcedValue(model, execution) === value;
   const cheapest = (cost: (p: number) => number): number =>
     Math.min(...goal.inputs.map((_, p) => cost(p)));
   const withOneInput = ({ inputs }: Execution): Execution => ({
@@ -86,8 +86,8 @@ function forcedEnd(value: 0 | 1, model: Model): TaskEnd {
     };
   if (validity !== 'proposed' && validity !== 'unanimous') return fixedEnd(unanimous, 1, model);
   // The last process to change its input need not be restored.
-  const stepsFrom = (it: Snapshot): number =>
-    stepsBetween(it, goal) +
-    cheapest((p) => stepsToInput(p, value, it) - stepsOfProcess(p, it, goal));
+  const stepsFrom = (snapshot: Snapshot): number =>
+    stepsBetween(snapshot, goal) +
+    cheapest((p) => stepsToInput(p, value, snapshot) - stepsOfProcess(p, snapshot, goal));
   return { has, stepsFrom, goalFrom: () => unanimous };
 }

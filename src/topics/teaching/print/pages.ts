@@ -69,7 +69,10 @@ interface SheetPage {
   free: number;
 }
 
-/** An exercise continues on another page only if it is taller than one. */
+/**
+ * Distributes the exercises over pages. An exercise continues on another page only if it is taller
+ * than one.
+ */
 function paginate(
   exercises: readonly (readonly Section[])[],
   first: number,
@@ -101,8 +104,10 @@ function withHeading(section: Section): Section {
 function withLegend(sections: PrintedSection[], { texts }: Worksheet): PrintedSection[] {
   const tables = sections.filter((it) => it.picture?.kind === 'chain-table');
   if (tables.some((it) => it.needsLegend)) return sections;
-  return sections.map((it) =>
-    it === tables[0] ? { ...it, figure: sheetFigure(it.picture!, texts, 1) } : it,
+  return sections.map((section) =>
+    section === tables[0]
+      ? { ...section, figure: sheetFigure(section.picture!, texts, 1) }
+      : section,
   );
 }
 

@@ -16,8 +16,8 @@ export function readingExample({ paper }: SheetTexts, names: Names): ChainTable 
     }),
     ...stepCells(model, [{ ...step, name: paper.asDrawn }], { links: 'none', names }),
   ]);
-  const rows = table.rows.map((it) => ({
-    ...it,
+  const rows = table.rows.map((row) => ({
+    ...row,
     role: 'aside' as const,
     explanation: tableWords(paper.reading),
   }));

@@ -35,7 +35,7 @@ const UNLIMITED = 100_000;
 export function commonScale(pictures: readonly SheetPicture[]): number {
   const scales = pictures.map((picture) => {
     if (picture.kind === 'chain-table') return CELL_SCALE;
-    const uncut = fillingScale({ ...picture, cells: picture.cells.slice(-1) }, UNLIMITED);
+    const uncut = fillingScale(picture, UNLIMITED);
     return uncut >= MIN_SCALE && uncut < 1 ? uncut : fillingScale(picture, TEXT_WIDTH);
   });
   return Math.min(MAX_SCALE, ...scales);
@@ -69,14 +69,8 @@ function fillingScale(picture: Picture, width: number): number {
   return TEXT_WIDTH / (figure.width * scale + 1);
 }
 
-/**
- * A run without rounds needs the full size for its labels, so it is scaled to the font of the
- * other diagrams.
- */
+/** Lays out a run at the full size that its labels need, scaled to the font of the cells. */
 function layOut(picture: Picture, width: number, legend: SheetOptions['legend']): ScaledFigure {
-  const { columns } = picture.cells[0]!.diagram;
-  const size = columns.some(({ kind }) => kind === 'event') ? 'full' : 'compact';
-  const scale = METRICS.compact.font / METRICS[size].font;
-  const spread = { ...picture, hasRoomToDraw: true };
-  return { figure: layOutPicture(spread, { width: width / scale, size, legend }), scale };
+  const scale = METRICS.compact.font / METRICS.full.font;
+  return { figure: layOutPicture(picture, { width: width / scale, size: 'full', legend }), scale };
 }

@@ -148,7 +148,10 @@ function partOf(
   };
 }
 
-/** The key for paper has the same lines as the sheet, with every right answer on them. */
+/**
+ * Returns a line for each question. The key for paper has the same lines as the sheet, with every
+ * right answer on them.
+ */
 function questionLines(
   { questions }: Exercise,
   sheet: Worksheet,

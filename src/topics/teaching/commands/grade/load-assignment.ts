@@ -42,14 +42,14 @@ async function worksheetAssignment(
   if (variants > 1 && roster === undefined)
     throw usageError('--variants requires --roster', 'use the roster that "worksheet" wrote');
   const { sheets } = await sheetsFor(context, seed, options, roster);
-  const own = sheetAssignment(...sheets);
-  if (edition === 1) return onlyChains(own);
+  const requested = sheetAssignment(...sheets);
+  if (edition === 1) return onlyChains(requested);
   const number = edition === LATEST_EDITION ? DEFAULT_EDITION : LATEST_EDITION;
   const otherVariants = once(async () => {
     const other = await sheetsFor(context, seed, { ...options, edition: number }, roster);
     return sheetAssignment(...other.sheets).variants!;
   });
-  const assignment = { ...own, otherEdition: { number, variants: otherVariants } };
+  const assignment = { ...requested, otherEdition: { number, variants: otherVariants } };
   // A worksheet generated with any of these options has answer forms.
   const hasForms = edition ?? options.points ?? options.partial ?? sheets[1];
   return hasForms === undefined ? ofUnknownEdition(assignment) : assignment;
