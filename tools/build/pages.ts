@@ -27,12 +27,16 @@ const OPTIONS = {
 
 const bundles: Metafile[] = [];
 
-/** Of the glossary, a page shows the headings and the first two columns of the tables. */
+/**
+ * Of the glossary, a page shows the headings and the first two columns of the tables. It omits the
+ * words for figures, because it would also mark "table" or "levels" in their everyday meaning.
+ */
 const glossary: Plugin = {
   name: 'short glossary',
   setup: ({ onLoad }) => {
     onLoad({ filter: /glossary\.md$/ }, ({ path }) => {
-      const lines = readFileSync(path, 'utf8').match(/^## .*|^\|(?:.*?[^\\]\|){2}/gm)!;
+      const text = readFileSync(path, 'utf8').replace(/^## Figures$.*?(?=^## )/ms, '');
+      const lines = text.match(/^## .*|^\|(?:.*?[^\\]\|){2}/gm)!;
       return {
         contents: lines.join('\n').replace(/ +(?=\|)|(?<=(?<!\\)\|) +|-{4,}/g, ''),
         loader: 'text',

@@ -62,10 +62,7 @@ export function toggleGlossary(): void {
   thePanel().toggle();
 }
 
-// The words for figures, such as "table", also occur in pages with their everyday meaning.
-const EXPLAINER = new Explainer(
-  GROUPS.flatMap(({ title, terms }) => (title === 'Figures' ? [] : terms)),
-);
+const EXPLAINER = new Explainer(GROUPS.flatMap(({ terms }) => terms));
 
 /**
  * Renders text in which glossary terms have a tooltip and open the glossary when clicked. Symbols
