@@ -116,6 +116,14 @@ test.each(['f=1', 'rounds=1 f=1', 'r = 1', 'first=0 t=1'])(
   },
 );
 
+test.each(['uniform=1', 'validity=weak', 'deadline=1'])(
+  'a model line that starts with %s does not decide n',
+  async (field) => {
+    const stdin = `sameview/chain 3\n${field} f=1\n000 ~ 000 p0@1-p2\n`;
+    expect((await sameview('check - -f 1', { stdin })).stderr).toContain('read with -n 3');
+  },
+);
+
 test.each(['000 ≈ 111', '000 ~ ... ~ 111', '000 ~~ 100', '000 \\approx 100'])(
   'without -f, the gap in "%s" may use a crash, as it does for "similar"',
   async (chain) => {

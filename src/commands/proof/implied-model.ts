@@ -18,7 +18,8 @@ interface ChainOptions extends Partial<Omit<ModelOptions, 'values'>> {
 /** The number of bytes at the start of a file in which its model line is looked for. */
 const MAX_BYTES = 20_000;
 
-const MODEL_LINE = /^\s*(?:sameview\S* \d+\s+)?(?:[ftr]|rounds|first|failures|values)\s*=/;
+const MODEL_LINE =
+  /^\s*(?:sameview\S* \d+\s+)?(?:[ftr]|rounds|first|failures|values|validity|uniform|deadline)\s*=/;
 const GAP_SIGN = /[≈…]|\.{3}/;
 
 /**
