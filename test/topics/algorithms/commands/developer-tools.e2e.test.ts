@@ -88,6 +88,11 @@ test('--inspect opens a local debugger that pauses once, in the algorithm’s in
   await expect.poll(() => said).toMatch(/> 3 +return input/);
   client.stdin.write('cont\n');
   await expect.poll(() => said).toContain('holds: mine satisfies agreement');
+  // Node can crash if a debugger disconnects while a message is being sent to it. Once the waiting
+  // process has answered a request, it has nothing left to send.
+  await expect.poll(() => said).toContain('Waiting for the debugger to disconnect');
+  client.stdin.write('Runtime.getHeapUsage()\n');
+  await expect.poll(() => said).toContain('usedSize');
   client.kill();
   expect(await closed).toEqual([0, null]);
 });
