@@ -52,6 +52,11 @@ test.each(names)('the examples in the help for %s run as shown', async (name) =>
   }
 });
 
+test.each(names)('the help for %s explains message loss only with --failures', async (name) => {
+  const { stdout } = await sameview(`help ${name}`);
+  expect(stdout.includes('(message-loss:') && !stdout.includes('--failures')).toBe(false);
+});
+
 const headingsOf = (help: string): readonly string[] => help.match(/^[A-Z].*:$/gm) ?? [];
 
 test('the main help shows how to start, then the commands by task, then the options', async () => {

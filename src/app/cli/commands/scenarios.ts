@@ -67,7 +67,7 @@ export const declareScenarios =
         ),
       )
       .addOption(
-        option('--timeout <seconds>', 'time limit per scenario', { group: 'algorithm' })
+        option('--timeout <seconds>', 'time limit per scenario', { group: 'other' })
           .argParser(numberBetween(1, 86_400))
           .default(DEFAULT_TIMEOUT),
       )

@@ -72,7 +72,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addArgument(pathArgument('<sheet>', 'an assignment file or a worksheet seed'))
     .addArgument(pathArgument('[submissions]', 'a folder or a zip archive'))
     .addOption(processesOption('number of processes on the worksheet'))
-    .addOption(faultyOption())
+    .addOption(faultyOption('maximum number of faulty processes'))
     .addOption(roundsOption())
     .addOption(strategyOption())
     .addOption(firstOption())

@@ -159,7 +159,7 @@ function notesOn(
 const OPTIONS = (): readonly Option[] =>
   [
     processesOption().default(4),
-    faultyOption().default(1),
+    faultyOption('maximum number of faulty processes').default(1),
     roundsOption(),
     strategyOption(),
     ...sheetOptions(),
