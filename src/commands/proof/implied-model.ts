@@ -3,8 +3,11 @@ import { Definitions } from '../../model/notation/definitions.js';
 import { executionOf } from '../../model/notation/instantiate.js';
 import { type ParsedExecution, parseTyped } from '../../model/notation/parse.js';
 import { plainNotation } from '../../proof/read/markup.js';
+import { modelGrammar } from '../../proof/read/model-line.js';
 import { termsOf } from '../../proof/read/terms.js';
 import { readableText } from '../../support/input/bytes.js';
+import { FORMATS } from '../../support/input/format.js';
+import { startsModel } from '../../support/input/header.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import { impliedProcesses, type ModelOptions, modelArguments, modelOf } from '../model/model-of.js';
@@ -18,8 +21,7 @@ interface ChainOptions extends Partial<Omit<ModelOptions, 'values'>> {
 /** The number of bytes at the start of a file in which its model line is looked for. */
 const MAX_BYTES = 20_000;
 
-const MODEL_LINE =
-  /^\s*(?:sameview\S* \d+\s+)?(?:[ftr]|rounds|first|failures|values|validity|uniform|deadline)\s*=/;
+const HEADER = /^\s*sameview\S*\s+\d+/i;
 const GAP_SIGN = /[≈…]|\.{3}/;
 
 /**
@@ -39,8 +41,10 @@ export async function impliedModel(
   const lines = head.split('\n').map((line) => plainNotation(line.replace(/[#%].*/, '')));
   const stated = faulty === undefined ? /\b[nft]\s*=/i : /\bn\s*=/i;
   if (lines.some((line) => stated.test(line))) return {};
+  const grammar = modelGrammar(FORMATS.chain.latest ?? 1, {});
+  const modelLine = lines.find((line) => startsModel(line.replace(HEADER, ''), grammar));
   const parsed = lines
-    .filter((line) => !MODEL_LINE.test(line))
+    .filter((line) => line !== modelLine)
     .flatMap((line) => [...termsOf(line)])
     .map(({ text }) => parseTyped(text, 0, undefined, first))
     .filter((syntax) => syntax.kind !== 'invalid');

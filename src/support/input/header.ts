@@ -111,6 +111,17 @@ interface Field {
   readonly at: Position;
 }
 
+/** Whether a line starts with a key of the model, in any case. */
+export function startsModel(
+  text: string,
+  { needed, optional, aliases = {} }: ModelGrammar,
+): boolean {
+  const [, key = ''] = /^\s*(\w+)\s*=/.exec(text) ?? [];
+  // `F = 100` or `T = 100` defines a name, unless another field follows.
+  if (/^[FRT]$/.test(key) && !/^[^=]*=\s*\d+[\s,;]+[a-z]+\s*=/i.test(text)) return false;
+  return [...needed, ...optional, ...Object.keys(aliases)].includes(key.toLowerCase());
+}
+
 /** Parses the model line. The caller validates the values. */
 export function readModelLine(
   { text, number: line }: TextLine,

@@ -8,6 +8,7 @@ import {
   type ModelLine,
   readFirstLine,
   readModelLine,
+  startsModel,
 } from './header.js';
 import { LineSplitter, type TextLine, textLine, withHashComment } from './lines.js';
 import { withoutColours } from './pasted-text.js';
@@ -340,14 +341,6 @@ export class TextReader<Result> implements Reader<Result> {
     const retried = readModelLine({ ...place, text: normalizeModelLine(text) }, grammar);
     return retried.kind === 'model' ? retried : model;
   }
-}
-
-/** Whether a line starts with a key of the model, in any case. */
-function startsModel(text: string, { needed, optional, aliases = {} }: ModelGrammar): boolean {
-  const [, key = ''] = /^\s*(\w+)\s*=/.exec(text) ?? [];
-  // `F = 100` or `T = 100` defines a name, unless another field follows.
-  if (/^[FRT]$/.test(key) && !/^[^=]*=\s*\d+[\s,;]+[a-z]+\s*=/i.test(text)) return false;
-  return [...needed, ...optional, ...Object.keys(aliases)].includes(key.toLowerCase());
 }
 
 /** Rewrites `N = 3, F = 1` as `n=3   f=1`, keeping each key in its column. */
