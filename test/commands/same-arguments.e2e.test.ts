@@ -116,11 +116,31 @@ test.each(['f=1', 'rounds=1 f=1', 'r = 1', 'first=0 t=1'])(
   },
 );
 
-test.each(['uniform=1', 'validity=weak', 'deadline=1'])(
-  'a model line that starts with %s does not decide n',
-  async (field) => {
-    const stdin = `sameview/chain 3\n${field} f=1\n000 ~ 000 p0@1-p2\n`;
-    expect((await sameview('check - -f 1', { stdin })).stderr).toContain('read with -n 3');
+const MODEL_FIELDS = 'rounds=1 first=0 values=2 failures=crash uniform=1 validity=weak deadline=1';
+const modelLines = fc
+  .tuple(fc.shuffledSubarray(MODEL_FIELDS.split(' '), { minLength: 1 }), fc.constantFrom(' ', ', '))
+  .chain(([fields, separator]) => fc.mixedCase(fc.constant([...fields, 'f=1'].join(separator))));
+
+law([fc.constantFrom('', 'sameview/chain 3\n', 'Sameview/chain 3 '), modelLines], {
+  numRuns: draws(100),
+})('no spelling of a model line without n decides n', async (header, model) => {
+  const stdin = `${header}${model}\n0000 ~ 0000 p0@1-p2\n`;
+  expect((await sameview('check - -f 1', { stdin })).stderr).toContain('read with -n 4');
+});
+
+test.each(['check', 'explore --terminal'])(
+  '%s confirms the fix of a syntax error in a proof for the size on the command line',
+  async (command) => {
+    const mistyped = LEMMAS.replace('theorem:', 'theorems:');
+    for (const stdin of [mistyped, mistyped.replace(/^n=.*/m, '')]) {
+      const outputFor = async (size: string) => {
+        const { stdout, stderr } = await sameview(`${command} - ${size}`, { stdin });
+        return stdout + stderr;
+      };
+      expect(await outputFor('-n 5 -f 2')).toContain('complete for n=5, f=2');
+      // No proof exists for this size, so the hint names one for which the fix does work.
+      expect(await outputFor('-n 3 -f 2')).toMatch(/complete for (n=3, f=1|n=6, f=4)/);
+    }
   },
 );
 

@@ -5,7 +5,7 @@ import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
 import { proofErrorAnswer } from '../../report/chain/proof-error.js';
 import { assertApplicable } from '../framework/declare/option-rules.js';
 import { assertTextbookAnswers } from '../model/question.js';
-import { checkProof, proofModel } from '../proof/check-proof.js';
+import { checkProof, proofModel, requestedModel } from '../proof/check-proof.js';
 import type { CheckFile } from './options.js';
 import { saveResult } from './result-file.js';
 import { unprovenWarnings } from './unproven.js';
@@ -18,7 +18,9 @@ export const check: CheckFile = async (source, options, context) => {
   const read = await readProofDraft(input);
   if (read.kind === 'invalid') {
     const diagnostic =
-      options.hints === 'few' || options.skipsFix ? read.diagnostic : await withReadingFix(read);
+      options.hints === 'few' || options.skipsFix
+        ? read.diagnostic
+        : await withReadingFix(read, requestedModel(read.model, options));
     return faultAnswer({ kind: 'invalid', diagnostic, file, expected: 'a proof' });
   }
   const model = await proofModel(context, read.model, options, file);

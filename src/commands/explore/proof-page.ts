@@ -31,7 +31,7 @@ import {
 } from '../model/question.js';
 import { figureNames } from '../options/figure-names.js';
 import { modelRequirements } from '../options/requirements.js';
-import { checkProof, proofModel } from '../proof/check-proof.js';
+import { checkProof, proofModel, requestedModel } from '../proof/check-proof.js';
 import type { FoundProof } from '../proof/find-proof.js';
 import { withImpliedSize } from '../proof/find-proof.js';
 import type { ProofPageOptions } from './proof-options.js';
@@ -97,7 +97,8 @@ async function proofSubject(
   assertTextbookAnswers(options.question, 'this file');
   assertApplicable(options, 'proofFile');
   const read = await readProofDraft(input);
-  if (read.kind === 'invalid') throw new CommandError(await withReadingFix(read), name);
+  if (read.kind === 'invalid')
+    throw new CommandError(await withReadingFix(read, requestedModel(read.model, options)), name);
   const model = await proofModel(context, read.model, options, name);
   const result = await checkProof(context, read, model);
   const names = figureNames({

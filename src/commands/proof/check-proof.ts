@@ -42,29 +42,39 @@ export interface ProofModelOptions {
   readonly rounds?: number | undefined;
 }
 
+/** The model given by the options, or else the one that the proof declares. It may be invalid. */
+export function requestedModel(
+  written: Model | undefined,
+  { processes, faulty, rounds }: ProofModelOptions,
+): Model | undefined {
+  const f = faulty ?? written?.f;
+  const n = processes ?? written?.n ?? impliedProcesses(f);
+  if (n === undefined || f === undefined) return undefined;
+  // As for a chain, -f also asks for f rounds, so that a file cannot choose an easier question.
+  const own = faulty === undefined ? written?.rounds : undefined;
+  return { n, f, rounds: rounds ?? own ?? f };
+}
+
 /**
- * The model given by the options, or else the one that the proof declares.
- * @throws CommandError if there is neither
+ * The model in which a proof is checked.
+ * @throws CommandError if the requested model is missing or invalid
  */
 export async function proofModel(
   context: Context,
   written: Model | undefined,
-  { processes, faulty, rounds }: ProofModelOptions,
+  options: ProofModelOptions,
   source: string,
 ): Promise<Model> {
-  const f = faulty ?? written?.f;
-  const n = processes ?? written?.n ?? impliedProcesses(f);
-  if (n === undefined || f === undefined) {
+  const model = requestedModel(written, options);
+  if (model === undefined) {
     const message = 'the proof does not declare a model';
     const hint = 'pass -n and -f, for example -n 7 -f 5';
     throw new CommandError({ code: 'proof.no-model', at: undefined, message, hint }, source);
   }
-  // As for a chain, -f also asks for f rounds, so that a file cannot choose an easier question.
-  const own = faulty === undefined ? written?.rounds : undefined;
-  const model = { n, f, rounds: rounds ?? own ?? f };
   const fault = modelFault(model);
   if (fault) throw new CommandError(withProcessesHint(modelError(fault, model).diagnostic, model));
-  if (rounds === undefined && written && ![written.f, model.rounds].includes(written.rounds))
+  const { f, rounds } = model;
+  if (options.rounds === undefined && written && ![written.f, rounds].includes(written.rounds))
     await context.note(
       `note: the proof states rounds=${written.rounds}, but -f ${f} selects rounds=${f}\n` +
         `  hint: add -r ${written.rounds} to keep the proof's rounds\n`,

@@ -29,12 +29,12 @@ export async function checkEditedProof(
     }
 > {
   const read = await readProofDraft(input);
-  if (read.kind === 'invalid')
-    return { verdict: 'error', fault: withForms(read), findFix: () => withReadingFix(read) };
   const { n, f, rounds } = { ...read.model, ...size };
-  if (n === undefined || f === undefined || rounds === undefined)
-    return { verdict: 'error', fault: NO_MODEL };
-  const model = { n, f, rounds };
+  const isSized = n !== undefined && f !== undefined && rounds !== undefined;
+  const model = isSized ? { n, f, rounds } : undefined;
+  if (read.kind === 'invalid')
+    return { verdict: 'error', fault: withForms(read), findFix: () => withReadingFix(read, model) };
+  if (model === undefined) return { verdict: 'error', fault: NO_MODEL };
   const work = checkingProof(read.proof, model);
   let step = work.next();
   while (!step.done) {

@@ -36,23 +36,26 @@ export async function withLemmaFix(
   if (lines === undefined || at === undefined || whyNoProof(model)) return error;
   const { reading } = read.source!;
   const budget = new FixBudget();
-  const proves = (proof: ReadProof, size: Model): Promise<boolean | undefined> =>
-    budget.within(0.5, async () => progressOf(proof, size, budget).claim === 'bound');
   const isScaledDown =
     model.n > MAX_SEARCHED &&
     model.rounds >= GENERAL_MODEL.rounds &&
-    !(await proves(read, GENERAL_MODEL));
+    !(await proves(read, GENERAL_MODEL, budget));
   const models = isScaledDown ? ([GENERAL_MODEL] as const) : ([model, GENERAL_MODEL] as const);
   const offer = await bestLemmaEdit({ models, claim, reading, budget }, { lines, read }, at);
   if (offer === undefined) return error;
   const { edits, question, added } = offer.candidate;
-  const isConfirmed = !isScaledDown || (await proves(offer.read as ReadProof, model));
+  const isConfirmed = !isScaledDown || (await proves(offer.read as ReadProof, model, budget));
   const size = `(This was checked for n=${GENERAL_MODEL.n}, f=${GENERAL_MODEL.f}.)`;
   const hint = `${question} ${offer.outcome}${isConfirmed ? '' : ` ${size}`}`;
   // "Has not been restored" is only the cause if a statement is missing.
   const explained = added ? error : (error.withoutCause ?? error);
   const fix = fixOf(lines, edits, reading.lineEnd);
   return { ...explained, diagnostic: { ...explained.diagnostic, hint, fix } };
+}
+
+/** Whether a proof shows the bound in a model. Undefined if that takes too long to check. */
+function proves(proof: ReadProof, model: Model, budget: FixBudget): Promise<boolean | undefined> {
+  return budget.within(0.5, async () => progressOf(proof, model, budget).claim === 'bound');
 }
 
 /** Adds the nearest forms of statement to a syntax error. This tries no fixes, so it is quick. */
@@ -71,8 +74,11 @@ export function withForms({ diagnostic, source }: UnreadProof): Diagnostic {
   return { ...diagnostic, message, hint };
 }
 
-/** Adds the nearest forms and a fix to the error of a text that cannot be read as a proof. */
-export async function withReadingFix(read: UnreadProof): Promise<Diagnostic> {
+/**
+ * Adds the nearest forms and a fix to the error of a text that cannot be read as a proof.
+ * @param requested the model that the user has asked for, which may be too small to search in
+ */
+export async function withReadingFix(read: UnreadProof, requested?: Model): Promise<Diagnostic> {
   const diagnostic = withForms(read);
   const lines = linesIn(read.source);
   const model = read.model ?? GENERAL_MODEL;
@@ -87,8 +93,13 @@ export async function withReadingFix(read: UnreadProof): Promise<Diagnostic> {
   const offer = await bestLemmaEdit(search, { lines, read }, diagnostic.at);
   if (offer === undefined) return diagnostic;
   const { edits, question } = offer.candidate;
-  // The command line may ask for another size than the text does.
-  const outcome = offer.outcome === OUTCOMES.complete ? completeFor(searchedModel) : offer.outcome;
+  const isComplete = offer.outcome === OUTCOMES.complete;
+  const isConfirmed =
+    isComplete &&
+    requested &&
+    !modelFault(requested) &&
+    (await proves(offer.read as ReadProof, requested, search.budget));
+  const outcome = isComplete ? completeFor(isConfirmed ? requested : searchedModel) : offer.outcome;
   const advice = `${question} ${outcome}`;
   const hint =
     diagnostic === read.diagnostic ? advice : `${diagnostic.hint}. ${capitalize(advice)}`;
