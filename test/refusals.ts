@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { once } from '../src/support/collections/lazy.js';
 import { CODES, type Code } from '../src/support/input/codes.js';
 import type { Diagnostic, Position } from '../src/support/input/diagnostic.js';
 import { slowTest } from './law.js';
@@ -34,13 +35,16 @@ export function testRejections<Input>(
   rows: readonly RejectionCase<Input>[],
   judge: (input: Input) => Promise<Found | undefined>,
 ): void {
-  const cases = rows.map(([what, input, code, at]) => [what, code, at, input] as const);
-  test.each(cases)(`${title}: %s (reported as %s at %s)`, async (_, code, at, input) => {
-    expect(await judge(input)).toMatchObject({ code, at });
+  // Both tests share one result, because judging may include a search for a fix.
+  const cases = rows.map(
+    ([what, input, code, at]) => [what, code, at, once(() => judge(input))] as const,
+  );
+  test.each(cases)(`${title}: %s (reported as %s at %s)`, async (_, code, at, result) => {
+    expect(await result()).toMatchObject({ code, at });
   });
   testMessages(
     title,
-    rows.map(([what, input]) => [what, async () => (await judge(input))?.words]),
+    cases.map(([what, , , result]) => [what, async () => (await result())?.words]),
   );
 }
 

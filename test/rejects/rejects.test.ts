@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { EXIT } from '../../src/commands/framework/host/host.js';
+import { once } from '../../src/support/collections/lazy.js';
 import { CODES, type Code } from '../../src/support/input/codes.js';
 import { testMessages } from '../refusals.js';
 import { CASES } from './cases.js';
@@ -10,12 +11,15 @@ const judge = (it: Case) => judged('-', it.kind === 'accepted' ? [] : it.options
 
 const EXITS = { accepted: EXIT.holds, rejected: EXIT.fails, invalid: EXIT.invalid };
 
-const refused = CASES.filter((it) => it.kind !== 'accepted');
+const refused = CASES.filter((it) => it.kind !== 'accepted').map((it) => ({
+  ...it,
+  result: once(() => judge(it)),
+}));
 
 test.each(refused.map((it) => [it.kind, it.code, it.at, it.title, it] as const))(
   'check gives the verdict %s with the code %s at position %s for: %s',
   async (kind, code, at, _, it) => {
-    expect(await judge(it)).toMatchObject({ kind, exit: EXITS[kind], code, at });
+    expect(await it.result()).toMatchObject({ kind, exit: EXITS[kind], code, at });
   },
 );
 
@@ -40,7 +44,7 @@ testMessages(
   refused.map((it) => [
     `${it.at} ${it.title}`,
     async () => {
-      const verdict = await judge(it);
+      const verdict = await it.result();
       return 'words' in verdict ? verdict.words : undefined;
     },
   ]),

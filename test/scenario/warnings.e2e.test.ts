@@ -5,6 +5,7 @@ import { check } from '../../src/index.js';
 import type { Warning } from '../../src/report/warning.js';
 import { sameview } from '../app/cli/sameview.js';
 import { ROOT, sharedFolder, writerIn } from '../folder.js';
+import { NO_FIXES } from '../proof/fix/no-fixes.js';
 import { shareScenarioWorker } from './shared-worker.js';
 
 shareScenarioWorker();
@@ -28,9 +29,6 @@ const COMPLAINTS = {
   junit: /<failure|warning:/,
   gradescope: /"failed"|warning:/,
 };
-
-/** Such a long line turns off the search for a fix. `--hints few` would also forbid sketches. */
-const NO_FIXES = `#${' '.repeat(10_000)}`;
 
 test.each(Object.entries(PROOFS))(
   'every output says so if the proof %s is damaged',

@@ -40,7 +40,7 @@ test('the example proof needs each "remove" and "restore" line, and holds for n=
   expect(hint).toMatch(/Delete any line that starts with “remove” or “restore”.* to 100/);
   const all = edits(text, /^ *(remove|restore) .*\n/gm);
   expect(all).toHaveLength(9);
-  for (const edited of all) expect((await run(edited)).exit).toBe(1);
+  for (const edited of all) expect((await run(edited, '--hints few')).exit).toBe(1);
   expect((await run(text, '-n 100')).exit).toBe(0);
 });
 

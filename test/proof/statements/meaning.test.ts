@@ -3,6 +3,7 @@ import { briefExecution } from '../../../src/model/notation/notation.js';
 import { judgeChain, judgeSketch, readChain } from '../../../src/proof/check/library.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { slowTest } from '../../law.js';
+import { NO_FIXES } from '../fix/no-fixes.js';
 import { outcomeOf } from './outcome.js';
 
 const ALPHAS = 'α_j^i ~ α_{j+1}^i';
@@ -63,7 +64,7 @@ test.each([
 ])('%j is no proof, because it does not state its links', async (text) => {
   const ends = '--from 000 --to 111';
   expect(await outcomeOf(text)).not.toMatch(/^proof/);
-  expect((await check(`-n 3 -f 1 ${ends}`, text)).exit).toBeOneOf([1, 2]);
+  expect((await check(`-n 3 -f 1 ${ends}`, lines(text, NO_FIXES))).exit).toBeOneOf([1, 2]);
 });
 
 describe('an ellipsis over a family', () => {
