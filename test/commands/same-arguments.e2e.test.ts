@@ -108,8 +108,8 @@ test.each([
   },
 );
 
-test.each(['f=1', 'rounds=1 f=1', 'r = 1', 'first=0 t=1'])(
-  'the numbers in the model line "%s" are not taken for inputs',
+test.each(['f=1', 'rounds=1 f=1', 'r = 1', 'first=0 t=1', 'f=1 homework\nsameview/chain 1\nf=1'])(
+  'the numbers in %j above a chain are not taken for inputs',
   async (model) => {
     for (const chain of ['000 ~ 000 p0@1-p2', 'α^0 ≈ α^n'])
       await expectSame('check - -f 1', 'check - -n 3 -f 1', `${model}\n${chain}\n`);

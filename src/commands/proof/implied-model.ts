@@ -42,9 +42,8 @@ export async function impliedModel(
   const stated = faulty === undefined ? /\b[nft]\s*=/i : /\bn\s*=/i;
   if (lines.some((line) => stated.test(line))) return {};
   const grammar = modelGrammar(FORMATS.chain.latest ?? 1, {});
-  const modelLine = lines.find((line) => startsModel(line.replace(HEADER, ''), grammar));
   const parsed = lines
-    .filter((line) => line !== modelLine)
+    .filter((line) => !startsModel(line.replace(HEADER, ''), grammar))
     .flatMap((line) => [...termsOf(line)])
     .map(({ text }) => parseTyped(text, 0, undefined, first))
     .filter((syntax) => syntax.kind !== 'invalid');
