@@ -94,7 +94,7 @@ export function entriesOf(folder: string): readonly string[] {
   return LAYERS[folder]!.flatMap((layer) => layer.split(' '));
 }
 
-/** The imports in a piece of a source file, in any form: also those of types, and later ones. */
+/** The imports in a part of a source file, in any form: also those of types, and later ones. */
 export function importsOf(file: string, node: ts.Node): readonly Import[] {
   const specifier = specifierOf(node);
   const found = specifier === undefined ? [] : [{ file, target: targetOf(file, specifier) }];

@@ -155,9 +155,9 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
   const search = graphExport(model, options.export, options.symmetry ?? true, limitOf(options), {
     first: options.first,
   });
-  const pieces = await performWithinLimit(context, { doing: 'searching' }, search);
-  if (pieces instanceof LimitReached) return { outcome: 'incomplete' };
-  return { outcome: 'holds', document: { task: { doing: 'written', unit: 'lines' }, pieces } };
+  const chunks = await performWithinLimit(context, { doing: 'searching' }, search);
+  if (chunks instanceof LimitReached) return { outcome: 'incomplete' };
+  return { outcome: 'holds', document: { task: { doing: 'written', unit: 'lines' }, chunks } };
 }
 
 /** Whether a figure is wanted. `--json` and `--export` take precedence over the file extension. */

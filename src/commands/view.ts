@@ -6,7 +6,7 @@ import { viewOf } from '../model/view.js';
 import type { Answer } from '../report/answer.js';
 import { type ProcessView, processView, renderProcessView } from '../report/chain/process-view.js';
 import { grouped, groupedCount } from '../support/text/count.js';
-import { jsonPieces } from '../support/text/json.js';
+import { jsonChunks } from '../support/text/json.js';
 import { CommandError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
@@ -109,11 +109,11 @@ async function view(
     (view.process > processes[0]! ? '\n' : heading) + renderProcessView(view, model, first);
   return {
     outcome: 'holds',
-    text: () => ({ task, pieces: mapLazily(views(), words) }),
+    text: () => ({ task, chunks: mapLazily(views(), words) }),
     documents: {
       json: () => ({
         task,
-        pieces: jsonPieces({ model: writtenModel(model) }, 'processes', views()),
+        chunks: jsonChunks({ model: writtenModel(model) }, 'processes', views()),
       }),
     },
   };

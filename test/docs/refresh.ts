@@ -34,7 +34,7 @@ export async function refresh(page: string): Promise<string> {
     symlinkSync(ROOT, join(folder, 'node_modules', 'sameview'));
     symlinkSync(join(ROOT, 'node_modules', '.bin'), join(folder, 'node_modules', '.bin'));
     let fresh = '';
-    for (const piece of page.split(BLOCKS)) fresh += await refreshed(piece, folder);
+    for (const part of page.split(BLOCKS)) fresh += await refreshed(part, folder);
     return fresh;
   } finally {
     rmSync(folder, { recursive: true });
@@ -51,16 +51,16 @@ function writeProgram(path: string, command: string): void {
   writeFileSync(path, `#!/bin/sh\nexec ${command}\n`, { mode: 0o755 });
 }
 
-/** A piece of a page: a block, or what stands between two of them. */
-async function refreshed(piece: string, folder: string): Promise<string> {
-  const [, kind, name = '', body = ''] = BLOCK.exec(piece) ?? [];
+/** A part of a page: a block, or what stands between two of them. */
+async function refreshed(part: string, folder: string): Promise<string> {
+  const [, kind, name = '', body = ''] = BLOCK.exec(part) ?? [];
   if (kind === 'console') return `\`\`\`console\n${await rerun(body, folder)}\`\`\``;
-  if (name === '') return piece;
+  if (name === '') return part;
   const path = join(folder, name);
   mkdirSync(dirname(path), { recursive: true });
   if (kind !== 'diff') writeFileSync(path, body);
   else if (existsSync(path)) writeFileSync(path, applyDiff(readFileSync(path, 'utf8'), body));
-  return piece;
+  return part;
 }
 
 /** The commands of a block, each followed by what it prints today, standard error included. */

@@ -14,11 +14,11 @@ import { draws, law } from '../law.js';
 
 import { HOSTILE, run } from './examples.js';
 
-const TEX_PIECES = String.raw`$ C 1 ' _ ^ { } , % < \ _{i,1} ^{p_1} \alpha \hat \sim \input`;
+const TEX_FRAGMENTS = String.raw`$ C 1 ' _ ^ { } , % < \ _{i,1} ^{p_1} \alpha \hat \sim \input`;
 
 const nearlyTex = fc
-  .tuple(fc.array(fc.constantFrom(' ', ...TEX_PIECES.split(' '))), fc.constantFrom('', '$'))
-  .map(([pieces, delimiter]) => delimiter + pieces.join('') + delimiter);
+  .tuple(fc.array(fc.constantFrom(' ', ...TEX_FRAGMENTS.split(' '))), fc.constantFrom('', '$'))
+  .map(([fragments, delimiter]) => delimiter + fragments.join('') + delimiter);
 
 /** Names that try to break out of a format. */
 const anyName = fc.oneof(
@@ -85,8 +85,8 @@ law([anyName], { numRuns: draws(100) })(
     const drawn = all
       .filter((element) => element.attributes['class'] === 'sv name')
       .map((element) => element.text);
-    const parts = labelParts(name).map((piece) =>
-      piece.kind === 'plain' ? piece.text : piece.base + piece.below + piece.above,
+    const parts = labelParts(name).map((part) =>
+      part.kind === 'plain' ? part.text : part.base + part.below + part.above,
     );
     // Arial lacks three signs, which are drawn with others.
     const signs = { ' ': '', '∼': '~', '≁': '~/', '⋯': '…' };

@@ -4,19 +4,19 @@ import type { Random } from '../../src/support/random.js';
 const USUAL = [
   ...['0', '1', '2', '3', '5', '9', '10', '999', '1000', '1001', '-1', '0.5', '2147483648'],
   ...['9007199254740993', '1e999', 'null', 'true', '{}', '[]', '""', '__proto__'],
-].map((piece) => Buffer.from(piece));
+].map((fragment) => Buffer.from(fragment));
 
 /** What readers and terminals stumble over. */
 const STRANGE = [
   ...['\u001b[31m', '\u001b]8;;x\u0007', '\0', '\r', '\n', '\t', '\u0085', '\u009b', '\u2028'],
   ...['\u202e', '\u2066', '\ufeff', 'é', '👻', '::error::x', '\\u0000', '\\ud800'],
   ...['{', '}', '[', ']', '"', ',', ':', '#', '~', '@', '!', '?', ' ', '  '],
-].map((piece) => Buffer.from(piece));
+].map((fragment) => Buffer.from(fragment));
 
 /** Bytes that are not UTF-8: a stray one, a surrogate, an overlong slash. */
 const BROKEN = [[0xff], [0xed, 0xa0, 0x80], [0xc0, 0xaf]].map((bytes) => Buffer.from(bytes));
 
-/** A text with a few changes, mostly one or two; `other` lends pieces of its own. */
+/** A text with a few changes, mostly one or two; `other` lends parts of its own. */
 export function mutated(random: Random, text: Buffer, other: Buffer): Buffer {
   let result = text;
   for (let more = true; more; more = random.below(3) === 0) result = changed(random, result, other);

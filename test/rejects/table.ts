@@ -61,14 +61,10 @@ export function accepted(links: number, title: string): Text<Accepted> {
  * that begins on the line of its code may go without.
  */
 function bytesOf([strings, ...values]: Parameters<Text<unknown>>): Buffer {
-  const pieces = strings.map((string) =>
-    string.replaceAll('\n    ', '\n').replaceAll('      ', ''),
-  );
-  pieces[0] = pieces[0]!.replace(/^\n/, '');
-  pieces.push(pieces.pop()!.replace(/\n {2}$/, '\n'));
-  return Buffer.concat(
-    pieces.flatMap((piece, i) => [Buffer.from(piece), encoded(values[i] ?? '')]),
-  );
+  const parts = strings.map((string) => string.replaceAll('\n    ', '\n').replaceAll('      ', ''));
+  parts[0] = parts[0]!.replace(/^\n/, '');
+  parts.push(parts.pop()!.replace(/\n {2}$/, '\n'));
+  return Buffer.concat(parts.flatMap((part, i) => [Buffer.from(part), encoded(values[i] ?? '')]));
 }
 
 function encoded(value: Value): Uint8Array {

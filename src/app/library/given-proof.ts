@@ -115,6 +115,6 @@ function selectsSameChain(
 async function* bytesOfChain(chain: Chain, first: number): AsyncGenerator<Uint8Array> {
   const { chainText } = await import('../../commands/chain/chain-text.js');
   // The writer reuses its buffers.
-  for (const piece of chainText(chain, { format: 'chain', first }).pieces)
-    yield typeof piece === 'string' ? bytesOf(piece) : new Uint8Array(piece);
+  for (const chunk of chainText(chain, { format: 'chain', first }).chunks)
+    yield typeof chunk === 'string' ? bytesOf(chunk) : new Uint8Array(chunk);
 }

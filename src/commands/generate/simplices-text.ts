@@ -7,7 +7,7 @@ import { explainSetAgreementModelFault } from '../../proof/set-agreement/explain
 import { simplexLine, simplicesHeader } from '../../proof/set-agreement/format.js';
 import { notProvable } from '../../proof/set-agreement/provable.js';
 import { subdivision } from '../../proof/set-agreement/subdivision.js';
-import type { Pieces } from '../../report/answer.js';
+import type { ChunkedText } from '../../report/answer.js';
 import { groupedCount } from '../../support/text/count.js';
 import { LimitReached } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
@@ -26,7 +26,7 @@ export async function simplicesText(
   context: Context,
   agreement: number,
   options: GenerateOptions,
-): Promise<Pieces> {
+): Promise<ChunkedText> {
   assertApplicable(options, 'simplices');
   const model = modelOf(agreement, options);
   const whyNotProvable = notProvable(model);
@@ -44,7 +44,7 @@ export async function simplicesText(
     // A line has k+1 processes with a separator each, the inputs and a line break.
     minBytes: () => BigInt(simplices.length * (3 * (agreement + 1) + model.n + 1)),
   };
-  return { task, pieces: linesOf(model, simplices), size };
+  return { task, chunks: linesOf(model, simplices), size };
 }
 
 function* linesOf(model: SetAgreementModel, simplices: readonly Simplex[]): Generator<string> {

@@ -3,7 +3,7 @@ import { splitLabel } from '../model/label-parts.js';
 import type { Block, Item, TextRole } from './figure.js';
 import { group, text } from './items.js';
 
-/* Combines blocks, the rectangular pieces of a figure, into rows, stacks and paragraphs. */
+/* Combines blocks, the rectangular parts of a figure, into rows, stacks and paragraphs. */
 
 /** Stacks blocks vertically. */
 export function stack(blocks: readonly Block[], gap: number, align: 'left' | 'centre'): Block {

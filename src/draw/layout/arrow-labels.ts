@@ -16,7 +16,7 @@ interface LabelContent extends Label {
 }
 
 /**
- * The message labels in a panel, which is one of the pieces into which a wide diagram is split. A
+ * The message labels in a panel, which is one of the parts into which a wide diagram is split. A
  * message that continues in another panel also gets a letter, which is the same in both. An arrow's
  * `cut` names its end that is in the other panel, and `violation` is set in a counterexample.
  *

@@ -27,10 +27,10 @@ export function labelParts(label: string): readonly LabelPart[] {
   if (!/[$\\]/.test(label)) return partsOf(visible(label), SYMBOL_IN_TEXT);
   return visible(label)
     .split(TEX)
-    .flatMap((piece, i) => {
-      if (i % 2 === 0) return partsOf(piece, SYMBOL_IN_TEXT);
-      const formula = formulaOf(piece);
-      return formula === undefined ? plain(piece) : partsOf(formula, SYMBOL_IN_FORMULA);
+    .flatMap((fragment, i) => {
+      if (i % 2 === 0) return partsOf(fragment, SYMBOL_IN_TEXT);
+      const formula = formulaOf(fragment);
+      return formula === undefined ? plain(fragment) : partsOf(formula, SYMBOL_IN_FORMULA);
     });
 }
 
@@ -49,7 +49,7 @@ export function splitLabel(label: string, separator: RegExp | string = ' '): rea
   return visible(label)
     .replace(TEX, (source) => source.replaceAll(' ', '\n'))
     .split(separator)
-    .map((piece) => piece.replaceAll('\n', ' '));
+    .map((fragment) => fragment.replaceAll('\n', ' '));
 }
 
 const GREEK = 'α-ωΑ-Ω';

@@ -22,7 +22,7 @@ export interface Glyphs {
   /** The recovery line, and the arrow before the number of a rollback. */
   readonly cut: string;
   readonly back: string;
-  /** Replaces unsupported characters in a piece of text. */
+  /** Replaces unsupported characters in a string. */
   readonly text: (text: string) => string;
   /** Replaces unsupported characters in a finished line. */
   readonly line: (line: string) => string;

@@ -90,13 +90,13 @@ function spans(parts: readonly LabelPart[], size: number): { markup: string; wid
     advance = 0;
   };
   const add = (content: string, isItalic: boolean, newBaseline: number): void => {
-    for (const piece of content.split(/(?<=≁)/)) {
+    for (const fragment of content.split(/(?<=≁)/)) {
       addSpan(
-        piece.replace(/[∼≁⋯]/g, (it) => SUBSTITUTES[it]!),
+        fragment.replace(/[∼≁⋯]/g, (it) => SUBSTITUTES[it]!),
         isItalic,
         newBaseline,
       );
-      if (!piece.endsWith('≁')) continue;
+      if (!fragment.endsWith('≁')) continue;
       advance = -SLASH.back;
       addSpan('/', false, newBaseline);
       advance = SLASH.rest;

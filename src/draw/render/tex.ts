@@ -50,7 +50,7 @@ const FORMULA_IN_PROSE = new RegExp(
 function proseTex(text: string): string {
   return text
     .split(FORMULA_IN_PROSE)
-    .map((piece, i) => (i % 2 === 0 ? escapeTex(piece) : `$${math(piece)}$`))
+    .map((fragment, i) => (i % 2 === 0 ? escapeTex(fragment) : `$${math(fragment)}$`))
     .join('');
 }
 

@@ -102,12 +102,12 @@ export function headerRow(headers: readonly Child[]): HTMLElement {
 
 /** Renders text with subscripts and superscripts, as in α_1^0, p2 and 10^6. */
 export function label(text: string): readonly Node[] {
-  return labelParts(text).flatMap((piece) => {
-    if (piece.kind === 'plain') return powers(piece.text);
-    const low = piece.below === '' ? undefined : h('sub', {}, piece.below);
-    const high = piece.above === '' ? undefined : h('sup', {}, piece.above);
+  return labelParts(text).flatMap((part) => {
+    if (part.kind === 'plain') return powers(part.text);
+    const low = part.below === '' ? undefined : h('sub', {}, part.below);
+    const high = part.above === '' ? undefined : h('sup', {}, part.above);
     const scripts = low && high ? h('span', { class: 'scripts' }, high, low) : (low ?? high);
-    return [h('span', { class: 'symbol' }, h('i', {}, piece.base), scripts)];
+    return [h('span', { class: 'symbol' }, h('i', {}, part.base), scripts)];
   });
 }
 

@@ -25,7 +25,7 @@ export function headingsOf(
       return inputHeading(level, processName(names, action.process), plan()!);
     const instance = plan()?.instanceAt(level);
     return instance
-      ? headingOf(instance.step, names, instance.piece)
+      ? headingOf(instance.step, names, instance.segment)
       : (moves()?.headingOf(level) ?? title);
   };
 }
@@ -33,7 +33,7 @@ export function headingsOf(
 /** Returns the heading for one input's change. The last step has one turn for each input. */
 function inputHeading(turn: ProofLevel, process: string, { steps, instanceAt }: Plan): string {
   const last = steps.at(-1)!;
-  const opening = last.piece.parts().find((it) => it.level.from === turn.from);
+  const opening = last.segment.parts().find((it) => it.level.from === turn.from);
   const isUnheard =
     unheardIn(last) !== undefined && opening && instanceAt(opening.level)?.step === last.continues;
   return stepHeading(last.number, isUnheard ? inputTitle(process) : `change ${process}’s input`);

@@ -5,9 +5,9 @@ import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import type { ProofLevel } from '../../proof/levels/level.js';
 import { MAX_STRIP_LINKS } from '../../proof/levels/row-cuts.js';
 import { textbookDefinitions } from '../../proof/levels/textbook-names.js';
-import { mostFaulty } from '../../proof/plan/pieces.js';
 import { fitsPlan, type Plan, type PlanStep, planOf } from '../../proof/plan/plan.js';
 import { explanationOf, headingOf, signWords, startOf } from '../../proof/plan/plan-words.js';
+import { mostFaulty } from '../../proof/plan/segments.js';
 import { compare } from '../../similarity/link/comparison.js';
 import { DEFAULT_NAMES } from '../../support/text/names.js';
 import { embeddedChain } from '../embedded-chain.js';
@@ -36,7 +36,7 @@ export function withPlan(subject: ChainSubject): ChainSubject {
 
 function embeddedStep(step: PlanStep, whole: ProofLevel, subject: ChainSubject): EmbeddedPlanStep {
   const { names = DEFAULT_NAMES, model } = subject;
-  const { level } = step.piece;
+  const { level } = step.segment;
   const isRedefined = subject.kind === 'given' && subject.definesAlpha;
   const nameOf = (execution: Execution): string | undefined =>
     whole.nameOf(execution) ?? (isRedefined ? undefined : textbookNameOf(execution));

@@ -61,12 +61,12 @@ export class Explainer {
 
   parts(text: string): readonly ExplainedPart[] {
     const explained = new Set<Term>();
-    return text.split(this.#pattern).flatMap((piece): readonly ExplainedPart[] => {
-      const term = this.#terms.get(piece.toLowerCase());
-      if (piece === '') return [];
-      if (term === undefined || explained.has(term)) return [{ text: piece, term: undefined }];
+    return text.split(this.#pattern).flatMap((fragment): readonly ExplainedPart[] => {
+      const term = this.#terms.get(fragment.toLowerCase());
+      if (fragment === '') return [];
+      if (term === undefined || explained.has(term)) return [{ text: fragment, term: undefined }];
       explained.add(term);
-      return [{ text: piece, term }];
+      return [{ text: fragment, term }];
     });
   }
 }

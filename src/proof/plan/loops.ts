@@ -1,20 +1,20 @@
-import { type Piece, partsLike } from './pieces.js';
+import { partsLike, type Segment } from './segments.js';
 
-/* Finds the repetitions among pieces, and checks what "repeat", "undo" and "step 1" claim. */
+/* Finds the repetitions among segments, and checks what "repeat", "undo" and "step 1" claim. */
 
-/** Consecutive pieces, such as: silence a receiver, lose its message, and restore it. */
-export type Turn = readonly Piece[];
+/** Consecutive segments, such as: silence a receiver, lose its message, and restore it. */
+export type Turn = readonly Segment[];
 
-/** Turns with the same effects on other processes. A piece that does not repeat is one turn. */
+/** Turns with the same effects on other processes. A segment that does not repeat is one turn. */
 type Loop = readonly [Turn, ...Turn[]];
 
 /**
- * Divides pieces into loops, each of which reaches as far as possible.
- * @param subject the process that the pieces are about, which has the same role in every turn
+ * Divides segments into loops, each of which reaches as far as possible.
+ * @param subject the process that the segments are about, which has the same role in every turn
  */
-export function loopsIn(pieces: readonly Piece[], subject: number): readonly Loop[] {
+export function loopsIn(segments: readonly Segment[], subject: number): readonly Loop[] {
   const loops: Loop[] = [];
-  for (let rest = pieces; rest.length > 0; rest = rest.slice(loops.at(-1)!.flat().length)) {
+  for (let rest = segments; rest.length > 0; rest = rest.slice(loops.at(-1)!.flat().length)) {
     let longest: Loop = [rest.slice(0, 1)];
     for (let period = 1; 2 * period <= rest.length; period++) {
       const first = rest.slice(0, period);
@@ -39,19 +39,19 @@ export function loopsIn(pieces: readonly Piece[], subject: number): readonly Loo
  */
 function isSelfContained(turn: Turn): boolean {
   const earliest = Math.min(...turn.map((it) => it.round));
-  const isUndone = ({ process, isForwards }: Piece): boolean =>
+  const isUndone = ({ process, isForwards }: Segment): boolean =>
     turn.some((it) => it.process === process && it.isForwards !== isForwards);
   return earliest === 0 || turn.every((it) => it.round === earliest || isUndone(it));
 }
 
 function leadingTurns(
-  pieces: readonly Piece[],
+  segments: readonly Segment[],
   period: number,
   test: (turn: Turn) => boolean,
 ): readonly Turn[] {
   const turns: Turn[] = [];
-  for (let end = period; end <= pieces.length; end += period) {
-    const turn = pieces.slice(end - period, end);
+  for (let end = period; end <= segments.length; end += period) {
+    const turn = segments.slice(end - period, end);
     if (!test(turn)) break;
     turns.push(turn);
   }
@@ -62,61 +62,62 @@ type TurnAbout = readonly [turn: Turn, subject: number];
 
 /** Whether the second turn does what the first does, with its processes in the same roles. */
 function haveSameEffects([example, subject]: TurnAbout, [turn, ownSubject]: TurnAbout): boolean {
-  const roles = (piece: Piece, all: Turn, about: number): string =>
+  const roles = (segment: Segment, all: Turn, about: number): string =>
     [
-      piece.isForwards,
-      piece.process === about,
-      all.map((it) => it.process === piece.process),
-      all.map((it) => it.round < piece.round && it.receivers.includes(piece.process)),
+      segment.isForwards,
+      segment.process === about,
+      all.map((it) => it.process === segment.process),
+      all.map((it) => it.round < segment.round && it.receivers.includes(segment.process)),
     ].join();
   return example.every(
-    (piece, i) =>
-      isSameKind(piece, turn[i]!) &&
-      roles(piece, example, subject) === roles(turn[i]!, turn, ownSubject),
+    (segment, i) =>
+      isSameKind(segment, turn[i]!) &&
+      roles(segment, example, subject) === roles(turn[i]!, turn, ownSubject),
   );
 }
 
 /**
- * Whether a piece makes the same kind of change as the example. A link for several messages is also
- * an example for one, because fewer processes may be left.
+ * Whether a segment makes the same kind of change as the example. A link for several messages is
+ * also an example for one, because fewer processes may be left.
  */
-function isSameKind(example: Piece, piece: Piece): boolean {
-  if (example.round !== piece.round || example.level.isLink !== piece.level.isLink) return false;
-  if (example.senders?.length !== piece.senders?.length) return false;
+function isSameKind(example: Segment, segment: Segment): boolean {
+  if (example.round !== segment.round || example.level.isLink !== segment.level.isLink)
+    return false;
+  if (example.senders?.length !== segment.senders?.length) return false;
   return example.level.isLink
-    ? example.receivers.length > 1 || example.receivers.length === piece.receivers.length
-    : example.kind === piece.kind;
+    ? example.receivers.length > 1 || example.receivers.length === segment.receivers.length
+    : example.kind === segment.kind;
 }
 
-/** Compares pieces down to their links. It visits each pair of a lemma's cases only once. */
+/** Compares segments down to their links. It visits each pair of a lemma's cases only once. */
 export class MethodCheck {
   readonly #known = new Map<string, boolean>();
 
   /**
-   * Whether a piece has the example's steps, forwards or backwards. It may be about other
+   * Whether a segment has the example's steps, forwards or backwards. It may be about other
    * processes, and its loops may have another number of turns.
    */
-  follows(example: Piece, piece: Piece): boolean {
-    if (!isSameKind(example, piece)) return false;
-    if (example.level.isLink || example.key === piece.key) return true;
-    const key = `${example.key}|${example.isForwards}|${piece.key}`;
-    if (!this.#known.has(key)) this.#known.set(key, this.#hasSameLoops(example, piece));
+  follows(example: Segment, segment: Segment): boolean {
+    if (!isSameKind(example, segment)) return false;
+    if (example.level.isLink || example.key === segment.key) return true;
+    const key = `${example.key}|${example.isForwards}|${segment.key}`;
+    if (!this.#known.has(key)) this.#known.set(key, this.#hasSameLoops(example, segment));
     return this.#known.get(key)!;
   }
 
-  /** Whether each piece of a turn follows the one in the same place of the example. */
+  /** Whether each segment of a turn follows the one in the same place of the example. */
   repeats(example: Turn, turn: Turn): boolean {
-    return example.every((piece, i) => this.follows(piece, turn[i]!));
+    return example.every((segment, i) => this.follows(segment, turn[i]!));
   }
 
-  #hasSameLoops(example: Piece, piece: Piece): boolean {
-    let rest = partsLike(example, piece);
+  #hasSameLoops(example: Segment, segment: Segment): boolean {
+    let rest = partsLike(example, segment);
     for (const [first, second] of loopsIn(example.parts(), example.process)) {
       const turns = leadingTurns(
         second ? rest : rest.slice(0, first.length),
         first.length,
         (turn) =>
-          haveSameEffects([first, example.process], [turn, piece.process]) &&
+          haveSameEffects([first, example.process], [turn, segment.process]) &&
           this.repeats(first, turn),
       );
       if (turns.length === 0) return false;

@@ -5,8 +5,8 @@ import { processNames } from '../../support/text/list.js';
 import { type Names, processName } from '../../support/text/names.js';
 import { inputTitle, LAST_ROUND_REASON, stepHeading, stepRange } from '../levels/move-words.js';
 import type { Effect } from './effect.js';
-import type { Piece } from './pieces.js';
 import type { Plan, PlanSign, PlanStep } from './plan.js';
+import type { Segment } from './segments.js';
 
 /* What the figure and the explorers say about a plan. Each sentence is checked on the links. */
 
@@ -14,14 +14,14 @@ import type { Plan, PlanSign, PlanStep } from './plan.js';
  * Returns a heading such as `Step 1. Silence p0 from round 2`, for the step's own ≈ or another that
  * follows it.
  */
-export function headingOf(step: PlanStep, names: Names, piece = step.piece): string {
+export function headingOf(step: PlanStep, names: Names, segment = step.segment): string {
   const { number } = step;
-  if (piece.level.parent)
-    return stepHeading(number, titleOf(piece, names), {
-      isBackwards: piece.isForwards !== step.piece.isForwards,
+  if (segment.level.parent)
+    return stepHeading(number, titleOf(segment, names), {
+      isBackwards: segment.isForwards !== step.segment.isForwards,
     });
   const unheard = unheardIn(step);
-  const title = piece.kind === 'input' ? 'change the input' : 'change the inputs';
+  const title = segment.kind === 'input' ? 'change the input' : 'change the inputs';
   return stepHeading(
     number,
     unheard === undefined ? title : inputTitle(processName(names, unheard)),
@@ -30,25 +30,25 @@ export function headingOf(step: PlanStep, names: Names, piece = step.piece): str
 
 /** The process that the previous step has silenced, if this one then changes its input. */
 export function unheardIn({ continues, signs }: PlanStep): number | undefined {
-  const change = signs[0]!.pieces[0];
+  const change = signs[0]!.segments[0];
   if (continues === undefined || change?.kind !== 'input') return undefined;
-  const { kind, isForwards, round, process, level } = continues.piece;
+  const { kind, isForwards, round, process, level } = continues.segment;
   const isUnheard = kind === 'silence' && isForwards && round === 1 && level.faulty.length <= 1;
   return isUnheard && process === change.process ? process : undefined;
 }
 
-function titleOf(piece: Piece, names: Names): string {
-  if (piece.level.chain.model.rounds === 1) return actionOf(piece, names);
+function titleOf(segment: Segment, names: Names): string {
+  if (segment.level.chain.model.rounds === 1) return actionOf(segment, names);
   const clauseOf = (effect: Effect): string => {
     const { kind, round } = effect;
     if (kind === 'silence') return `${actionOf(effect, names)} from round ${round}`;
     // The step's row shows what becomes of the later messages.
     return `${actionOf({ ...effect, kind: 'messages' }, names)} in round ${round}`;
   };
-  return (piece.senders ?? [piece]).map(clauseOf).join(', and ');
+  return (segment.senders ?? [segment]).map(clauseOf).join(', and ');
 }
 
-/** What a piece changes, such as `lose p0→p3`. */
+/** What a segment changes, such as `lose p0→p3`. */
 function actionOf({ kind, isForwards, process, receivers, senders }: Effect, names: Names): string {
   if (senders) return senders.map((it) => actionOf(it, names)).join('; ');
   const name = processName(names, process);
@@ -60,25 +60,25 @@ function actionOf({ kind, isForwards, process, receivers, senders }: Effect, nam
 
 /** The few words above a sign. */
 export function signWords(sign: PlanSign, step: PlanStep, names: Names): string {
-  const { pieces, cites } = sign;
-  const [piece, second] = pieces;
-  if (piece === undefined) return 'same messages';
+  const { segments, cites } = sign;
+  const [segment, second] = segments;
+  if (segment === undefined) return 'same messages';
   if (second) return loopWords(sign, names);
-  const action = actionOf(piece, names);
+  const action = actionOf(segment, names);
   if (cites === undefined) {
     const isAlone = step.signs.every(
-      (it) => !it.first.isLink || it.pieces[0]?.round === piece.round,
+      (it) => !it.first.isLink || it.segments[0]?.round === segment.round,
     );
-    return isAlone || piece.kind === 'input' ? action : titleOf(piece, names);
+    return isAlone || segment.kind === 'input' ? action : titleOf(segment, names);
   }
   const steps = stepRange(numbersOf(cites));
-  if (piece.isForwards === cites.piece.isForwards) return `${action} (${steps})`;
+  if (segment.isForwards === cites.segment.isForwards) return `${action} (${steps})`;
   // If the row has just silenced the process by this step, there is no need to cite it again.
   const isEvident = step.signs.some(
-    (it) => it !== sign && it.cites === cites && it.pieces[0]!.process === piece.process,
+    (it) => it !== sign && it.cites === cites && it.segments[0]!.process === segment.process,
   );
   if (isEvident) return action;
-  return piece.process === cites.piece.process ? `undo ${steps}` : `${action} (undo ${steps})`;
+  return segment.process === cites.segment.process ? `undo ${steps}` : `${action} (undo ${steps})`;
 }
 
 /** Returns the numbers of a step and of the steps that it continues. */
@@ -90,9 +90,9 @@ function numbersOf({ number, continues }: PlanStep): readonly number[] {
  * Returns the words above a folded loop. Turns that have other links than the first one only say
  * what they change.
  */
-function loopWords({ pieces, repeats, last }: PlanSign, names: Names): string {
-  const round = Math.min(...pieces.map((it) => it.round));
-  const main = pieces.filter((it) => it.round === round);
+function loopWords({ segments, repeats, last }: PlanSign, names: Names): string {
+  const round = Math.min(...segments.map((it) => it.round));
+  const main = segments.filter((it) => it.round === round);
   const senders = [...new Set(main.map((it) => it.process))];
   const receivers = [...new Set(main.flatMap((it) => it.receivers))];
   if (round === 0) {
@@ -126,7 +126,7 @@ export function startOf({ continues }: PlanStep): string {
 
 /** Why a step works, and what its row does not show. */
 export function explanationOf(step: PlanStep, names: Names): string {
-  const irregular = step.signs.filter((it) => it.pieces.length > 1 && !it.repeats);
+  const irregular = step.signs.filter((it) => it.segments.length > 1 && !it.repeats);
   const remarks = irregular.map(
     (it) => `To ${signWords(it, step, names)}, the proof also uses steps that are not shown.`,
   );
@@ -134,17 +134,17 @@ export function explanationOf(step: PlanStep, names: Names): string {
 }
 
 /** Why the link that makes a step's earliest change has a witness. */
-function reasonOf({ signs, piece: { level } }: PlanStep, names: Names): string | undefined {
+function reasonOf({ signs, segment: { level } }: PlanStep, names: Names): string | undefined {
   const { model } = level.chain;
-  const pieces = signs.flatMap((it) => it.pieces);
-  if (pieces.every((it) => it.level.isLink && it.round > 0 && it.round === model.rounds)) {
-    if (pieces.some((it) => it.receivers.length > 1))
+  const segments = signs.flatMap((it) => it.segments);
+  if (segments.every((it) => it.level.isLink && it.round > 0 && it.round === model.rounds)) {
+    if (segments.some((it) => it.receivers.length > 1))
       return 'The receivers notice, but have no round left in which to tell anyone.';
-    const verb = pieces.every((it) => it.isForwards) ? 'Lose' : 'Change';
+    const verb = segments.every((it) => it.isForwards) ? 'Lose' : 'Change';
     return `${verb} one message at a time. ${LAST_ROUND_REASON}`;
   }
-  const round = Math.min(...pieces.map((it) => it.round));
-  const link = pieces.find((it) => it.round === round && it.level.isLink);
+  const round = Math.min(...segments.map((it) => it.round));
+  const link = segments.find((it) => it.round === round && it.level.isLink);
   const [noticing = link?.process, another] = link?.receivers ?? [];
   if (link === undefined || another !== undefined) return undefined;
   const comparison = compare(model, link.level.first, link.level.last);
@@ -164,7 +164,7 @@ function reasonOf({ signs, piece: { level } }: PlanStep, names: Names): string |
 
 /** Such as `lemma silence, using drop`: the lemma that a step is, and those that it spells out. */
 export function lemmaOf(
-  { piece: { level }, signs }: PlanStep,
+  { segment: { level }, signs }: PlanStep,
   { whole }: Plan,
 ): string | undefined {
   const writtenLevel = whole

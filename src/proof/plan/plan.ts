@@ -8,7 +8,7 @@ import { ProofLevel } from '../levels/level.js';
 import { contradictionAt } from '../levels/level-words.js';
 import { withLateCrashes } from './effect.js';
 import { loopsIn, MethodCheck, type Turn } from './loops.js';
-import { Irregular, type Piece, wholePiece } from './pieces.js';
+import { Irregular, type Segment, wholeSegment } from './segments.js';
 
 /*
  * The plan of a proof has one step for each kind of ≈, innermost first, with repetitions folded.
@@ -27,14 +27,14 @@ export interface Plan {
 
 interface StepInstance {
   readonly step: PlanStep;
-  readonly piece: Piece;
+  readonly segment: Segment;
 }
 
 export interface PlanStep {
   /** Counts from 1. */
   readonly number: number;
   /** The first ≈ of this kind in the chain. */
-  readonly piece: Piece;
+  readonly segment: Segment;
   /** The step with which that ≈ starts. The signs leave it out, and go on from its end. */
   readonly continues: PlanStep | undefined;
   readonly signs: readonly PlanSign[];
@@ -45,8 +45,8 @@ export interface PlanSign {
   readonly first: ProofLevel;
   readonly last: ProofLevel;
   /** Empty if the same messages arrive at both ends. */
-  readonly pieces: readonly Piece[];
-  /** The earlier step that its only piece has been checked to follow. */
+  readonly segments: readonly Segment[];
+  /** The earlier step that its only segment has been checked to follow. */
   readonly cites?: PlanStep | undefined;
   /** The turn before it, if each of its turns has been checked to follow that one. */
   readonly repeats?: Turn | undefined;
@@ -126,40 +126,40 @@ class Planner {
 
   plan(divided: ProofLevel): Plan | undefined {
     const last = unlessIrregular(() =>
-      this.#addStep(wholePiece(divided, this.limits.keepsCompounds)),
+      this.#addStep(wholeSegment(divided, this.limits.keepsCompounds)),
     );
     return (
       last && {
         whole: this.whole,
         steps: this.#steps,
-        instanceAt: (span) => unlessIrregular(() => this.#instanceIn(last.piece, span)),
+        instanceAt: (span) => unlessIrregular(() => this.#instanceIn(last.segment, span)),
       }
     );
   }
 
-  #instanceIn(parent: Piece, span: Pick<ProofLevel, 'from' | 'to'>): StepInstance | undefined {
-    const piece = parent
+  #instanceIn(parent: Segment, span: Pick<ProofLevel, 'from' | 'to'>): StepInstance | undefined {
+    const segment = parent
       .parts()
       .find(({ level }) => level.from <= span.from && span.to <= level.to);
-    if (piece === undefined) return undefined;
-    if (piece.level.links > span.to - span.from) return this.#instanceIn(piece, span);
-    const step = this.#stepFor(piece);
-    return step && { step, piece };
+    if (segment === undefined) return undefined;
+    if (segment.level.links > span.to - span.from) return this.#instanceIn(segment, span);
+    const step = this.#stepFor(segment);
+    return step && { step, segment };
   }
 
-  #stepFor(piece: Piece): PlanStep | undefined {
-    return this.#steps.find((step) => this.#check.follows(step.piece, piece));
+  #stepFor(segment: Segment): PlanStep | undefined {
+    return this.#steps.find((step) => this.#check.follows(step.segment, segment));
   }
 
   /** Adds the step for a ≈, after those that it cites. */
-  #addStep(piece: Piece): PlanStep {
-    const all = withIdleLinks(this.#folded(piece.parts(), piece), piece.level);
-    const { cites, pieces } = all[0]!;
-    const isSameSubject = !piece.level.parent || pieces[0]?.process === piece.process;
+  #addStep(segment: Segment): PlanStep {
+    const all = withIdleLinks(this.#folded(segment.parts(), segment), segment.level);
+    const { cites, segments } = all[0]!;
+    const isSameSubject = !segment.level.parent || segments[0]?.process === segment.process;
     const continues =
-      all.length > 1 && isSameSubject && cites?.piece === pieces[0] ? cites : undefined;
+      all.length > 1 && isSameSubject && cites?.segment === segments[0] ? cites : undefined;
     const signs = all.slice(continues ? 1 : 0);
-    const step = { number: this.#steps.length + 1, piece, continues, signs };
+    const step = { number: this.#steps.length + 1, segment, continues, signs };
     const { signsPerStep, stepsPerRound } = this.limits;
     if (
       signs.length > signsPerStep ||
@@ -171,10 +171,10 @@ class Planner {
   }
 
   /** Keeps the first turn of each loop, and joins the other turns into one sign. */
-  #folded(pieces: readonly Piece[], parent: Piece): readonly PlanSign[] {
-    const [input, another] = pieces.filter((it) => it.kind === 'input');
+  #folded(segments: readonly Segment[], parent: Segment): readonly PlanSign[] {
+    const [input, another] = segments.filter((it) => it.kind === 'input');
     const subject = input && !another ? input : parent;
-    return loopsIn(pieces, subject.process).flatMap((loop) => {
+    return loopsIn(segments, subject.process).flatMap((loop) => {
       const [first] = loop;
       const shown = first.length > 1 ? 1 : this.#shownTurns(loop.length, parent);
       const signs =
@@ -192,18 +192,20 @@ class Planner {
   }
 
   /**
-   * Returns the number of turns to draw. A loop of single pieces fills its row if it has one to
+   * Returns the number of turns to draw. A loop of single segments fills its row if it has one to
    * itself.
    */
-  #shownTurns(turns: number, parent: Piece): number {
+  #shownTurns(turns: number, parent: Segment): number {
     const fullRow = this.whole.chain.model.rounds === 1 ? 5 : 4;
     const signs = turns === parent.parts().length ? fullRow : 2;
     return turns <= signs ? turns : signs - 1;
   }
 
-  #cited(piece: Piece): PlanSign {
-    const cites = piece.level.isLink ? undefined : (this.#stepFor(piece) ?? this.#addStep(piece));
-    return { ...signOf([piece]), cites };
+  #cited(segment: Segment): PlanSign {
+    const cites = segment.level.isLink
+      ? undefined
+      : (this.#stepFor(segment) ?? this.#addStep(segment));
+    return { ...signOf([segment]), cites };
   }
 }
 
@@ -216,14 +218,14 @@ function unlessIrregular<T>(work: () => T): T | undefined {
   }
 }
 
-function signOf(pieces: readonly Piece[]): PlanSign {
-  return { first: pieces[0]!.level, last: pieces.at(-1)!.level, pieces };
+function signOf(segments: readonly Segment[]): PlanSign {
+  return { first: segments[0]!.level, last: segments.at(-1)!.level, segments };
 }
 
 /** Adds signs for the links that change no message, so that the row covers its whole level. */
 function withIdleLinks(signs: readonly PlanSign[], level: ProofLevel): readonly PlanSign[] {
   const between = (from: bigint, to: bigint): readonly PlanSign[] =>
-    from < to ? [{ first: level.link(from + 1n), last: level.link(to), pieces: [] }] : [];
+    from < to ? [{ first: level.link(from + 1n), last: level.link(to), segments: [] }] : [];
   return [
     ...signs.flatMap((sign, i) => [
       ...between(signs[i - 1]?.last.to ?? level.from, sign.first.from),

@@ -101,9 +101,9 @@ export class DocumentSplitter {
   /** Buffers the part that continues past this chunk. */
   #keep(open: Uint8Array): ReadResult | undefined {
     const isHeader = this.#state === 'header';
-    const piece = isHeader ? this.#header : this.#element;
-    piece.add(open);
-    return piece.length > MAX_LINE_BYTES ? this.#tooLong(isHeader) : undefined;
+    const buffer = isHeader ? this.#header : this.#element;
+    buffer.add(open);
+    return buffer.length > MAX_LINE_BYTES ? this.#tooLong(isHeader) : undefined;
   }
 
   /** Rejects an overlong part at its start, however the input is split into chunks. */

@@ -185,7 +185,7 @@ export class TextWriter extends ByteWriter {
     return true;
   }
 
-  /** Like `#complement`, it copies each range of consecutive processes in one piece. */
+  /** Like `#complement`, it copies each range of consecutive processes at once. */
   #list(peers: readonly number[]): void {
     const start = this.length;
     for (let i = 0; i < peers.length; ) {

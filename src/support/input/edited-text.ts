@@ -1,6 +1,6 @@
 import { bisect } from '../collections/bisect.js';
 
-/** The offsets of a piece of text, from `from` up to, but excluding, `to`. */
+/** The offsets of a substring, from `from` up to, but excluding, `to`. */
 export interface TextSpan {
   readonly from: number;
   readonly to: number;

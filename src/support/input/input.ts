@@ -78,10 +78,10 @@ async function* chunksOf(source: TextSource): AsyncGenerator<Uint8Array> {
   const isWhole = typeof source === 'string' || ArrayBuffer.isView(source);
   // A chunk may end in the middle of a surrogate pair.
   let half = '';
-  for await (const piece of isWhole ? [source] : source) {
-    if (typeof piece !== 'string') yield piece;
+  for await (const chunk of isWhole ? [source] : source) {
+    if (typeof chunk !== 'string') yield chunk;
     else {
-      const text = half + piece;
+      const text = half + chunk;
       half = /[\ud800-\udbff]/.test(text.slice(-1)) ? text.slice(-1) : '';
       yield bytesOf(text.slice(0, text.length - half.length));
     }

@@ -38,7 +38,7 @@ function escaped(character: string): string {
  * Like `jsonDocument`, but streams a list that may not fit in memory. `items` become the last
  * member, named `key`.
  */
-export function* jsonPieces(data: object, key: string, items: Iterable<object>): Generator<string> {
+export function* jsonChunks(data: object, key: string, items: Iterable<object>): Generator<string> {
   yield `${jsonDocument(data).slice(0, -'\n}\n'.length)},\n  "${key}": [`;
   let before = '\n';
   for (const item of items) {

@@ -78,7 +78,7 @@ test('similar agrees with its command', async () => {
 
 test('generate agrees with its command', async () => {
   const textOf = (chain: Chain) =>
-    Array.from(chainText(chain, { format: 'chain' }).pieces as Iterable<Uint8Array>, (it) =>
+    Array.from(chainText(chain, { format: 'chain' }).chunks as Iterable<Uint8Array>, (it) =>
       Buffer.from(it),
     );
   for await (const { options, result, scenario } of casesOf('generate', 0))

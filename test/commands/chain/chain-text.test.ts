@@ -66,7 +66,7 @@ slowTest.each([
   (options) => {
     const text = chainText(textbook({ n: 8, f: 5, rounds: 5 }), { ...options, count: 1_000_001n });
     let bytes = 0;
-    for (const piece of text.pieces) bytes += piece.length;
+    for (const chunk of text.chunks) bytes += chunk.length;
     const estimate = Number(text.size!.minBytes(BigInt(bytes)));
     expect(estimate).toBeLessThan(bytes);
     expect(estimate).toBeGreaterThan(bytes / 2);

@@ -1,37 +1,37 @@
 import { expect, test } from 'vitest';
 import { BufferedWriter } from '../../../src/commands/framework/output/write-answer.js';
 
-/** A target whose pieces go out when they are told to. */
+/** A target whose chunks go out when they are told to. */
 function target() {
-  const pieces: {
+  const chunks: {
     readonly text: string;
     readonly done: () => void;
     readonly fail: (error: Error) => void;
   }[] = [];
   const write = (text: string | Uint8Array) =>
     new Promise<void>((done, fail) => {
-      pieces.push({ text: String(text), done, fail });
+      chunks.push({ text: String(text), done, fail });
     });
-  return { pieces, write };
+  return { chunks, write };
 }
 
-/** Lets everything happen that is not waiting for a piece to go out. */
+/** Lets everything happen that is not waiting for a chunk to go out. */
 const meanwhile = () => new Promise((resolve) => setImmediate(resolve));
 
 test('the next chunk can be produced during a write, but is written after it', async () => {
-  const { pieces, write } = target();
+  const { chunks, write } = target();
   const out = new BufferedWriter({ write });
   await out.write('a');
   const second = out.write('b');
   await meanwhile();
-  expect(pieces.map(({ text }) => text)).toEqual(['a']);
-  pieces[0]?.done();
+  expect(chunks.map(({ text }) => text)).toEqual(['a']);
+  chunks[0]?.done();
   await second;
-  expect(pieces.map(({ text }) => text)).toEqual(['a', 'b']);
+  expect(chunks.map(({ text }) => text)).toEqual(['a', 'b']);
 });
 
 test('end() waits for the last write to finish', async () => {
-  const { pieces, write } = target();
+  const { chunks, write } = target();
   const out = new BufferedWriter({ write });
   await out.write('a');
   let isAtEnd = false;
@@ -40,15 +40,15 @@ test('end() waits for the last write to finish', async () => {
   });
   await meanwhile();
   expect(isAtEnd).toBe(false);
-  pieces[0]?.done();
+  chunks[0]?.done();
   await end;
 });
 
 test.each(['write', 'end'] as const)('a failed write is reported by the next %s', async (next) => {
-  const { pieces, write } = target();
+  const { chunks, write } = target();
   const out = new BufferedWriter({ write });
   await out.write('a');
-  pieces[0]?.fail(new Error('no space'));
+  chunks[0]?.fail(new Error('no space'));
   await meanwhile();
   await expect(next === 'write' ? out.write('b') : out.end()).rejects.toThrow('no space');
 });

@@ -7,7 +7,7 @@ import { Recorder } from '../../../src/topics/algorithms/engine/runtime/recorder
 import { unicodeText } from '../../any-text.js';
 import { draws, law } from '../../law.js';
 
-const PIECES = [
+const FRAGMENTS = [
   ...'01p*=:,[]{}()\'"\\ -@!%“’\n\ud800',
   'p0*1',
   'p1',
@@ -16,7 +16,7 @@ const PIECES = [
   '1n',
   '\\u',
 ];
-const noise = fc.array(fc.constantFrom(...PIECES), { maxLength: 12 }).map((it) => it.join(''));
+const noise = fc.array(fc.constantFrom(...FRAGMENTS), { maxLength: 12 }).map((it) => it.join(''));
 const aString = fc.oneof(noise, unicodeText({ maxLength: 5 }), fc.constant('__proto__'));
 
 const { data } = fc.letrec((tie) => ({

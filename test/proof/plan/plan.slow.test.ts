@@ -56,7 +56,7 @@ const matches = (it: Replay, words: readonly string[]) =>
 /** Replays a step from what its row shows, and checks the links of each of its signs. */
 function replay({ continues, signs }: PlanStep, words: readonly string[]): Replay {
   let done = continues
-    ? [{ from: continues.piece.level.from, links: replay(continues, words) }]
+    ? [{ from: continues.segment.level.from, links: replay(continues, words) }]
     : [];
   for (const sign of signs) {
     const { first, last, repeats } = sign;
@@ -78,9 +78,9 @@ function replay({ continues, signs }: PlanStep, words: readonly string[]): Repla
   return inTurn(done.map((it) => it.links));
 }
 
-function cited({ cites, pieces }: PlanSign, words: readonly string[]) {
+function cited({ cites, segments }: PlanSign, words: readonly string[]) {
   const links = cites && replay(cites, words);
-  return links && cites.piece.isForwards !== pieces[0]!.isForwards ? undone(links) : links;
+  return links && cites.segment.isForwards !== segments[0]!.isForwards ? undone(links) : links;
 }
 
 law([variedProofs], { numRuns: draws(600) })(

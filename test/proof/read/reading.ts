@@ -104,7 +104,7 @@ export const chainBytes: fc.Arbitrary<Buffer> = fc
   .tuple(fc.constantFrom(...FORMATS), randomWalks(smallModel), fc.array(aName, { maxLength: 9 }))
   .map(([format, chain, names]) => written(format, chain, names));
 
-/** Small pieces that change what a file means. */
+/** Small fragments that change what a file means. */
 const SPARKS = [...'{}[],:"\\01-.e~p@# \t\n', '\r\n', ...'\0\ufeffα😀', 'null'];
 const PHRASES = [
   '"executions":[',

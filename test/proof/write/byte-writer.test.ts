@@ -12,13 +12,13 @@ const anyText = fc.oneof(
   { weight: 1, arbitrary: fc.constant('x'.repeat(40_000)) },
 );
 
-type Piece =
+type Operation =
   | { readonly kind: 'text' | 'literal'; readonly text: string }
   | { readonly kind: 'number'; readonly value: number }
   | { readonly kind: 'again'; readonly from: number; readonly to: number }
   | { readonly kind: 'take' };
 
-const piece: fc.Arbitrary<Piece> = fc.oneof(
+const operation: fc.Arbitrary<Operation> = fc.oneof(
   fc.record({ kind: fc.constant('text' as const), text: anyText }),
   fc.record({ kind: fc.constant('literal' as const), text: fc.string({ unit: 'grapheme-ascii' }) }),
   fc.record({
@@ -29,16 +29,16 @@ const piece: fc.Arbitrary<Piece> = fc.oneof(
   fc.constant({ kind: 'take' as const }),
 );
 
-law([fc.array(piece, { maxLength: 40 })], { numRuns: 500 })(
+law([fc.array(operation, { maxLength: 40 })], { numRuns: 500 })(
   'take() returns exactly the bytes written, and the next take() does not overwrite them',
-  (pieces) => {
+  (operations) => {
     const draft = new ByteWriter();
     let expected = Buffer.alloc(0);
     let taken: { readonly bytes: Uint8Array; readonly expected: Buffer } = {
       bytes: new Uint8Array(),
       expected,
     };
-    for (const it of pieces) {
+    for (const it of operations) {
       if (it.kind === 'take') {
         const latest = { bytes: draft.take(), expected };
         for (const one of [latest, taken])
@@ -54,8 +54,12 @@ law([fc.array(piece, { maxLength: 40 })], { numRuns: 500 })(
   },
 );
 
-/** Writes a piece; gives what that is to add to what was there before. */
-function write(draft: ByteWriter, it: Exclude<Piece, { kind: 'take' }>, before: Buffer): Buffer {
+/** Writes a operation; gives what that is to add to what was there before. */
+function write(
+  draft: ByteWriter,
+  it: Exclude<Operation, { kind: 'take' }>,
+  before: Buffer,
+): Buffer {
   if (it.kind === 'again') {
     const [low, high] = [it.from, it.to]
       .map((at) => at % (before.length + 1))

@@ -62,7 +62,7 @@ test('format detection reads only the first 64 kB', async () => {
   expect(await formatOf(`p0: ${'. '.repeat(35_000)}\n`)).toBe('run 1:1, it seems');
 });
 
-const pieces = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1 });
+const chunkSizes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1 });
 
 const runs = fc.constantFrom(
   '\ufeff# a\nsameview/run 1\np0:\n',
@@ -70,7 +70,7 @@ const runs = fc.constantFrom(
   '{"a":"}","format":"sameview/run"}',
 );
 
-law([runs, pieces])(
+law([runs, chunkSizes])(
   'the detected format and the text do not depend on chunk boundaries',
   async (text, lengths) => {
     const bytes = Buffer.from(text);

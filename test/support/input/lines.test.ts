@@ -66,7 +66,7 @@ law([chunks])('no more lines are read once the callback returns a result', (all)
   if (premise(index >= 0)) expect(lines.map(([, text]) => text)).toEqual(texts.slice(0, index + 1));
 });
 
-const pieces = (length: number) => [
+const chunkings = (length: number) => [
   [Buffer.alloc(length, 'a')],
   [Buffer.alloc(length - 1, 'a'), Buffer.from('a')],
   Array.from({ length: 16 }, (_, i) =>
@@ -76,14 +76,14 @@ const pieces = (length: number) => [
 
 slowTest('the line length limit does not depend on chunk boundaries', () => {
   const end = Buffer.from('\n');
-  for (const longest of pieces(MAX_LINE_BYTES)) {
+  for (const longest of chunkings(MAX_LINE_BYTES)) {
     const whole = [Buffer.from('x\n'), ...longest, end];
     for (const chunks of [whole, [Buffer.concat(whole)]]) {
       const { lines, result } = cut(chunks);
       expect([result, lines.length, lines[1]?.[1].length]).toEqual([undefined, 2, MAX_LINE_BYTES]);
     }
   }
-  for (const tooLong of pieces(MAX_LINE_BYTES + 1))
+  for (const tooLong of chunkings(MAX_LINE_BYTES + 1))
     for (const chunks of [tooLong, [Buffer.concat([...tooLong, end])]]) {
       const { lines, result } = cut([Buffer.from('x\n'), ...chunks]);
       expect(lines.length).toBe(1);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exactNumber, jsonDocument, jsonPieces } from '../../../src/support/text/json.js';
+import { exactNumber, jsonChunks, jsonDocument } from '../../../src/support/text/json.js';
 
 test('an integer is written as a string if a JSON parser could round it', () => {
   const most = Number.MAX_SAFE_INTEGER;
@@ -8,10 +8,10 @@ test('an integer is written as a string if a JSON parser could round it', () => 
   expect(jsonDocument({ links: 7n })).toBe('{\n  "links": "7"\n}\n');
 });
 
-test('a streamed JSON document equals the one written in a single piece', () => {
+test('a streamed JSON document equals the one written all at once', () => {
   const items = [{ a: 'x\ny' }, { b: [1, { c: 2n }] }];
-  const pieces = [...jsonPieces({ n: 3, model: { f: 1 } }, 'items', items)];
-  expect(pieces.join('')).toBe(jsonDocument({ n: 3, model: { f: 1 }, items }));
+  const chunks = [...jsonChunks({ n: 3, model: { f: 1 } }, 'items', items)];
+  expect(chunks.join('')).toBe(jsonDocument({ n: 3, model: { f: 1 }, items }));
 });
 
 test('invisible characters are escaped, and parse back to the same text', () => {

@@ -93,11 +93,11 @@ test.each([
   },
 );
 
-const PIECES = [
+const FRAGMENTS = [
   ...WRONG.split(/(?<=\n)/),
   ...'<p>|<!--|&#0;|{|\0|\n|answer2:\n|2a: |?|#|p9'.split('|'),
 ];
-const anyText = fc.array(fc.oneof(fc.constantFrom(...PIECES), unicodeText()), {
+const anyText = fc.array(fc.oneof(fc.constantFrom(...FRAGMENTS), unicodeText()), {
   size: 'medium',
 });
 
@@ -105,8 +105,8 @@ law([anyText, fc.constantFrom('answer1.chain', 'answer2.txt', 'onlinetext.html')
   numRuns: draws(100),
 })(
   'arbitrary text never crashes grading, and never earns full points with a wrong witness',
-  async (pieces, name) => {
-    const files = { [`in/ada/${name}`]: pieces.join(''), 'in/bob/answer1.chain': ONE };
+  async (fragments, name) => {
+    const files = { [`in/ada/${name}`]: fragments.join(''), 'in/bob/answer1.chain': ONE };
     const { points } = await graded(
       files,
       'grade 7 in -n 3 -f 1 --exercises witness,view --partial --feedback out',

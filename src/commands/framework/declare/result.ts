@@ -32,7 +32,7 @@ export function reportFields(...paths: readonly string[]): ResultOf {
 export function reportOf(answer: Answer): Facts | undefined {
   const data = answerData(answer);
   const json = data ? jsonDocument(data) : answer.documents?.['json']?.();
-  return json && JSON.parse(typeof json === 'string' ? json : [...json.pieces].join(''));
+  return json && JSON.parse(typeof json === 'string' ? json : [...json.chunks].join(''));
 }
 
 /** For a chain in pieces, a scenario has the errors of the chain as it is written. */

@@ -65,10 +65,10 @@ export async function* performOnStream(
   try {
     for await (const chunk of bytes)
       for (let start = 0; start < chunk.length; ) {
-        const piece = chunk.subarray(start, start + length);
-        yield piece;
-        start += piece.length;
-        read += piece.length;
+        const slice = chunk.subarray(start, start + length);
+        yield slice;
+        start += slice.length;
+        read += slice.length;
         length = supervisor.isDue
           ? Math.max(length >> 1, MIN_CHUNK)
           : Math.min(2 * length, MAX_CHUNK);

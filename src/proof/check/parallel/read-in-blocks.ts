@@ -56,10 +56,10 @@ class BlockReader {
 
   async write(chunk: Uint8Array): Promise<ReadResult | undefined> {
     for (let start = 0; start < chunk.length; ) {
-      const piece = chunk.subarray(start, start + this.blockSize - this.#length);
-      this.#bytes.set(piece, this.#length);
-      this.#length += piece.length;
-      start += piece.length;
+      const slice = chunk.subarray(start, start + this.blockSize - this.#length);
+      this.#bytes.set(slice, this.#length);
+      this.#length += slice.length;
+      start += slice.length;
       if (this.#length < this.blockSize) break;
       this.#submit();
       const isFull = this.#queue.length >= BLOCKS_PER_THREAD * this.pool.size;

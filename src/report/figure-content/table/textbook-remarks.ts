@@ -1,7 +1,7 @@
 import type { Model } from '../../../kernel/index.js';
 import { noCrashLeft, processesNeeded } from '../../../proof/levels/move-words.js';
-import type { Piece } from '../../../proof/plan/pieces.js';
 import type { Plan, PlanStep } from '../../../proof/plan/plan.js';
+import type { Segment } from '../../../proof/plan/segments.js';
 import { count, plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
 import { type Names, processName, valueName } from '../../../support/text/names.js';
@@ -53,16 +53,16 @@ function limitText(model: Model): string {
 /** Says who crashes in a step, and states the induction at the second one. */
 export function withTextbookRemarks(
   row: PlannedRow,
-  { number, piece, signs }: PlanStep,
+  { number, segment, signs }: PlanStep,
   names: Names,
 ): PlannedRow {
-  if (piece.kind !== 'silence')
+  if (segment.kind !== 'silence')
     return { ...row, cost: `${row.cost} inside ≈`, explanation: undefined };
-  const sender = processName(names, piece.process);
+  const sender = processName(names, segment.process);
   const crashing = [sender, 'the receiver', `${number - 2} more to silence it`].slice(0, number);
   const counted = { ...row, cost: `${row.cost}: ${list(crashing)}` };
   if (number !== 2) return number === 1 ? counted : { ...counted, explanation: undefined };
-  const receiver = processName(names, signs[0]!.pieces[0]!.process);
+  const receiver = processName(names, signs[0]!.segments[0]!.process);
   const explanation =
     `Step 1 also works for ${receiver}, and backwards. While ${receiver} is silent, ` +
     `${sender} can crash a round earlier unnoticed.`;
@@ -73,10 +73,10 @@ export function withTextbookRemarks(
 export function allCrashesRow(
   { whole, steps }: Plan,
   names: Names,
-  cellsOf: (link: Piece) => readonly PlannedStep[],
+  cellsOf: (link: Segment) => readonly PlannedStep[],
 ): PlannedRow {
   const { model } = whole.chain;
-  const silencings = [steps.at(-2)!.piece];
+  const silencings = [steps.at(-2)!.segment];
   while (silencings.length < model.rounds) silencings.push(silencings.at(-1)!.parts()[1]!);
   const link = silencings.at(-1)!.parts()[1]!;
   const crashed = silencings.map((it) => processName(names, it.process));

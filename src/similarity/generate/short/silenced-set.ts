@@ -57,7 +57,7 @@ export class GroupOrder {
   /** Group `i` (from 0) in the order of losing messages. The last is silent during the act. */
   lose(i: number): Processes {
     if (i === 0) return this.#first;
-    return i === this.count - 1 ? this.#middle : this.#piece(this.#losing, i - 1, this.#first);
+    return i === this.count - 1 ? this.#middle : this.#group(this.#losing, i - 1, this.#first);
   }
 
   /** Group `i` (from 0) in the order of regaining messages. The first is silent during the act. */
@@ -65,7 +65,7 @@ export class GroupOrder {
     if (i === 0) return this.#middle;
     return i === this.count - 1
       ? this.#last
-      : this.#piece(this.#regaining, this.count - 2 - i, this.#middle);
+      : this.#group(this.#regaining, this.count - 2 - i, this.#middle);
   }
 
   /**
@@ -89,10 +89,10 @@ export class GroupOrder {
   }
 
   /**
-   * Splits `rest` into count − 2 pieces whose sizes differ by at most one. Returns piece `i`,
+   * Splits `rest` into count − 2 groups whose sizes differ by at most one. Returns group `i`,
    * padded with processes that have already had their turn.
    */
-  #piece(rest: Processes, i: number, from: Processes): Processes {
+  #group(rest: Processes, i: number, from: Processes): Processes {
     return padded(rest.slice(this.#cut(rest, i), this.#cut(rest, i + 1)), from, this.#size);
   }
 

@@ -10,7 +10,7 @@ export interface SearchProgress {
   readonly unit: 'executions' | 'states';
   /** The round that an exhaustive search is in, and the number of rounds. */
   readonly round?: { readonly now: number; readonly of: number };
-  /** Grows with every small piece of work, even while no execution or state is begun. */
+  /** Grows with every small unit of work, even while no execution or state is begun. */
   readonly steps?: number;
   /** The executions of the latest stage that runs them one by one. */
   readonly tried?: number;

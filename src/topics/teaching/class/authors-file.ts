@@ -88,7 +88,7 @@ function indexOf(submissions: readonly Submission[]): ReadonlyMap<string, Readon
   for (const submission of submissions) {
     add(`name ${submission.student.name}`, submission);
     for (const { path } of submission.files)
-      for (const piece of [path, ...path.split('/')]) add(`path ${piece}`, submission);
+      for (const component of [path, ...path.split('/')]) add(`path ${component}`, submission);
   }
   return byKey;
 }

@@ -188,12 +188,12 @@ export const PLATFORMS = {
 /**
  * The possible logins at the end of a label, shortest first, since a login can contain `_`.
  *
- * The first `skipped` pieces are not part of it: with 2, `Lovelace_Ada_a_love` gives `love` and
+ * The first `skipped` words are not part of it: with 2, `Lovelace_Ada_a_love` gives `love` and
  * `a_love`.
  */
 function loginSuffixes(label: string, skipped: number): readonly string[] {
-  const pieces = label.split('_').slice(skipped).slice(-4);
-  return pieces.map((_, i) => pieces.slice(-1 - i).join('_'));
+  const words = label.split('_').slice(skipped).slice(-4);
+  return words.map((_, i) => words.slice(-1 - i).join('_'));
 }
 
 /** Reads `May 17, 2026 930 AM` or `17 May 2026 2130`. Undefined for other languages. */

@@ -74,7 +74,7 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
   return ['<article>', ...pages, '</article>'];
 }
 
-/** Formats an exercise, or a piece of a long one. It ends with `room` blank lines to write on. */
+/** Formats an exercise, or a section of a long one. It ends with `room` blank lines to write on. */
 function sectionText(section: PrintedSection): string {
   const { heading, margin, task, figure, table, lines, words, file, room } = section;
   return [

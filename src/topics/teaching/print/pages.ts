@@ -131,7 +131,7 @@ function sectionsOf(
   const diagrams = whole.picture ? cellsIn(whole.picture).length : 1;
   for (let count = 1; ; count++) {
     const sections = Array.from({ length: count }, (_, i): Section => {
-      const part = sectionPiece(whole, i, count);
+      const part = sectionContent(whole, i, count);
       const drawn = part.picture && draw(part.picture);
       const figureHeight = drawn ? drawn.figure.height * drawn.scale : 0;
       return { ...part, figure: drawn, height: textHeight(part) + figureHeight };
@@ -143,8 +143,8 @@ function sectionsOf(
   }
 }
 
-/** The first piece has the task and the last has the form. They share the diagrams. */
-function sectionPiece(part: SheetPart, index: number, count: number): SheetPart {
+/** The first section has the task and the last has the form. They share the diagrams. */
+function sectionContent(part: SheetPart, index: number, count: number): SheetPart {
   return {
     ...part,
     picture: part.picture && diagramShare(part.picture, index, count),
@@ -154,9 +154,9 @@ function sectionPiece(part: SheetPart, index: number, count: number): SheetPart 
 }
 
 /**
- * The diagrams for piece `index` of an exercise that is split into `count` pieces. A piece repeats
- * the execution before it, so that both ends of a link are on the same page. With more pieces than
- * diagrams, the last piece gets none.
+ * The diagrams for section `index` of an exercise that is split into `count` sections. A section
+ * repeats the execution before it, so that both ends of a link are on the same page. With more
+ * sections than diagrams, the last section gets none.
  */
 function diagramShare(
   picture: SheetPicture,

@@ -120,17 +120,18 @@ const HIDDEN_TAGS = /^(?:style|script|title|del|s|strike)$/;
 
 /** Converts HTML from a rich-text editor to plain text, dropping hidden and struck-out content. */
 export function htmlText(html: string): string {
-  const pieces: string[] = [];
+  const fragments: string[] = [];
   let hiddenTag: string | undefined;
-  for (const [piece, name] of html.matchAll(
+  for (const [fragment, name] of html.matchAll(
     /<!--.*?(?:-->|$)|<([/!]?[a-z]\w*)\b[^<>]*>|<?[^<]*/gis,
   )) {
     const tag = name?.toLowerCase();
     if (hiddenTag) hiddenTag = tag === `/${hiddenTag}` ? undefined : hiddenTag;
-    else if (tag === undefined) pieces.push(piece.startsWith('<!--') ? '' : decodeHTML(piece));
+    else if (tag === undefined)
+      fragments.push(fragment.startsWith('<!--') ? '' : decodeHTML(fragment));
     else if (HIDDEN_TAGS.test(tag)) hiddenTag = tag;
-    else pieces.push(SEPARATORS.find(([tags]) => tags.test(tag))?.[1] ?? '');
+    else fragments.push(SEPARATORS.find(([tags]) => tags.test(tag))?.[1] ?? '');
   }
-  const lines = pieces.join('').replaceAll('\u00a0', ' ').split('\n');
+  const lines = fragments.join('').replaceAll('\u00a0', ' ').split('\n');
   return lines.flatMap((it) => (it.trim() === '' ? [] : `${it}\n`)).join('');
 }

@@ -273,8 +273,8 @@ export const ALL_ANSWERS = new RegExp(
 
 /** `answer1` may be written `Answer 1`, `answer_01` or `Aufgabe1`. */
 function spellings(name: string): string {
-  const pieces = name.match(/[a-z]+|\d+/gi) ?? [];
-  const patterns = pieces.map((it) => (it === 'answer' ? ANSWER : it.replace(/^(?=\d)/, '0?')));
+  const tokens = name.match(/[a-z]+|\d+/gi) ?? [];
+  const patterns = tokens.map((it) => (it === 'answer' ? ANSWER : it.replace(/^(?=\d)/, '0?')));
   return patterns.join('[-_. ]{0,3}');
 }
 

@@ -136,16 +136,16 @@ interface ParsedPath {
 }
 
 function parsePath(file: SubmittedFile, names: PartNames): ParsedPath {
-  const pieces = file.path.normalize('NFC').split('/');
+  const components = file.path.normalize('NFC').split('/');
   const {
     author: participant,
-    name = pieces.at(-1)!,
-    place = pieces.join('/'),
+    name = components.at(-1)!,
+    place = components.join('/'),
   } = file.origin ?? {};
   const { part, before } = names.inFile(name);
   return {
     file: { ...file, name, part, place },
-    folders: pieces.slice(0, -1),
+    folders: components.slice(0, -1),
     before,
     participant,
   };

@@ -160,7 +160,7 @@ test('an algorithm cannot print terminal or CI commands, even in separate chunks
   const file = algorithm(
     'controls',
     `init: (p, n, f, input) => {
-        for (const piece of [':', ':error::no', '\\n', '\\u001bc']) process.stdout.write(piece);
+        for (const chunk of [':', ':error::no', '\\n', '\\u001bc']) process.stdout.write(chunk);
         return input;
       }`,
   );

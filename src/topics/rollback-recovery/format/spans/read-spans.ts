@@ -59,13 +59,13 @@ export class SpansReader implements Reader<RunResult> {
         start += this.#splitter.takeIndented(chunk, start);
       // This is 0 if the line continues in the next chunk.
       const end = chunk.indexOf(LINE_FEED, start) + 1;
-      const piece = chunk.subarray(start, end || chunk.length);
-      if (this.#splitter.size + this.#partialLine.length + piece.length > MAX_MEGABYTES * 1e6)
+      const slice = chunk.subarray(start, end || chunk.length);
+      if (this.#splitter.size + this.#partialLine.length + slice.length > MAX_MEGABYTES * 1e6)
         return this.#tooLong();
-      start += piece.length;
-      if (end === 0) this.#partialLine.add(piece);
+      start += slice.length;
+      if (end === 0) this.#partialLine.add(slice);
       const fault =
-        end === 0 ? undefined : this.#read(this.#splitter.take(this.#partialLine.take(piece)));
+        end === 0 ? undefined : this.#read(this.#splitter.take(this.#partialLine.take(slice)));
       if (fault) return fault;
     }
     return undefined;

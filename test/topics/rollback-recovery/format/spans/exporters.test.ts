@@ -141,9 +141,9 @@ describe.each(Object.entries(WRITERS))('spans exported by %s', (exporter, write)
   );
   law([fc.nat(), damage], { numRuns: draws(120) })(
     'never crash the reader',
-    async (place, piece) => {
+    async (place, token) => {
       const tokens = printed.join('\n').split(/("[^"]*"|\d+|[{}[\]])/);
-      const answer = await told(tokens.with(place % tokens.length, piece).join(''));
+      const answer = await told(tokens.with(place % tokens.length, token).join(''));
       expect(answer).toMatch(/^sameview\/run|^\d+:\d+ /);
     },
   );

@@ -45,10 +45,10 @@ law([fc.constantFrom('opentelemetry.json', 'collector.jsonl'), fc.integer({ min:
   numRuns: draws(100),
 })('a trace export can be read in chunks of any size', async (file, size) => {
   const bytes = readFileSync(FILES + file);
-  const pieces = Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) =>
+  const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) =>
     bytes.subarray(i * size, (i + 1) * size),
   );
-  expect(await readRun(pieces)).toMatchObject({ kind: 'run', notes: STORY.notes });
+  expect(await readRun(chunks)).toMatchObject({ kind: 'run', notes: STORY.notes });
 });
 
 interface Fields {

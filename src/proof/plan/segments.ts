@@ -5,52 +5,55 @@ import type { ProofLevel } from '../levels/level.js';
 import { type Effect, effectOf } from './effect.js';
 
 /** A link, or a ≈ that changes several messages and so may get a row of its own. */
-export interface Piece extends Effect {
+export interface Segment extends Effect {
   readonly level: ProofLevel;
-  /** Equal for pieces that are known to have the same links, up to a renaming or a reversal. */
+  /** Equal for segments that are known to have the same links, up to a renaming or a reversal. */
   readonly key: string;
-  /** Its pieces in order. Links that change no message are left out. */
-  readonly parts: () => readonly Piece[];
+  /** Its segments in order. Links that change no message are left out. */
+  readonly parts: () => readonly Segment[];
 }
 
 /** Thrown for a chain that no plan would explain. */
 export class Irregular extends Error {}
 
-/** The maximum number of pieces to examine, and of parts in one piece. */
-const LIMITS = { pieces: 12_000, parts: 400 };
+/** The maximum number of segments to examine, and of parts in one segment. */
+const LIMITS = { segments: 12_000, parts: 400 };
 
 /**
- * The whole chain as a piece, whose parts are found on demand.
- * @param keepsCompounds whether a long `compound` ≈ stays one piece, or is spelled out
+ * The whole chain as a segment, whose parts are found on demand.
+ * @param keepsCompounds whether a long `compound` ≈ stays one segment, or is spelled out
  * @throws Irregular from `parts`, if a link changes several things or a limit is reached
  */
-export function wholePiece(whole: ProofLevel, keepsCompounds: boolean): Piece {
+export function wholeSegment(whole: ProofLevel, keepsCompounds: boolean): Segment {
   let examined = 0;
   /**
-   * Returns a piece, or the parts that replace it. A detour around one input or one message is
+   * Returns a segment, or the parts that replace it. A detour around one input or one message is
    * spelled out in its parent.
    */
-  const spelledOut = (piece: Piece): readonly Piece[] => {
-    const { level, kind, receivers, key, parts } = piece;
-    if (level.isLink) return kind === 'idle' ? [] : [piece];
+  const spelledOut = (segment: Segment): readonly Segment[] => {
+    const { level, kind, receivers, key, parts } = segment;
+    if (level.isLink) return kind === 'idle' ? [] : [segment];
     const isKept =
       kind === 'compound'
         ? keepsCompounds && (key.startsWith('call') || parts().length > 3)
         : receivers.length > 1;
-    return isKept && level.links > 1n ? [piece] : parts();
+    return isKept && level.links > 1n ? [segment] : parts();
   };
-  const pieceOf = (level: ProofLevel): Piece => {
+  const segmentOf = (level: ProofLevel): Segment => {
     const effect = effectOf(level.chain.model, level.first, level.last);
-    if (++examined > LIMITS.pieces || (level.isLink && ['compound', 'mixed'].includes(effect.kind)))
+    if (
+      ++examined > LIMITS.segments ||
+      (level.isLink && ['compound', 'mixed'].includes(effect.kind))
+    )
       throw new Irregular();
     const parts = once(() => {
-      const pieces = partsOf(level).map(pieceOf).flatMap(spelledOut);
-      if (pieces.length > LIMITS.parts) throw new Irregular();
-      return pieces;
+      const segments = partsOf(level).map(segmentOf).flatMap(spelledOut);
+      if (segments.length > LIMITS.parts) throw new Irregular();
+      return segments;
     });
     return { ...effect, level, key: keyOf(level), parts };
   };
-  return pieceOf(whole);
+  return segmentOf(whole);
 }
 
 function partsOf(level: ProofLevel): readonly ProofLevel[] {
@@ -71,16 +74,16 @@ function keyOf({ derivation, links, from, faulty }: ProofLevel): string {
     : `${from}+${links}`;
 }
 
-/** The parts of a piece in the direction of an example, whose row shows its own first turns. */
-export function partsLike(example: Piece, piece: Piece): readonly Piece[] {
-  return (piece.isForwards === example.isForwards ? piece : reversed(piece)).parts();
+/** The parts of a segment in the direction of an example, whose row shows its own first turns. */
+export function partsLike(example: Segment, segment: Segment): readonly Segment[] {
+  return (segment.isForwards === example.isForwards ? segment : reversed(segment)).parts();
 }
 
-function reversed(piece: Piece): Piece {
+function reversed(segment: Segment): Segment {
   return {
-    ...piece,
-    isForwards: !piece.isForwards,
-    parts: () => piece.parts().map(reversed).reverse(),
+    ...segment,
+    isForwards: !segment.isForwards,
+    parts: () => segment.parts().map(reversed).reverse(),
   };
 }
 
