@@ -1,6 +1,6 @@
 import { findScenarios } from '../../src/app/cli/commands/scenarios/find.js';
 import { shellHost } from '../../src/app/cli/node-host.js';
-import { contextOf } from '../../src/app/program/respond.js';
+import { contextOf } from '../../src/app/program/context.js';
 import { testIo } from '../io.js';
 
 /** The bundled scenarios, as the command reads them. */

@@ -7,7 +7,7 @@ import { jsonDocument } from '../../support/text/json.js';
 import { type GivenProof, proofInput } from './given-proof.js';
 import { memoryContext } from './memory-context.js';
 import { inProgramWords } from './options/program-words.js';
-import { parsedOptions } from './options/read.js';
+import { optionRulesOf, parsedOptions } from './options/read.js';
 import { assertKnownOptions } from './options/unknown.js';
 import type { ModelSettings, SharedSettings } from './settings.js';
 
@@ -74,8 +74,8 @@ async function checked(
   const { checkProofs } = await import('../../commands/check/check-proofs.js');
   const input = proofInput('check', proof, settings);
   const { operands, options } = input;
-  const context = memoryContext(input, settings);
   const parsed = { ...parsedOptions('check', options), strict: settings.strict || undefined };
+  const context = memoryContext(input, settings, optionRulesOf('check', parsed));
   let verdicts: readonly CheckVerdict[] = [];
   try {
     const { reports, warnings = [] } = await checkProofs(context, operands, parsed);

@@ -6,7 +6,7 @@ import type { DrawSettings } from './draw-settings.js';
 import { type CommandInput, type GivenProof, isStepList, proofInput } from './given-proof.js';
 import { memoryContext } from './memory-context.js';
 import { rethrow } from './options/program-words.js';
-import { ownOptions, parsedOptions } from './options/read.js';
+import { optionRulesOf, ownOptions, parsedOptions } from './options/read.js';
 import { assertKnownOptions } from './options/unknown.js';
 import type { SharedSettings } from './settings.js';
 
@@ -27,7 +27,8 @@ export async function draw(
       ? proofInput('draw', subject, options)
       : executionsInput([subject].flat(), options);
     const parsed = parsedOptions('draw', input.options);
-    const answer = await drawFigure(memoryContext(input, options), input.operands, parsed);
+    const context = memoryContext(input, options, optionRulesOf('draw', parsed));
+    const answer = await drawFigure(context, input.operands, parsed);
     if (answer.failure) throw answer.failure;
     return answer.document === undefined
       ? renderedFigure(answer.picture(), parsed)

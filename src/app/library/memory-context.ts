@@ -1,4 +1,5 @@
 import { usageError } from '../../commands/framework/command-error.js';
+import type { OptionRules } from '../../commands/framework/declare/option-rules.js';
 import type { Context } from '../../commands/framework/host/context.js';
 import { MemoryFiles } from '../../commands/framework/host/memory-files.js';
 import { performOnStream } from '../../commands/framework/host/perform.js';
@@ -13,7 +14,11 @@ interface MemoryContext extends Context {
 const ignore = async (): Promise<void> => undefined;
 
 /** What a command sees of a program: one text, and neither files nor a terminal. */
-export function memoryContext({ text, isBare }: CommandInput, settings: object): MemoryContext {
+export function memoryContext(
+  { text, isBare }: CommandInput,
+  settings: object,
+  optionRules: OptionRules,
+): MemoryContext {
   const isStrict = ('strict' in settings ? settings.strict : undefined) ?? false;
   if (typeof isStrict !== 'boolean') throw usageError('strict must be true or false');
   const readings: (readonly [source: string, reading: Reading])[] = [];
@@ -25,6 +30,7 @@ export function memoryContext({ text, isBare }: CommandInput, settings: object):
     holdInterrupts: () => ignore,
     pageAssets: () => Promise.reject(new Error('the library writes no pages')),
     argv: [],
+    assertApplicable: (subject) => optionRules.assertApplicable(subject),
     stdin: () => performOnStream(context, text),
     stdinIsTerminal: false,
     reading(source) {

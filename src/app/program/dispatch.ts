@@ -24,8 +24,15 @@ import type { Answer } from '../../report/answer.js';
 import type { Drawable } from '../../report/figure-content/drawable.js';
 import { quote } from '../../support/text/json.js';
 import { COMMANDS } from './command-list.js';
+import type { ProgramContext } from './context.js';
 import { GET_STARTED, groupOptions, HELP_LAYOUT, useShortHelp } from './help/help.js';
 import type { UsageContext } from './usage/suggestion.js';
+
+/** What a command line has to write. The attachments, such as a figure, are written first. */
+interface Answers {
+  readonly main: CommandAnswer;
+  readonly attachments: readonly CommandAnswer[];
+}
 
 /**
  * Parses a command line and runs its command. Returns the answers to write, with the main answer
@@ -34,9 +41,9 @@ import type { UsageContext } from './usage/suggestion.js';
  */
 export async function dispatch(
   argv: readonly string[],
-  context: Context,
+  context: ProgramContext,
   hostCommands: CommandHost['commands'],
-): Promise<readonly CommandAnswer[]> {
+): Promise<Answers> {
   if (argv.length === 0) return topLevelAnswers({ outcome: 'invalid', error: () => FIRST_STEPS });
   if (argv[0] === 'version') return dispatch(['--version'], context, hostCommands);
   if (argv[0] === 'help' && argv[1] === 'notation') {
@@ -60,17 +67,22 @@ export async function dispatch(
       collect(`${versionText()}\n`);
       throw new CommanderError(0, 'commander.version', '');
     });
-  let answers: readonly CommandAnswer[] = [];
+  let answers: Answers | undefined;
   const toAction: ToAction =
     (result, answer) =>
     async (...given) => {
       // Commander passes the command after its arguments and options.
       const command = given.at(-1) as CommandUnknownOpts;
-      await checkOptions(command, context.files);
+      const rules = await checkOptions(command, context.files);
+      context.setOptionRules(rules);
       await checkExtension(context, command);
       const all = answersIn(await answer(...given), command);
-      answers = all.with(-1, { ...all.at(-1)!, result, paths: pathsOf(command) });
-      for (const note of await ignoredOptionNotes(command, answers)) await context.note(note);
+      answers = {
+        main: { ...all.at(-1)!, result, paths: pathsOf(command) },
+        attachments: all.slice(0, -1),
+      };
+      const notes = [...rules.ignoredOptionNotes(), ...(await ignoredOptionNotes(command, all))];
+      for (const note of notes) await context.note(note);
     };
   await declareProgram(program, commandsToLoad(argv), hostCommands, (declareCommand, command) =>
     declareCommand(command, context, toAction),
@@ -88,7 +100,7 @@ export async function dispatch(
     await program.parseAsync([...(await withoutHelpCommand(argv, program, usage))], {
       from: 'user',
     });
-    return answers;
+    return answers!;
   } catch (error) {
     // Commander also throws after --help and --version (exit code 0), and after showing the help
     // because a subcommand is missing.
@@ -146,8 +158,8 @@ function withExamplesFor(shell: Context['shell'], help: string): string {
   return help.replace(/^ {2}sameview .*/gm, (example) => quotedFor(shell, example));
 }
 
-function topLevelAnswers(answer: Answer): readonly CommandAnswer[] {
-  return [{ command: '', answer, form: {} }];
+function topLevelAnswers(answer: Answer): Answers {
+  return { main: { command: '', answer, form: {} }, attachments: [] };
 }
 
 /** Both the notes on ignored options and the writer need the figure, which is slow to build. */
@@ -285,7 +297,7 @@ export async function declareProgram(
 const STRICT_CHECK =
   'forbid lenient syntax and gaps; to fail on an unfinished proof, use --claim bound';
 
-/** Adds `--force`, which the host handles, and `--strict`, which `respond` handles. */
+/** Adds `--force`, which the host handles, and `--strict`, which the context handles. */
 function addFileOptions(command: Command): void {
   if (command.options.some((it) => traitsOf(it).path === 'output'))
     command.addOption(

@@ -14,7 +14,6 @@ import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js
 import { grouped } from '../../support/text/count.js';
 import { LimitReached } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
-import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
 import type { InputFile } from '../framework/input/input.js';
@@ -63,7 +62,7 @@ async function expandProof(
   { name, input }: InputFile,
   options: FileOptions,
 ): Promise<Expanded> {
-  assertApplicable(options, 'proofFile');
+  context.assertApplicable('proofFile');
   assertTextbookAnswers(options.question, 'a proof with lemmas');
   const read = await readProof(input);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);

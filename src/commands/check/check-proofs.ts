@@ -4,7 +4,6 @@ import { type Answer, combineAnswers, listedAnswers } from '../../report/answer.
 import { faultAnswer } from '../../report/chain/check-answer.js';
 import type { CheckReport } from '../../report/chain/check-report.js';
 import { usageError } from '../framework/command-error.js';
-import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
 import type { OrByzantine } from '../model/model-of.js';
 import { impliedProcesses } from '../model/model-of.js';
@@ -38,7 +37,7 @@ export async function checkProofs(
   given: GivenOptions,
 ): Promise<CheckedProofs> {
   const { paths, hasFolder } = await withFoldersListed(context, named);
-  assertShardable(paths, given);
+  assertShardable(context, paths, given);
   const sizes = sizesOf(given);
   const omission = await noteOmittedSizes(context, given, sizes);
   const options = {
@@ -80,7 +79,7 @@ async function withFoldersListed(
 }
 
 /** @throws CommandError if --shard or --result does not fit the rest of the command line */
-function assertShardable(paths: readonly string[], options: GivenOptions): void {
+function assertShardable(context: Context, paths: readonly string[], options: GivenOptions): void {
   if ((options.shard ?? options.result) === undefined) return;
   if (sizesOf(options))
     throw usageError('--shard and --result accept only one number of processes and failures');
@@ -89,12 +88,13 @@ function assertShardable(paths: readonly string[], options: GivenOptions): void 
       '--result needs a file, not standard output',
       'name the file after the shard, as in --result out/3.json',
     );
-  assertApplicable(options, 'shard');
+  context.assertApplicable('shard');
   if (paths.length > 1) throw usageError('--shard and --result accept only one input file');
 }
 
-async function prepareForFile({ files }: Context, options: GivenOptions): Promise<void> {
-  assertApplicable(options, 'file');
+async function prepareForFile(context: Context, options: GivenOptions): Promise<void> {
+  const { files } = context;
+  context.assertApplicable('file');
   if (options.result === undefined) return;
   await files.assertWritable(options.result);
   // Opening it now reveals whether another command writes to it during this check.
@@ -139,7 +139,7 @@ async function checkFound(
     case 'simplices':
       return (await import('./simplices-file.js')).check(found.file, found.options, context);
     case 'windows':
-      return (await import('../byzantine.js')).check(found.file, given);
+      return (await import('../byzantine.js')).check(context, found.file, given);
     case 'generated':
       return (await import('./generated-chain.js')).checkGeneratedChain(context, found.options);
     case 'other': {

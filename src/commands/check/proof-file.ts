@@ -3,7 +3,6 @@ import { readProofDraft } from '../../proof/lemmas/format/read.js';
 import { withWarnings } from '../../report/answer.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
 import { proofErrorAnswer } from '../../report/chain/proof-error.js';
-import { assertApplicable } from '../framework/declare/option-rules.js';
 import { assertTextbookAnswers } from '../model/question.js';
 import { checkProof, proofModel, requestedModel } from '../proof/check-proof.js';
 import type { CheckFile } from './options.js';
@@ -13,7 +12,7 @@ import { unprovenWarnings } from './unproven.js';
 /** Reads a proof and checks it in the model given by the options, or else in its own model. */
 export const check: CheckFile = async (source, options, context) => {
   const { name: file, input } = source;
-  assertApplicable(options, 'proofFile');
+  context.assertApplicable('proofFile');
   assertTextbookAnswers(options.question, 'a proof');
   const read = await readProofDraft(input);
   if (read.kind === 'invalid') {

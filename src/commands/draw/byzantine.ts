@@ -7,7 +7,7 @@ import { executionFault } from '../../model/failures/execution-fault.js';
 import { quotedNamed } from '../../model/notation/notation.js';
 import { visible } from '../../support/text/escape.js';
 import { usageError } from '../framework/command-error.js';
-import { assertApplicable } from '../framework/declare/option-rules.js';
+import type { Context } from '../framework/host/context.js';
 import { assertChainDrawable } from '../framework/output/drawable.js';
 import { algorithmModelOf } from '../model/model-of.js';
 import { parseArguments } from '../options/execution.js';
@@ -22,10 +22,11 @@ import { drawnNames } from './options.js';
  * correct process would have sent, so two executions are shown without a relation between them.
  */
 export function byzantinePicture(
+  context: Context,
   texts: readonly string[],
   options: Omit<DrawOptions, 'failures'>,
 ): Picture {
-  assertApplicable(options, 'executions');
+  context.assertApplicable('executions');
   if (texts.length > 2)
     throw usageError(`cannot draw ${texts.length} Byzantine executions`, 'pass at most two');
   if (options.ends) throw usageError('--ends requires a chain');

@@ -22,7 +22,6 @@ import { MAX_LINE_BYTES, textLine } from '../../support/input/lines.js';
 import { count } from '../../support/text/count.js';
 import type { MissingChain } from '../chain/described-chain.js';
 import { type CommandError, usageError } from '../framework/command-error.js';
-import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
 import type { InputFile } from '../framework/input/input.js';
@@ -142,10 +141,14 @@ const MAX_NOTATION_LENGTH = 40;
  * The executions on the command line, in the smallest model that contains them unless the
  * options specify another. An execution's comment is used as its name.
  */
-export function givenExecutions(lines: readonly string[], options: GivenOptions): Excerpt {
+export function givenExecutions(
+  context: Context,
+  lines: readonly string[],
+  options: GivenOptions,
+): Excerpt {
   const parsed = lines.map((line) => textLine(line, 1));
   const texts = parsed.map((it) => it?.text ?? '');
-  assertApplicable(options, 'executions');
+  context.assertApplicable('executions');
   const { rounds = options.faulty } = options;
   const read = parseArguments(texts, sourcesOf(texts), { ...options, rounds });
   const size = smallestModel(

@@ -1,7 +1,6 @@
 import type { Definitions } from '../../model/notation/definitions.js';
 import type { NumberedStep } from '../../similarity/chain/excerpt.js';
 import { usageError } from '../framework/command-error.js';
-import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import { assertChainDrawable } from '../framework/output/drawable.js';
@@ -20,7 +19,7 @@ export async function familyExcerpt(
   texts: readonly string[],
   options: DrawOptions,
 ): Promise<FileExcerpt> {
-  assertApplicable(options, 'executions');
+  context.assertApplicable('executions');
   const checked = await readForNames(context, file, { ...options, values: options.valueCount });
   const definitions = checked.definitions!;
   const members = texts.flatMap((text) => executionsIn(text, definitions));

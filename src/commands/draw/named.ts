@@ -25,7 +25,6 @@ import { visible } from '../../support/text/escape.js';
 import { quote } from '../../support/text/json.js';
 import { list } from '../../support/text/list.js';
 import { usageError } from '../framework/command-error.js';
-import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
 import { exists } from '../framework/host/files.js';
 import { assertChainDrawable } from '../framework/output/drawable.js';
@@ -70,13 +69,9 @@ function isWrittenOut(text: string): boolean {
  * The executions that have these names, such as α_1^2 or the family α_j^2.
  * @throws CommandError for any other argument
  */
-export function namedExcerpt(
-  model: Model,
-  texts: readonly string[],
-  options: SelectionOptions,
-): Excerpt {
+export function namedExcerpt(context: Context, model: Model, texts: readonly string[]): Excerpt {
   const members = texts.flatMap((text) => familyMembers(text, model.n));
-  assertApplicable(options, 'executions');
+  context.assertApplicable('executions');
   assertChainDrawable(model, members.length);
   const steps = members.map(({ pattern, variables }, i): NumberedStep => {
     const found = resolvePattern(pattern, model, 0, variables);

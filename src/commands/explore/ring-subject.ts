@@ -3,16 +3,18 @@ import type { RingSubject } from '../../explorer/subject/subject.js';
 import { statedProblem } from '../../model/problem/question.js';
 import { windowsConclusion } from '../../proof/byzantine/explain.js';
 import { ringOf, windowsOf } from '../byzantine.js';
+import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../model/model-of.js';
 import type { ProofPageOptions } from './proof-options.js';
 
 /** The page for the proof that Byzantine agreement needs n > 3f. @throws CommandError */
 export async function ringSubject(
+  context: Context,
   options: OrByzantine<ProofPageOptions>,
   file?: InputFile,
 ): Promise<RingSubject> {
-  const checked = await windowsOf(options, file);
+  const checked = await windowsOf(context, options, file);
   const { proof, fault } = checked;
   const ring = ringOf(checked, file?.name, { first: options.firstProcess });
   const theorem = windowsConclusion(proof, statedProblem(options.question)).at(-1);

@@ -11,7 +11,6 @@ import type { ChunkedText } from '../../report/answer.js';
 import { groupedCount } from '../../support/text/count.js';
 import { LimitReached } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
-import { assertApplicable } from '../framework/declare/option-rules.js';
 import type { Context } from '../framework/host/context.js';
 import { performWithinLimit } from '../framework/host/perform.js';
 import type { GenerateOptions } from './options.js';
@@ -27,7 +26,7 @@ export async function simplicesText(
   agreement: number,
   options: GenerateOptions,
 ): Promise<ChunkedText> {
-  assertApplicable(options, 'simplices');
+  context.assertApplicable('simplices');
   const model = modelOf(agreement, options);
   const whyNotProvable = notProvable(model);
   if (whyNotProvable) throw new CommandError(whyNotProvable);

@@ -1,5 +1,5 @@
 import { usageError } from '../../../commands/framework/command-error.js';
-import { attachRules } from '../../../commands/framework/declare/option-rules.js';
+import { OptionRules } from '../../../commands/framework/declare/option-rules.js';
 import {
   InvalidValue,
   type OptionSpec,
@@ -54,23 +54,25 @@ export function parsedOptions<Name extends FunctionName>(
   name: Name,
   own: NamedValues,
 ): ParsedOptions<(typeof TABLES)[Name]> & QuestionOptions {
-  const rules = Object.entries<OptionSpec>(TABLES[name]).map(([key, spec]) => ({
-    ...spec,
-    key,
-    field: spec.field ?? key,
-    long: longFlag(spec),
-  }));
   const options: Record<string, unknown> = {};
-  for (const rule of rules) {
-    const value = rule.key in own ? parsedValue(name, rule, own) : rule.default;
-    if (value !== undefined) options[rule.field] = value;
-    const other = rule.key in own && rule.conflicts?.find((it) => it in own);
-    if (other) throw usageError(`${rule.key} cannot be used with ${other}`, 'remove one of them');
+  for (const [key, spec] of Object.entries<OptionSpec>(TABLES[name])) {
+    const value = key in own ? parsedValue(name, { ...spec, key }, own) : spec.default;
+    if (value !== undefined) options[spec.field ?? key] = value;
+    const other = key in own && spec.conflicts?.find((it) => it in own);
+    if (other) throw usageError(`${key} cannot be used with ${other}`, 'remove one of them');
   }
   if (!isStrict(name) && 'n' in own) modelOf({ processes: Number(own['n']), faulty: 0 });
   options['question'] = questionIn(options);
-  attachRules(options, rules);
   return options as ParsedOptions<(typeof TABLES)[Name]> & QuestionOptions;
+}
+
+/** Returns the rules of a function's parsed options. @throws CommandError if they break one */
+export function optionRulesOf(name: FunctionName, parsed: object): OptionRules {
+  const given = Object.entries<OptionSpec>(TABLES[name]).flatMap(([key, spec]) => {
+    const value: unknown = Reflect.get(parsed, spec.field ?? key);
+    return value === spec.default ? [] : { ...spec, long: longFlag(spec), value };
+  });
+  return new OptionRules(given);
 }
 
 function parsedValue(

@@ -7,7 +7,6 @@ import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { list } from '../../../support/text/list.js';
 import { LAID_OUT } from './diagram-formats.js';
 import { traitsOf } from './option.js';
-import { inapplicableOptionNotes } from './option-rules.js';
 import type { OptionUse } from './option-traits.js';
 
 const DIAGRAM_FORMATS = [...LAID_OUT, 'mermaid'];
@@ -29,10 +28,9 @@ export async function ignoredOptionNotes(
         (whyNotDrawn(formats, drawn) ?? (await whyNotSupported(option, answers)));
     if (reason) flagsByReason.set(reason, [...(flagsByReason.get(reason) ?? []), option.long!]);
   }
-  const notes = Array.from(flagsByReason, ([reason, flags]) => {
+  return Array.from(flagsByReason, ([reason, flags]) => {
     return `note: ${list(flags)} ${flags.length === 1 ? 'has' : 'have'} no effect ${reason}\n`;
   });
-  return [...inapplicableOptionNotes(command.opts()), ...notes];
 }
 
 function isGiven(command: CommandUnknownOpts, option: Option): boolean {

@@ -3,59 +3,57 @@ import { usageError } from '../command-error.js';
 import type { OptionTraits } from './option-traits.js';
 import { type CommandSubject, SUBJECTS } from './subjects.js';
 
-/* Enforces what the options declare about themselves (`option-traits.ts`). */
-
-/** The key under which parsed options, and every copy of them, carry their declarations. */
-const DECLARATIONS = Symbol('declarations');
-
-/** Likewise for the subjects that the command has turned out to work on. */
-const FOUND_SUBJECTS = Symbol('subjects');
-
-/** An option's traits, its flags, and the field that holds its value. */
-export interface OptionRule extends Partial<OptionTraits> {
-  readonly field: string;
-  readonly default?: unknown;
+/** An option that the user has set to something other than its default, with its traits. */
+export interface GivenOption extends Partial<OptionTraits> {
   readonly short?: string | undefined;
   readonly long: string;
+  readonly value: unknown;
 }
 
 /**
- * Makes parsed options carry their rules, for `assertApplicable`.
- * @throws CommandError if an option lacks another one that it requires
+ * Enforces what the given options declare about themselves (`option-traits.ts`). It judges only
+ * what the user has typed, so a value that a command infers later never causes an error.
  */
-export function attachRules(options: object, rules: readonly OptionRule[]): void {
-  const given = givenIn(
-    Object.assign(options, { [DECLARATIONS]: rules, [FOUND_SUBJECTS]: new Set() }),
-  );
-  for (const { long, requires } of given)
-    if (requires && !given.some((it) => requires.includes(it.long)))
-      throw usageError(`${long} requires ${list(requires, 'or')}`);
-}
+export class OptionRules {
+  readonly #given: readonly GivenOption[];
+  /** What the command has turned out to work on so far. */
+  readonly #subjects = new Set<CommandSubject>();
 
-/** @throws CommandError if one of a command's parsed options does not apply to its subjects */
-export function assertApplicable(options: object, ...subjects: readonly CommandSubject[]): void {
-  for (const subject of subjects) {
-    foundSubjects(options).add(subject);
-    const option = givenIn(options).find((it) => it.notFor?.includes(subject));
-    const [error, hint]: readonly string[] = SUBJECTS[subject];
-    if (option) throw usageError(`${option.short ?? option.long} ${error}`, hint);
+  /** @throws CommandError if an option lacks another one that it requires */
+  constructor(given: readonly GivenOption[]) {
+    this.#given = given;
+    for (const { long, requires } of given) {
+      if (requires && !requires.some((flag) => this.isGiven(flag))) {
+        throw usageError(`${long} requires ${list(requires, 'or')}`);
+      }
+    }
+  }
+
+  isGiven(flag: string): boolean {
+    return this.#given.some(({ long }) => long === flag);
+  }
+
+  /** @throws CommandError if a given option does not apply to this subject */
+  assertApplicable(subject: CommandSubject): void {
+    this.#subjects.add(subject);
+
+    const option = this.#given.find((given) => isForbidden(given, subject));
+    if (option) {
+      const [error, hint]: readonly string[] = SUBJECTS[subject];
+      throw usageError(`${option.short ?? option.long} ${error}`, hint);
+    }
+  }
+
+  /** Returns a note for each given option that is ignored for one of the command's subjects. */
+  ignoredOptionNotes(): readonly string[] {
+    return this.#given.flatMap(({ long, ignoredFor }) => {
+      const subject = ignoredFor?.find((ignored) => this.#subjects.has(ignored));
+      return subject ? [`note: ${long} is ignored, because it ${SUBJECTS[subject][0]}\n`] : [];
+    });
   }
 }
 
-/** Notes on the given options that are ignored for a subject passed to `assertApplicable`. */
-export function inapplicableOptionNotes(options: object): readonly string[] {
-  return givenIn(options).flatMap((option) => {
-    const subject = option.ignoredFor?.find((it) => foundSubjects(options).has(it));
-    return subject ? [`note: ${option.long} is ignored, because it ${SUBJECTS[subject][0]}\n`] : [];
-  });
-}
-
-function foundSubjects(options: object): Set<CommandSubject> {
-  return Reflect.get(options, FOUND_SUBJECTS);
-}
-
-/** The options whose value is not the default. */
-function givenIn(options: object): readonly OptionRule[] {
-  const declared: readonly OptionRule[] = Reflect.get(options, DECLARATIONS);
-  return declared.filter((it) => (Reflect.get(options, it.field) ?? it.default) !== it.default);
+function isForbidden(option: GivenOption, subject: CommandSubject): boolean {
+  const { notFor = [], allowedValues, value } = option;
+  return notFor.includes(subject) && !allowedValues?.[subject]?.includes(value);
 }

@@ -63,6 +63,8 @@ export function failuresAmong<Name extends AlgorithmFailures>(
     group: 'model',
     common: ['solve', 'refute', 'run', 'valence', 'graph'],
     notFor: ['proofFile', 'simplicesFile', 'runFile'],
+    // A proof with lemmas is about crashes, and a Byzantine process can also crash.
+    allowedValues: { proofFile: ['byzantine', 'lying'] },
     choices,
     parse(text) {
       if (text === 'clean-crash' && !choices.some((it) => it === text))

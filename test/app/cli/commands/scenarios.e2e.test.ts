@@ -12,7 +12,7 @@ import { findScenarios } from '../../../../src/app/cli/commands/scenarios/find.j
 import { Interrupted } from '../../../../src/app/cli/io.js';
 import { shellHost } from '../../../../src/app/cli/node-host.js';
 import { run } from '../../../../src/app/cli/run.js';
-import { contextOf } from '../../../../src/app/program/respond.js';
+import { contextOf } from '../../../../src/app/program/context.js';
 import { emptyFolder, writerIn } from '../../../folder.js';
 import { testIo } from '../../../io.js';
 import { WAIT } from '../../../wait.js';

@@ -1,7 +1,6 @@
 import { pageFacts } from '../../../../commands/explore/facts.js';
 import { proofPage } from '../../../../commands/explore/proof-page.js';
 import { type CommandError, usageError } from '../../../../commands/framework/command-error.js';
-import { assertApplicable } from '../../../../commands/framework/declare/option-rules.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { type InputFile, openFile, openFor } from '../../../../commands/framework/input/input.js';
 import { assertNoOutputAmong } from '../../../../commands/framework/input/joined-input.js';
@@ -33,7 +32,7 @@ export async function choosePage(
 ): Promise<Answer & { readonly isLesson?: boolean }> {
   const [path] = paths;
   if (paths.length > 1) await assertLogsOfHosts(context, paths, given);
-  if (given.algorithm === undefined) assertApplicable(given, 'proofPage');
+  if (given.algorithm === undefined) context.assertApplicable('proofPage');
   else if (path === undefined) return pageOfAlgorithm(context, given.algorithm, given);
   const options = proofOptions(given);
   const logs: InputFile[] = [];
@@ -62,7 +61,7 @@ async function pageOfProof(
   const { subject, source, error } = await proofPage(context, found, options);
   const facts = file && (() => pageFacts(subject));
   const outcome: Answer = error ? failedAnswer('explore', error) : { outcome: 'holds', facts };
-  if (subject.kind === 'ring' || subject.kind === 'run') assertApplicable(options, 'otherPage');
+  if (subject.kind === 'ring' || subject.kind === 'run') context.assertApplicable('otherPage');
   else if (options.terminal) {
     const { exploreInTerminal } = await import('../../../../commands/explore/terminal.js');
     return {
@@ -116,10 +115,10 @@ async function pageOfAlgorithm(
   algorithm: string,
   given: GivenOptions,
 ): Promise<Answer> {
-  assertApplicable(given, 'otherPage');
+  context.assertApplicable('otherPage');
   const { processes, faulty } = given;
   if (processes === undefined || faulty === undefined) throw missingSizeError(context, given);
-  assertApplicable(given, 'generated');
+  context.assertApplicable('generated');
   const { algorithmPage } = await import(
     '../../../../topics/algorithms/commands/explore/algorithm-page.js'
   );
@@ -134,7 +133,7 @@ async function pageOfRun(
   files: readonly InputFile[],
   options: OrByzantine<SubjectOptions>,
 ): Promise<Answer> {
-  assertApplicable(options, 'otherPage');
+  context.assertApplicable('otherPage');
   const subject = await (await import('./run-subject.js')).runSubject(context, files, options);
   const page = explorerPage(subject, await context.pageAssets());
   return { outcome: 'holds', page, facts: () => pageFacts(subject) };
@@ -157,9 +156,9 @@ function proofOptions({ failures, ...others }: GivenOptions): OrByzantine<Subjec
 }
 
 /** Names whichever of -n and -f is missing, and completes the command with a size that works. */
-function missingSizeError({ shell }: Context, options: GivenOptions): CommandError {
+function missingSizeError(context: Context, options: GivenOptions): CommandError {
   // An option that needs a file is the more likely mistake.
-  assertApplicable(options, 'generated');
+  context.assertApplicable('generated');
   const { processes, faulty, rounds, failures = 'crash', algorithm } = options;
   const missing = [processes === undefined && '-n', faulty === undefined && '-f'].filter(Boolean);
   const f = faulty ?? Math.max(1, (processes ?? 4) - 2);
@@ -168,7 +167,7 @@ function missingSizeError({ shell }: Context, options: GivenOptions): CommandErr
   const words = [
     'sameview explore',
     options.terminal && '--terminal',
-    algorithm !== undefined && `${option} ${shellWord(program ?? algorithm, shell)}`,
+    algorithm !== undefined && `${option} ${shellWord(program ?? algorithm, context.shell)}`,
     `-n ${processes ?? f + 2} -f ${f}`,
     rounds !== undefined && `-r ${rounds}`,
     failures !== 'crash' && `--failures ${failures}`,

@@ -1,6 +1,5 @@
 import { basename } from 'node:path';
 import { CommandError, usageError } from '../../../../commands/framework/command-error.js';
-import { assertApplicable } from '../../../../commands/framework/declare/option-rules.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import type { InputFile } from '../../../../commands/framework/input/input.js';
 import type { OrByzantine } from '../../../../commands/model/model-of.js';
@@ -29,9 +28,9 @@ export async function runSubject(
   files: readonly InputFile[],
   options: OrByzantine<SubjectOptions>,
 ): Promise<PageSubject> {
-  assertApplicable(options, 'file');
+  context.assertApplicable('file');
   assertTextbookAnswers(options.question, 'this file');
-  assertApplicable(options, 'runFile');
+  context.assertApplicable('runFile');
   const result = await subjectOf(context, files, options);
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, files[0]!.name);
   return result.subject;

@@ -1,0 +1,60 @@
+import { OptionRules } from '../../commands/framework/declare/option-rules.js';
+import type { Context } from '../../commands/framework/host/context.js';
+import type { CommandHost } from '../../commands/framework/host/host.js';
+import { performOnStream } from '../../commands/framework/host/perform.js';
+import { STDIN } from '../../commands/framework/input/input.js';
+import { Sources } from '../../commands/framework/input/sources.js';
+import { wrapped } from '../../commands/framework/output/write-answer.js';
+import { Reading } from '../../support/input/reading.js';
+
+/** A command's context, plus the parts that only the program around the command uses. */
+export interface ProgramContext extends Context {
+  /** Hands over the options' rules, once the command line has been parsed. */
+  readonly setOptionRules: (rules: OptionRules) => void;
+  /** How each input has been read so far, in the order in which they were opened. */
+  readonly readings: readonly { readonly source: string; readonly reading: Reading }[];
+}
+
+/** Returns the part of the host that commands can use. It has no output streams. */
+export function contextOf(
+  host: CommandHost,
+  argv: readonly string[] = [],
+  sources = new Sources(host.files),
+): ProgramContext {
+  const { stdout: _, stderr, ...system } = host;
+  const readings: ProgramContext['readings'][number][] = [];
+  let optionRules = new OptionRules([]);
+
+  return {
+    ...system,
+    argv,
+    readings,
+    setOptionRules(rules) {
+      optionRules = rules;
+    },
+    assertApplicable: (subject) => optionRules.assertApplicable(subject),
+    stdin: () =>
+      sources.record(
+        STDIN,
+        host.stdinIsTerminal ? interactiveInput(host) : performOnStream(host, host.stdin),
+      ),
+    reading(source) {
+      const reading = new Reading(optionRules.isGiven('--strict'));
+      reading.ellipsesAreGaps = host.ellipsesAreGaps ?? false;
+      readings.push({ source, reading });
+      return reading;
+    },
+    addSource: (source, text) => sources.add(source, text),
+    async note(words) {
+      const { screen } = stderr;
+      const text =
+        typeof words === 'string' ? words : await sources.renderWithSources(screen.style, words);
+      await stderr.write(await wrapped(text, screen, argv));
+    },
+  };
+}
+
+async function* interactiveInput({ stdin, stderr }: CommandHost): AsyncGenerator<Uint8Array> {
+  await stderr.write('Reading from the terminal. Press Ctrl-D to finish.\n');
+  yield* stdin;
+}
