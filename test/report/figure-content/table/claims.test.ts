@@ -14,6 +14,7 @@ import { chainFigure } from '../../../../src/report/figure-content/chain-figure.
 import { asClaimed } from '../../../../src/report/figure-content/shown-links.js';
 import { argumentPicture } from '../../../../src/report/figure-content/table/argument-picture.js';
 import { chainTable } from '../../../../src/report/figure-content/table/chain-table.js';
+import { failingIn } from '../../../../src/report/figure-content/table/drawn-senders.js';
 import { levelsPicture } from '../../../../src/report/figure-content/table/levels-picture.js';
 import type {
   PlannedRow,
@@ -26,7 +27,7 @@ import { STRATEGIES } from '../../../../src/similarity/generate/strategy.js';
 import { runToEnd } from '../../../../src/support/work.js';
 import { anExecution, randomWalks, smallVariant } from '../../../arbitraries.js';
 import { placed } from '../../../draw/placed.js';
-import { draws, largest, law } from '../../../law.js';
+import { draws, largest, law, premise } from '../../../law.js';
 import { isCorrect, isDelivered, isUp, nestedView } from '../../../oracle/views.js';
 
 /* A figure's signs, names, counts and arrows are claims, which the naive oracle checks here. */
@@ -435,5 +436,55 @@ law([fc.boolean(), fc.nat()], { numRuns: draws(200) })(
     }
     expect(question.description.replace(/in which .*?\./g, '')).not.toMatch(/\bp\d/);
     expect(tableText(question, {})).not.toMatch(/~p\d|═/);
+  },
+);
+
+law([fc.nat(2), fc.nat(), fc.nat()], { numRuns: draws(400) })(
+  'a level with a blank draws no messages of a process that crashes only in that blank',
+  (choice, number, position) => {
+    const { whole } = PROOFS[choice]!;
+    const link = whole.link(1n + (BigInt(number) % whole.links));
+    const chooseBlanks = ({ steps }: Excerpt) => new Set([steps[position % steps.length]!.index]);
+    const crashing = ({ diagram }: Pick<TableCell, 'diagram'>) =>
+      diagram.marks.filter((it) => it.kind === 'crash').map((it) => it.at.row);
+    for (const { cells } of levelsPicture(link, { chooseBlanks }).rows) {
+      const known = cells.flatMap(crashing);
+      const secret = cells.flatMap((it) => crashing(it.solution!));
+      premise(secret.some((it) => !known.includes(it)));
+      const senders = cells.flatMap((it) => it.diagram.arrows.map((arrow) => arrow.from.row));
+      expect(senders.filter((it) => !known.includes(it))).toEqual([]);
+    }
+  },
+);
+
+law(
+  [
+    chains.chain((it) =>
+      fc.tuple(fc.constant(it), anExecution(it.model), fc.nat(it.steps.length - 1)),
+    ),
+    fc.nat(),
+    fc.constantFrom<PlannedRow['role']>('stage', 'step', 'close-up'),
+  ],
+  { numRuns: draws(1000) },
+)(
+  'a blank reaches a row neither through the rows next to it nor through inherited senders',
+  ([{ model, steps }, other, blank], position, role) => {
+    const failing = steps.flatMap((it, i) => (i === blank ? [] : failingIn(it.execution)));
+    const start = position % steps.length;
+    const rowWith = (hidden: Execution) => {
+      const all = steps.map((it, i) => (i === blank ? { ...it, execution: hidden } : it));
+      const secret = failingIn(hidden).filter(
+        ({ from, round }) => !failing.some((it) => it.from === from && it.round === round),
+      );
+      const planned: PlannedRow = {
+        role,
+        above: all.slice(0, start + 1),
+        steps: all.slice(start, start + 3),
+        below: all.slice(start + 2),
+        senders: secret,
+      };
+      return shownIn(tableRow(planned, model, { blankIndices: new Set([BigInt(blank)]) }));
+    };
+    expect(rowWith(other)).toBe(rowWith(steps[blank]!.execution));
   },
 );
