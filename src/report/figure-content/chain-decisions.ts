@@ -9,6 +9,7 @@ import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import { count } from '../../support/text/count.js';
 import { type Names, valueName } from '../../support/text/names.js';
 import { impossibility } from '../chain/conclusion.js';
+import { type HidingOptions, hides } from './hidden-parts.js';
 
 /*
  * The decisions that any correct algorithm would have to make along a chain: validity fixes one,
@@ -17,11 +18,10 @@ import { impossibility } from '../chain/conclusion.js';
  * executions of a chain.
  */
 
-export interface DecisionOptions {
+export interface DecisionOptions extends Pick<HidingOptions, 'blank'> {
   /** Whether to show the forced decisions (default true). They also need the inputs to be shown. */
   readonly decisions?: boolean | undefined;
   readonly values?: boolean | undefined;
-  readonly blank?: boolean | undefined;
   readonly names?: Names | undefined;
 }
 
@@ -38,9 +38,11 @@ export interface ChainDecisions {
 
 export function chainDecisions(
   { model, steps, forced, isSketch, isList }: Excerpt,
-  { decisions: isWanted = true, values = true, blank, names }: DecisionOptions,
+  options: DecisionOptions,
 ): ChainDecisions {
-  const tracker = isWanted && values && !blank ? new DecisionTracker(model) : undefined;
+  const { decisions: isWanted = true, values = true, names } = options;
+  const isShown = isWanted && values && !hides(options, 'contents');
+  const tracker = isShown ? new DecisionTracker(model) : undefined;
   const named = (value: Value) => valueName(namesFor(model, names ?? {}), value);
   const decisions = steps.map((step, i): ForcedDecision<string> | undefined => {
     const carrying = step.isClaimed ? { ...step, gap: 'connected' } : step;

@@ -1,7 +1,7 @@
 import type { ChainTable } from '../../draw/table/chain-table.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import type { Work } from '../../support/work.js';
-import { asksSimilarity } from './blanks.js';
+import { asksSimilarity } from './hidden-parts.js';
 import { chainTable } from './table/chain-table.js';
 import type { TableOptions } from './table/planned-row.js';
 import { executionTable, linkTable, similarityQuestion } from './table/small-tables.js';

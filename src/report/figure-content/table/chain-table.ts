@@ -7,7 +7,6 @@ import { count, plural } from '../../../support/text/count.js';
 import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
 import type { Work } from '../../../support/work.js';
 import { SKETCH_CAPTION } from '../../chain/status.js';
-import { hasBlanks } from '../blanks.js';
 import {
   type ChainDecisions,
   chainDecisions,
@@ -15,6 +14,7 @@ import {
   supposition,
 } from '../chain-decisions.js';
 import { brokenLink, invalidLinkText, isMereList } from '../chain-links.js';
+import { hides } from '../hidden-parts.js';
 import { nameDefinitions } from '../step-titles.js';
 import {
   filledSpans,
@@ -40,7 +40,7 @@ import { tableRow } from './table-row.js';
  */
 export function* chainTable(excerpt: Excerpt, options: TableOptions): Work<ChainTable> {
   const { model } = excerpt;
-  const { names = DEFAULT_NAMES, blankWitnesses, blank } = options;
+  const { names = DEFAULT_NAMES, blankWitnesses } = options;
   // The decisions stop at an invalid link, so they would show which blank has no witness.
   const decided = chainDecisions(
     excerpt,
@@ -50,7 +50,7 @@ export function* chainTable(excerpt: Excerpt, options: TableOptions): Work<Chain
   const steps = yield* chainSteps(excerpt, decided, options);
   const { rows, rowsWithin } = yield* rowsOf(excerpt, steps, options);
   const title = titleOf(excerpt, steps, decided);
-  const sketch = excerpt.isSketch && !blank && SKETCH_CAPTION;
+  const sketch = excerpt.isSketch && !hides(options, 'contents') && SKETCH_CAPTION;
   const assumption = reasoning && supposition(model);
   const scenes = once((): ChainTable => {
     const { opening, links, closing } = chainScenes(excerpt, steps, decided, options);
@@ -61,7 +61,7 @@ export function* chainTable(excerpt: Excerpt, options: TableOptions): Work<Chain
     return excerptTable(excerpt, { title, steps, lead, rows }, options);
   });
   const titles = steps.map((it) => it.name);
-  const mistake = !hasBlanks(options) && !blank && invalidLinkText(excerpt, titles, names);
+  const mistake = !hides(options, 'reasons') && invalidLinkText(excerpt, titles, names);
   const lead = present([sketch, assumption, mistake]);
   const caption = reasoning && present([reasoning, conclusion]).join(' ');
   const isChain = steps.length > 1 && steps.slice(1).every((it) => it.relation);
@@ -99,10 +99,10 @@ function* rowsOf(
   const { model } = excerpt;
   // These executions have no failing sender to single out, and no stages.
   const isPlain =
-    requested.blank ||
+    hides(requested, 'contents') ||
     steps.length === 1 ||
     (isMereList(excerpt) && steps.every((it) => isFailureFree(it.execution)));
-  const options = isPlain && !requested.blankIndices ? withAllMessages(requested) : requested;
+  const options = isPlain && !hides(requested, 'steps') ? withAllMessages(requested) : requested;
   const isOneRow = isPlain || isShort(model, steps.length);
   const columns = columnsOf(excerpt);
   const rowOf = (span: RowSpan | TurnSpan, i: number, all: readonly RowSpan[]): TableRow => {

@@ -3,7 +3,7 @@ import type { ChainTable } from '../../../draw/table/chain-table.js';
 import { describeTable } from '../../../draw/table/describe-table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
-import { isQuestion } from '../blanks.js';
+import { hides } from '../hidden-parts.js';
 import { nameDefinitions } from '../step-titles.js';
 import { titleValues } from '../title-values.js';
 import { isWordless } from '../wordless.js';
@@ -29,7 +29,7 @@ export function excerptTable(
   const { names = DEFAULT_NAMES } = options;
   const diagrams = rows.flatMap((row) => row.cells.map((it) => it.diagram));
   const undrawn = undrawnNotes(diagrams, options);
-  const needsRelay = undrawn.length > 0 && model.rounds > 1 && isQuestion(options);
+  const needsRelay = undrawn.length > 0 && model.rounds > 1 && hides(options, 'validity');
   const values = titleValues(model, excerpt.steps, names);
   const hasWords = !isWordless(options);
   const table = {

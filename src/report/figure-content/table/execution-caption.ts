@@ -3,6 +3,7 @@ import { compare } from '../../../similarity/link/comparison.js';
 import { processNames } from '../../../support/text/list.js';
 import { DEFAULT_NAMES, processName, valueName } from '../../../support/text/names.js';
 import { executionClause } from '../execution-clause.js';
+import { hides } from '../hidden-parts.js';
 import { failingIn } from './drawn-senders.js';
 import { drawsAllMessages, type TableOptions } from './planned-row.js';
 
@@ -15,9 +16,9 @@ export function executionCaption(
   execution: Execution,
   options: TableOptions,
 ): string | undefined {
-  const { names = DEFAULT_NAMES, highlight, blank, marks, labels, values } = options;
-  if (blank || [marks, labels, values].includes(false) || !drawsAllMessages(model, options))
-    return undefined;
+  const { names = DEFAULT_NAMES, highlight, labels, values } = options;
+  const isHidden = hides(options, 'descriptions') || labels === false || values === false;
+  if (isHidden || !drawsAllMessages(model, options)) return undefined;
   const {
     first: { pattern },
     processes,

@@ -25,6 +25,7 @@ import {
   linkReading,
   supposition,
 } from '../chain-decisions.js';
+import { hides } from '../hidden-parts.js';
 import { textbookTitle } from '../step-titles.js';
 import { titleValues } from '../title-values.js';
 import type { Broadcast } from './drawn-senders.js';
@@ -68,7 +69,7 @@ export function levelsPicture(link: ProofLevel, options: LevelsOptions): ProofTa
     `${isSketch ? `${FILLED_SKETCH_CAPTION} ` : ''}${linkReading(model)} ` +
     'A ≈ is a chain of links, and each level opens the marked ≈ of the level above.' +
     (values ? ` The diagrams are shown for ${values}.` : '');
-  const subject = options.chooseBlanks ? 'the chain' : levelTitle(whole, names);
+  const subject = hides(options, 'steps') ? 'the chain' : levelTitle(whole, names);
   return proofTable(
     {
       kind: 'levels',
@@ -76,7 +77,7 @@ export function levelsPicture(link: ProofLevel, options: LevelsOptions): ProofTa
       title: `${isSketch ? 'A sketch of ' : ''}${subject}, level by level`,
       lead: [lead],
       rows: withInheritedSenders(rows, model),
-      caption: options.chooseBlanks ? undefined : crashPerRound(link, names),
+      caption: hides(options, 'steps') ? undefined : crashPerRound(link, names),
       sketchNote: isSketch ? FILLED_SKETCH_CAPTION : undefined,
     },
     options,

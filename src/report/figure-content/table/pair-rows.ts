@@ -15,7 +15,7 @@ import { whyInvalid } from '../../../similarity/link/why-invalid.js';
 import { plural } from '../../../support/text/count.js';
 import { processNames } from '../../../support/text/list.js';
 import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
-import { hasBlanks, isQuestion } from '../blanks.js';
+import { hides } from '../hidden-parts.js';
 import { columnsOf, withAllMessages } from './excerpt-table.js';
 import type { PlannedRow, PlannedStep, TableOptions } from './planned-row.js';
 import { tableRow } from './table-row.js';
@@ -38,12 +38,12 @@ export function linkRow(
 ): TableRow {
   const { model } = excerpt;
   const comparison = compare(model, before.execution, after.execution);
-  const hasNews = after.marks !== 'none' && !isQuestion(options);
+  const hasNews = after.marks !== 'none' && !hides(options, 'validity');
   const steps = [
     { ...before, relation: undefined },
     hasNews ? { ...after, marks: 'news' as const } : after,
   ];
-  const isOpen = hasBlanks(options) || options.blank;
+  const isOpen = hides(options, 'reasons');
   const viewport = isOpen ? undefined : linkViewport(comparison, after, options);
   const columns = viewport ? undefined : columnsOf({ model, steps });
   const remark = isOpen ? undefined : linkSentences(comparison, after, options).join(' ');
@@ -58,7 +58,7 @@ export function endsRow(
   options: TableOptions,
 ): TableRow {
   const steps = [{ ...first, relation: undefined }, last];
-  const isPlain = !options.blankIndices && steps.every((it) => isFailureFree(it.execution));
+  const isPlain = !hides(options, 'steps') && steps.every((it) => isFailureFree(it.execution));
   const columns = plan.viewport ? undefined : columnsOf({ model, steps });
   return tableRow(
     { role: 'close-up', steps, columns, ...plan },
@@ -69,12 +69,13 @@ export function endsRow(
 
 function linkSentences(
   comparison: Comparison,
-  { relation, marks: stepMarks }: PlannedStep,
-  { names = DEFAULT_NAMES, marks }: TableOptions,
+  { relation, marks }: PlannedStep,
+  options: TableOptions,
 ): readonly string[] {
+  const { names = DEFAULT_NAMES } = options;
   const { kind, witness } = relation!;
   if (kind === 'connected') return [`${CONNECTED}.`];
-  if (stepMarks === 'none') return ['No chain of similar executions connects the two.'];
+  if (marks === 'none') return ['No chain of similar executions connects the two.'];
   const reason = linkReason(comparison);
   const changes =
     reason.unseen.length > 0 && !reason.isSame
@@ -84,8 +85,8 @@ function linkSentences(
     return [...changes, `This is not a link, because ${whyInvalid(comparison, witness, names)}.`];
   const same = `${processName(names, witness!)} has the same view in both.`;
   const special = whyWitnessIn(comparison, witness, names);
-  // Without marks the link may be wrong, and who notices the change would give that away.
-  if (marks === false) return [...changes, special ?? same];
+  // The link may be wrong, and who notices the change would give that away.
+  if (hides(options, 'mistakes')) return [...changes, special ?? same];
   const others = comparison.witnesses.filter(
     (it) => it !== witness && !comparison.comparisons[it]!.difference,
   );
@@ -100,12 +101,13 @@ function linkSentences(
 function linkViewport(
   comparison: Comparison,
   { relation }: PlannedStep,
-  { highlight, marks }: TableOptions,
+  options: TableOptions,
 ): Viewport | undefined {
+  const { highlight } = options;
   const { model, comparisons } = comparison;
   const zoom = defaultZoom(model);
   const { kind, witness } = relation!;
-  if (marks === false) {
+  if (hides(options, 'mistakes')) {
     if (model.n * model.n * model.rounds <= MAX_MESSAGES) return undefined;
     const unjudged = { ...comparison, witnesses: [], comparisons: [] };
     return viewportOf(unjudged, { ...zoom, pinned: [highlight ?? [], witness ?? []].flat() });

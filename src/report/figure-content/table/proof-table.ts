@@ -3,7 +3,6 @@ import { describeTable } from '../../../draw/table/describe-table.js';
 import type { Execution } from '../../../kernel/index.js';
 import { isSame } from '../../../model/notation/same-execution.js';
 import type { ProofLevel } from '../../../proof/levels/level.js';
-import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { highlightedWitness } from '../shown-links.js';
 import { hasFailure, indexedNames, type NameScope, nameDefinitions } from '../step-titles.js';
@@ -12,8 +11,6 @@ import { tableRow } from './table-row.js';
 import { undrawnNotes } from './undrawn-notes.js';
 
 export interface ProofTableOptions extends TableOptions, Pick<NameScope, 'definitions'> {
-  /** Finds the executions to leave blank among those that the figure draws. */
-  readonly chooseBlanks?: ((drawn: Excerpt) => ReadonlySet<bigint>) | undefined;
   /** Whether the author has named the witness of the link that leads to an execution. */
   readonly hasOwnWitness?: (execution: Execution) => boolean;
 }

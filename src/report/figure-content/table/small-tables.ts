@@ -9,6 +9,7 @@ import { runToEnd } from '../../../support/work.js';
 import { impossibility } from '../../chain/conclusion.js';
 import { SKETCH_REMARK } from '../../chain/status.js';
 import { chainDecisions } from '../chain-decisions.js';
+import { hides } from '../hidden-parts.js';
 import { MAX_NAME_LENGTH, notationLine, ownName } from '../step-titles.js';
 import { titleValues } from '../title-values.js';
 import { isWordless } from '../wordless.js';
@@ -42,7 +43,12 @@ export function executionTable(excerpt: Excerpt, options: TableOptions): ChainTa
 /** Two executions, with the reason why they are similar or not. */
 export function linkTable(excerpt: Excerpt, options: TableOptions): ChainTable {
   const steps = endsOf(excerpt, options);
-  const row = linkRow(excerpt, steps, {}, options.blank ? withAllMessages(options) : options);
+  const row = linkRow(
+    excerpt,
+    steps,
+    {},
+    hides(options, 'contents') ? withAllMessages(options) : options,
+  );
   const title = `${steps[0].name} ${signOf(row.cells[1]!)} ${steps[1].name}`;
   const table = excerptTable(
     excerpt,
@@ -113,9 +119,10 @@ function lemmaPath({ name = '', isLabel }: NumberedStep, title: string): readonl
 }
 
 function notationOf(steps: readonly PlannedStep[], options: TableOptions): readonly string[] {
-  const { showsNotation, blank, values, labels, names } = options;
+  const { showsNotation, values, labels, names } = options;
   // The notation would give away what these options hide.
-  if (!showsNotation || blank || values === false || labels === false) return [];
+  if (!showsNotation || hides(options, 'contents') || values === false || labels === false)
+    return [];
   return steps.map((it) => notationLine(it, names));
 }
 
@@ -125,7 +132,8 @@ function executionText(excerpt: Excerpt, options: TableOptions): Picture {
   const { blank, names } = options;
   const step = steps[0]!;
   const numbered = isWordless(options) ? `(${step.index})` : `execution ${step.index}`;
-  const name = ownName(step) ?? (blank ? undefined : textbookNameOf(step.execution)) ?? numbered;
+  const standard = hides(options, 'contents') ? undefined : textbookNameOf(step.execution);
+  const name = ownName(step) ?? standard ?? numbered;
   const values = titleValues(model, steps, names);
   const remarks = [
     ...notationOf([{ ...step, name }], options),

@@ -6,7 +6,7 @@ import {
   wordlessRow,
 } from '../../../draw/table/chain-table.js';
 import type { Model } from '../../../kernel/index.js';
-import { hasBlanks } from '../blanks.js';
+import { hasBlanks, hides, withBlanksSolved } from '../hidden-parts.js';
 import { isWordless } from '../wordless.js';
 import { CellBuilder } from './cell-builder.js';
 import type { PlannedRow, TableOptions } from './planned-row.js';
@@ -18,11 +18,10 @@ import type { PlannedRow, TableOptions } from './planned-row.js';
 export function tableRow(planned: PlannedRow, model: Model, options: TableOptions): TableRow {
   const { role, label, askedLabel = '', column = 0, steps } = planned;
   const { blankIndices, blankWitnesses } = options;
-  const isQuiet = blankIndices !== undefined || (blankWitnesses && planned.mayNameWitness);
+  const isQuiet = hides(options, 'steps') || (blankWitnesses && planned.mayNameWitness);
   const said = (words: string | undefined, instead = ''): TableWords | undefined =>
     words ? tableWords(words, isQuiet ? instead : words) : undefined;
-  // Without marks, the size of a solution does not reveal a wrong link either.
-  const solved = { ...options, marks: false, blankIndices: undefined, blankWitnesses: false };
+  const solved = withBlanksSolved(options);
   const solutions = hasBlanks(options) ? new CellBuilder(planned, model, solved).cells : [];
   const cells = new CellBuilder(planned, model, options).cells.map((cell, i): TableCell => {
     const { index, name, askedName = name, origin, words, outcome, decision } = steps[i]!;

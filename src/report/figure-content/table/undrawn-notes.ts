@@ -1,4 +1,5 @@
 import type { Diagram } from '../../../draw/model/diagram.js';
+import { hides } from '../hidden-parts.js';
 import { isWordless } from '../wordless.js';
 import type { TableOptions } from './planned-row.js';
 
@@ -11,7 +12,7 @@ export function undrawnNotes(
   options: TableOptions,
 ): readonly string[] {
   const sparse = diagrams.filter((it) => it.isSparse && it.columns.length > 0);
-  if (sparse.length === 0 || options.blank || isWordless(options)) return [];
+  if (sparse.length === 0 || hides(options, 'contents') || isWordless(options)) return [];
   if (options.lost === 'hide')
     return ['only some senders are drawn, and only their messages that arrive'];
   if (sparse.some(hasLoneCross)) return [UNDRAWN_NOTE, LONE_CROSS_NOTE];

@@ -8,7 +8,7 @@ import {
   linkReason,
   messagesOf,
 } from '../../../similarity/link/link-reason.js';
-import { isQuestion } from '../blanks.js';
+import { hides, isBlank } from '../hidden-parts.js';
 import { BroadcastSet, drawnSenders, failingIn, type VisibleCell } from './drawn-senders.js';
 import type { PlannedRow, PlannedStep, TableOptions } from './planned-row.js';
 
@@ -35,7 +35,7 @@ export interface VisibleRow {
 export function visibleRow(row: PlannedRow, model: Model, options: TableOptions): VisibleRow {
   const steps = row.steps.map((step, i): VisibleStep | undefined => {
     const before = row.steps[i - 1];
-    if (!before || isBlank(before, options) || isBlank(step, options)) return undefined;
+    if (!before || isBlank(before.index, options) || isBlank(step.index, options)) return undefined;
     const comparison = compare(model, before.execution, step.execution);
     const reason = linkReason(comparison);
     return { comparison, reason, news: newsOf(step, { comparison, reason }, options) };
@@ -50,10 +50,6 @@ export function visibleRow(row: PlannedRow, model: Model, options: TableOptions)
   return { steps, senders };
 }
 
-export function isBlank({ index }: PlannedStep, { blank, blankIndices }: TableOptions): boolean {
-  return blank === true || (blankIndices?.has(index) ?? false);
-}
-
 /**
  * Returns the messages that reveal a change. In a wrong link, the news goes to its witness, or to
  * every correct process if it names none.
@@ -64,7 +60,7 @@ function newsOf(
   options: TableOptions,
 ): readonly MessageSlot[] {
   if (relation?.kind !== 'different') return marks === 'news' ? reason.news : [];
-  if (marks !== 'news' && (marks === 'none' || isQuestion(options))) return [];
+  if (marks !== 'news' && (marks === 'none' || hides(options, 'validity'))) return [];
   const { witness } = relation;
   const told = comparisons.filter(
     ({ process, faulty }) =>
@@ -80,7 +76,7 @@ function ownSenders(
   options: TableOptions,
 ): readonly BroadcastSet[] {
   const cells = steps.map((step, i): VisibleCell | undefined => {
-    if (isBlank(step, options)) return undefined;
+    if (isBlank(step.index, options)) return undefined;
     const { reason, news = [] } = visible[i] ?? {};
     const changes = reason?.changes ?? [];
     const isLink = step.relation?.kind !== 'connected';
@@ -91,7 +87,7 @@ function ownSenders(
   });
   const failing = new BroadcastSet(cells.flatMap((it) => (it ? failingIn(it.execution) : [])));
   // A sender that fails in no visible execution would say who fails in a blank one.
-  const known = senders.filter((it) => !options.blankIndices || failing.has(it));
+  const known = senders.filter((it) => !hides(options, 'steps') || failing.has(it));
   const hasRoom = steps.length === 1 || (rounds === 1 && failing.all.length === 1);
   return drawnSenders(cells, hasRoom ? [...known, ...failing.all] : known);
 }
