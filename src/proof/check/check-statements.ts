@@ -50,7 +50,7 @@ export function* checkStatements(
   check: StepCheck,
   trial: () => StepCheck,
 ): Work<CheckedStatements> {
-  const { model, required: requirements } = check.parts.requirements;
+  const { model, requirements } = check;
   const connector = new Connector(model);
   const trials = new StatementTrials(text.definitions, reading, connector);
   const written = yield* instancesOf(text, trials);
@@ -60,7 +60,7 @@ export function* checkStatements(
   }
   const guesses = new FileGuesses(written, trials);
   yield* guesses.recordHiddenClaims();
-  const { allowsGaps } = check.parts.gaps;
+  const { allowsGaps } = check.gapList;
   const request = { connector, reading, requirements, all: check.all, allowsGaps };
   const inOrder = chainInOrder(written);
   // Only a file with a single candidate for its chain can go straight into the caller's check.
@@ -74,7 +74,7 @@ export function* checkStatements(
     return { check, findings: check.finish(file.longEllipsis), statements: NONE, connector };
   if (rankOf(choice) !== PROOF) yield* guesses.recordObstacles(requirements);
   const { chain, stated, path } = choice;
-  const isFinal = !chain || choice.check === check || check.parts.kept === undefined;
+  const isFinal = !chain || choice.check === check || check.kept === undefined;
   const final: Attempt = isFinal ? choice : yield* attempt(chain, check);
   const ends = wantedEnds(model, requirements);
   const statements: StatementsSummary = {
@@ -144,11 +144,11 @@ const PROOF = 2;
 function rankOf({ check, findings: { faults, verdict } }: Attempt): number {
   if (!faults.isEmpty || verdict === undefined) return REJECTED;
   const isBound = claimOf(verdict.model, verdict.start, verdict.end) === 'bound';
-  return isBound && check.parts.gaps.gaps.length === 0 ? PROOF : VALID;
+  return isBound && !check.hasGaps ? PROOF : VALID;
 }
 
 /** Whether the chain has gaps, or is rejected for one. */
 function lacksLinks({ check, findings }: Attempt): boolean {
-  if (findings.faults.isEmpty) return check.parts.gaps.gaps.length > 0;
+  if (findings.faults.isEmpty) return check.hasGaps;
   return findings.faults.faults(true).faults.every((it) => codeOf(it) === 'claim.gap');
 }

@@ -11,9 +11,9 @@ import { readSteps } from '../read/read.js';
 import type { ChainHeader, ReadResult } from '../read/step.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
 import { type ChainSink, SinkAdapter } from './chain-sink.js';
-import { checkChain, startCheck } from './check-chain.js';
+import { checkChain } from './check-chain.js';
 import type { CheckedChain } from './checked-chain.js';
-import type { StepCheck } from './step-check.js';
+import { StepCheck } from './step-check.js';
 
 /* The library's functions for chain files. */
 
@@ -39,7 +39,7 @@ export async function readChain(
   if (text.kind === 'invalid') return text;
   const { checkStatements } = await import('./check-statements.js');
   const { passChain } = await import('../statements/stated-chain.js');
-  const trial = (): StepCheck => startCheck(header, { gaps: 'decide' });
+  const trial = (): StepCheck => new StepCheck(header, { gaps: 'decide' });
   const { chain, findings } = runToEnd(checkStatements(text, input.reading, trial(), trial));
   if (chain) return consumer.finish(runToEnd(passChain(chain, consumer)));
   const { model, first } = header.definitions;

@@ -9,99 +9,154 @@ import { PlainStart } from './plain-start.js';
 import type { ChainHeader, ReadStep, StepConsumer, Unreadable } from './step.js';
 import { FIRST_STEPS } from './step-builder.js';
 
-/** How far to look ahead at most, because all of that is held in memory. */
+/** Maximum number of bytes to look ahead, all of which are held in memory. */
 const MAX_BYTES = 4 << 20;
 
 /** A text with more syntax errors than this is hardly a chain, and each takes time to explain. */
 const MAX_ERRORS = 20;
 
-/** The maximum number of lines of a plain chain whose pieces are tried as statements. */
+/** Maximum number of lines in a plain chain whose pieces are tried as statements. */
 export const MAX_LINES_IN_PIECES = 1000;
 
 /** What the start of a chain shows. */
 export interface ChainPreview {
-  /** Replaces the input that was looked into, and starts where that one did. */
+  /** The input from its beginning. It replaces the one that `lookAhead` has consumed. */
   readonly input: Input;
   /** Whether a definition or a variable occurs in the first steps. */
   readonly hasStatements: boolean;
   /** The first place at which a line does not continue the chain above it. */
   readonly secondPieceAt?: Position | undefined;
-  /** The stated model. It is missing for JSON and plain links, whose size is fixed anyway. */
-  readonly model?: Model | undefined;
-  /** The text, if it is so short that all of it has been seen. It can be read again. */
-  readonly whole: Uint8Array | undefined;
+  /** Missing for JSON and for a text that starts with plain links, whose size is fixed anyway. */
+  readonly statedModel?: Model | undefined;
+  /** Set if the text is so short that all of it has been seen, and so can be read again. */
+  readonly wholeText?: Uint8Array | undefined;
 }
 
-/** Parses the first steps of a text without checking them. */
-export async function lookAhead(given: Input, supplied: SuppliedModel): Promise<ChainPreview> {
-  const { format, isJson, fault, rest, reading } = given;
-  if (isJson || fault) return { input: given, hasStatements: false, whole: undefined };
-  const seen = new GrowingBuffer();
-  const reopened = (): Input => new Input(format, isJson, fault, seen.bytes, rest, reading);
-  const plain = await readPlainStart(given, seen);
-  if (plain !== 'other')
-    return {
-      input: reopened(),
-      hasStatements: false,
-      whole: plain === 'whole' ? seen.bytes : undefined,
-    };
-  const preview = new Preview();
-  const own = new Reading(reading.isStrict, reading.first);
-  own.ellipsesAreGaps = true;
-  let model: Model | undefined;
-  const start = (header: ChainHeader): Preview => {
-    model = header.model;
-    return preview;
-  };
-  const reader = textReader(own, { supplied, start });
-  let chunk: Uint8Array | undefined = seen.bytes;
-  let isParsed = false;
-  // Statements are read to the end before they are checked, so waiting for them delays nothing.
-  while (chunk) {
-    isParsed ||= reader.write(chunk) !== undefined;
-    if (seen.length > MAX_BYTES || (isParsed && !preview.hasStatements)) break;
-    chunk = (await rest.next()).value;
-    if (chunk) seen.add(chunk);
+/** Parses the first steps of a text without checking them, to find out how it should be read. */
+export async function lookAhead(input: Input, supplied: SuppliedModel): Promise<ChainPreview> {
+  if (input.isJson || input.fault) {
+    return { input, hasStatements: false };
   }
-  if (!isParsed && !chunk) reader.end();
-  return {
-    input: reopened(),
-    model,
-    hasStatements: preview.hasStatements,
-    secondPieceAt: preview.secondPieceAt,
-    whole: chunk ? undefined : seen.bytes,
-  };
+
+  const buffer = new RewindableInput(input);
+  if (await startsWithPlainLinks(buffer)) {
+    return { input: buffer.rewind(), hasStatements: false, wholeText: buffer.wholeText };
+  }
+
+  const { hasStatements, secondPieceAt, statedModel } = await parseFirstSteps(buffer, supplied);
+  const { wholeText } = buffer;
+  return { input: buffer.rewind(), hasStatements, secondPieceAt, statedModel, wholeText };
 }
 
-/** Reads into `seen` for as long as the text is plain, and says why it has stopped. */
-async function readPlainStart(
-  { head, rest }: Input,
-  seen: GrowingBuffer,
-): Promise<'whole' | 'enough' | 'other'> {
+/** Recognises a text like those that `generate` writes, which is much faster than parsing it. */
+async function startsWithPlainLinks(buffer: RewindableInput): Promise<boolean> {
   const start = new PlainStart();
-  for (let chunk: Uint8Array | undefined = head; chunk; chunk = (await rest.next()).value) {
-    seen.add(chunk);
-    if (seen.length > MAX_BYTES || !start.add(chunk)) return 'other';
-    if (start.links >= FIRST_STEPS) return 'enough';
+  for await (const chunk of buffer.chunks()) {
+    if (buffer.isFull || !start.add(chunk)) {
+      return false;
+    }
+    if (start.links >= FIRST_STEPS) {
+      return true;
+    }
   }
-  return 'whole';
+  return true;
 }
 
-class Preview implements StepConsumer {
+async function parseFirstSteps(
+  buffer: RewindableInput,
+  supplied: SuppliedModel,
+): Promise<FirstSteps> {
+  // A separate `Reading` keeps this pass from adding notes. Expanding an ellipsis would be wasted.
+  const { isStrict, first } = buffer.input.reading;
+  const reading = new Reading(isStrict, first);
+  reading.ellipsesAreGaps = true;
+
+  const steps = new FirstSteps();
+  const start = (header: ChainHeader): FirstSteps => {
+    steps.statedModel = header.model;
+    return steps;
+  };
+  const reader = textReader(reading, { supplied, start });
+
+  let hasStopped = false;
+  for await (const chunk of buffer.chunks()) {
+    hasStopped ||= reader.write(chunk) !== undefined;
+    // Statements are read to the end before they are checked, so buffering the rest delays nothing.
+    if (buffer.isFull || (hasStopped && !steps.hasStatements)) {
+      return steps;
+    }
+  }
+  if (!hasStopped) {
+    reader.end();
+  }
+  return steps;
+}
+
+/** Watches for statements and pieces, which the reader of plain chains reports as errors. */
+class FirstSteps implements StepConsumer {
   readonly labels = 'none';
+  statedModel: Model | undefined;
   hasStatements = false;
   secondPieceAt: Position | undefined;
   #steps = 0;
   #pieces = 0;
   #errors = 0;
 
+  /** Returns whether later steps could still change how the text is read. */
   take(step: ReadStep | Unreadable): boolean {
-    if (step.kind === 'step') return step.sign === '=' || ++this.#steps < FIRST_STEPS;
+    if (step.kind === 'step') {
+      if (step.sign !== '=') {
+        this.#steps++;
+      }
+      return this.#steps < FIRST_STEPS;
+    }
+
     if (step.startsPiece) {
       this.secondPieceAt ??= step.diagnostic.at;
-      if (++this.#pieces <= MAX_LINES_IN_PIECES) return true;
+      this.#pieces++;
+      if (this.#pieces <= MAX_LINES_IN_PIECES) {
+        return true;
+      }
     }
+
     this.hasStatements = step.isStatement === true;
-    return !this.hasStatements && ++this.#errors <= MAX_ERRORS;
+    this.#errors++;
+    return !this.hasStatements && this.#errors <= MAX_ERRORS;
+  }
+}
+
+/** Remembers what has been read from an input, because a stream can only be read once. */
+class RewindableInput {
+  readonly #seen = new GrowingBuffer();
+  #hasEnded = false;
+
+  constructor(readonly input: Input) {
+    this.#seen.add(input.head);
+  }
+
+  get isFull(): boolean {
+    return this.#seen.length > MAX_BYTES;
+  }
+
+  get wholeText(): Uint8Array | undefined {
+    return this.#hasEnded ? this.#seen.bytes : undefined;
+  }
+
+  /** Yields the text from its beginning. The input stays open if the caller stops early. */
+  async *chunks(): AsyncGenerator<Uint8Array> {
+    yield this.#seen.bytes;
+
+    const { rest } = this.input;
+    for (let next = await rest.next(); !next.done; next = await rest.next()) {
+      this.#seen.add(next.value);
+      yield next.value;
+    }
+    this.#hasEnded = true;
+  }
+
+  /** Returns an input that starts at the beginning again. */
+  rewind(): Input {
+    const { format, isJson, fault, rest, reading } = this.input;
+    return new Input(format, isJson, fault, this.#seen.bytes, rest, reading);
   }
 }

@@ -21,7 +21,7 @@ import { TextScanner } from './text-scanner.js';
 const HASH = 0x23;
 const TILDE = 0x7e;
 
-/** Reads a text without statements. */
+/** Creates a streaming reader for a chain in the text format that has no statements. */
 export function textReader<Consumer extends StepConsumer>(
   reading: Reading,
   { supplied, start, textFrom }: StepsRequest<Consumer>,
@@ -32,9 +32,10 @@ export function textReader<Consumer extends StepConsumer>(
     (header) => new PlainChain(start(header), header.definitions, reading, textFrom),
   );
   const reader = new TextReader(grammar, undefined, reading);
+
   return {
     limit: reader.limit,
-    // A file arrives partly in Node's Buffers, and V8 compiles the scanner again for each class.
+    // Some chunks are Node's Buffers, and V8 would compile the scanner again for that second class.
     write: (chunk) => reader.write(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length)),
     flush: () => reader.flush(),
     end: () => reader.end(),
@@ -46,37 +47,48 @@ export function textReader<Consumer extends StepConsumer>(
     },
     skip(lines, links) {
       reader.skip(lines);
-      grammar.body!.skip(links);
+      grammar.body?.skip(links);
     },
   };
 }
 
-/** Passes the steps on each line to a consumer. */
+/**
+ * Turns the lines below the model line into steps, and passes them to a consumer.
+ *
+ * A line arrives in one of two ways. In general, the parser splits it into terms for `add`. A link
+ * as `generate` writes it, such as `~p1 000 p0@1-p2`, takes the fast path instead: `scan` reads it
+ * straight from the bytes, and `take` passes it on.
+ */
 class PlainChain<Consumer extends StepConsumer>
   implements ChainBody<ReadResult>, FastPath<ReadResult>
 {
-  /** Lines in plain notation bypass the parser. */
   readonly fastPath = this;
   readonly #labels: LabelReader;
   readonly #builder: StepBuilder;
-  readonly #lists: SkippingLists;
-  /** Created at the first execution, because it reads only links. */
-  #scanner: TextScanner | undefined;
-  /** The line that was scanned last, which is in `bytes` only until the next chunk arrives. */
-  readonly #scanned: { bytes?: Uint8Array; end: number; line: number } = { end: 0, line: 0 };
+  readonly #skippingLists: SkippingLists;
+  readonly #scanner: TextScanner;
+  /** The scanner reads only links, so the first execution has to go through the parser. */
+  #hasFirstExecution = false;
+  /** The line that was scanned last. Its bytes are only valid until the next chunk arrives. */
+  readonly #scanned: ScannedLine = { bytes: new Uint8Array(), end: 0, line: 0 };
 
+  /** @param textFrom the first line from which the consumer needs each step's text */
   constructor(
     readonly consumer: Consumer,
     readonly definitions: Definitions,
     reading: Reading,
     readonly textFrom = Number.POSITIVE_INFINITY,
   ) {
-    const test = once(() => new LinkTest(definitions.model));
+    const linkTest = once(() => new LinkTest(definitions.model));
+    const ellipsisRule: EllipsisRule = (ellipsis) => ellipsis.obstacle(linkTest()) ?? true;
+
     this.#labels = new LabelReader(consumer);
-    const rule: EllipsisRule = (ellipsis) => ellipsis.obstacle(test()) ?? true;
-    this.#builder = new StepBuilder(definitions, reading, this.#labels, rule);
-    this.#lists = new SkippingLists(reading);
+    this.#builder = new StepBuilder(definitions, reading, this.#labels, ellipsisRule);
+    this.#skippingLists = new SkippingLists(reading);
+    this.#scanner = new TextScanner(definitions.model.n, definitions.first);
   }
+
+  // Lines from the parser
 
   get count(): number {
     return this.#builder.count;
@@ -87,13 +99,18 @@ class PlainChain<Consumer extends StepConsumer>
   }
 
   add(line: Iterable<ParsedTerm> | Unreadable): ReadResult | undefined {
-    if ('kind' in line) return pass(this.#builder.unreadable(line), this.consumer);
+    if ('kind' in line) {
+      return pass(this.#builder.unreadable(line), this.consumer);
+    }
+
     for (const term of line) {
-      this.#scanner ??= new TextScanner(this.definitions.model.n, this.definitions.first);
-      this.#lists.add(term);
+      this.#hasFirstExecution = true;
+      this.#skippingLists.add(term);
       for (const step of this.#builder.build(term)) {
         const stop = pass(step, this.consumer);
-        if (stop) return stop;
+        if (stop) {
+          return stop;
+        }
       }
     }
     return undefined;
@@ -107,22 +124,26 @@ class PlainChain<Consumer extends StepConsumer>
     return this.#builder.end(end);
   }
 
+  // Lines that other threads check
+
   get linkSyntax(): LinkSyntax | undefined {
     const { model, first } = this.definitions;
-    return this.#scanner && { model, isJson: false, first };
+    return this.#hasFirstExecution ? { model, isJson: false, first } : undefined;
   }
 
-  /** Counts links that were checked elsewhere, and will not be read here. */
+  /** Counts links that another thread has checked, and that will not be read here. */
   skip(links: number): void {
     this.#builder.count += links;
   }
 
+  // Lines on the fast path
+
   forget(): void {
-    this.#scanner?.forget();
+    this.#scanner.forget();
   }
 
   scan(bytes: Uint8Array, start: number): number {
-    return this.#scanner?.scan(bytes, start) ?? -1;
+    return this.#hasFirstExecution ? this.#scanner.scan(bytes, start) : -1;
   }
 
   beginsLine(byte: number | undefined): boolean {
@@ -130,17 +151,24 @@ class PlainChain<Consumer extends StepConsumer>
   }
 
   canTake(line: number): boolean {
-    return line < this.textFrom && !this.#builder.isInEllipsis && !this.#lists.needsNextTerm;
+    const needsTerms = this.#builder.isInEllipsis || this.#skippingLists.needsNextTerm;
+    return line < this.textFrom && !needsTerms;
   }
 
   take(bytes: Uint8Array, end: number, line: number): ReadResult | undefined {
-    const { execution, witness, column, comment } = this.#scanner!;
-    const hasLabel = comment >= 0 && this.consumer.labels !== 'none';
-    const label = hasLabel ? this.#labels.read(textIn(bytes, comment + 1, end)) : undefined;
-    if (execution === undefined) return undefined;
+    const { execution, witness, column, comment } = this.#scanner;
+
+    // A comment on a line of its own matters too, because it may be a heading for later labels.
+    const needsLabel = comment >= 0 && this.consumer.labels !== 'none';
+    const label = needsLabel ? this.#labels.read(textIn(bytes, comment + 1, end)) : undefined;
+    if (execution === undefined) {
+      return undefined;
+    }
+
     this.#scanned.bytes = bytes;
     this.#scanned.end = end;
     this.#scanned.line = line;
+
     const step = this.#builder.append({
       kind: 'step',
       execution,
@@ -150,22 +178,35 @@ class PlainChain<Consumer extends StepConsumer>
       label,
       at: { line, column },
       text: undefined,
-      locate: this.#locateScanned,
+      locate: this.#locateInScannedLine,
     });
     return pass(step, this.consumer);
   }
 
-  /** Only errors need columns, so they are found by parsing the line after all. */
-  readonly #locateScanned = (path: Path): Position => {
-    const { bytes, end, line } = this.#scanned;
-    const { comment } = this.#scanner!;
-    const start = bytes!.lastIndexOf(LINE_FEED, end - 1) + 1;
-    const text = textIn(bytes!, start, comment < 0 ? end : comment)!;
+  /** Finds a part of the last scanned line. Only errors need that, so it can use the parser. */
+  readonly #locateInScannedLine = (path: Path): Position => {
+    const { bytes, end, line: lineNumber } = this.#scanned;
+    const { comment } = this.#scanner;
+    const start = bytes.lastIndexOf(LINE_FEED, end - 1) + 1;
+    const text = textIn(bytes, start, comment < 0 ? end : comment) ?? '';
+
     const { model, first } = this.definitions;
     const context = { model, first, count: this.count, mayStandAlone: false };
-    const [term] = parseLine(textLine(text, line)!, context) as Iterable<ParsedTerm>;
-    return locateIn(term!, path, undefined);
+    const line = textLine(text, lineNumber);
+    const terms = line ? parseLine(line, context) : [];
+    const [term] = 'kind' in terms ? [] : terms;
+    if (!term) {
+      throw new Error('the parser cannot read a line that the scanner has accepted');
+    }
+    return locateIn(term, path, undefined);
   };
+}
+
+interface ScannedLine {
+  /** The chunk that contains the line, and the offset of the line's end in it. */
+  bytes: Uint8Array;
+  end: number;
+  line: number;
 }
 
 /** Returns undefined if the bytes are not UTF-8 text. */

@@ -88,7 +88,7 @@ class BlockReader {
   #submit(): void {
     const bytes = this.#bytes.subarray(0, this.#length);
     const { syntax, reader } = this;
-    const needsWitnesses = reader.consumer!.parts.requirements.required.witnesses === true;
+    const needsWitnesses = reader.consumer!.requirements.witnesses === true;
     const checked = this.pool.run({ kind: 'block', bytes, syntax, needsWitnesses });
     this.#queue.push({ bytes, checked });
     this.#length = 0;

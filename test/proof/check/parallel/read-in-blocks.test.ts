@@ -1,8 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { GapList } from '../../../../src/proof/check/gaps.js';
 import { type ChainJudgement, judgeChain } from '../../../../src/proof/check/library.js';
-import { LinkCheck } from '../../../../src/proof/check/links.js';
 import { readInBlocks } from '../../../../src/proof/check/parallel/read-in-blocks.js';
 import type { CheckPool } from '../../../../src/proof/check/parallel/task.js';
 import { invalidHeader } from '../../../../src/proof/check/read-and-check.js';
@@ -10,11 +8,7 @@ import { StepCheck } from '../../../../src/proof/check/step-check.js';
 import { explainFaults } from '../../../../src/proof/faults/explain-fault.js';
 import { faultyChain } from '../../../../src/proof/faults/faults.js';
 import type { ChainHeader } from '../../../../src/proof/read/step.js';
-import { RequirementCheck } from '../../../../src/proof/requirements/requirement-check.js';
-import {
-  type ChainRequirements,
-  settleQuestion,
-} from '../../../../src/proof/requirements/requirements.js';
+import type { ChainRequirements } from '../../../../src/proof/requirements/requirements.js';
 import type { Invalid } from '../../../../src/support/input/diagnostic.js';
 import { type Input, openInput } from '../../../../src/support/input/input.js';
 import { sameview } from '../../../app/cli/sameview.js';
@@ -89,17 +83,11 @@ async function inBlocks(
   blockSize: number,
 ): Promise<ChainJudgement> {
   const { all = false } = options;
-  const start = (header: ChainHeader) => {
-    const { model, requirements } = settleQuestion(options, header);
-    const links = new LinkCheck(model, requirements.claim);
-    const parts = { links, gaps: new GapList(model, false), kept: undefined };
-    const required = new RequirementCheck(model, requirements);
-    return new StepCheck(header, { ...parts, requirements: required }, all);
-  };
+  const start = (header: ChainHeader) => new StepCheck(header, { ...options, gaps: 'reject' });
   const { consumer, end } = await readInBlocks(input, { supplied: {}, start }, pool, blockSize);
   const { first } = input.reading;
   const found = consumer ? consumer.finish(end) : invalidHeader(end as Invalid);
-  if (!found.faults.isEmpty) return faultyChain(found, consumer?.parts.links.model, first, all);
+  if (!found.faults.isEmpty) return faultyChain(found, consumer?.model, first, all);
   return { kind: 'accepted', verdict: found.verdict!, ...(first !== 0 && { first }) };
 }
 
