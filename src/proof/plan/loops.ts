@@ -1,9 +1,9 @@
-import { partsLike, type Segment } from './segments.js';
+import { type PlanSegment, partsLike } from './segments.js';
 
 /* Finds the repetitions among segments, and checks what "repeat", "undo" and "step 1" claim. */
 
 /** Consecutive segments, such as: silence a receiver, lose its message, and restore it. */
-export type Turn = readonly Segment[];
+export type Turn = readonly PlanSegment[];
 
 /** Turns with the same effects on other processes. A segment that does not repeat is one turn. */
 type Loop = readonly [Turn, ...Turn[]];
@@ -12,7 +12,7 @@ type Loop = readonly [Turn, ...Turn[]];
  * Divides segments into loops, each of which reaches as far as possible.
  * @param subject the process that the segments are about, which has the same role in every turn
  */
-export function loopsIn(segments: readonly Segment[], subject: number): readonly Loop[] {
+export function loopsIn(segments: readonly PlanSegment[], subject: number): readonly Loop[] {
   const loops: Loop[] = [];
   for (let rest = segments; rest.length > 0; rest = rest.slice(loops.at(-1)!.flat().length)) {
     let longest: Loop = [rest.slice(0, 1)];
@@ -39,13 +39,13 @@ export function loopsIn(segments: readonly Segment[], subject: number): readonly
  */
 function isSelfContained(turn: Turn): boolean {
   const earliest = Math.min(...turn.map((it) => it.round));
-  const isUndone = ({ process, isForwards }: Segment): boolean =>
+  const isUndone = ({ process, isForwards }: PlanSegment): boolean =>
     turn.some((it) => it.process === process && it.isForwards !== isForwards);
   return earliest === 0 || turn.every((it) => it.round === earliest || isUndone(it));
 }
 
 function leadingTurns(
-  segments: readonly Segment[],
+  segments: readonly PlanSegment[],
   period: number,
   test: (turn: Turn) => boolean,
 ): readonly Turn[] {
@@ -62,7 +62,7 @@ type TurnAbout = readonly [turn: Turn, subject: number];
 
 /** Whether the second turn does what the first does, with its processes in the same roles. */
 function haveSameEffects([example, subject]: TurnAbout, [turn, ownSubject]: TurnAbout): boolean {
-  const roles = (segment: Segment, all: Turn, about: number): string =>
+  const roles = (segment: PlanSegment, all: Turn, about: number): string =>
     [
       segment.isForwards,
       segment.process === about,
@@ -80,7 +80,7 @@ function haveSameEffects([example, subject]: TurnAbout, [turn, ownSubject]: Turn
  * Whether a segment makes the same kind of change as the example. A link for several messages is
  * also an example for one, because fewer processes may be left.
  */
-function isSameKind(example: Segment, segment: Segment): boolean {
+function isSameKind(example: PlanSegment, segment: PlanSegment): boolean {
   if (example.round !== segment.round || example.level.isLink !== segment.level.isLink)
     return false;
   if (example.senders?.length !== segment.senders?.length) return false;
@@ -97,7 +97,7 @@ export class MethodCheck {
    * Whether a segment has the example's steps, forwards or backwards. It may be about other
    * processes, and its loops may have another number of turns.
    */
-  follows(example: Segment, segment: Segment): boolean {
+  follows(example: PlanSegment, segment: PlanSegment): boolean {
     if (!isSameKind(example, segment)) return false;
     if (example.level.isLink || example.key === segment.key) return true;
     const key = `${example.key}|${example.isForwards}|${segment.key}`;
@@ -110,7 +110,7 @@ export class MethodCheck {
     return example.every((segment, i) => this.follows(segment, turn[i]!));
   }
 
-  #hasSameLoops(example: Segment, segment: Segment): boolean {
+  #hasSameLoops(example: PlanSegment, segment: PlanSegment): boolean {
     let rest = partsLike(example, segment);
     for (const [first, second] of loopsIn(example.parts(), example.process)) {
       const turns = leadingTurns(

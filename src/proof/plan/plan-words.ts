@@ -6,7 +6,7 @@ import { type Names, processName } from '../../support/text/names.js';
 import { inputTitle, LAST_ROUND_REASON, stepHeading, stepRange } from '../levels/move-words.js';
 import type { Effect } from './effect.js';
 import type { Plan, PlanSign, PlanStep } from './plan.js';
-import type { Segment } from './segments.js';
+import type { PlanSegment } from './segments.js';
 
 /* What the figure and the explorers say about a plan. Each sentence is checked on the links. */
 
@@ -37,7 +37,7 @@ export function unheardIn({ continues, signs }: PlanStep): number | undefined {
   return isUnheard && process === change.process ? process : undefined;
 }
 
-function titleOf(segment: Segment, names: Names): string {
+function titleOf(segment: PlanSegment, names: Names): string {
   if (segment.level.chain.model.rounds === 1) return actionOf(segment, names);
   const clauseOf = (effect: Effect): string => {
     const { kind, round } = effect;

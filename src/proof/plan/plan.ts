@@ -8,7 +8,7 @@ import { ProofLevel } from '../levels/level.js';
 import { contradictionAt } from '../levels/level-words.js';
 import { withLateCrashes } from './effect.js';
 import { loopsIn, MethodCheck, type Turn } from './loops.js';
-import { Irregular, type Segment, wholeSegment } from './segments.js';
+import { Irregular, type PlanSegment, wholeSegment } from './segments.js';
 
 /*
  * The plan of a proof has one step for each kind of ≈, innermost first, with repetitions folded.
@@ -27,14 +27,14 @@ export interface Plan {
 
 interface StepInstance {
   readonly step: PlanStep;
-  readonly segment: Segment;
+  readonly segment: PlanSegment;
 }
 
 export interface PlanStep {
   /** Counts from 1. */
   readonly number: number;
   /** The first ≈ of this kind in the chain. */
-  readonly segment: Segment;
+  readonly segment: PlanSegment;
   /** The step with which that ≈ starts. The signs leave it out, and go on from its end. */
   readonly continues: PlanStep | undefined;
   readonly signs: readonly PlanSign[];
@@ -45,7 +45,7 @@ export interface PlanSign {
   readonly first: ProofLevel;
   readonly last: ProofLevel;
   /** Empty if the same messages arrive at both ends. */
-  readonly segments: readonly Segment[];
+  readonly segments: readonly PlanSegment[];
   /** The earlier step that its only segment has been checked to follow. */
   readonly cites?: PlanStep | undefined;
   /** The turn before it, if each of its turns has been checked to follow that one. */
@@ -137,7 +137,10 @@ class Planner {
     );
   }
 
-  #instanceIn(parent: Segment, span: Pick<ProofLevel, 'from' | 'to'>): StepInstance | undefined {
+  #instanceIn(
+    parent: PlanSegment,
+    span: Pick<ProofLevel, 'from' | 'to'>,
+  ): StepInstance | undefined {
     const segment = parent
       .parts()
       .find(({ level }) => level.from <= span.from && span.to <= level.to);
@@ -147,12 +150,12 @@ class Planner {
     return step && { step, segment };
   }
 
-  #stepFor(segment: Segment): PlanStep | undefined {
+  #stepFor(segment: PlanSegment): PlanStep | undefined {
     return this.#steps.find((step) => this.#check.follows(step.segment, segment));
   }
 
   /** Adds the step for a ≈, after those that it cites. */
-  #addStep(segment: Segment): PlanStep {
+  #addStep(segment: PlanSegment): PlanStep {
     const all = withIdleLinks(this.#folded(segment.parts(), segment), segment.level);
     const { cites, segments } = all[0]!;
     const isSameSubject = !segment.level.parent || segments[0]?.process === segment.process;
@@ -171,7 +174,7 @@ class Planner {
   }
 
   /** Keeps the first turn of each loop, and joins the other turns into one sign. */
-  #folded(segments: readonly Segment[], parent: Segment): readonly PlanSign[] {
+  #folded(segments: readonly PlanSegment[], parent: PlanSegment): readonly PlanSign[] {
     const [input, another] = segments.filter((it) => it.kind === 'input');
     const subject = input && !another ? input : parent;
     return loopsIn(segments, subject.process).flatMap((loop) => {
@@ -195,13 +198,13 @@ class Planner {
    * Returns the number of turns to draw. A loop of single segments fills its row if it has one to
    * itself.
    */
-  #shownTurns(turns: number, parent: Segment): number {
+  #shownTurns(turns: number, parent: PlanSegment): number {
     const fullRow = this.whole.chain.model.rounds === 1 ? 5 : 4;
     const signs = turns === parent.parts().length ? fullRow : 2;
     return turns <= signs ? turns : signs - 1;
   }
 
-  #cited(segment: Segment): PlanSign {
+  #cited(segment: PlanSegment): PlanSign {
     const cites = segment.level.isLink
       ? undefined
       : (this.#stepFor(segment) ?? this.#addStep(segment));
@@ -218,7 +221,7 @@ function unlessIrregular<T>(work: () => T): T | undefined {
   }
 }
 
-function signOf(segments: readonly Segment[]): PlanSign {
+function signOf(segments: readonly PlanSegment[]): PlanSign {
   return { first: segments[0]!.level, last: segments.at(-1)!.level, segments };
 }
 

@@ -5,12 +5,12 @@ import type { ProofLevel } from '../levels/level.js';
 import { type Effect, effectOf } from './effect.js';
 
 /** A link, or a ≈ that changes several messages and so may get a row of its own. */
-export interface Segment extends Effect {
+export interface PlanSegment extends Effect {
   readonly level: ProofLevel;
   /** Equal for segments that are known to have the same links, up to a renaming or a reversal. */
   readonly key: string;
   /** Its segments in order. Links that change no message are left out. */
-  readonly parts: () => readonly Segment[];
+  readonly parts: () => readonly PlanSegment[];
 }
 
 /** Thrown for a chain that no plan would explain. */
@@ -24,13 +24,13 @@ const LIMITS = { segments: 12_000, parts: 400 };
  * @param keepsCompounds whether a long `compound` ≈ stays one segment, or is spelled out
  * @throws Irregular from `parts`, if a link changes several things or a limit is reached
  */
-export function wholeSegment(whole: ProofLevel, keepsCompounds: boolean): Segment {
+export function wholeSegment(whole: ProofLevel, keepsCompounds: boolean): PlanSegment {
   let examined = 0;
   /**
    * Returns a segment, or the parts that replace it. A detour around one input or one message is
    * spelled out in its parent.
    */
-  const spelledOut = (segment: Segment): readonly Segment[] => {
+  const spelledOut = (segment: PlanSegment): readonly PlanSegment[] => {
     const { level, kind, receivers, key, parts } = segment;
     if (level.isLink) return kind === 'idle' ? [] : [segment];
     const isKept =
@@ -39,7 +39,7 @@ export function wholeSegment(whole: ProofLevel, keepsCompounds: boolean): Segmen
         : receivers.length > 1;
     return isKept && level.links > 1n ? [segment] : parts();
   };
-  const segmentOf = (level: ProofLevel): Segment => {
+  const segmentOf = (level: ProofLevel): PlanSegment => {
     const effect = effectOf(level.chain.model, level.first, level.last);
     if (
       ++examined > LIMITS.segments ||
@@ -75,11 +75,11 @@ function keyOf({ derivation, links, from, faulty }: ProofLevel): string {
 }
 
 /** The parts of a segment in the direction of an example, whose row shows its own first turns. */
-export function partsLike(example: Segment, segment: Segment): readonly Segment[] {
+export function partsLike(example: PlanSegment, segment: PlanSegment): readonly PlanSegment[] {
   return (segment.isForwards === example.isForwards ? segment : reversed(segment)).parts();
 }
 
-function reversed(segment: Segment): Segment {
+function reversed(segment: PlanSegment): PlanSegment {
   return {
     ...segment,
     isForwards: !segment.isForwards,

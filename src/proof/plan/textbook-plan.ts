@@ -1,5 +1,5 @@
 import type { Plan, PlanStep } from './plan.js';
-import type { Segment } from './segments.js';
+import type { PlanSegment } from './segments.js';
 
 /** Whether this is the textbook's proof for consensus with crashes, in any order of processes. */
 export function isTextbookPlan({ whole, steps }: Plan): boolean {
@@ -33,7 +33,7 @@ function isDetourLoop({ continues, signs, segment }: PlanStep, earlier: PlanStep
   );
 }
 
-function silences(segment: Segment, process: number, round: number): boolean {
+function silences(segment: PlanSegment, process: number, round: number): boolean {
   return (
     segment.kind === 'silence' &&
     segment.isForwards &&

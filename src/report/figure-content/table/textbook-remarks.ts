@@ -1,7 +1,7 @@
 import type { Model } from '../../../kernel/index.js';
 import { noCrashLeft, processesNeeded } from '../../../proof/levels/move-words.js';
 import type { Plan, PlanStep } from '../../../proof/plan/plan.js';
-import type { Segment } from '../../../proof/plan/segments.js';
+import type { PlanSegment } from '../../../proof/plan/segments.js';
 import { count, plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
 import { type Names, processName, valueName } from '../../../support/text/names.js';
@@ -73,7 +73,7 @@ export function withTextbookRemarks(
 export function allCrashesRow(
   { whole, steps }: Plan,
   names: Names,
-  cellsOf: (link: Segment) => readonly PlannedStep[],
+  cellsOf: (link: PlanSegment) => readonly PlannedStep[],
 ): PlannedRow {
   const { model } = whole.chain;
   const silencings = [steps.at(-2)!.segment];
