@@ -28,7 +28,7 @@ export async function decideGapsOf(
   return run(options, 'filling gaps', work);
 }
 
-/** Names the ends of a gap anew, because the author's names count processes from another number. */
+/** Renames the ends of a gap, because the author's names count processes from another number. */
 function renumbered(gap: Gap, first: number): Gap {
   const ends = [nameOrNotation(gap.from, { first }), nameOrNotation(gap.to, { first })] as const;
   return { ...gap, ends, names: ends };
