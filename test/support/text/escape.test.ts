@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { csvRow, visibleLines } from '../../../src/support/text/escape.js';
+import { csvRow, visible, visibleLines } from '../../../src/support/text/escape.js';
 import { unicodeText } from '../../any-text.js';
 import { law } from '../../law.js';
 
@@ -24,6 +24,14 @@ law([fc.array(unicodeText(), { minLength: 2 })], { examples: [[['', ';+']]] })(
     expect(row).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f]/);
   },
 );
+
+test('a character is escaped in the same way whether or not the rest of the text is', () => {
+  const characters = Array.from({ length: 0x3000 }, (_, code) => String.fromCharCode(code));
+  const differing = [...characters, '\ud800', '\ufeff', '::error', '##vso['].filter(
+    (text) => visible(`${text}\0`) !== `${visible(text)}␀`,
+  );
+  expect(differing).toEqual([]);
+});
 
 test('numbers in a CSV row are not escaped, even negative ones', () => {
   expect(csvRow([-1, 2.5])).toBe('-1,2.5\n');
