@@ -32,3 +32,12 @@ test.each([
     stderr: expect.stringContaining(words),
   });
 });
+
+posixTest('check FOLDER fails on a symbolic link to a proof that is gone', async () => {
+  write('a.chain', CHAIN);
+  symlinkSync(join(folder, 'moved.chain'), join(folder, 'b.chain'));
+  expect(await sameview(['check', folder])).toMatchObject({
+    exit: 2,
+    stderr: expect.stringMatching(/cannot read .*b\.chain/),
+  });
+});
