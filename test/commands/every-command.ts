@@ -2,7 +2,7 @@ import { Command, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import { shellHost } from '../../src/app/cli/node-host.js';
 import { COMMANDS } from '../../src/app/program/command-list.js';
 import { contextOf } from '../../src/app/program/context.js';
-import { declareProgram } from '../../src/app/program/dispatch.js';
+import { declareProgram } from '../../src/app/program/declare-program.js';
 import { testIo } from '../io.js';
 
 /** Every command and subcommand that can run, by a name such as "recover cut". */

@@ -3,7 +3,7 @@ import { nodeIo } from '../../src/app/cli/io.js';
 import { shellHost } from '../../src/app/cli/node-host.js';
 import { COMMANDS } from '../../src/app/program/command-list.js';
 import { contextOf } from '../../src/app/program/context.js';
-import { declareProgram } from '../../src/app/program/dispatch.js';
+import { declareProgram } from '../../src/app/program/declare-program.js';
 
 /** The program with the arguments and options of every command, for generating documentation. */
 export async function declaredProgram(): Promise<CommandUnknownOpts> {

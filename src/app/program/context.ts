@@ -4,11 +4,12 @@ import type { CommandHost } from '../../commands/framework/host/host.js';
 import { performOnStream } from '../../commands/framework/host/perform.js';
 import { STDIN } from '../../commands/framework/input/input.js';
 import { Sources } from '../../commands/framework/input/sources.js';
-import { wrapped } from '../../commands/framework/output/write-answer.js';
+import { type Printer, writeNote } from '../../commands/framework/output/write-answer.js';
 import { Reading } from '../../support/input/reading.js';
 
 /** A command's context, plus the parts that only the program around the command uses. */
 export interface ProgramContext extends Context {
+  readonly printer: Printer;
   /** Hands over the options' rules, once the command line has been parsed. */
   readonly setOptionRules: (rules: OptionRules) => void;
   /** How each input has been read so far, in the order in which they were opened. */
@@ -16,18 +17,17 @@ export interface ProgramContext extends Context {
 }
 
 /** Returns the part of the host that commands can use. It has no output streams. */
-export function contextOf(
-  host: CommandHost,
-  argv: readonly string[] = [],
-  sources = new Sources(host.files),
-): ProgramContext {
-  const { stdout: _, stderr, ...system } = host;
+export function contextOf(host: CommandHost, argv: readonly string[] = []): ProgramContext {
+  const { stdout: _, stderr: __, ...system } = host;
+  const sources = new Sources(host.files);
+  const printer = { host, sources, unbreakable: argv };
   const readings: ProgramContext['readings'][number][] = [];
   let optionRules = new OptionRules([]);
 
   return {
     ...system,
     argv,
+    printer,
     readings,
     setOptionRules(rules) {
       optionRules = rules;
@@ -45,12 +45,8 @@ export function contextOf(
       return reading;
     },
     addSource: (source, text) => sources.add(source, text),
-    async note(words) {
-      const { screen } = stderr;
-      const text =
-        typeof words === 'string' ? words : await sources.renderWithSources(screen.style, words);
-      await stderr.write(await wrapped(text, screen, argv));
-    },
+    note: (words) =>
+      writeNote(printer, typeof words === 'string' ? words : ({ style }) => words(style)),
   };
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BufferedWriter } from '../../../src/commands/framework/output/write-answer.js';
+import { BufferedWriter } from '../../../src/commands/framework/output/write-content.js';
 
 /** A target whose chunks go out when they are told to. */
 function target() {

@@ -1,0 +1,100 @@
+import type { Command, CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { Declare } from '../../commands/framework/declare/declaration.js';
+import { option, traitsOf } from '../../commands/framework/declare/option.js';
+import { type CommandHost, needsShell } from '../../commands/framework/host/host.js';
+import { COMMANDS } from './command-list.js';
+import { groupOptions, HELP_LAYOUT } from './help/help.js';
+
+const HELP = `
+Run "sameview help COMMAND" for a command's examples and options.
+Run "sameview help notation" to see how executions and chains are written.
+The manual is in sameview's folder docs, whose path "sameview -h" shows.
+
+Exit codes: 0 success, 1 negative verdict, 2 invalid input or usage,
+3 limit reached, 70 internal error, 130 interrupted.`;
+
+/**
+ * Adds every command to the program. Only those in `loaded` get their arguments and options,
+ * because loading all of them would slow down start-up.
+ */
+export async function declareProgram(
+  program: Command,
+  loaded: readonly string[],
+  hostCommands: CommandHost['commands'],
+  declare: (declareCommand: Declare, command: Command) => void,
+): Promise<void> {
+  const isCommandRun = COMMANDS.some(({ name }) => name === loaded[0]);
+  program
+    .configureHelp(HELP_LAYOUT)
+    .description(
+      'Generates, checks and draws the proof that consensus needs f+1 rounds, and tests ' +
+        'consensus algorithms.',
+    )
+    // After a command, -v would end the program with exit code 0 and no verdict.
+    .option(isCommandRun ? '--version' : '-v, --version', 'print the version and build information')
+    .helpOption('-h, --help', 'show help (-h for a summary)')
+    .addHelpText('after', HELP);
+
+  for (const { name, group, summary, load = hostCommands?.[name] } of COMMANDS) {
+    program.commandsGroup(`${group}:`);
+    const command = program.command(name).summary(summary).description(summary);
+    if (!loaded.includes(name)) {
+      continue;
+    }
+    if (load === undefined) {
+      throw needsShell(`sameview ${name}`);
+    }
+    declare((await load()).declare, command);
+    for (const descendant of withDescendants(command)) {
+      addSharedOptions(descendant as Command);
+    }
+  }
+
+  program.helpCommand('help [command]', 'show help for a command or for the notation');
+}
+
+/** Returns the commands to load: the one being run, or those needed for help or completion. */
+export function commandsToLoad(argv: readonly string[]): readonly string[] {
+  const [first = ''] = argv;
+  return ['help', 'completion'].includes(first) ? argv : [first];
+}
+
+export function withDescendants(command: CommandUnknownOpts): readonly CommandUnknownOpts[] {
+  return [command, ...command.commands.flatMap(withDescendants)];
+}
+
+const STRICT_CHECK =
+  'forbid lenient syntax and gaps; to fail on an unfinished proof, use --claim bound';
+
+/** Adds the options that follow from a command's own. No command has to handle them itself. */
+function addSharedOptions(command: Command): void {
+  const writesFile = command.options.some((declared) => traitsOf(declared).path === 'output');
+  if (writesFile) {
+    const description = 'allow overwriting an input file or a read-only file';
+    command.addOption(option('--force', description, { group: 'output' }));
+  }
+
+  const readsFile = command.registeredArguments.some((it) => traitsOf(it).path === 'input');
+  if (readsFile) {
+    const description = command.name() === 'check' ? STRICT_CHECK : 'disable lenient parsing';
+    command.addOption(option('--strict', description, { group: 'input' }));
+  }
+
+  const json = option('--json', 'short for --reporter json', { group: 'output' });
+  const verbose = option('-v, --verbose', 'same as --why', { group: 'output' });
+  addAlias(command, '--reporter', json, 'json');
+  addAlias(command, '--why', verbose, true);
+
+  groupOptions(command);
+}
+
+/** If a command has the option `long`, adds one that sets it to `value`, with its conflicts. */
+function addAlias(command: Command, long: string, alias: Option, value: unknown): void {
+  const original = command.options.find((it) => it.long === long);
+  if (original === undefined) {
+    return;
+  }
+  // Commander's types omit this field.
+  const { conflictsWith } = original as unknown as { readonly conflictsWith: string[] };
+  command.addOption(alias.implies({ [original.attributeName()]: value }).conflicts(conflictsWith));
+}

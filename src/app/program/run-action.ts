@@ -1,0 +1,67 @@
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { checkOptions } from '../../commands/framework/declare/check-options.js';
+import type {
+  CommandAnswer,
+  OutputForm,
+  Reply,
+} from '../../commands/framework/declare/declaration.js';
+import { ignoredOptionNotes } from '../../commands/framework/declare/ignored-options.js';
+import { pathsOf } from '../../commands/framework/declare/option.js';
+import type { ResultOf } from '../../commands/framework/declare/result.js';
+import { checkExtension, formatIn } from '../../commands/options/output.js';
+import type { Answer } from '../../report/answer.js';
+import { once } from '../../support/collections/lazy.js';
+import type { ProgramContext } from './context.js';
+
+/** What a command line has to write. The attachments, such as a figure, are written first. */
+export interface Answers {
+  readonly main: CommandAnswer;
+  readonly attachments: readonly CommandAnswer[];
+}
+
+/**
+ * Runs a command that commander has parsed, between the checks that all commands share.
+ * @param result selects the facts that a scenario records
+ * @throws CommandError
+ */
+export async function runAction(
+  context: ProgramContext,
+  command: CommandUnknownOpts,
+  result: ResultOf,
+  action: () => Reply | Promise<Reply>,
+): Promise<Answers> {
+  const rules = await checkOptions(command, context.files);
+  context.setOptionRules(rules);
+  await checkExtension(context, command);
+
+  const reply = await action();
+  const attachments = attachmentsOf(reply).map((attached) => commandAnswer(command, attached));
+  const main = { ...commandAnswer(command, reply), result, paths: pathsOf(command) };
+
+  const withoutEffect = await ignoredOptionNotes(command, [...attachments, main]);
+  for (const note of [...rules.ignoredOptionNotes(), ...withoutEffect]) {
+    await context.note(note);
+  }
+  return { main, attachments };
+}
+
+function attachmentsOf({ attachment }: Reply): readonly Reply[] {
+  return attachment ? [...attachmentsOf(attachment), attachment] : [];
+}
+
+function commandAnswer(command: CommandUnknownOpts, reply: Reply): CommandAnswer {
+  const form = reply.form ?? (command.opts() as OutputForm);
+  const format = form.json ? 'json' : formatIn(command, form);
+  return { command: nameOf(command), answer: withCachedPicture(reply), form: { ...form, format } };
+}
+
+/** Both the notes on ignored options and the writer need the figure, which is slow to build. */
+function withCachedPicture(answer: Answer): Answer {
+  return answer.picture ? { ...answer, picture: once(answer.picture) } : answer;
+}
+
+/** Returns a name such as "recover line". */
+function nameOf(command: CommandUnknownOpts): string {
+  const { parent } = command;
+  return parent?.parent ? `${nameOf(parent)} ${command.name()}` : command.name();
+}
