@@ -4,6 +4,7 @@ import type { CheckPool, StretchTask } from '../../proof/check/parallel/task.js'
 import type { Similar } from '../../proof/check/shard/shard.js';
 import { StretchCheck } from '../../proof/check/shard/stretch-check.js';
 import type { Chain } from '../../similarity/chain/chain.js';
+import type { TaskDescription } from '../../support/work.js';
 
 /** The amount of work between checks of the clock and signals, measured as links × n². */
 const BATCH_WORK = 1 << 18;
@@ -22,6 +23,7 @@ const MAX_WAIT = 20;
 
 /** Checks a range of a generated chain, starting on this thread and moving to a pool if long. */
 export class GeneratedLinks {
+  readonly #stretch: StretchTask;
   #check: StretchCheck | SplitStretchCheck;
   #pool: CheckPool | undefined;
   /** The pool's next result, which may take several calls of `advance` to arrive. */
@@ -31,12 +33,13 @@ export class GeneratedLinks {
 
   constructor(
     chain: Chain,
-    readonly task: StretchTask,
+    stretch: Omit<StretchTask, 'kind' | 'model'>,
     known: Similar | undefined,
     readonly openPool: () => Promise<CheckPool | undefined>,
   ) {
+    this.#stretch = { kind: 'stretch', model: chain.model, ...stretch };
     const start = performance.now();
-    this.#check = new StretchCheck(chain, task, known);
+    this.#check = new StretchCheck(chain, stretch, known);
     const now = performance.now();
     // Each task must also find its first execution, which is slow for hundreds of processes.
     this.#deadline = now + Math.max(SINGLE_THREAD_MS, 2 * (now - start));
@@ -51,16 +54,31 @@ export class GeneratedLinks {
     return this.#check.left;
   }
 
+  /** What a progress line says about the remaining work. */
+  get task(): TaskDescription {
+    return { doing: 'checked', unit: 'links', total: Number(this.remaining) };
+  }
+
   /** Checks the next batch of links, or waits briefly for the pool to do so. */
   async advance(): Promise<Rejected | undefined> {
     const check = this.#check;
-    if (check instanceof SplitStretchCheck) return this.#poll(check);
-    const rejected = check.advance(Math.ceil(BATCH_WORK / this.task.model.n ** 2));
-    if (rejected || performance.now() < this.#deadline) return rejected;
+    if (check instanceof SplitStretchCheck) {
+      return this.#poll(check);
+    }
+    const rejected = check.advance(Math.ceil(BATCH_WORK / this.#stretch.model.n ** 2));
+    if (rejected || performance.now() < this.#deadline) {
+      return rejected;
+    }
     this.#deadline = Number.POSITIVE_INFINITY;
     const size = BigInt(check.checked);
-    if (check.left > MIN_TASKS * size) this.#pool = await this.openPool();
-    if (this.#pool) this.#check = new SplitStretchCheck(this.task, check.known, this.#pool, size);
+    // Other threads build the chain again from its strategy, which gives the textbook chain.
+    const canBeSplit = !this.#stretch.model.problem && check.left > MIN_TASKS * size;
+    if (canBeSplit) {
+      this.#pool = await this.openPool();
+    }
+    if (this.#pool) {
+      this.#check = new SplitStretchCheck(this.#stretch, check.known, this.#pool, size);
+    }
     return undefined;
   }
 
@@ -72,7 +90,9 @@ export class GeneratedLinks {
     this.#pending ??= check.advance();
     const timeout = new Promise<'waiting'>((resolve) => setTimeout(resolve, MAX_WAIT, 'waiting'));
     const result = await Promise.race([this.#pending, timeout]);
-    if (result === 'waiting') return undefined;
+    if (result === 'waiting') {
+      return undefined;
+    }
     this.#pending = undefined;
     return result;
   }

@@ -27,6 +27,9 @@ export interface ModelOptions {
   readonly values?: number | undefined;
 }
 
+/** The model options of a command whose input can supply those that are missing. */
+export type StatedModel = { readonly [Key in keyof ModelOptions]?: ModelOptions[Key] | undefined };
+
 /** The model options of a command that runs an algorithm. */
 export interface AlgorithmModelOptions extends Omit<ModelOptions, 'failures'> {
   readonly failures?: AlgorithmFailures | undefined;
@@ -72,9 +75,7 @@ export function algorithmModelOf(options: AlgorithmModelOptions): AlgorithmModel
  * --agreement. In that case the crash chain is used, because a Byzantine process can also crash.
  * @throws CommandError if that many rounds are enough for Byzantine failures
  */
-export function asChainOptions<O extends OrByzantine<Partial<Omit<ModelOptions, 'values'>>>>(
-  given: O,
-) {
+export function asChainOptions<O extends OrByzantine<Omit<StatedModel, 'values'>>>(given: O) {
   const { failures, ...others } = given;
   if (failures !== 'lying') return { ...others, failures: failures as Failures | undefined };
   const { processes, faulty, rounds } = given;

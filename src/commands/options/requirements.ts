@@ -1,15 +1,18 @@
+import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { readExecution } from '../../proof/read/execution.js';
 import type { ModelOrigins } from '../../proof/requirements/model-hint.js';
 import type { ChainRequest, ChainRequirements } from '../../proof/requirements/requirements.js';
 import { Reading } from '../../support/input/reading.js';
-import { type ModelOptions, modelOf } from '../model/model-of.js';
+import { modelOf, type StatedModel } from '../model/model-of.js';
 import { type QuestionOptions, requiredProblem } from '../model/question.js';
 import { parseEndpoint } from './execution.js';
 
-/** Command-line requirements on a chain, besides its model and its claim. */
+/** Command-line requirements on a chain, besides its model. */
 export interface RequirementOptions extends QuestionOptions {
+  /** Without it, a chain is accepted for whatever it proves. */
+  readonly claim?: Claim | undefined;
   readonly first?: number | undefined;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
@@ -19,9 +22,9 @@ export interface RequirementOptions extends QuestionOptions {
 
 /** Converts the options. @throws CommandError if `--from` or `--to` is invalid in the model */
 export function requirementsFrom(
-  options: RequirementOptions & Partial<ModelOptions>,
+  options: RequirementOptions & StatedModel,
 ): Pick<ChainRequest, 'requirements' | 'ends'> {
-  const { first, requireWitnesses: witnesses, minLinks: links } = options;
+  const { claim, first, requireWitnesses: witnesses, minLinks: links } = options;
   const required = modelRequirements(options);
   const { model } = required;
   // What the options do not say about n, f or r has to wait for the chain's own model.
@@ -37,15 +40,20 @@ export function requirementsFrom(
     return parseEndpoint(text, `--${key}`, first, needsOwn ? own : model);
   };
   return {
-    requirements: { ...required, from: endpoint('from'), to: endpoint('to'), witnesses, links },
+    requirements: {
+      ...required,
+      from: endpoint('from'),
+      to: endpoint('to'),
+      witnesses,
+      links,
+      claim,
+    },
     ends: (own) => ({ from: endpoint('from', own), to: endpoint('to', own) }),
   };
 }
 
 /** The model and the problem with which a command reads a chain file, as `check` does. */
-export function modelRequirements(
-  options: QuestionOptions & Partial<ModelOptions>,
-): ChainRequirements {
+export function modelRequirements(options: QuestionOptions & StatedModel): ChainRequirements {
   return {
     model: requiredModel(options),
     problem: requiredProblem(options),
@@ -56,7 +64,7 @@ export function modelRequirements(
 }
 
 /** The required fields of the model. `rounds` defaults to f if f is given. */
-function requiredModel(options: Partial<ModelOptions>): Partial<Model> | undefined {
+function requiredModel(options: StatedModel): Partial<Model> | undefined {
   const { processes: n, faulty: f, rounds = f, failures, values } = options;
   if (n !== undefined && f !== undefined) return modelOf({ ...options, processes: n, faulty: f });
   const given = Object.entries({ n, f, rounds, failures, values }).filter(
@@ -66,13 +74,7 @@ function requiredModel(options: Partial<ModelOptions>): Partial<Model> | undefin
 }
 
 /** The rounds default to f, and any option for the model asks about crashes and two values. */
-function originsOf({
-  processes,
-  faulty,
-  rounds,
-  failures,
-  values,
-}: Partial<ModelOptions>): ModelOrigins {
+function originsOf({ processes, faulty, rounds, failures, values }: StatedModel): ModelOrigins {
   const given = {
     '-f': faulty,
     '-n': processes,

@@ -12,25 +12,37 @@ import { type InputFile, openFile, readFrom } from '../framework/input/input.js'
 /** What diagnostics call a chain on the command line. */
 const ARGUMENT = 'the chain';
 
-/** Opens a file, or else the chain that the argument itself is, such as `α^0 ≈ α^1`. */
+/**
+ * Opens a file, or else the chain that the argument itself is, such as `α^0 ≈ α^1`.
+ * @param operands the command's other inputs. Among several chains, each is called by its text
+ */
 export async function openFileOrChain(
   context: Context,
-  path: string,
-  { reusesBuffer }: { readonly reusesBuffer: boolean },
+  argument: string,
+  {
+    reusesBuffer,
+    operands,
+  }: { readonly reusesBuffer: boolean; readonly operands: readonly string[] },
 ): Promise<InputFile> {
   // Compiling the patterns of `isChain` takes longer than checking a small file, so it comes last.
-  if (path === '-' || (await exists(context.files, path)) || !isClaim(path))
-    return openFile(context, path, readFrom(context, path, reusesBuffer));
-  const name = context.argv.filter(isChain).length > 1 ? path : ARGUMENT;
-  context.addSource(name, path);
-  const reading = Object.assign(context.reading(name), { expectsHeader: false });
-  const input = await openInput(bytesOf(path), reading);
-  return { path: '-', name, quoted: shellWord(path, context.shell), input };
+  if (argument === '-' || (await exists(context.files, argument)) || !isClaim(argument)) {
+    return openFile(context, argument, readFrom(context, argument, reusesBuffer));
+  }
+
+  const name = operands.filter(isChain).length > 1 ? argument : ARGUMENT;
+  context.addSource(name, argument);
+
+  const reading = context.reading(name);
+  reading.expectsHeader = false;
+  const input = await openInput(bytesOf(argument), reading);
+  return { path: '-', name, quoted: shellWord(argument, context.shell), input };
 }
+
+const EXTENSION_OR_SLASH = /\.\w+$|\//;
 
 /** The slides' other relations are read as chains too, so that their errors get a hint. */
 function isClaim(text: string): boolean {
-  return isChain(text) || (!/\.\w+$|\//.test(text) && slideNotationHint(text) !== undefined);
+  return isChain(text) || (!EXTENSION_OR_SLASH.test(text) && slideNotationHint(text) !== undefined);
 }
 
 /**
@@ -49,8 +61,9 @@ function hasSpacedSign(lines: readonly string[]): boolean {
   return /\S\s+[~≈]\S*\s+\S/.test(plainNotation(notation));
 }
 
+/** Whether one execution follows another, perhaps across an ellipsis. */
 function hasStep(line: string): boolean {
-  const terms = [...termsOf(plainNotation(line))];
-  const executions = terms.map((it) => it.text).filter((it) => it !== '…');
-  return executions.some((it, i) => i > 0 && isExecution(it) && isExecution(executions[i - 1]!));
+  const terms = Array.from(termsOf(plainNotation(line)), ({ text }) => text);
+  const areExecutions = terms.filter((term) => term !== '…').map((term) => isExecution(term));
+  return areExecutions.some((isOne, index) => isOne && areExecutions[index + 1]);
 }

@@ -10,19 +10,25 @@ import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
 import { impliedProcesses, modelError, withProcessesHint } from '../model/model-of.js';
 
+/** The kernel's verdict on a proof with lemmas, or its error in words. */
+export type CheckedProof =
+  | { readonly kind: 'accepted'; readonly verdict: ProofAccepted }
+  | (ProofError & { readonly kind: 'rejected' })
+  | (ProofError & { readonly kind: 'incomplete' });
+
 /** Checks a proof in a model, one case at a time. */
 export async function checkProof(
   context: Context,
   read: ReadProof,
   model: Model,
   claim?: Claim,
-): Promise<
-  | { readonly kind: 'accepted'; readonly verdict: ProofAccepted }
-  | (ProofError & { readonly kind: 'rejected' | 'incomplete' })
-> {
+): Promise<CheckedProof> {
   const work = checkingProof(read.proof, model, claim);
   const verdict = await perform(context, { doing: 'checked', unit: 'steps' }, work);
-  if (verdict.kind === 'accepted') return { kind: 'accepted', verdict };
+  if (verdict.kind === 'accepted') {
+    return { kind: 'accepted', verdict };
+  }
+
   const error = await perform(
     context,
     { doing: 'explaining' },
@@ -49,10 +55,13 @@ export function requestedModel(
 ): Model | undefined {
   const f = faulty ?? written?.f;
   const n = processes ?? written?.n ?? impliedProcesses(f);
-  if (n === undefined || f === undefined) return undefined;
+  if (n === undefined || f === undefined) {
+    return undefined;
+  }
+
   // As for a chain, -f also asks for f rounds, so that a file cannot choose an easier question.
-  const own = faulty === undefined ? written?.rounds : undefined;
-  return { n, f, rounds: rounds ?? own ?? f };
+  const writtenRounds = faulty === undefined ? written?.rounds : undefined;
+  return { n, f, rounds: rounds ?? writtenRounds ?? f };
 }
 
 /**
@@ -72,12 +81,17 @@ export async function proofModel(
     throw new CommandError({ code: 'proof.no-model', at: undefined, message, hint }, source);
   }
   const fault = modelFault(model);
-  if (fault) throw new CommandError(withProcessesHint(modelError(fault, model).diagnostic, model));
+  if (fault) {
+    throw new CommandError(withProcessesHint(modelError(fault, model).diagnostic, model));
+  }
+
   const { f, rounds } = model;
-  if (options.rounds === undefined && written && ![written.f, rounds].includes(written.rounds))
+  const hasUnusualRounds = written && written.rounds !== written.f;
+  if (hasUnusualRounds && written.rounds !== rounds && options.rounds === undefined) {
     await context.note(
       `note: the proof states rounds=${written.rounds}, but -f ${f} selects rounds=${f}\n` +
         `  hint: add -r ${written.rounds} to keep the proof's rounds\n`,
     );
+  }
   return model;
 }

@@ -59,6 +59,12 @@ export function exists(files: Files, path: string): Promise<boolean> {
   );
 }
 
+/** Whether an argument names a folder. `-` always means a standard stream. */
+export async function isFolder(files: Files, path: string): Promise<boolean> {
+  const status = await files.status(path).catch(() => undefined);
+  return path !== '-' && status?.kind === 'folder';
+}
+
 export function unreadable(path: string, reason: string): CommandError {
   const isPattern = reason === NO_SUCH_FILE && /^[^\s@]*[*?][^\s@]*$/.test(path);
   const hint = isPattern
