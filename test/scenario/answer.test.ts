@@ -1,51 +1,68 @@
 import { expect, test } from 'vitest';
 import { PLAIN } from '../../src/report/style.js';
-import { scenariosAnswer, scenarioText } from '../../src/scenario/answer.js';
+import { scenariosAnswer } from '../../src/scenario/answer.js';
+import type { ScenarioSearch } from '../../src/scenario/found.js';
+import { scenarioText } from '../../src/scenario/listing.js';
+import type { ScenarioOutcome } from '../../src/scenario/replay.js';
+import type { ReplayOptions } from '../../src/scenario/replay-all.js';
 import { resultOf } from './results.js';
 
 const scenario = { title: 'T', run: 'check a', expect: { exit: 0 } };
 const found = { name: 'a', folder: 'a', manifest: 'a/scenario.json', isTrusted: false, scenario };
 const diagnostic = { code: 'claim.unproven', at: undefined, message: '' } as const;
 
-const passed = { differences: [], printed: '', result: resultOf({}), seconds: 0 };
+const passed = { differences: [], result: resultOf({}), seconds: 0 };
 const failed = { ...passed, differences: [{ kind: 'other', message: 'changed' }] } as const;
 const updated = { ...failed, update: { exit: 1 } };
 const broken = [{ manifest: 'b/scenario.json', diagnostic }];
 const warnings = [{ source: 'a', ...diagnostic }];
-const summary = { broken: [], warnings: [], isUpdating: false, isStrict: false, ownFolders: [] };
+
+function answerFor(
+  outcomes: readonly ScenarioOutcome[],
+  { broken = [], warnings = [], ...options }: Partial<ScenarioSearch & ReplayOptions>,
+) {
+  const replayed = outcomes.map((outcome) => ({ found, outcome, warnings: [] }));
+  const search = {
+    found: outcomes.map(() => found),
+    broken,
+    forgiven: [],
+    unchecked: [],
+    warnings,
+  };
+  return scenariosAnswer({ search, replayed, overlooked: [] }, { timeout: 1, ...options });
+}
 
 test.each([
-  ['all as expected: 1 scenario', 'holds', [passed], { isStrict: true }],
+  ['all as expected: 1 scenario', 'holds', [passed], { strict: true }],
   ['1 of 2 scenarios failed', 'fails', [passed, failed], {}],
   ['2 of 3 scenarios failed', 'fails', [passed, failed], { broken }],
   ['1 of 2 scenarios failed', 'fails', [passed], { broken }],
   ['1 of 1 scenario failed', 'invalid', [], { broken }],
-  ['updated: 1 of 2 scenarios', 'holds', [passed, updated], { isUpdating: true }],
-  ['1 of 2 scenarios failed', 'fails', [failed, updated], { isUpdating: true }],
+  ['updated: 1 of 2 scenarios', 'holds', [passed, updated], { update: true }],
+  ['1 of 2 scenarios failed', 'fails', [failed, updated], { update: true }],
   ['all as expected: 1 scenario, with 1 warning', 'holds', [passed], { warnings }],
   [
     'failed because of --strict: 1 scenario, with 1 warning',
     'fails',
     [passed],
-    { warnings, isStrict: true },
+    { warnings, strict: true },
   ],
-])('the last line "%s", the outcome "%s" and the report agree', (line, outcome, outcomes, rest) => {
-  const answer = scenariosAnswer(
-    outcomes.map((it) => ({ found, outcome: it })),
-    { ...summary, ...rest },
-  );
-  expect(answer.outcome).toBe(outcome);
-  expect(
-    String(answer.text!({ style: PLAIN }))
-      .split('\n')
-      .at(-2),
-  ).toBe(line);
-  expect(answer.findings!.some((it) => 'diagnostic' in it)).toBe(outcome !== 'holds');
-});
+] as const)(
+  'the last line "%s", the outcome "%s" and the report agree',
+  (line, outcome, outcomes, rest) => {
+    const answer = answerFor(outcomes, rest);
+    expect(answer.outcome).toBe(outcome);
+    expect(
+      String(answer.text!({ style: PLAIN }))
+        .split('\n')
+        .at(-2),
+    ).toBe(line);
+    expect(answer.findings!.some((it) => 'diagnostic' in it)).toBe(outcome !== 'holds');
+  },
+);
 
 test('the JSON and the report give each scenario its own verdict', () => {
-  const replayed = [passed, failed, updated].map((outcome) => ({ found, outcome }));
-  const { data, findings } = scenariosAnswer(replayed, { ...summary, warnings, isStrict: true });
+  const { data, findings } = answerFor([passed, failed, updated], { warnings, strict: true });
   expect(data).toMatchObject({
     scenarios: [
       { differences: [], updated: undefined },

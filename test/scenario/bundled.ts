@@ -7,4 +7,5 @@ import { testIo } from '../io.js';
 export const { found: BUNDLED_SCENARIOS } = await findScenarios(
   contextOf(await shellHost(testIo())),
   [],
+  { timeout: 1 },
 );

@@ -7,10 +7,10 @@ test('a replay of all bundled scenarios has a line for each group, and each fail
   const replayed = BUNDLED_SCENARIOS.map((found) => {
     const differences =
       found.name === 'cut-off' ? [{ kind: 'other', message: 'timed out' } as const] : [];
-    return { found, outcome: { differences, printed: '', seconds: 0 } };
+    return { found, outcome: { differences, seconds: 0 }, warnings: [] };
   });
   const progressText = byGroup(BUNDLED_SCENARIOS);
-  const text = replayed.map((_, i) => progressText(replayed.slice(0, i + 1), PLAIN)).join('');
+  const text = replayed.map((it, i) => progressText(it, replayed.slice(0, i), PLAIN)).join('');
   expect(text).toMatch(
     /^ok +slides .*\nFAIL +cut-off .*\n +timed out\nFAIL +mistakes .*1 of .*\n(ok .*\n){12}$/,
   );

@@ -17,7 +17,7 @@ async function scenarioOf(text: string | Buffer, cut = 0) {
   const bytes = Buffer.from(text);
   const read = () => [bytes.subarray(0, cut), bytes.subarray(cut)];
   const comments = await readProofComments(read());
-  return comments && proofScenario({ ...comments, name: 'a b.chain', read });
+  return comments && proofScenario('a b.chain', comments, read);
 }
 
 const VARIANTS = [

@@ -20,7 +20,7 @@ function outcomeOf(run: string, { seconds = 600, isTrusted = true } = {}) {
 }
 
 async function expectWorkerToAnswer(): Promise<void> {
-  expect((await outcomeOf('check -n 3 -f 1')).printed).toContain('accepted');
+  expect((await outcomeOf('check -n 3 -f 1')).result?.stdout).toContain('accepted');
 }
 
 test('a timeout costs only its own scenario', async () => {

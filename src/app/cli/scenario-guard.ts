@@ -28,9 +28,13 @@ export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Pr
     );
 }
 
-/** @throws CommandError if a scenario runs this command, which could recurse forever */
-export function assertNoScenario({ env }: Pick<Io, 'env'>): void {
-  if (permissionsIn(env)) throw forbidden('a scenario cannot replay scenarios');
+export function isRunByScenario({ env }: Pick<Io, 'env'>): boolean {
+  return permissionsIn(env) !== undefined;
+}
+
+/** The error for a scenario that replays or records scenarios, which could recurse forever. */
+export function nestedScenarioError(): CommandError {
+  return forbidden('a scenario cannot replay scenarios');
 }
 
 function forbidden(message: string, hint?: string): CommandError {

@@ -37,7 +37,8 @@ function manifest(title: string, content: object | string): void {
 
 test('loading over 100 scenarios emits no Node warning', async () => {
   const warning = vi.spyOn(process, 'emitWarning');
-  const { found, broken } = await findScenarios(contextOf(await shellHost(testIo())), []);
+  const context = contextOf(await shellHost(testIo()));
+  const { found, broken } = await findScenarios(context, [], { timeout: 1 });
   expect([found.length > 100, broken]).toEqual([true, []]);
   expect(warning).not.toHaveBeenCalled();
   warning.mockRestore();

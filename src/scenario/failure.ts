@@ -1,0 +1,148 @@
+import { existsSync } from 'node:fs';
+import { isAbsolute, join, relative, sep } from 'node:path';
+import type { Position } from '../support/input/diagnostic.js';
+import { count } from '../support/text/count.js';
+import { list } from '../support/text/list.js';
+import { commandsOf } from './command-line.js';
+import { differenceLines, isNewError } from './difference-text.js';
+import type { ResultDifference } from './differences.js';
+import type { FoundScenario } from './found.js';
+import type { CommandReport } from './pipeline.js';
+import { commentsExpecting } from './proof-scenario.js';
+import type { ScenarioOutcome } from './replay.js';
+import type { Scenario } from './scenario.js';
+
+/** Why a scenario has failed. The terminal and every reporter show these same parts. */
+export interface ScenarioFailure {
+  readonly cause: FailureCause | undefined;
+  /** The first few differences, in words. */
+  readonly differences: readonly string[];
+  /** How a proof could expect its new result, because `--update` never rewrites a proof. */
+  readonly advice: readonly string[];
+}
+
+/** What a command itself says about a result that is not the expected one. */
+interface FailureCause {
+  readonly message: string;
+  readonly hint?: string | undefined;
+  /** Both are set if the error is in a file. Its path starts in the current directory. */
+  readonly file?: string;
+  readonly at?: Position;
+}
+
+/** A scenario fails if its result differs from the expected one, and it is not updated. */
+export function isFailure({ differences, update }: ScenarioOutcome): boolean {
+  return differences.length > 0 && !update;
+}
+
+/** Explains why a scenario has failed. Returns undefined if it has not. */
+export function failureOf(
+  found: FoundScenario,
+  outcome: ScenarioOutcome,
+): ScenarioFailure | undefined {
+  if (!isFailure(outcome)) {
+    return undefined;
+  }
+
+  const cause = causeOf(found, outcome.result?.reports ?? []);
+  const differences = cause ? withoutRepeatedCause(outcome.differences) : outcome.differences;
+  return {
+    cause,
+    differences: firstLines(differenceLines(differences)),
+    advice: adviceForProof(found.scenario, outcome),
+  };
+}
+
+/** Maximum number of differences, or of output lines, that are shown for a failure. */
+const MAX_LINES = 12;
+
+export function firstLines(lines: readonly string[]): readonly string[] {
+  const more = lines.length - MAX_LINES;
+  return more > 0 ? [...lines.slice(0, MAX_LINES), `… and ${count(more, 'more line')}`] : lines;
+}
+
+/** For a proof, a cause without a place of its own points to the `# expect` line. */
+function causeOf(
+  found: FoundScenario,
+  reports: readonly CommandReport[],
+): FailureCause | undefined {
+  const cause = reportedCause(found, reports);
+  const line = found.scenario.expectedOnLine;
+  if (line === undefined) {
+    return cause;
+  }
+
+  const message = 'the result is not the expected one';
+  return { message, file: found.manifest, at: { line, column: 1 }, ...cause };
+}
+
+/** Returns the first error that a command found in its input, or else what a valid chain lacks. */
+function reportedCause(
+  { folder, scenario }: FoundScenario,
+  reports: readonly CommandReport[],
+): FailureCause | undefined {
+  const directory = pathFrom(folder, scenario.directory ?? '.');
+  if (reports.some(({ failure }) => failure?.code === 'file.unreadable')) {
+    return missingFileCause(scenario.run, directory);
+  }
+
+  const error = reports.find(({ cause }) => cause)?.cause;
+  if (error) {
+    const { code, at, message, hint } = error.diagnostic;
+    const cause = { message: `${code}: ${message}`, hint };
+    const file = pathFrom(directory, error.source);
+    // Standard input and a chain in quotes have positions too, but no file.
+    return at && existsSync(file) ? { ...cause, file, at } : cause;
+  }
+
+  const shortfall = reports.at(-1)?.shortfall;
+  return shortfall === undefined ? undefined : { message: shortfall };
+}
+
+/** Names the command's directory, because people write paths from where they are themselves. */
+function missingFileCause(run: string, directory: string): FailureCause {
+  const misplaced = commandsOf(run)
+    .flatMap((words) => words.slice(1))
+    .find((word) => existsSync(word) && !existsSync(pathFrom(directory, word)));
+  const corrected = misplaced && relative(directory, misplaced).replaceAll(sep, '/');
+  return {
+    message: `the command ran in the directory ${directory}, so its paths start there`,
+    hint: misplaced && `write ${corrected} for ${misplaced}`,
+  };
+}
+
+function pathFrom(folder: string, path: string): string {
+  return isAbsolute(path) ? path : join(folder, path);
+}
+
+/** Leaves out the first new error, which the cause already shows, unless nothing else is left. */
+function withoutRepeatedCause(
+  differences: readonly ResultDifference[],
+): readonly ResultDifference[] {
+  const repeated = differences.find((it) => it.kind === 'fact' && isNewError(it));
+  const others = differences.filter((it) => it !== repeated);
+  return others.length > 0 ? others : differences;
+}
+
+const PART_HINT = 'if this is only a part of a proof, add the line: # options: --claim similar';
+
+function adviceForProof(
+  { run, expect, expectedOnLine }: Scenario,
+  { result, differences }: ScenarioOutcome,
+): readonly string[] {
+  const report = result?.reports[0];
+  const hasChangedFact = differences.some(({ kind }) => kind === 'fact');
+  if (!expectedOnLine || !report || !hasChangedFact) {
+    return [];
+  }
+
+  const comments = commentsExpecting(report, run).map((comment) => `"${comment}"`);
+  if (comments.length === 0) {
+    return [];
+  }
+
+  const replacement = `if this is intended, replace line ${expectedOnLine} with ${list(comments)}`;
+  const code = report.cause?.diagnostic.code;
+  const mayBePart = expect.exit === 0 && (code === 'claim.start' || code === 'claim.end');
+  return mayBePart ? [PART_HINT, replacement] : [replacement];
+}
