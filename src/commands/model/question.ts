@@ -25,9 +25,7 @@ export interface QuestionOptions {
 
 /** @throws CommandError if an option contradicts `--problem` */
 export function questionIn(options: QuestionFields): ProblemQuestion {
-  // In `draw`, `values` is the flag --no-values.
-  const values = typeof options.values === 'number' ? options.values : undefined;
-  const contradiction = contradictionIn({ ...options, values });
+  const contradiction = contradictionIn(options);
   if (contradiction === undefined) return questionOf(options);
   const { field, required } = contradiction;
   throw usageError(

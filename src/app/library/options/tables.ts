@@ -1,11 +1,6 @@
 import { CHECK_OPTIONS } from '../../../commands/check/option-table.js';
 import { DRAW_OPTIONS } from '../../../commands/draw/option-table.js';
-import type { DrawOptions } from '../../../commands/draw/options.js';
-import type {
-  OptionSpec,
-  OptionTable,
-  ParsedOptions,
-} from '../../../commands/framework/declare/option-spec.js';
+import type { OptionSpec, OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import {
   FIRST,
   failuresAmong,
@@ -25,16 +20,11 @@ export const MODEL_OPTIONS = {
   ...PROBLEM_OPTIONS,
 } as const;
 
-/** The options of `draw` that `DrawSettings` does not document, or that `DrawOptions` lacks. */
-type Forgotten =
-  | Exclude<
-      keyof typeof DRAW_OPTIONS,
-      keyof DrawSettings | 'strategy' | 'output' | 'noCaption' | 'noValues'
-    >
-  | Exclude<
-      keyof ParsedOptions<typeof DRAW_OPTIONS>,
-      keyof DrawOptions | keyof typeof PROBLEM_OPTIONS
-    >;
+/** The options of `draw` that `DrawSettings` does not document. */
+type Forgotten = Exclude<
+  keyof typeof DRAW_OPTIONS,
+  keyof DrawSettings | 'strategy' | 'output' | 'noCaption' | 'noValues'
+>;
 
 /** The options of each of the five functions. */
 export const TABLES = {
@@ -48,9 +38,7 @@ export const TABLES = {
   },
   check: CHECK_OPTIONS,
   draw: {
-    ...(DRAW_OPTIONS satisfies Partial<
-      Record<Forgotten, 'Add it to DrawSettings and DrawOptions'>
-    >),
+    ...(DRAW_OPTIONS satisfies Partial<Record<Forgotten, 'Add it to DrawSettings'>>),
     format: {
       ...formatsAmong(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid']),
       default: 'text',

@@ -1,0 +1,60 @@
+import type { Plan } from '../../proof/plan/plan.js';
+import type { Facts } from '../../report/answer.js';
+import type { Arrangement } from '../../report/figure-content/chain-figure.js';
+import type { Drawable } from '../../report/figure-content/drawable.js';
+import type { DrawnStatements } from '../../report/figure-content/table/statements-picture.js';
+import type { Chain } from '../../similarity/chain/chain.js';
+import type { Excerpt } from '../../similarity/chain/excerpt.js';
+import type { CommandError } from '../framework/command-error.js';
+import type {
+  Annotations,
+  ComputedSubject,
+  ExcerptSubject,
+  FaultySubject,
+  FileSubject,
+} from './subjects/subject.js';
+
+/** The figure that `chooseFigure` has chosen, with all that is needed to draw it. */
+export type ChosenFigure = (
+  | TableFigure
+  | SummaryFigure
+  | { readonly kind: 'ends' | 'animation'; readonly subject: ExcerptSubject }
+  | { readonly kind: 'levels' | 'outline'; readonly subject: ComputedSubject }
+  | { readonly kind: 'false-step'; readonly subject: FaultySubject }
+) & {
+  /** Explains a choice that the user did not ask for, and says how to see more. */
+  readonly note?: string;
+};
+
+/** Consecutive executions: a single one, a pair to compare, or a row. */
+export interface TableFigure {
+  readonly kind: 'table';
+  readonly subject: ExcerptSubject;
+  readonly arrangement: Arrangement;
+  /** The only executions to draw. The facts still describe the whole subject. */
+  readonly part?: Excerpt;
+}
+
+/** A long proof with its repetitions left out. */
+export interface SummaryFigure {
+  readonly kind: 'summary';
+  readonly subject: ComputedSubject | FileSubject;
+  readonly chain: Chain;
+  readonly annotations: Annotations;
+  /** Each kind of step once, or one instance of each statement in the file. */
+  readonly content: { readonly plan: Plan } | { readonly statements: DrawnStatements };
+}
+
+/** What drawing a figure returns. Only an animation is already rendered. */
+export type Drawn = ({ readonly picture: Drawable } | { readonly svg: string }) & {
+  /** What a scenario records. */
+  readonly facts: () => Facts;
+  /** Whether `--blank-executions` and `--blank-witnesses` apply to the figure. */
+  readonly takesBlanks?: boolean;
+  /** Notes on the user's executions, which are printed before the figure. */
+  readonly inputNotes?: readonly string[];
+  /** The note that is printed after the figure. */
+  readonly note?: string;
+  /** The error in the file, if the figure shows it. */
+  readonly failure?: CommandError;
+};

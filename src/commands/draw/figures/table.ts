@@ -1,0 +1,57 @@
+import { chainFigure } from '../../../report/figure-content/chain-figure.js';
+import { brokenLink } from '../../../report/figure-content/chain-links.js';
+import { excerptFacts } from '../../../report/figure-content/facts.js';
+import { asksSimilarity } from '../../../report/figure-content/hidden-parts.js';
+import { withLabels } from '../../../report/figure-content/step-titles.js';
+import { endsTable } from '../../../report/figure-content/table/small-tables.js';
+import { usageError } from '../../framework/command-error.js';
+import type { Context } from '../../framework/host/context.js';
+import { perform } from '../../framework/host/perform.js';
+import type { Drawn, TableFigure } from '../figure.js';
+import { blankIndicesIn } from '../places.js';
+import type { DrawRequest } from '../request.js';
+import type { ExcerptSubject } from '../subjects/subject.js';
+import { excerptOf, inputNotesOn, present } from './excerpt.js';
+
+/** Draws one execution, a pair to compare, or a row. @throws CommandError */
+export async function drawTable(
+  context: Context,
+  { subject, arrangement, part }: TableFigure,
+  request: DrawRequest,
+): Promise<Drawn> {
+  const whole = excerptOf(subject, request);
+  const excerpt = part ? withLabels(part) : whole;
+  const { shown, style } = present(excerpt, subject, request);
+
+  const blankIndices = blankIndicesIn(shown, request, subject.first);
+  const showsNotation = request.selection !== undefined && arrangement !== 'strip';
+  const work = chainFigure(shown, arrangement, { ...style, blankIndices, showsNotation });
+  const task = { doing: 'drawn', unit: 'executions', total: shown.steps.length };
+
+  return {
+    picture: await perform(context, task, work),
+    facts: () => excerptFacts(whole, {}),
+    takesBlanks: arrangement === 'strip' || asksSimilarity(shown, style),
+    inputNotes: inputNotesOn(excerpt, subject, request),
+  };
+}
+
+/**
+ * Draws only the first and the last execution, joined by ≈.
+ * @throws CommandError if a link between them is invalid, since the ≈ would then be unfounded
+ */
+export function drawEnds(subject: ExcerptSubject, request: DrawRequest): Drawn {
+  const excerpt = excerptOf(subject, request);
+  const { shown, style } = present(excerpt, subject, request);
+
+  const invalidLink = brokenLink(excerpt);
+  if (invalidLink !== undefined) {
+    throw usageError(`--ends: link ${invalidLink} is invalid`, 'draw it without --ends to see why');
+  }
+
+  return {
+    picture: endsTable(shown, style),
+    facts: () => excerptFacts(excerpt, { ends: true }),
+    inputNotes: inputNotesOn(excerpt, subject, request),
+  };
+}

@@ -1,0 +1,92 @@
+import type { Model } from '../../../kernel/model/model.js';
+import type { CheckedChain } from '../../../proof/check/checked-chain.js';
+import type { LevelsOptions } from '../../../report/figure-content/table/levels-picture.js';
+import type { DrawnStatements } from '../../../report/figure-content/table/statements-picture.js';
+import type { Chain } from '../../../similarity/chain/chain.js';
+import type { Excerpt } from '../../../similarity/chain/excerpt.js';
+import type { MissingChain } from '../../chain/described-chain.js';
+import type { InputFile } from '../../framework/input/input.js';
+import type { ModelOptions } from '../../model/model-of.js';
+import type { QuestionOptions } from '../../model/question.js';
+import type { ProofFile } from '../../proof/find-proof.js';
+
+/** What `draw` has read, before a figure is chosen for it. */
+export type DrawSubject = ExcerptSubject | FaultySubject;
+
+/** A subject that has consecutive executions to show. */
+export type ExcerptSubject = ListSubject | FileSubject | ComputedSubject;
+
+/** A model, and the number of its first process in the user's text. */
+export interface Numbered {
+  readonly model: Model;
+  readonly first: number | undefined;
+}
+
+/** Executions that the command line writes out or names. */
+export interface ListSubject extends Numbered {
+  readonly kind: 'list';
+  readonly excerpt: Excerpt;
+  readonly status?: undefined;
+}
+
+/** The selected part of a chain file as it is written, even if a link is invalid. */
+export interface FileSubject extends Numbered {
+  readonly kind: 'file';
+  readonly excerpt: Excerpt;
+  readonly checked: CheckedChain;
+  readonly status: ProofStatus;
+}
+
+/** A valid chain whose executions are computed on demand, so that it may have any length. */
+export interface ComputedSubject extends Numbered {
+  readonly kind: 'computed';
+  readonly chain: Chain;
+  /** The indices of the first and the last selected execution. */
+  readonly range: { readonly from: bigint; readonly to: bigint };
+  /** Whether sameview chose the witnesses. Otherwise a file describes the chain. */
+  readonly isGenerated: boolean;
+  readonly annotations: Annotations;
+  readonly status?: ProofStatus;
+}
+
+/** A file whose error leaves no chain to draw. */
+export interface FaultySubject extends MissingChain {
+  readonly kind: 'faulty';
+  readonly file: InputFile;
+  readonly status?: undefined;
+}
+
+/** Byzantine executions on the command line, or the Byzantine proof, which may be in a file. */
+export interface ByzantineSubject {
+  readonly kind: 'byzantine';
+  readonly isProof: boolean;
+  readonly file?: InputFile | undefined;
+}
+
+/** A chain file or a proof with lemmas, and the model in which to read it. */
+export interface OpenProof extends ProofFile {
+  readonly options: Partial<ModelOptions> & QuestionOptions;
+}
+
+export interface ProofStatus {
+  readonly name: CheckedChain['status'];
+  /** Keeps a figure from passing for a finished proof. It is empty if that is not necessary. */
+  readonly note: string;
+}
+
+/** What is known about a chain beyond its links. */
+export interface Annotations
+  extends Pick<
+    LevelsOptions,
+    'isSketch' | 'isTextbook' | 'ownLabels' | 'definitions' | 'hasOwnWitness'
+  > {
+  /** The file's statements, if a figure should show them instead of the chain's levels. */
+  readonly statements?: DrawnStatements | undefined;
+}
+
+/** Counts the links between the selected executions. */
+export function linksIn(subject: ExcerptSubject): bigint {
+  return subject.kind === 'computed'
+    ? subject.range.to - subject.range.from
+    : BigInt(subject.excerpt.steps.length - 1);
+}
