@@ -58,6 +58,13 @@ test('α|p is drawn with the view of p', async () => {
   expect(view).toBe(await drawn('α_1^0 -n 4 -f 2 --highlight p1'));
 });
 
+test('a Byzantine proof has no view to highlight, even if a suffix asks for one', async () => {
+  const { stdout: stdin } = await sameview('generate -n 3 -f 1 --failures byzantine');
+  const { stdout, stderr } = await sameview("draw -- '-|p1'", { stdin });
+  expect(stdout).toBe('');
+  expect(stderr).toContain('--highlight does not apply to a Byzantine proof');
+});
+
 test('with --no-marks, only a note names the invalid link', async () => {
   const { stdout, stderr } = await sameview(`draw ${WRONG} --no-marks`);
   expect(stdout).toContain('~p2');
