@@ -14,7 +14,10 @@ export function titled(action: StepAction): {
   return { title: actionTitle(action, DEFAULT_NAMES), action };
 }
 
-/** An action in words, as outlines, levels and figures show it. */
+/**
+ * An action in words, as outlines, levels and figures show it. `generated-comment.ts` recognises the
+ * titles of links in a saved chain, so it must follow any change to them.
+ */
 export function actionTitle(action: StepAction, names: Names): string {
   switch (action.kind) {
     case 'silence':
