@@ -15,8 +15,8 @@ export function titled(action: StepAction): {
 }
 
 /**
- * An action in words, as outlines, levels and figures show it. `generated-comment.ts` recognises the
- * titles of links in a saved chain, so it must follow any change to them.
+ * An action in words, as outlines, levels and figures show it. `generated-comment.ts` recognises
+ * the titles of links in a saved chain, so it must follow any change to them.
  */
 export function actionTitle(action: StepAction, names: Names): string {
   switch (action.kind) {

@@ -31,7 +31,7 @@ import { titleValues } from '../title-values.js';
 import type { Broadcast } from './drawn-senders.js';
 import type { PlannedRow, PlannedStep } from './planned-row.js';
 import { type ProofTableOptions, proofTable, relationOf } from './proof-table.js';
-import { visibleRow } from './visible-steps.js';
+import { visibleSteps } from './visible-steps.js';
 
 export interface LevelsOptions extends ProofTableOptions {
   readonly isSketch?: boolean;
@@ -96,8 +96,8 @@ export function withInheritedSenders(
   return rows.map((row) => {
     const keys = row.steps.map((it) => formatExecution(it.execution));
     const planned = { ...row, senders: keys.flatMap((it) => drawnAbove.get(it) ?? []) };
-    const { senders } = visibleRow(planned, model, {});
-    for (const [i, key] of keys.entries()) drawnAbove.set(key, senders[i]!.all);
+    for (const { execution, senders } of visibleSteps(planned, model, {}))
+      drawnAbove.set(formatExecution(execution), senders.all);
     return planned;
   });
 }

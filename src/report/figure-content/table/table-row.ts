@@ -8,7 +8,7 @@ import {
 import type { Model } from '../../../kernel/index.js';
 import { hasBlanks, hides, withBlanksSolved } from '../hidden-parts.js';
 import { isWordless } from '../wordless.js';
-import { CellBuilder } from './cell-builder.js';
+import { rowCells } from './cell-builder.js';
 import type { PlannedRow, TableOptions } from './planned-row.js';
 
 /**
@@ -21,9 +21,8 @@ export function tableRow(planned: PlannedRow, model: Model, options: TableOption
   const isQuiet = hides(options, 'steps') || (blankWitnesses && planned.mayNameWitness);
   const said = (words: string | undefined, instead = ''): TableWords | undefined =>
     words ? tableWords(words, isQuiet ? instead : words) : undefined;
-  const solved = withBlanksSolved(options);
-  const solutions = hasBlanks(options) ? new CellBuilder(planned, model, solved).cells : [];
-  const cells = new CellBuilder(planned, model, options).cells.map((cell, i): TableCell => {
+  const solutions = hasBlanks(options) ? rowCells(planned, model, withBlanksSolved(options)) : [];
+  const cells = rowCells(planned, model, options).map((cell, i): TableCell => {
     const { index, name, askedName = name, origin, words, outcome, decision } = steps[i]!;
     const isContradiction = decision?.required !== undefined;
     const shown = blankIndices?.has(index) ? '' : outcome;

@@ -8,93 +8,140 @@ import {
   linkReason,
   messagesOf,
 } from '../../../similarity/link/link-reason.js';
+import { itemAt } from '../../../support/collections/item-at.js';
 import { hides, isBlank } from '../hidden-parts.js';
-import { BroadcastSet, drawnSenders, failingIn, type VisibleCell } from './drawn-senders.js';
+import {
+  type Broadcast,
+  BroadcastSet,
+  drawnSenders,
+  failingIn,
+  type VisibleCell,
+} from './drawn-senders.js';
 import type { PlannedRow, PlannedStep, TableOptions } from './planned-row.js';
 
-/*
- * What a row may know about its steps. A blank execution is never compared with its neighbours, so
- * no mark or choice of messages can depend on it.
- */
+/** An execution of a row, with all that its cell may show about it and its neighbours. */
+export interface VisibleStep extends PlannedStep {
+  /** How it differs from the previous execution. Undefined if there is none, or either is blank. */
+  readonly difference: VisibleDifference | undefined;
+  /** The broadcasts that its cell draws. */
+  readonly senders: BroadcastSet;
+}
 
-/** A step between two executions that are both visible. */
-interface VisibleStep {
+export interface VisibleDifference {
   readonly comparison: Comparison;
   readonly reason: LinkReason;
-  /** The messages that are drawn because they reveal the change. */
+  /** The messages that are drawn because they pass the news of the change on. */
   readonly news: readonly MessageSlot[];
 }
 
-export interface VisibleRow {
-  /** The step that leads to each cell. */
-  readonly steps: readonly (VisibleStep | undefined)[];
-  /** The broadcasts that each cell draws. */
-  readonly senders: readonly BroadcastSet[];
-}
-
-export function visibleRow(row: PlannedRow, model: Model, options: TableOptions): VisibleRow {
-  const steps = row.steps.map((step, i): VisibleStep | undefined => {
-    const before = row.steps[i - 1];
-    if (!before || isBlank(before.index, options) || isBlank(step.index, options)) return undefined;
-    const comparison = compare(model, before.execution, step.execution);
-    const reason = linkReason(comparison);
-    return { comparison, reason, news: newsOf(step, { comparison, reason }, options) };
-  });
-  const sendersIn = (neighbour: readonly PlannedStep[] | undefined): readonly BroadcastSet[] =>
-    neighbour ? visibleRow({ role: row.role, steps: neighbour }, model, options).senders : [];
-  const senders = ownSenders(row, steps, model, options).map((broadcasts, i) => {
-    const above = i === 0 ? sendersIn(row.above).slice(-1) : [];
-    const below = i === steps.length - 1 ? sendersIn(row.below).slice(0, 1) : [];
-    return new BroadcastSet([broadcasts, ...above, ...below].flatMap((it) => it.all));
-  });
-  return { steps, senders };
-}
+type ComparedStep = Omit<VisibleStep, 'senders'>;
 
 /**
- * Returns the messages that reveal a change. In a wrong link, the news goes to its witness, or to
- * every correct process if it names none.
+ * Compares the consecutive executions of a row, and chooses the messages that each one draws. A
+ * blank execution is never compared, so no mark and no choice of messages can give it away.
  */
-function newsOf(
-  { relation, marks }: PlannedStep,
-  { comparison: { comparisons, model }, reason }: Omit<VisibleStep, 'news'>,
+export function visibleSteps(
+  row: PlannedRow,
+  model: Model,
   options: TableOptions,
-): readonly MessageSlot[] {
-  if (relation?.kind !== 'different') return marks === 'news' ? reason.news : [];
-  if (marks !== 'news' && (marks === 'none' || hides(options, 'validity'))) return [];
-  const { witness } = relation;
-  const told = comparisons.filter(
-    ({ process, faulty }) =>
-      process === (witness ?? process) && (!faulty || model.problem?.uniform),
+): readonly VisibleStep[] {
+  const steps = row.steps.map((step, i) => ({
+    ...step,
+    difference: differenceBetween(row.steps[i - 1], step, model, options),
+  }));
+
+  const cells = steps.map((step) =>
+    isBlank(step.index, options) ? undefined : visibleCell(step, row.role),
   );
-  return told.flatMap((it) => tellingMessages(it.process, comparisons));
+  const chosen = drawnSenders(cells, sharedSenders(row, model, options));
+
+  // The first and the last execution are also in the neighbouring rows, and must look the same.
+  const neighbour = (planned: readonly PlannedStep[] = []): readonly VisibleStep[] =>
+    planned.length === 0 ? [] : visibleSteps({ role: row.role, steps: planned }, model, options);
+  const above = neighbour(row.above).at(-1)?.senders.all ?? [];
+  const below = neighbour(row.below).at(0)?.senders.all ?? [];
+
+  return steps.map((step, i) => {
+    const senders = new BroadcastSet([
+      ...itemAt(chosen, i).all,
+      ...(i === 0 ? above : []),
+      ...(i === steps.length - 1 ? below : []),
+    ]);
+    return { ...step, senders };
+  });
 }
 
-function ownSenders(
-  { role, steps, senders = [] }: PlannedRow,
-  visible: VisibleRow['steps'],
-  { rounds }: Model,
+function differenceBetween(
+  before: PlannedStep | undefined,
+  step: PlannedStep,
+  model: Model,
   options: TableOptions,
-): readonly BroadcastSet[] {
-  const cells = steps.map((step, i): VisibleCell | undefined => {
-    if (isBlank(step.index, options)) return undefined;
-    const { reason, news = [] } = visible[i] ?? {};
-    const changes = reason?.changes ?? [];
-    const isLink = step.relation?.kind !== 'connected';
-    const compared = role === 'close-up' && isLink ? changes.flatMap(messagesOf) : [];
-    // Within a chain, a relay is a single arrow. Its sender's other arrows would seem to be new.
-    const sources = step.marks === 'news' ? news : news.filter((it) => !isRelay(it, changes));
-    return { execution: step.execution, changes, isLink, explained: [...sources, ...compared] };
-  });
-  const failing = new BroadcastSet(cells.flatMap((it) => (it ? failingIn(it.execution) : [])));
-  // A sender that fails in no visible execution would say who fails in a blank one.
-  const known = senders.filter((it) => !hides(options, 'steps') || failing.has(it));
-  const hasRoom = steps.length === 1 || (rounds === 1 && failing.all.length === 1);
-  return drawnSenders(cells, hasRoom ? [...known, ...failing.all] : known);
+): VisibleDifference | undefined {
+  if (before === undefined || isBlank(before.index, options) || isBlank(step.index, options)) {
+    return undefined;
+  }
+
+  const comparison = compare(model, before.execution, step.execution);
+  const reason = linkReason(comparison);
+  if (!showsNews(step, options)) {
+    return { comparison, reason, news: [] };
+  }
+
+  const { relation } = step;
+  const isWrong = relation?.kind === 'different';
+  const news = isWrong ? newsInWrongLink(comparison, relation.witness) : reason.news;
+  return { comparison, reason, news };
+}
+
+/** A step shows the news if its figure asks for that, or to explain why its link is wrong. */
+function showsNews({ relation, marks }: PlannedStep, options: TableOptions): boolean {
+  if (marks === 'news') {
+    return true;
+  }
+  return relation?.kind === 'different' && marks !== 'none' && !hides(options, 'validity');
+}
+
+/** Returns the messages that tell the link's witness, or every possible one if it names none. */
+function newsInWrongLink(
+  { comparisons, model }: Comparison,
+  witness: number | undefined,
+): readonly MessageSlot[] {
+  return comparisons
+    .filter(({ process }) => witness === undefined || process === witness)
+    .filter(({ faulty }) => !faulty || model.problem?.uniform)
+    .flatMap(({ process }) => tellingMessages(process, comparisons));
+}
+
+/** Describes an execution for `drawnSenders`, with the messages that explain its step. */
+function visibleCell(step: ComparedStep, role: PlannedRow['role']): VisibleCell {
+  const { execution, relation, marks, difference } = step;
+  const changes = difference?.reason.changes ?? [];
+  const news = difference?.news ?? [];
+  const isLink = relation?.kind !== 'connected';
+
+  // Within a chain, a relay is a single arrow. Its sender's other arrows would seem to be new.
+  const sources = marks === 'news' ? news : news.filter((message) => !isRelay(message, changes));
+  const changed = role === 'close-up' && isLink ? changes.flatMap(messagesOf) : [];
+  return { execution, changes, isLink, explained: [...sources, ...changed] };
 }
 
 /** Whether a message passes on what its sender has noticed in an earlier round. */
-function isRelay({ from, round }: MessageSlot, changes: readonly LinkChange[]): boolean {
-  return (
-    round > 1 && !changes.flatMap(messagesOf).some((it) => it.from === from && it.round === round)
-  );
+function isRelay(message: MessageSlot, changes: readonly LinkChange[]): boolean {
+  return message.round > 1 && !new BroadcastSet(changes.flatMap(messagesOf)).has(message);
+}
+
+/** Returns the broadcasts that every cell of the row draws. */
+function sharedSenders(
+  { steps, senders = [] }: PlannedRow,
+  { rounds }: Model,
+  options: TableOptions,
+): readonly Broadcast[] {
+  const visible = steps.filter((step) => !isBlank(step.index, options));
+  const failing = new BroadcastSet(visible.flatMap((step) => failingIn(step.execution)));
+
+  // A sender that fails in no visible execution would say who fails in a blank one.
+  const planned = hides(options, 'steps') ? senders.filter((it) => failing.has(it)) : senders;
+
+  const hasRoomForAll = steps.length === 1 || (rounds === 1 && failing.all.length === 1);
+  return hasRoomForAll ? [...planned, ...failing.all] : planned;
 }

@@ -1,0 +1,125 @@
+import type { ChainTable, TableRow } from '../../../draw/table/chain-table.js';
+import { isFailureFree } from '../../../model/failures/omissions.js';
+import type { Excerpt } from '../../../similarity/chain/excerpt.js';
+import { LazyList } from '../../../support/collections/lazy.js';
+import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
+import type { Work } from '../../../support/work.js';
+import { isMereList } from '../chain-links.js';
+import { hides } from '../hidden-parts.js';
+import {
+  filledSpans,
+  type RowSpan,
+  type TurnSpan,
+  turnSpans,
+  usualCapacity,
+} from './chain-rows.js';
+import type { ChainStep } from './chain-steps.js';
+import { columnsOf, isShort, withAllMessages } from './excerpt-table.js';
+import {
+  drawsAllMessages,
+  type PlannedRow,
+  type PlannedStep,
+  type TableOptions,
+} from './planned-row.js';
+import { tableRow } from './table-row.js';
+
+/**
+ * Builds the rows of a chain's table, each of which starts with the last execution of the one
+ * above. It yields the number of executions drawn so far.
+ */
+export function* stageRows(
+  excerpt: Excerpt,
+  steps: readonly ChainStep[],
+  requested: TableOptions,
+): Work<Pick<ChainTable, 'rows' | 'rowsWithin'>> {
+  const { model } = excerpt;
+  const isPlain = hides(requested, 'contents') || hasNoStages(excerpt);
+  const options = isPlain && !hides(requested, 'steps') ? withAllMessages(requested) : requested;
+  const columns = columnsOf(excerpt);
+
+  const rowOf = (span: RowSpan | TurnSpan, i: number, spans: readonly RowSpan[]): TableRow => {
+    const row: PlannedRow = { role: 'stage', steps: rowSteps(steps, span), columns };
+    if ('sender' in span) {
+      return tableRow({ ...row, ...turnLabel(span, row.steps, excerpt, options) }, model, options);
+    }
+    const [above, below] = [spans[i - 1], spans[i + 1]].map((it) => it && rowSteps(steps, it));
+    return tableRow({ ...row, above, below }, model, options);
+  };
+
+  const isOneRow = isPlain || isShort(model, steps.length);
+  const fixedSpans = isOneRow ? [{ start: 0, end: steps.length - 1 }] : turnSpans(excerpt);
+  const spans = fixedSpans ?? filledSpans(excerpt, usualCapacity(model.rounds));
+  const rows: TableRow[] = [];
+  for (const [i, span] of spans.entries()) {
+    rows.push(rowOf(span, i, spans));
+    yield span.end;
+  }
+  if (fixedSpans) {
+    return { rows, rowsWithin: undefined };
+  }
+
+  // This chain may be cut anywhere, so a narrow layout can ask for shorter rows.
+  const rowsByCapacity = new LazyList(usualCapacity(model.rounds), (capacity) =>
+    filledSpans(excerpt, capacity).map(rowOf),
+  );
+  return { rows, rowsWithin: (capacity) => rowsByCapacity.at(capacity) };
+}
+
+/** A single execution, or a list without failures, has no sender to single out in each row. */
+function hasNoStages(excerpt: Excerpt): boolean {
+  const { steps } = excerpt;
+  if (steps.length === 1) {
+    return true;
+  }
+  return isMereList(excerpt) && steps.every((step) => isFailureFree(step.execution));
+}
+
+/** Cuts a row out of the chain. It states the decision at its end, and where the argument turns. */
+function rowSteps(chain: readonly ChainStep[], span: RowSpan | TurnSpan): readonly PlannedStep[] {
+  // The link to the first execution belongs to the row above.
+  const steps = chain
+    .slice(span.start, span.end + 1)
+    .map((step, i) => (i === 0 ? { ...step, relation: undefined, heading: undefined } : step));
+
+  return steps.map((step, i): PlannedStep => {
+    const isRepeated = i === 0 && span.start > 0;
+    const statesOutcome = !isRepeated && (step.isTurningPoint || i === steps.length - 1);
+    return {
+      ...step,
+      words: 'sender' in span ? step.heading?.anonymous : headingAt(steps, i),
+      outcome: statesOutcome ? step.outcome : undefined,
+    };
+  });
+}
+
+/** Returns the words above a link, which it shares with a neighbour that does the same. */
+function headingAt(steps: readonly ChainStep[], i: number): string | undefined {
+  const heading = steps[i]?.heading;
+  const neighbours = [steps[i - 1], steps[i + 1]];
+  const isShared = neighbours.some((step) => step?.heading?.together === heading?.together);
+  return isShared ? heading?.together : heading?.alone;
+}
+
+/** Returns the label and the first column of a row in a chain of one round. */
+function turnLabel(
+  { column, sender, changesInput }: TurnSpan,
+  steps: readonly PlannedStep[],
+  { model }: Excerpt,
+  options: TableOptions,
+): Pick<PlannedRow, 'label' | 'askedLabel' | 'column'> {
+  const { names = DEFAULT_NAMES, blankIndices } = options;
+  const isSparse = !drawsAllMessages(model, options);
+  const whose = `${processName(names, sender)}’s`;
+  const onlySender = isSparse ? `Only ${whose} messages are drawn` : '';
+  const aside = isSparse ? ' (only its messages are drawn)' : '';
+  const label = changesInput ? `Change ${whose} input${aside}` : onlySender;
+
+  const visible = steps.filter((step) => !blankIndices?.has(step.index));
+  if (visible.length === steps.length) {
+    return { label, askedLabel: label, column };
+  }
+
+  // Next to a blank, the label names no change, and names the sender only if it visibly fails.
+  const isSenderSecret = isSparse && visible.every((step) => isFailureFree(step.execution));
+  return { label, askedLabel: isSenderSecret ? 'No messages are drawn' : onlySender, column };
+}
