@@ -14,7 +14,7 @@ import type {
   FileSubject,
 } from './subjects/subject.js';
 
-/** The figure that `chooseFigure` has chosen, with all that is needed to draw it. */
+/** The figure that `chooseFigure` has chosen, with everything needed to draw it. */
 export type ChosenFigure = (
   | TableFigure
   | SummaryFigure

@@ -21,7 +21,7 @@ import type { DrawRequest } from '../request.js';
 import { namesIn, styleFor } from '../style.js';
 import type { ExcerptSubject } from '../subjects/subject.js';
 
-/* What tables and animations have in common: both show an excerpt, that is, consecutive steps. */
+/* Prepares an excerpt, a sequence of consecutive executions, for a table or an animation. */
 
 /**
  * Returns the selected executions of a subject. Those of a computed chain are built only now.

@@ -1,5 +1,4 @@
 import type { ProofTable } from '../../../draw/table/chain-table.js';
-import type { Execution } from '../../../kernel/model/execution.js';
 import { isSame } from '../../../model/notation/same-execution.js';
 import { ProofLevel } from '../../../proof/levels/level.js';
 import { excerptFacts } from '../../../report/figure-content/facts.js';
@@ -12,15 +11,13 @@ import {
 import { argumentPicture } from '../../../report/figure-content/table/argument-picture.js';
 import type { ProofTableOptions } from '../../../report/figure-content/table/proof-table.js';
 import { statementsPicture } from '../../../report/figure-content/table/statements-picture.js';
-import type { Excerpt } from '../../../similarity/chain/excerpt.js';
+import type { Excerpt, NumberedStep } from '../../../similarity/chain/excerpt.js';
 import type { Drawn, SummaryFigure } from '../figure.js';
 import { blankIndicesIn } from '../places.js';
 import type { DrawRequest } from '../request.js';
 import { namesIn, proofStyleFor, styleFor } from '../style.js';
 import type { FileSubject } from '../subjects/subject.js';
 import { sizeFacts } from './outline.js';
-
-type BlankChoice = ProofTableOptions['chooseBlanks'];
 
 /** Draws the plan or the statements of a long proof. @throws CommandError */
 export function drawSummary(summary: SummaryFigure, request: DrawRequest): Drawn {
@@ -30,27 +27,35 @@ export function drawSummary(summary: SummaryFigure, request: DrawRequest): Drawn
     return { picture, facts: () => sizeFacts(chain), takesBlanks: true };
   }
 
-  const picture = pictureOf(summary, request, blanksOfFile(subject, request));
+  const blanks = blankStepsOf(subject, request);
+  const chooseBlanks = (shown: Excerpt): ReadonlySet<bigint> =>
+    new Set(blanks.flatMap((blank) => indexOfSame(blank, shown) ?? []));
+  const picture = pictureOf(summary, request, request.blanks && chooseBlanks);
   return { picture, facts: () => excerptFacts(subject.excerpt, {}), takesBlanks: true };
 }
 
-/** Returns the executions that a summary shows, which are known only once it is laid out. */
-export function executionsShownIn(
+/** Whether a summary shows all of these steps, which is known only once it is laid out. */
+export function showsAll(
   summary: SummaryFigure,
+  steps: readonly NumberedStep[],
   request: DrawRequest,
-): readonly Execution[] {
-  const executions: Execution[] = [];
-  pictureOf(summary, request, ({ steps }) => {
-    executions.push(...steps.map(({ execution }) => execution));
+): boolean {
+  if (steps.length === 0) {
+    return true;
+  }
+
+  let missing = steps;
+  pictureOf(summary, request, (shown) => {
+    missing = missing.filter((step) => indexOfSame(step, shown) === undefined);
     return new Set();
   });
-  return executions;
+  return missing.length === 0;
 }
 
 function pictureOf(
   { subject, chain, annotations, content }: SummaryFigure,
   request: DrawRequest,
-  chooseBlanks: BlankChoice,
+  chooseBlanks: ProofTableOptions['chooseBlanks'],
 ): ProofTable {
   const style = { ...styleFor(subject, request), ...annotations, chooseBlanks };
   if ('statements' in content) {
@@ -61,21 +66,18 @@ function pictureOf(
   return argumentPicture(content.plan, { ...style, ownDefinitions });
 }
 
-/** The user counts a file's executions as they are written, so blanks are matched by content. */
-function blanksOfFile({ model, excerpt, first }: FileSubject, request: DrawRequest): BlankChoice {
-  const indices = blankIndicesIn(excerpt, request, first);
-  if (indices === undefined) {
-    return undefined;
-  }
+/** Returns the steps of a file that `--blank-executions` lists. @throws CommandError */
+export function blankStepsOf(
+  { excerpt, first }: FileSubject,
+  { blanks = [] }: DrawRequest,
+): readonly NumberedStep[] {
+  const indices = blankIndicesIn(excerpt, blanks, first);
+  return excerpt.steps.filter(({ index }) => indices.has(index));
+}
 
-  const blanks = excerpt.steps.filter(({ index }) => indices.has(index));
-  return (shown: Excerpt) => {
-    const matching = blanks.flatMap(
-      (blank) =>
-        shown.steps.find((step) => isSame(step.execution, blank.execution, model.rounds)) ?? [],
-    );
-    return new Set(matching.map(({ index }) => index));
-  };
+/** A summary numbers its executions differently from the file, so they are matched by content. */
+function indexOfSame({ execution }: NumberedStep, { model, steps }: Excerpt): bigint | undefined {
+  return steps.find((step) => isSame(step.execution, execution, model.rounds))?.index;
 }
 
 /** Returns a file's definitions, followed by what a reader needs to know about their notation. */

@@ -23,8 +23,9 @@ export async function drawTable(
   const excerpt = part ? withLabels(part) : whole;
   const { shown, style } = present(excerpt, subject, request);
 
-  const blankIndices = blankIndicesIn(shown, request, subject.first);
-  const showsNotation = request.selection !== undefined && arrangement !== 'strip';
+  const { blanks, selection } = request;
+  const blankIndices = blanks && blankIndicesIn(shown, blanks, subject.first);
+  const showsNotation = selection !== undefined && arrangement !== 'strip';
   const work = chainFigure(shown, arrangement, { ...style, blankIndices, showsNotation });
   const task = { doing: 'drawn', unit: 'executions', total: shown.steps.length };
 
