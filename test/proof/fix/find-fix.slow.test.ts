@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { Diagnostic, Fix, Position } from '../../../src/support/input/diagnostic.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law } from '../../law.js';
+import { IS_THOROUGH, law } from '../../law.js';
 import { draftsOf, PROOFS } from './drafts.js';
 
 async function errorsIn(stdin: string, options = '--claim bound'): Promise<readonly Diagnostic[]> {
@@ -39,13 +39,16 @@ async function expectWorks(text: string, { fix, hint = '', at }: Diagnostic): Pr
   return errors.length === 0;
 }
 
+/** The search for one fix can take a second, so CI draws fewer drafts than `draws` would. */
+const DRAWS = IS_THOROUGH ? { small: 320, large: 48 } : { small: 16, large: 2 };
+
 for (const [form, lines] of Object.entries(PROOFS)) {
   const isSmall = form !== 'two crashes';
   const drafts = draftsOf(lines);
   test(`${form}: the proof itself is accepted`, async () => {
     expect(await errorsIn(lines.join('\n'))).toEqual([]);
   });
-  law([fc.constantFrom(...drafts), fc.boolean()], { numRuns: draws(isSmall ? 320 : 48) })(
+  law([fc.constantFrom(...drafts), fc.boolean()], { numRuns: isSmall ? DRAWS.small : DRAWS.large })(
     `${form}: every fix for a slip or a deleted line works, also in an unfinished draft`,
     async (draft, isFinished) => {
       const text = (isFinished ? draft.lines : draft.lines.slice(0, -1)).join('\n');

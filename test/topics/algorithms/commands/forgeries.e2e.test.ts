@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { refutationSchema } from '../../../../src/topics/algorithms/report/refute/refutation-schema.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../../../folder.js';
+import { largest } from '../../../law.js';
 import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { resultChecker } from './result-schema.js';
 
@@ -90,16 +91,17 @@ describe('--forge', () => {
     );
   });
 
-  test('--unconditional fails if the search tried only a sample of the forgeries', async () => {
-    const { exit, stdout } = await refute(
-      'dolev-strong',
-      '--signatures --validity sender --exhaustive --limit 3000 --unconditional',
-      '-n 4 -f 2',
-    );
-    expect([exit, stdout]).toEqual([
-      3,
-      expect.stringMatching(/[\d,]+ of 4,\d+ edits were tried, but not in every execution/),
-    ]);
+  test.each([
+    ['-n 3 -f 1 --limit 40', /\d+ of 106 edits were tried, but not in every execution/],
+    // At this size, the search samples the edits.
+    ...largest([
+      '-n 4 -f 2 --limit 3000',
+      /[\d,]+ of 4,\d+ edits were tried, but not in every execution/,
+    ]),
+  ] as const)('with %s, --unconditional fails because some edits are left', async (size, count) => {
+    const flags = '--signatures --validity sender --exhaustive --unconditional';
+    const { exit, stdout } = await refute('dolev-strong', flags, size);
+    expect([exit, stdout]).toEqual([3, expect.stringMatching(count)]);
   });
 
   test('a proof excludes executions where a false sender field causes an exception', async () => {

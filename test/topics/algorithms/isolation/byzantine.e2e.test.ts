@@ -113,7 +113,7 @@ posixTest.for([
     'AddingEntries',
     'AddingAttributes',
     'AddingListAttributes',
-  ].map((name) => [name, '-n 4 --property termination']),
+  ].map((name) => [name, `-n ${IS_THOROUGH ? 4 : 3} --property termination`]),
 ])(
   'the Python class %s is refuted with the options %s, and the printed command reproduces it',
   async ([name, more], context) => {
