@@ -45,9 +45,9 @@ law([labels, looks], { numRuns: draws(400) })(
 );
 
 test('a comment on the command line is a label, even in the words of the generator', async () => {
-  const executions = "000 '000 p0@1-p2 # p0 crashes in round 1' '000 p0@1'";
+  const executions = "000 '000 p0@1-p2 # p1 is correct' '000 p0@1'";
   const { stdout } = await sameview(`draw ${executions} --format mermaid --caption x --no-legend`);
-  expect(stdout).toContain('p0 crashes in round 1');
+  expect(stdout).toContain('p1 is correct');
 });
 
 law(
