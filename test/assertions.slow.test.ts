@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { ROOT } from './folder.js';
 import { parse } from './layers.js';
 
-const DECLARES_TEST = /^(test|slowTest|thoroughTest|posixTest|law)\b/;
+const DECLARES_TEST = /^(test|slowTest|thoroughTest|posixTest|law|slowLaw)\b/;
 const ASSERTS = /^expect(\.poll)?\(.*\.to\w+$|^expect[A-Z]\w*$/s;
 const ASSERTS_ABSENCE = /\.not\s*\.to(Contain|ContainEqual|Match|HaveProperty)$/;
 

@@ -6,7 +6,7 @@ const USUAL = 100;
 
 /*
  * There are three suites: `quick`, `ci` and `thorough`. `vitest.config.ts` chooses one. `draws`,
- * `sampled`, `slowTest`, `thoroughTest` and `largest` say how much of a test each of them runs.
+ * `sampled`, `slowTest`, `slowLaw`, `thoroughTest` and `largest` say how much of a test each runs.
  */
 export const IS_QUICK = process.env['SUITE'] === 'quick';
 export const IS_THOROUGH = process.env['SUITE'] === 'thorough';
@@ -37,7 +37,7 @@ export function sampled<Case>(cases: readonly Case[]): readonly Case[] {
 const ignore = (): void => undefined;
 const leftOut: SlowTest = Object.assign(ignore, { each: () => ignore });
 
-/** A test that takes about a quarter of a second or more, which the quick suite leaves out. */
+/** A test that takes about a tenth of a second or more, which the quick suite leaves out. */
 export const slowTest: SlowTest = IS_QUICK ? leftOut : test;
 
 /** A test of a rare case in a topic or the playground that takes several seconds. */
@@ -75,7 +75,7 @@ type Arbitraries<Values> = { readonly [I in keyof Values]: fc.Arbitrary<Values[I
 
 /**
  * Declares a property test. A failure reports the counterexample and the seed. A law that takes
- * more than about a tenth of a second should sample its inputs, with `{ numRuns: draws(100) }`.
+ * more than about a second should sample its inputs, with `{ numRuns: draws(100) }`.
  */
 export function law<Values extends [unknown, ...unknown[]]>(
   arbitraries: Arbitraries<Values>,
@@ -85,6 +85,9 @@ export function law<Values extends [unknown, ...unknown[]]>(
     test(title, () => assertLaw(arbitraries, holds, parameters));
   };
 }
+
+/** A law that takes about a tenth of a second or more, which the quick suite leaves out. */
+export const slowLaw: typeof law = IS_QUICK ? () => ignore : law;
 
 /** Runs a law inside a test. */
 export function assertLaw<Values extends [unknown, ...unknown[]]>(
