@@ -8,6 +8,7 @@ import {
   simulate,
 } from '../../../src/topics/rollback-recovery/simulate.js';
 import { workload } from '../../../src/topics/rollback-recovery/workload.js';
+import { slowTest } from '../../law.js';
 import { runIn } from './format/run-in.js';
 
 const OPTIONS = {
@@ -19,7 +20,7 @@ const OPTIONS = {
   policies: Object.keys(POLICIES) as PolicyName[],
 };
 
-test('a policy comparison is deterministic for the same options and seed', () => {
+slowTest('a policy comparison is deterministic for the same options and seed', () => {
   expect(runToEnd(compare(OPTIONS))).toEqual(runToEnd(compare(OPTIONS)));
   expect(runToEnd(compare(OPTIONS))).not.toEqual(runToEnd(compare({ ...OPTIONS, seed: 8 })));
 });
@@ -29,7 +30,7 @@ test('a policy comparison reports its progress after each simulated crash', () =
   expect([...compare(options)]).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
 });
 
-test('crashes cover all processes and times, and are the same under each policy', () => {
+slowTest('crashes cover all processes and times, and are the same under each policy', () => {
   const results = runToEnd(compare({ ...OPTIONS, crashes: 100 }));
   const crashes = results.map(({ outcomes }) => outcomes.map(({ process, of }) => [process, of]));
   for (const others of crashes) expect(others).toEqual(crashes[0]);

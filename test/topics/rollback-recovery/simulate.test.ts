@@ -14,7 +14,7 @@ import {
   simulate,
 } from '../../../src/topics/rollback-recovery/simulate.js';
 import { type Workload, workload } from '../../../src/topics/rollback-recovery/workload.js';
-import { sampled } from '../../law.js';
+import { sampled, slowTest } from '../../law.js';
 import { received } from './oracle.js';
 
 const NAMES = Object.keys(POLICIES) as PolicyName[];
@@ -119,7 +119,7 @@ test.each(['index-based', 'fixed-dependency', 'coordinated'] as const)(
   },
 );
 
-test('uncoordinated checkpointing produces useless checkpoints', () => {
+slowTest('uncoordinated checkpointing produces useless checkpoints', () => {
   const count = (seed: number) =>
     uselessCheckpoints(patternOf(simulate(small(seed), 'uncoordinated').run)).length;
   expect(

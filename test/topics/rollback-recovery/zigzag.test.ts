@@ -5,7 +5,7 @@ import { runToEnd } from '../../../src/support/work.js';
 import { uselessCheckpoints } from '../../../src/topics/rollback-recovery/garbage.js';
 import { type Checkpoint, patternOf } from '../../../src/topics/rollback-recovery/pattern.js';
 import { findZigzagPaths, zigzagPaths } from '../../../src/topics/rollback-recovery/zigzag.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowLaw } from '../../law.js';
 import { runIn } from './format/run-in.js';
 import { consistentCuts, received } from './oracle.js';
 import { aCase, always } from './runs.js';
@@ -28,7 +28,7 @@ law([aSmallRun], { numRuns: draws(500) })(
   },
 );
 
-law([aSmallRun], { numRuns: 200 })(
+slowLaw([aSmallRun], { numRuns: 200 })(
   'a search with a limit keeps the shortest zigzag paths, and says if it left any out',
   (run) => {
     const [from, to] = [checkpointsOf(run)[0]!, checkpointsOf(run).at(-1)!];

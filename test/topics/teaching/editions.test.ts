@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { slowTest } from '../../law.js';
 import { graded } from './graded.js';
 
 describe.each([
@@ -42,7 +43,7 @@ test.each([
   expect((await graded(files, `grade 7 in ${sheet}`)).points).toEqual({ ada: [0] });
 });
 
-test.each([
+slowTest.each([
   [3, ''],
   [3, ' --partial'],
   [2, ' --edition 3'],

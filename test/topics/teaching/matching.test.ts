@@ -5,7 +5,7 @@ import { type Roster, rosterOf } from '../../../src/topics/teaching/class/roster
 import { seatsOf } from '../../../src/topics/teaching/class/seats.js';
 import { readTable, type SavedTable } from '../../../src/topics/teaching/class/table.js';
 import { PartNames } from '../../../src/topics/teaching/submissions/sections.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowLaw } from '../../law.js';
 import { graded, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 interface Person {
@@ -109,7 +109,7 @@ async function seatsIn(
 
 const submitted = fc.array(fc.boolean(), { minLength: 8, maxLength: 8 });
 
-law([fc.constantFrom(...Object.keys(PATHS)), classes, submitted, fc.boolean()], {
+slowLaw([fc.constantFrom(...Object.keys(PATHS)), classes, submitted, fc.boolean()], {
   numRuns: draws(1500),
 })(
   'no work is credited to the wrong student, and no author of unmatched work counts as absent',

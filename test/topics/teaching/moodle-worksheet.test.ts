@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { moodleWorksheet } from '../../../src/topics/teaching/class/moodle-worksheet.js';
 import type { SavedTable } from '../../../src/topics/teaching/class/table.js';
+import { slowTest } from '../../law.js';
 
 const TIME = 'Monday, 5 October 2026, 3:15 PM';
 
@@ -32,7 +33,7 @@ const COLUMNS: readonly (readonly [header: string, cell: string, ...settings: st
 
 const SETTINGS = [...new Set(COLUMNS.flatMap(([, , ...settings]) => settings))];
 
-test.each([
+slowTest.each([
   { students: ['1'], isEnglish: true },
   { students: ['1', '2', '3'], isEnglish: true },
   { students: ['1', '2', '3'], isEnglish: false },

@@ -4,19 +4,23 @@ import { sameview } from '../../../src/app/cli/index.js';
 import { formatExecution, generate, textbook } from '../../../src/index.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { shareOf } from '../../../src/topics/teaching/points.js';
+import { slowTest } from '../../law.js';
 import { graded } from './graded.js';
 
-test('a chain that jumps back to its start earns only the two links that lead away', async () => {
-  const model = { n: 3, f: 1, rounds: 1 };
-  const part = { name: 'proof', partial: true, model, claim: 'bound', validity: 'weak' };
-  const assignment = { format: 'sameview/assignment', version: 1, title: 'T', parts: [part] };
-  const files = {
-    'hw.json': JSON.stringify(assignment),
-    'ada/proof.chain': 'n=3 f=1\n111\n~ 111 p0@1-p2\n~ 111 p0@1\n~ 111\n',
-  };
-  const { stdout } = await sameview('grade hw.json ada --single --json', { files });
-  expect(JSON.parse(stdout).students[0].points).toBe(0.13);
-});
+slowTest(
+  'a chain that jumps back to its start earns only the two links that lead away',
+  async () => {
+    const model = { n: 3, f: 1, rounds: 1 };
+    const part = { name: 'proof', partial: true, model, claim: 'bound', validity: 'weak' };
+    const assignment = { format: 'sameview/assignment', version: 1, title: 'T', parts: [part] };
+    const files = {
+      'hw.json': JSON.stringify(assignment),
+      'ada/proof.chain': 'n=3 f=1\n111\n~ 111 p0@1-p2\n~ 111 p0@1\n~ 111\n',
+    };
+    const { stdout } = await sameview('grade hw.json ada --single --json', { files });
+    expect(JSON.parse(stdout).students[0].points).toBe(0.13);
+  },
+);
 
 const SIZES = [
   { n: 3, f: 1, rounds: 1 },
@@ -50,7 +54,7 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
   const places = fc.sample(fc.integer({ min: 1, max: links - 1 }), 8);
   const starts = places.map((i) => proof.slice(0, i + 1));
 
-  test('the start of a proof earns about its share, in either direction', async () => {
+  slowTest('the start of a proof earns about its share, in either direction', async () => {
     const points = await pointsFor({ model }, starts);
     // The links of later rounds may add up to almost one step.
     for (const [k, i] of places.entries())
@@ -59,12 +63,12 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
     expect(await pointsFor({ model }, reversed)).toEqual(points);
   });
 
-  test('walking back and forth earns no more than walking once', async () => {
+  slowTest('walking back and forth earns no more than walking once', async () => {
     const padded = starts.map((it) => [...it, ...it.toReversed().slice(1), ...it.slice(1)]);
     expect(await pointsFor({ model }, padded)).toEqual(await pointsFor({ model }, starts));
   });
 
-  test('an answer without a valid link gets 0', async () => {
+  slowTest('an answer without a valid link gets 0', async () => {
     const milestones = fc.shuffledSubarray(
       proof.filter((it) => !it.includes('@')),
       { minLength: 2 },
@@ -73,7 +77,7 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
     expect(await pointsFor({ model }, answers)).toEqual(answers.map(() => 0));
   });
 
-  test('one mistyped input leaves at least 70%, and only a right answer gets all', async () => {
+  slowTest('one mistyped input leaves at least 70%, and only a right answer gets all', async () => {
     const typos = fc.sample(fc.tuple(fc.nat(links), fc.nat(model.n - 1)), 12).map(([i, p]) => {
       const text = proof[i]!;
       return proof.with(i, text.slice(0, p) + (text[p] === '0' ? 1 : 0) + text.slice(p + 1));
@@ -84,7 +88,7 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
     expect(points.map((it) => it === 100)).toEqual(allOrNothing.map((it) => it === 100));
   });
 
-  test('the order and direction of pieces do not change the points', async () => {
+  slowTest('the order and direction of pieces do not change the points', async () => {
     const cuts = [0, ...new Set(places.slice(0, 4).sort((a, b) => a - b)), links];
     const pieces = cuts
       .slice(1)
@@ -99,7 +103,7 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
     expect(others).toEqual(texts.map(() => whole));
   });
 
-  test('a right proof with rounds counted from 0 stays open', async () => {
+  slowTest('a right proof with rounds counted from 0 stays open', async () => {
     const fromZero = proof.map((it) => it.replace(/(?<=@)\d/g, (round) => `${Number(round) - 1}`));
     for (const partial of [true, false])
       expect(await pointsFor({ model, partial }, [fromZero, [fromZero.join('\n')]])).toEqual([
@@ -108,14 +112,14 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
       ]);
   });
 
-  test('a right proof without ~ at its line breaks stays open', async () => {
+  slowTest('a right proof without ~ at its line breaks stays open', async () => {
     const wrapped = [2, 3, 4].map((width) => [
       proof.map((it, i) => `${i % width === 0 ? '\n' : ' ~ '}${it}`).join(''),
     ]);
     expect(await pointsFor({ model }, wrapped)).toEqual([null, null, null]);
   });
 
-  test('a chain that runs past the required ends has one mistake', async () => {
+  slowTest('a chain that runs past the required ends has one mistake', async () => {
     const part = { model, from: proof[links / model.n], to: proof[(2 * links) / model.n] };
     const back = proof.toReversed();
     for (const points of await pointsFor(part, [proof, back, [...proof, ...back.slice(1)]]))
@@ -130,7 +134,7 @@ describe.each(SIZES)('n=$n, f=$f', (model) => {
     expect(points).toBeLessThanOrEqual(50);
   });
 
-  test('a chain between required ends is right in either direction', async () => {
+  slowTest('a chain between required ends is right in either direction', async () => {
     for (const chain of [starts[0]!, proof]) {
       const [from, to] = [chain[0], chain.at(-1)];
       const claim = chain === proof ? 'bound' : undefined;
@@ -188,7 +192,7 @@ test('the shortest proof without any one line earns 70%, in either direction', a
   ).toEqual(points);
 });
 
-test('a proof with one link per line earns points if any one line is missing', async () => {
+slowTest('a proof with one link per line earns points if any one line is missing', async () => {
   const model = SIZES[0]!;
   const proof = proofFor(model);
   const lines = proof.slice(1).map((it, i) => `${proof[i]} ~ ${it}`);
@@ -196,7 +200,7 @@ test('a proof with one link per line earns points if any one line is missing', a
   expect(Math.min(...(await pointsFor({ model }, answers)))).toBeGreaterThan(70);
 });
 
-test('a conclusion on a line of its own does not change the points for a slip', async () => {
+slowTest('a conclusion on a line of its own does not change the points for a slip', async () => {
   const model = SIZES[0]!;
   const draft = proofFor(model).toSpliced(1, 1);
   const [plain, concluded] = await pointsFor({ model }, [

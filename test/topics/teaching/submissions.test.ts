@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { unicodeText } from '../../any-text.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 import { type FileTree, graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 const PNG = Buffer.from('\x89PNG\r\n\x1a\n\0', 'latin1');
@@ -101,7 +101,7 @@ const anyText = fc.array(fc.oneof(fc.constantFrom(...FRAGMENTS), unicodeText()),
   size: 'medium',
 });
 
-law([anyText, fc.constantFrom('answer1.chain', 'answer2.txt', 'onlinetext.html')], {
+slowLaw([anyText, fc.constantFrom('answer1.chain', 'answer2.txt', 'onlinetext.html')], {
   numRuns: draws(100),
 })(
   'arbitrary text never crashes grading, and never earns full points with a wrong witness',

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { draws, law, slowTest } from '../../law.js';
+import { draws, slowLaw, slowTest } from '../../law.js';
 import { knownSpelling, type Spelling, spelled, unknownSpelling } from '../../spellings.js';
 import { type FileTree, graded, HEAD, ONE, TWO, WRONG } from './graded.js';
 
@@ -18,7 +18,7 @@ const anyPacking = fc.constantFrom<(one: string, two: string) => FileTree>(
   (one, two) => ({ 'in/ada/all.md': `${bare(one)}\n${bare(two)}` }),
 );
 
-law([knownSpelling, anyPacking], { numRuns: draws(80) })(
+slowLaw([knownSpelling, anyPacking], { numRuns: draws(80) })(
   'in any supported notation, a correct answer earns its points and a wrong one gets 0',
   async (spelling, pack) => {
     const two = spelled(TWO, spelling);
@@ -34,7 +34,7 @@ const anySpellings = fc.array(fc.oneof(fc.constant(plain), knownSpelling, unknow
   maxLength: 4,
 });
 
-law([anySpellings, anySpellings, anyPacking], { numRuns: draws(200) })(
+slowLaw([anySpellings, anySpellings, anyPacking], { numRuns: draws(200) })(
   'a correct answer never gets 0, even in an unsupported notation',
   async (first, second, pack) => {
     const files = pack(spelled(ONE, ...first), spelled(TWO, ...second));

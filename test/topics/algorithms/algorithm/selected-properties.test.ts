@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { floodset } from '../../../../src/topics/algorithms/algorithm/bundled/crash/floodset.js';
 import { refute } from '../../../../src/topics/algorithms/analyses/refute.js';
+import { slowTest } from '../../../law.js';
 
 const holds = () => true;
 const fails = () => false;
@@ -13,7 +14,7 @@ const violating = (name: string) => ({
   counterexample: { violation: { property: 'own', name } },
 });
 
-test('"all" selects the standard properties and the custom ones', () => {
+slowTest('"all" selects the standard properties and the custom ones', () => {
   expect(verdict({ fair: fails }, ['all'])).toMatchObject(violating('fair'));
   expect(verdict({ fair: holds }, ['all'])).toMatchObject({
     kind: 'proven',

@@ -3,9 +3,10 @@ import type { Algorithm } from '../../../../src/topics/algorithms/algorithm/algo
 import { floodmin } from '../../../../src/topics/algorithms/algorithm/bundled/crash/floodmin.js';
 import { refute } from '../../../../src/topics/algorithms/analyses/refute.js';
 import { replay } from '../../../../src/topics/algorithms/analyses/replay.js';
+import { slowTest } from '../../../law.js';
 import { x } from '../../../notation.js';
 
-test('FloodMin solves k-set agreement in ⌊f/k⌋+1 rounds', () => {
+slowTest('FloodMin solves k-set agreement in ⌊f/k⌋+1 rounds', () => {
   expect(refute(floodmin, { n: 5, f: 3, agreement: 2 })).toMatchObject({
     kind: 'proven',
     model: { rounds: 2 },
@@ -34,7 +35,7 @@ test('the forProblem hook can supply an init that depends on the number of input
   });
 });
 
-test('a variable shared inside the forProblem hook is reported as a side effect', () => {
+slowTest('a variable shared inside the forProblem hook is reported as a side effect', () => {
   const cheating: Algorithm<number, number> = {
     ...floodmin,
     forProblem() {

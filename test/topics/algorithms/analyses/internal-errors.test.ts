@@ -21,7 +21,7 @@ function plant(owner: object, method: string): void {
   });
 }
 
-test.each([
+slowTest.each([
   ['the symmetric search', SymmetricTables, () => refute(floodset, exhaustive(3, 1))],
   [
     'the search that compares states',
@@ -76,19 +76,22 @@ slowTest('a getter in a message that throws in a rare state is blamed on the alg
   });
 });
 
-test('executions are not merged if a state has a fake Map, Object.create(Map.prototype)', () => {
-  const pretending: Algorithm<{ seen: number; fake: object }, number> = {
-    ...floodset,
-    init: (_p, _n, _f, input) => ({ seen: 1 << input, fake: Object.create(Map.prototype) }),
-    send: ({ seen }) => seen,
-    receive: (state, round, inbox) => ({
-      ...state,
-      seen: floodset.receive(state.seen, round, inbox),
-    }),
-    decide: ({ seen }) => floodset.decide(seen),
-  };
-  expect(refute(pretending, exhaustive(3, 1))).toMatchObject({
-    kind: 'proven',
-    coverage: { kind: 'each' },
-  });
-});
+slowTest(
+  'executions are not merged if a state has a fake Map, Object.create(Map.prototype)',
+  () => {
+    const pretending: Algorithm<{ seen: number; fake: object }, number> = {
+      ...floodset,
+      init: (_p, _n, _f, input) => ({ seen: 1 << input, fake: Object.create(Map.prototype) }),
+      send: ({ seen }) => seen,
+      receive: (state, round, inbox) => ({
+        ...state,
+        seen: floodset.receive(state.seen, round, inbox),
+      }),
+      decide: ({ seen }) => floodset.decide(seen),
+    };
+    expect(refute(pretending, exhaustive(3, 1))).toMatchObject({
+      kind: 'proven',
+      coverage: { kind: 'each' },
+    });
+  },
+);

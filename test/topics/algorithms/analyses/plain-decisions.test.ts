@@ -10,7 +10,7 @@ import {
   reproductionOf,
   runCommand,
 } from '../../../../src/topics/algorithms/report/refute/reproduce.js';
-import { draws, law, premise } from '../../../law.js';
+import { draws, premise, slowLaw, slowTest } from '../../../law.js';
 import { x } from '../../../notation.js';
 
 /** FloodSet, but it decides `names[v]()` instead of v. */
@@ -25,7 +25,7 @@ const properties = ['agreement', 'uniform', 'termination', 'anything'];
 const VALUES = [0, '0', 2, 0.5, null, 'null', Number.NaN, false, '', [], {}, [null], [undefined]];
 const anIndex = fc.nat(VALUES.length - 1);
 
-law([anIndex, anIndex, fc.constantFrom(1, 2)], { numRuns: draws(100) })(
+slowLaw([anIndex, anIndex, fc.constantFrom(1, 2)], { numRuns: draws(100) })(
   'replacing the decisions 0 and 1 with any two distinct values leaves the verdict unchanged',
   (i, j, rounds) => {
     const [zero, one] = [VALUES[i], VALUES[j]];
@@ -40,7 +40,7 @@ law([anIndex, anIndex, fc.constantFrom(1, 2)], { numRuns: draws(100) })(
   },
 );
 
-test('the order of fields and the sign of zero do not distinguish decisions', () => {
+slowTest('the order of fields and the sign of zero do not distinguish decisions', () => {
   const algorithm = renamed(
     () => ({ a: 0, b: 1 }),
     () => ({ b: 1, a: -0 }),

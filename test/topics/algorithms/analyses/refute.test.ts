@@ -8,7 +8,7 @@ import { VALIDITIES } from '../../../../src/topics/algorithms/algorithm/property
 import type { Request } from '../../../../src/topics/algorithms/analyses/plan/request.js';
 import { refute } from '../../../../src/topics/algorithms/analyses/refute.js';
 import { replay } from '../../../../src/topics/algorithms/analyses/replay.js';
-import { draws, largest, law, slowTest } from '../../../law.js';
+import { draws, largest, slowLaw, slowTest } from '../../../law.js';
 import { x } from '../../../notation.js';
 import { aDraw, asModule, drawn } from './drawn.js';
 
@@ -29,7 +29,7 @@ const aRequest: fc.Arbitrary<Request> = fc
     ),
   );
 
-law([aRequest, aDraw], { numRuns: draws(60) })(
+slowLaw([aRequest, aDraw], { numRuns: draws(60) })(
   'the default method gives the same verdict as the exhaustive search',
   (request, draw) => {
     for (const algorithm of [ownValue, floodset, asModule(drawn(draw), request.rounds!)]) {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../../app/cli/sameview.js';
+import { slowTest } from '../../../law.js';
 
 test.each([
   ['run eig 011 -f 1 --trace', 'round-2 message to'],
@@ -10,7 +11,7 @@ test.each([
   expect((await sameview(`${line} --format svg`)).stdout).toContain(note);
 });
 
-test.each(['text', 'svg'])(
+slowTest.each(['text', 'svg'])(
   'as %s, a run says when a forged message has no label',
   async (format) => {
     const drawn = async (forged: string) =>

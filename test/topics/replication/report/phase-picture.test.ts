@@ -14,7 +14,7 @@ import { recordStory } from '../../../../src/topics/replication/story/run-of.js'
 import type { Story } from '../../../../src/topics/replication/story/story.js';
 import { recordTrace } from '../../../../src/topics/replication/trace/recorded-trace.js';
 import { formatTrace, traceOf } from '../../../../src/topics/replication/trace/trace-of.js';
-import { draws, law, premise } from '../../../law.js';
+import { draws, law, premise, slowLaw } from '../../../law.js';
 import { played, SLIDES } from '../setup.js';
 import { anyStory, TAKEOVER } from './stories.js';
 
@@ -161,7 +161,7 @@ test('two steps that choose different values for a slot are marked as unsafe', a
   ]);
 });
 
-law([anyStory], { numRuns: draws(100) })(
+slowLaw([anyStory], { numRuns: draws(100) })(
   'a proposal is highlighted exactly if its value was adopted from a phase-1 reply',
   (story) => {
     const merged = mergePhases(recordStory(story, playStory(story)).recording());

@@ -24,14 +24,14 @@ import { EVERY_FAULT, randomSchedule } from '../../../../src/topics/replication/
 import { playStory } from '../../../../src/topics/replication/story/play-story.js';
 import type { Story, StoryStep } from '../../../../src/topics/replication/story/story.js';
 import { traceOf } from '../../../../src/topics/replication/trace/trace-of.js';
-import { draws, law } from '../../../law.js';
+import { draws, law, slowLaw } from '../../../law.js';
 import { played, SLIDES } from '../setup.js';
 import { recording } from '../trace/log.js';
 
 const cluster = { servers: 3, leaders: 2, slots: 4, fill: 'no-op', broken: undefined } as const;
 
 describe('the slot tables', () => {
-  law([fc.nat()], { numRuns: draws(40) })('match the servers’ slots at every step', (seed) => {
+  slowLaw([fc.nat()], { numRuns: draws(40) })('match the servers’ slots at every step', (seed) => {
     const story = randomStory(seed);
     const found = playStory(story);
     const [events, stages] = [slotsByEvent(story, found, {}), slotsByStage(story, found, {})];
@@ -42,7 +42,7 @@ describe('the slot tables', () => {
     expect(standings).toEqual(found.servers.map(statusText));
   });
 
-  law([fc.nat()], { numRuns: draws(80) })(
+  slowLaw([fc.nat()], { numRuns: draws(80) })(
     'name promises whose highest reports are the ones that the leader adopts',
     (seed) => {
       const story = randomStory(seed);

@@ -15,7 +15,7 @@ import type { StoryEvent } from '../../../../src/topics/replication/story/story.
 import { readRun } from '../../../../src/topics/rollback-recovery/format/read.js';
 import { runToJson } from '../../../../src/topics/rollback-recovery/format/write.js';
 import { runFault } from '../../../../src/topics/rollback-recovery/run-fault.js';
-import { draws, law } from '../../../law.js';
+import { draws, slowLaw } from '../../../law.js';
 import { played } from '../setup.js';
 import { anyStory, TAKEOVER } from './stories.js';
 
@@ -51,7 +51,7 @@ function read(whole: Diagram, part: Diagram, xOf: (it: Shown) => number): readon
   return all.map(({ words }) => words);
 }
 
-law([anyStory, fc.constantFrom(400, 900, 100_000)], { numRuns: draws(400) })(
+slowLaw([anyStory, fc.constantFrom(400, 900, 100_000)], { numRuns: draws(400) })(
   'figures and text diagrams show the events from left to right in the order of the narrative',
   (story, width) => {
     const found = playStory(story);
@@ -71,7 +71,7 @@ law([anyStory, fc.constantFrom(400, 900, 100_000)], { numRuns: draws(400) })(
   },
 );
 
-law([anyStory, fc.constantFrom(600, 900, 100_000)], { numRuns: draws(200) })(
+slowLaw([anyStory, fc.constantFrom(600, 900, 100_000)], { numRuns: draws(200) })(
   'no message is covered by a box',
   (story, width) => {
     const found = playStory(story);

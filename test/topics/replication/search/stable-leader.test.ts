@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../../../src/support/work.js';
 import type { Instance } from '../../../../src/topics/replication/protocol/instance.js';
 import { onCycle, stableLeader } from '../../../../src/topics/replication/search/stable-leader.js';
-import { largest, law, premise } from '../../../law.js';
+import { largest, law, premise, slowTest } from '../../../law.js';
 
 const CLUSTER = { servers: 3, leaders: 2, slots: 1, fill: 'no-op', broken: undefined } as const;
 const INSTANCE: Instance = { cluster: CLUSTER, ballots: 2, crashes: 0, commands: 1 };
@@ -12,7 +12,7 @@ const judge = (instance: Instance) =>
   runToEnd(stableLeader(instance, { limit: 1e6, symmetry: true }));
 
 describe('with a stable leader', () => {
-  test.each<Partial<Instance>>([
+  slowTest.each<Partial<Instance>>([
     {},
     { cluster: { ...CLUSTER, servers: 2 }, ballots: 3 },
     ...largest({ ballots: 3 }),

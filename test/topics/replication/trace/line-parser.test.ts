@@ -20,7 +20,7 @@ slowTest.each([
   expect(await outcome(`a: promise 2\n${line}\n${'x'.repeat(50)}!`, header)).toBe(result);
 });
 
-test('no line is lost when a long log is parsed in batches', async () => {
+slowTest('no line is lost when a long log is parsed in batches', async () => {
   const log = Array.from({ length: 2100 }, (_, i) => `a: promise ${i + 1}`).join('\n');
   expect(await checkTrace(log, header)).toMatchObject({ summary: { events: 2100 } });
 });

@@ -8,7 +8,7 @@ import { checkTrace, readTraceHeader } from '../../../../src/topics/replication/
 import type { TraceEvent, TraceHeader } from '../../../../src/topics/replication/trace/event.js';
 import { EVENT_FIELDS } from '../../../../src/topics/replication/trace/paxos/shapes.js';
 import { ROOT } from '../../../folder.js';
-import { draws, law, slowTest } from '../../../law.js';
+import { draws, slowLaw, slowTest } from '../../../law.js';
 import { ndjson, paxos } from './log.js';
 import { type Recorded, recorded } from './recorded.js';
 
@@ -114,7 +114,7 @@ function withData<T extends { readonly value: unknown }>(it: T): object {
   };
 }
 
-law([recorded, fc.shuffledSubarray(WORDS, { minLength: WORDS.length })], {
+slowLaw([recorded, fc.shuffledSubarray(WORDS, { minLength: WORDS.length })], {
   numRuns: draws(200),
   endOnFailure: true,
 })(

@@ -4,7 +4,7 @@ import { Random } from '../../../../src/support/random.js';
 import { checkTrace } from '../../../../src/topics/replication/trace/check.js';
 import type { TraceEvent } from '../../../../src/topics/replication/trace/event.js';
 import { Backlog } from '../../../../src/topics/replication/trace/order.js';
-import { draws, law, premise } from '../../../law.js';
+import { draws, premise, slowLaw } from '../../../law.js';
 import { chosenValues } from '../../../oracle/replication-trace.js';
 import { merged, ndjson, outcome, paxos } from './log.js';
 import { mutated } from './mutated.js';
@@ -16,7 +16,7 @@ const canMove = (events: readonly TraceEvent[]): boolean =>
   events.length > 0 &&
   events.every(({ event }) => !['truncate', 'reconfigure', 'snapshot'].includes(event));
 
-law([recorded, fc.array(fc.nat(300))], { numRuns: draws(200) })(
+slowLaw([recorded, fc.array(fc.nat(300))], { numRuns: draws(200) })(
   'a correct Multi-Paxos run is accepted when its logs are merged by skewed clocks',
   async ({ header, events }, skews) => {
     fc.pre(canMove(events));
@@ -25,7 +25,7 @@ law([recorded, fc.array(fc.nat(300))], { numRuns: draws(200) })(
   },
 );
 
-law([recorded, fc.nat()], { numRuns: draws(200) })(
+slowLaw([recorded, fc.nat()], { numRuns: draws(200) })(
   'with "order":"received", a correct run is accepted however its messages are delayed',
   async ({ header, events }, seed) => {
     fc.pre(canMove(events));
@@ -41,7 +41,7 @@ law([recorded, fc.nat()], { numRuns: draws(200) })(
   },
 );
 
-law([mutated, fc.constantFrom('servers', 'received')], { numRuns: 200 })(
+slowLaw([mutated, fc.constantFrom('servers', 'received')], { numRuns: 200 })(
   'no "order" setting accepts a trace with two chosen values in one slot',
   async (trace, order) => {
     const slots = trace.events.flatMap((it) => ('slot' in it ? it.slot : []));

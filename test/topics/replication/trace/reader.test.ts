@@ -9,7 +9,7 @@ import {
   replicationTraceSchema,
 } from '../../../../src/topics/replication/trace/schema.js';
 import { formatTrace } from '../../../../src/topics/replication/trace/trace-of.js';
-import { draws, law } from '../../../law.js';
+import { draws, law, slowLaw } from '../../../law.js';
 import { FIELDS, mutated } from './mutated.js';
 import { recorded } from './recorded.js';
 
@@ -32,7 +32,7 @@ law([mutated, fc.array(fc.integer({ min: 1, max: 300 }))], { numRuns: draws(200)
   },
 );
 
-law([mutated], { numRuns: draws(200) })(
+slowLaw([mutated], { numRuns: draws(200) })(
   'the verdict does not depend on whitespace, key order or "note" fields',
   async (trace) => {
     const reversed = (line: string): string =>
@@ -81,7 +81,7 @@ const junk = fc.oneof(
     .map((it) => new Uint8Array(Buffer.from(it))),
 );
 
-law([recorded, fc.array(fc.tuple(junk, fc.nat(), fc.nat(4)), { minLength: 1, maxLength: 5 })], {
+slowLaw([recorded, fc.array(fc.tuple(junk, fc.nat(), fc.nat(4)), { minLength: 1, maxLength: 5 })], {
   numRuns: draws(400),
 })(
   'any bytes get a verdict, and a diagnostic points to a position inside the input',
@@ -123,7 +123,7 @@ const someFields = fc.dictionary(
 );
 const isValid = new Ajv2020({ strict: true }).compile(eventSchema(EVENT_FIELDS));
 
-law([mutated, fc.nat(), someFields, fc.constantFrom('merged', 'alone', 'less')], {
+slowLaw([mutated, fc.nat(), someFields, fc.constantFrom('merged', 'alone', 'less')], {
   numRuns: draws(800),
 })('the fast event check accepts exactly what the schema does', ({ events }, at, fields, how) => {
   const event = events[at % Math.max(1, events.length)] ?? { event: 'crash' };

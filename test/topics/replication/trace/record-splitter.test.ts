@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkTrace } from '../../../../src/topics/replication/trace/check.js';
-import { draws, law } from '../../../law.js';
+import { draws, slowLaw, slowTest } from '../../../law.js';
 import { ndjson, outcome } from './log.js';
 
 const HEADER = {
@@ -57,7 +57,7 @@ test("Docker's own log files are unwrapped", async () => {
   expect(await outcome(write(WRONG))).toBe('4 trace.voted-twice');
 });
 
-test.each([ndjson, LAYOUTS['indented objects']!])(
+slowTest.each([ndjson, LAYOUTS['indented objects']!])(
   'a last event that is cut off at any byte is skipped with a remark (%#)',
   async (write) => {
     const bytes = Buffer.from(write(WRONG).trimEnd());
@@ -73,7 +73,7 @@ test.each([ndjson, LAYOUTS['indented objects']!])(
   },
 );
 
-test('an event truncated at either end is an error if another event follows', async () => {
+slowTest('an event truncated at either end is an error if another event follows', async () => {
   const line = JSON.stringify({ time: 1, ...vote('λ') });
   const ends = Array.from(line.slice(1), (_, i) => line.slice(0, i + 1));
   for (const part of [...ends, line.slice(1), line.slice(9), line.replaceAll('"', "'")])
@@ -103,7 +103,7 @@ test('a rejection also lists the lines that were skipped', async () => {
 
 const junk = fc.constantFrom('', ...'{}[]",:\\\n x', '{"', 'null', '"level":1,', '\u001b[');
 
-law(
+slowLaw(
   [
     fc.constantFrom(...Object.values(LAYOUTS)),
     fc.array(fc.tuple(junk, fc.noBias(fc.nat()), fc.nat(3)), { maxLength: 3 }),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { checkTrace } from '../../../../src/topics/replication/trace/check.js';
 import { Mapper } from '../../../../src/topics/replication/trace/mapping.js';
 import { EVENT_FIELDS } from '../../../../src/topics/replication/trace/paxos/shapes.js';
-import { draws, law } from '../../../law.js';
+import { draws, slowLaw } from '../../../law.js';
 import { outcome } from './log.js';
 
 const parser = '^(?<server>\\w+) (?<event>\\w+) (?<rest>.*)';
@@ -60,7 +60,7 @@ const rest = fc.string({
   maxLength: 20,
 });
 
-law([fc.constantFrom('promise', 'accept'), rest], { numRuns: draws(1000) })(
+slowLaw([fc.constantFrom('promise', 'accept'), rest], { numRuns: draws(1000) })(
   'arbitrary text in a log line gets a verdict and never crashes the checker',
   async (event, rest) => {
     expect(await outcome(`a ${event} n=0 ${rest}`, { servers: ['a'], mapping })).toMatch(

@@ -5,7 +5,7 @@ import { withCrashes } from '../../../../src/topics/rollback-recovery/index.js';
 import { recoverySubject } from '../../../../src/topics/rollback-recovery/page/subject.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../../../folder.js';
-import { draws, law, premise } from '../../../law.js';
+import { draws, premise, slowLaw } from '../../../law.js';
 import { aCase } from '../runs.js';
 
 /** A line of a log. Its text uses the run's own message numbers, which the reader does not see. */
@@ -55,7 +55,7 @@ const ROUTE = String.raw`message\s+from\s+line\s+(\d+)\s+to\s+line\s+(\d+)`;
 const ORPHAN = new RegExp(String.raw`${ROUTE}\s+is\s+an\s+orphan`, 'g');
 const INVENTED_NAME = /\bm\d/;
 
-law([aCase], { numRuns: draws(400) })(
+slowLaw([aCase], { numRuns: draws(400) })(
   'each orphan of a cut is an orphan in the log’s own terms',
   async ({ run }) => {
     const lines = linesOf(run);
@@ -70,7 +70,7 @@ law([aCase], { numRuns: draws(400) })(
   },
 );
 
-law([aCase], { numRuns: draws(400) })(
+slowLaw([aCase], { numRuns: draws(400) })(
   'each orphan of a recovery is an orphan in the log’s own terms, at the step that cites it',
   async ({ run }) => {
     const lines = linesOf(run);

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { sameview } from '../../../app/cli/sameview.js';
 import { refuses } from '../../../commands/refuses.js';
 import { ROOT } from '../../../folder.js';
+import { slowTest } from '../../../law.js';
 
 /** Two processes that drive each other back to their initial states. */
 const DOMINO = `p0: a? [] b! c? [] d!
@@ -16,7 +17,7 @@ function recover(line: string, stdin: string = DOMINO) {
 describe('process and checkpoint names in textbook style', () => {
   const BOOK = 'Pi: [Ci0] *m! a! [C1.1] [last] x\nPj: [Cj0] *m? a? [Cj1] [last]\n';
 
-  test.each([
+  slowTest.each([
     ['cut - Ci0 Cj1', 'cut - Pi.1 Pj.2'],
     ['cut - C1.1 Pj.last', 'cut - p0.2 p1.3'],
     ['zigzag - Ci0 p1.Cj1', 'zigzag - Pi.1 Pj.2'],
@@ -28,7 +29,7 @@ describe('process and checkpoint names in textbook style', () => {
     expect(await recover(line, BOOK)).toMatchObject({ exit, stdout });
   });
 
-  test('a label that several checkpoints have is rejected', async () => {
+  slowTest('a label that several checkpoints have is rejected', async () => {
     const { exit, stderr } = await recover('cut - last', BOOK);
     expect([exit, stderr]).toEqual([2, expect.stringContaining('write one of Pi.3 and Pj.3')]);
   });
@@ -47,7 +48,7 @@ describe('process and checkpoint names in textbook style', () => {
     expect(stdout).toContain('a,b rolls back');
   });
 
-  test('check recognises such a file as a rollback-recovery run, not a chain', async () => {
+  slowTest('check recognises such a file as a rollback-recovery run, not a chain', async () => {
     expect((await sameview('check -', { stdin: BOOK })).stdout).toContain('this is a run');
   });
 });
@@ -200,13 +201,16 @@ describe('recovery diagrams', () => {
 
   const LOG = 'x\nbank {"bank":1}\ny\nshop {"shop":1,"bank":1}\n';
 
-  test.each(['text', 'svg', 'tikz', 'beamer'])('%s shows a log’s host names', async (format) => {
-    for (const options of ['', '--steps', '--process-names bank,shop', '--first-process 1']) {
-      const { stdout } = await recover(`- --log --crash bank --format ${format} ${options}`, LOG);
-      expect(stdout).toMatch(/^shop [─━║]|>shop<|\{shop\}/m);
-      expect(stdout).not.toMatch(/\bp_?\{?\d|is bank/);
-    }
-  });
+  slowTest.each(['text', 'svg', 'tikz', 'beamer'])(
+    '%s shows a log’s host names',
+    async (format) => {
+      for (const options of ['', '--steps', '--process-names bank,shop', '--first-process 1']) {
+        const { stdout } = await recover(`- --log --crash bank --format ${format} ${options}`, LOG);
+        expect(stdout).toMatch(/^shop [─━║]|>shop<|\{shop\}/m);
+        expect(stdout).not.toMatch(/\bp_?\{?\d|is bank/);
+      }
+    },
+  );
 
   test('if a figure renames a log’s host, it adds a note such as "q is bank"', async () => {
     expect(await textsIn('- --log --process-names q,shop', LOG)).toContain('q is bank');
@@ -220,7 +224,7 @@ describe('recovery diagrams', () => {
     expect(stdout).not.toMatch(/p[03]/);
   });
 
-  test('a run too large to draw is rejected for SVG, and gets no diagram in text', async () => {
+  slowTest('a run too large to draw is rejected for SVG, and gets no diagram in text', async () => {
     const n = 1501;
     const sends = Array.from({ length: n }, (_, i) => `m${i}!`).join(' ');
     const text = `p0: ${sends} x\np1: ${sends.replaceAll('!', '?')}\n`;

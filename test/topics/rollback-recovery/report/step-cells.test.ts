@@ -5,7 +5,7 @@ import type { Event, Run } from '../../../../src/model/events/run.js';
 import { recover, withCrashes } from '../../../../src/topics/rollback-recovery/index.js';
 import { recoverySlides } from '../../../../src/topics/rollback-recovery/report/picture.js';
 import { stepCells } from '../../../../src/topics/rollback-recovery/report/step-cells.js';
-import { draws, law, premise } from '../../../law.js';
+import { draws, law, premise, slowTest } from '../../../law.js';
 import { aCase } from '../runs.js';
 
 function legendWords(...diagrams: readonly Diagram[]): readonly string[] {
@@ -77,14 +77,17 @@ function dominoSlides(length: number, steps: boolean) {
   return recoverySlides({ run, names: ['p0', 'p1'] }, recover(run), steps);
 }
 
-test('a large run gets fewer slides, because each repeats all of its messages', () => {
+slowTest('a large run gets fewer slides, because each repeats all of its messages', () => {
   expect(dominoSlides(500, false).cells).toHaveLength(2 + 4);
 });
 
-test('slides skip to the end of a long cascade and say so, unless all steps are asked for', () => {
-  const slides = (steps: boolean) => dominoSlides(40, steps);
-  expect(slides(false).cells).toHaveLength(2 + 31);
-  expect(slides(false).notes).toEqual(['the slides skip from rollback 30 to rollback 41']);
-  expect(slides(true).cells).toHaveLength(2 + 41);
-  expect(slides(true).notes).toEqual([]);
-});
+slowTest(
+  'slides skip to the end of a long cascade and say so, unless all steps are asked for',
+  () => {
+    const slides = (steps: boolean) => dominoSlides(40, steps);
+    expect(slides(false).cells).toHaveLength(2 + 31);
+    expect(slides(false).notes).toEqual(['the slides skip from rollback 30 to rollback 41']);
+    expect(slides(true).cells).toHaveLength(2 + 41);
+    expect(slides(true).notes).toEqual([]);
+  },
+);

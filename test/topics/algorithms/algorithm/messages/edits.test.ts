@@ -4,7 +4,7 @@ import { Random } from '../../../../../src/support/random.js';
 import { MessageEdits } from '../../../../../src/topics/algorithms/algorithm/messages/edits.js';
 import { PLAIN_DATA } from '../../../../../src/topics/algorithms/algorithm/messages/structure.js';
 import { MessageTerm } from '../../../../../src/topics/algorithms/algorithm/messages/term.js';
-import { draws, law } from '../../../../law.js';
+import { draws, slowLaw } from '../../../../law.js';
 
 const termOf = (message: unknown) => MessageTerm.of(PLAIN_DATA, message);
 
@@ -14,7 +14,7 @@ const aLeaf = fc.constantFrom(0, 1, 'vote', null);
 const aRecord = (part: fc.Arbitrary<unknown>) => fc.dictionary(aKey, part, { maxKeys: 3 });
 const aMessage = aRecord(fc.oneof(aLeaf, aRecord(aLeaf), fc.array(aLeaf, { maxLength: 2 })));
 
-law([fc.array(aMessage, { minLength: 2, maxLength: 4 }), fc.nat()], { numRuns: draws(800) })(
+slowLaw([fc.array(aMessage, { minLength: 2, maxLength: 4 }), fc.nat()], { numRuns: draws(800) })(
   'a message that is built after several edits has exactly the content that the edits gave it',
   (messages, seed) => {
     const [sent, random] = [messages.map(termOf), new Random(seed)];

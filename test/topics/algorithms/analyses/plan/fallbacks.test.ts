@@ -10,7 +10,7 @@ import { refute } from '../../../../../src/topics/algorithms/analyses/refute.js'
 import { slowTest } from '../../../../law.js';
 import { byProof, exhaustive } from '../request.js';
 
-test('states that store whole inboxes can be merged, even with omissions', () => {
+slowTest('states that store whole inboxes can be merged, even with omissions', () => {
   type State = { readonly own: number; readonly heard: readonly Received<number>[] };
   const keeper: Algorithm<State, number> = {
     name: 'keeps its inboxes',
@@ -52,7 +52,7 @@ test('an algorithm that keeps data outside its states is run on every execution'
   });
 });
 
-test('the k-set agreement bound does not apply if a decision need not be an input', () => {
+slowTest('the k-set agreement bound does not apply if a decision need not be an input', () => {
   const sure: Algorithm<readonly number[], number> = {
     name: 'decides 0 unless all say the same',
     rounds: () => 1,

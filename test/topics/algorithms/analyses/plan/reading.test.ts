@@ -7,6 +7,7 @@ import type { Judgement } from '../../../../../src/topics/algorithms/analyses/pl
 import { refute } from '../../../../../src/topics/algorithms/analyses/refute.js';
 import { replay } from '../../../../../src/topics/algorithms/analyses/replay.js';
 import { readingWords } from '../../../../../src/topics/algorithms/report/refute/reading.js';
+import { slowTest } from '../../../../law.js';
 
 /** p0 sends its input once. `decide` gets that message, or undefined. */
 function announcing(decide: (heard: unknown) => unknown): AnyAlgorithm {
@@ -25,7 +26,7 @@ const BROADCAST = { n: 3, f: 1, validity: 'sender', properties: ['validity'] } a
 const ONES = { inputs: [1, 1, 1], crashes: [] };
 const booleans = announcing((heard) => heard === 1);
 
-test('booleans count as numbers in a search and in a single run', () => {
+slowTest('booleans count as numbers in a search and in a single run', () => {
   const found = refute(booleans, BROADCAST) as Judgement;
   expect([found.kind, ...readingWords(found)].join()).toMatch(/^proven.*false count as 1 and 0/);
   expect(replay(booleans, ONES, BROADCAST)).toMatchObject({ violations: [] });
@@ -50,7 +51,7 @@ test('a custom property still receives the booleans', () => {
   expect(refute(algorithm, { ...BROADCAST, properties: ['validity', 'raw'] }).kind).toBe('proven');
 });
 
-test('the attack with malformed messages reads booleans as the proof did', () => {
+slowTest('the attack with malformed messages reads booleans as the proof did', () => {
   const found = refute(booleans, { ...BROADCAST, n: 4, failures: 'byzantine' });
   expect(found.kind).toBe('proven');
   expect(found).not.toHaveProperty('malformed');
@@ -64,7 +65,7 @@ test('null is a decision in a broadcast, as the verdict says, but not in consens
   expect(refute(algorithm, setting).kind).toBe('refuted');
 });
 
-test('with Byzantine failures, null is a decision unless it occurs without failures', () => {
+slowTest('with Byzantine failures, null is a decision unless it occurs without failures', () => {
   const setting = { n: 4, f: 1, failures: 'byzantine', properties: ['termination'] } as const;
   const afterFailure = announcing((heard) => heard ?? null);
   expect(refute(afterFailure, setting)).toMatchObject({ kind: 'proven', decidesNull: true });

@@ -94,7 +94,7 @@ law([someExecutions], { numRuns: draws(300) })(
   },
 );
 
-test.each(FAILURES)(
+slowTest.each(FAILURES)(
   'the listed executions with %s are valid and distinct, and match the computed count',
   (failures) => {
     const model = { n: 3, f: failures === 'general-omission' ? 1 : 2, rounds: 2, failures };

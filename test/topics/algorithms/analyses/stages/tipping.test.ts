@@ -14,7 +14,7 @@ import type {
   Refuted,
 } from '../../../../../src/topics/algorithms/analyses/plan/refutation.js';
 import { refute } from '../../../../../src/topics/algorithms/analyses/refute.js';
-import { draws, law, premise } from '../../../../law.js';
+import { draws, law, premise, slowLaw, slowTest } from '../../../../law.js';
 import { simulate } from '../../../../oracle/simulator.js';
 import { aDraw, aProvableModel, asModule, type Drawn, drawn } from '../drawn.js';
 import { byProof } from '../request.js';
@@ -60,7 +60,7 @@ law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: draws(300) }
   },
 );
 
-law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: draws(100) })(
+slowLaw([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: draws(100) })(
   'binary search along the chain ends at a link across which some correct process ' +
     'keeps its view and decision',
   ({ draw, model }) => {
@@ -117,7 +117,7 @@ test('a validity violation is caught at the end of the chain where it occurs', (
   });
 });
 
-test('the smallest failing n is found on request', () => {
+slowTest('the smallest failing n is found on request', () => {
   const { smallest } = refuted(
     refute({ ...floodset, rounds: (_n, f) => f }, { ...byProof(5, 3), smallest: true }),
   );

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Algorithm } from '../../../../../src/topics/algorithms/algorithm/algorithm.js';
 import type { Refuted } from '../../../../../src/topics/algorithms/analyses/plan/refutation.js';
 import { refute } from '../../../../../src/topics/algorithms/analyses/refute.js';
+import { slowTest } from '../../../../law.js';
 
 type Minimum = Algorithm<{ low: number; round: number }, number | null>;
 
@@ -35,7 +36,7 @@ test('one more round is suggested only if it helps', () => {
   expect(causesFor(decidingIn(4))).not.toContain('more round');
 });
 
-test('an estimate that changes is not reported as an early decision', () => {
+slowTest('an estimate that changes is not reported as an early decision', () => {
   const request = { n: 3, f: 1, rounds: 3, uniform: true };
   expect(refute(minimum, request)).toMatchObject({ uncounted: undefined });
   expect(refute(decidingIn(2), request)).toMatchObject({ uncounted: { answer: { round: 2 } } });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Algorithm } from '../../../../../src/topics/algorithms/algorithm/algorithm.js';
 import type { Request } from '../../../../../src/topics/algorithms/analyses/plan/request.js';
 import { refute } from '../../../../../src/topics/algorithms/analyses/refute.js';
+import { slowTest } from '../../../../law.js';
 
 type Message = { readonly value: number } & Record<string, unknown>;
 
@@ -43,7 +44,7 @@ test.each([
   },
 );
 
-test('a counterexample gets a hint if its signatures name a signer but sign no data', () => {
+slowTest('a counterexample gets a hint if its signatures name a signer but sign no data', () => {
   const withProof = (more: object) => following((signer) => ({ proof: { signer, ...more } }));
   expect(suggestionsOn(withProof({}), { signatures: true })).toEqual(['empty-signatures']);
   expect(suggestionsOn(withProof({ round: 2 }), { signatures: true })).toEqual([]);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { raftSlots } from '../../../../../src/topics/replication/report/raft-slots.js';
 import type { RaftEvent } from '../../../../../src/topics/replication/trace/event.js';
 import { RaftChecker } from '../../../../../src/topics/replication/trace/raft/checker.js';
-import { draws, law, premise } from '../../../../law.js';
+import { draws, law, premise, slowLaw } from '../../../../law.js';
 import { firstBrokenRule } from '../../../../oracle/raft.js';
 import { firstFault, merged, outcome, recording } from '../log.js';
 import { BUGS, type Bug, HEADER, simulate, withOneChange } from './cluster.js';
@@ -56,7 +56,7 @@ law([seed, bug], { numRuns: draws(600) })(
   },
 );
 
-law([seed, seed, seed], { numRuns: draws(1000) })(
+slowLaw([seed, seed, seed], { numRuns: draws(1000) })(
   'the checker and a reference implementation find the same first error in a mutated run',
   (seed, at, how) => {
     const changed = withOneChange(simulate(seed), at, how);

@@ -7,7 +7,7 @@ import { findProcess } from '../../../../../src/topics/rollback-recovery/command
 import { readRun } from '../../../../../src/topics/rollback-recovery/format/read.js';
 import { withCrashes } from '../../../../../src/topics/rollback-recovery/pattern.js';
 import { recover } from '../../../../../src/topics/rollback-recovery/recovery.js';
-import { draws, law, premise } from '../../../../law.js';
+import { draws, premise, slowLaw } from '../../../../law.js';
 import { readIn, told } from '../run-in.js';
 
 interface Step {
@@ -73,7 +73,7 @@ const WORDINGS = [
   { send: 'sent to O', receive: 'received m1', checkpoint: 'takes a checkpoint' },
 ];
 
-law(
+slowLaw(
   [
     // Misreadings are likeliest with two hosts, few events and clocks without names.
     fc.constantFrom(2, 2, 2, 3, 4, 5),

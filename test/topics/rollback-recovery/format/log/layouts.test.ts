@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { LAYOUTS } from '../../../../../src/topics/rollback-recovery/format/log/known-layouts.js';
 import { readRun } from '../../../../../src/topics/rollback-recovery/format/read.js';
 import { formatRun } from '../../../../../src/topics/rollback-recovery/format/write.js';
-import { draws, law } from '../../../../law.js';
+import { draws, law, slowLaw, slowTest } from '../../../../law.js';
 import { readIn, told } from '../run-in.js';
 import { HOST_FIRST, SAMPLES, TEXT_FIRST } from './samples.js';
 
@@ -41,7 +41,7 @@ describe('the layout of a log', () => {
     expect(await read(log)).toMatchObject({ notes });
   });
 
-  test('is detected in a log that begins with many unrelated lines', async () => {
+  slowTest('is detected in a log that begins with many unrelated lines', async () => {
     const result = await read(
       `${`${'noise'.repeat(20)}\n`.repeat(1500)}a {"a":1} x\na {"a":2} x\n`,
     );
@@ -50,7 +50,7 @@ describe('the layout of a log', () => {
     });
   });
 
-  test('is detected in a long log with many unrelated lines in the middle', async () => {
+  slowTest('is detected in a long log with many unrelated lines in the middle', async () => {
     const events = (from: number) =>
       Array.from({ length: 600 }, (_, i) => `a {"a":${from + i}}\n${'x'.repeat(99)}\n`).join('');
     const result = await read(`${events(1)}${'noise\n'.repeat(5000)}${events(601)}`);
@@ -113,7 +113,7 @@ const PREFIXES = ['', 'H-1  | ', '\u001b[36mH_1 |\u001b[0m 2024-03-28T10:00:00.1
 
 const any = (texts: readonly string[]) => fc.constantFrom(...texts);
 
-law([any(CLOCKS), any(TIMES), any(ORDERS), any(PREFIXES)], { numRuns: draws(400) })(
+slowLaw([any(CLOCKS), any(TIMES), any(ORDERS), any(PREFIXES)], { numRuns: draws(400) })(
   'a log parses to the same run however its clocks and lines are formatted',
   async (clock, time, layout, prefix) => {
     const lines = EVENTS.map(([H, a, b, E]) => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { draws, law } from '../../../../law.js';
+import { draws, law, slowLaw } from '../../../../law.js';
 import { told } from '../run-in.js';
 
 /** Each event's host and clock. Host 0 sends to host 1, which sends to host 2. */
@@ -29,7 +29,7 @@ const ofEveryHost = fc
   .subarray([...EVENTS])
   .filter((events) => new Set(events.map(([host]) => host)).size === 3);
 
-law([ofEveryHost, NAMES, fc.boolean()], { numRuns: draws(100) })(
+slowLaw([ofEveryHost, NAMES, fc.boolean()], { numRuns: draws(100) })(
   'the number in a host name gives its vector clock index, even if events are missing',
   async (events, names, isIncomplete) => {
     const [positional, named] = logsOf(events, names);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readRun } from '../../../../../src/topics/rollback-recovery/format/read.js';
 import { formatRun } from '../../../../../src/topics/rollback-recovery/format/write.js';
-import { draws, law } from '../../../../law.js';
+import { draws, law, slowLaw } from '../../../../law.js';
 
 const TRACE = '1234567812345678000000ffeeddccbb';
 
@@ -77,7 +77,7 @@ describe('a trace id truncated to 64 bits', () => {
 describe("Java's logging-otlp output", () => {
   const prefixes = ['', 'INFO: ', '[otel.javaagent 10:00:00:567] [worker-1] INFO {é} Exporter - '];
 
-  law(
+  slowLaw(
     [
       fc.constantFrom(...prefixes),
       fc.constantFrom('', ' ', '\n', '\r\n', '\nStarted in 2 s\n'),

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { printedAsJson } from '../../../../../src/topics/rollback-recovery/format/spans/console.js';
 import { EXPORTERS } from '../../../../../src/topics/rollback-recovery/format/spans/exporters.js';
-import { draws, law } from '../../../../law.js';
+import { draws, law, slowTest } from '../../../../law.js';
 import { told } from '../run-in.js';
 
 /** web calls shop, which saves a checkpoint a microsecond before it calls bank. */
@@ -181,6 +181,6 @@ test.each([
   expect(await told(json)).toContain(`a trace from ${tool}`);
 });
 
-test('the schemas of all exporters are valid', () => {
+slowTest('the schemas of all exporters are valid', () => {
   expect(new Ajv2020().validateSchema({ anyOf: EXPORTERS.map((it) => it.schema) })).toBe(true);
 });

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, test, vi } from 'vitest';
 import { zipEntries } from '../../../../../src/topics/teaching/commands/grade/zip.js';
-import { law } from '../../../../law.js';
+import { law, slowLaw } from '../../../../law.js';
 
 const anyName = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 30 });
 const anyFiles = fc.dictionary(anyName, fc.uint8Array({ maxLength: 300 }), { maxKeys: 8 });
@@ -12,11 +12,14 @@ const anyLevel = fc.constantFrom(0, 6, 9);
 const unpacked = (archive: Uint8Array) =>
   zipEntries(Buffer.from(archive)).map((it) => [it.name, new Uint8Array(it.unpack())] as const);
 
-law([anyFiles, anyLevel])('unpacking a zip archive returns the original files', (files, level) => {
-  expect(Object.fromEntries(unpacked(zipSync(files, { level })))).toEqual(files);
-});
+slowLaw([anyFiles, anyLevel])(
+  'unpacking a zip archive returns the original files',
+  (files, level) => {
+    expect(Object.fromEntries(unpacked(zipSync(files, { level })))).toEqual(files);
+  },
+);
 
-law([anyFiles, fc.nat(), fc.nat(255)])(
+slowLaw([anyFiles, fc.nat(), fc.nat(255)])(
   'a damaged archive either unpacks or throws a proper Error',
   (files, at, to) => {
     const archive = zipSync({ a: new Uint8Array(9), ...files });

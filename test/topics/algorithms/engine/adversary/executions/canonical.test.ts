@@ -10,7 +10,7 @@ import {
   canonicalExecutions,
   countCanonical,
 } from '../../../../../../src/topics/algorithms/engine/adversary/executions/canonical.js';
-import { draws, largest, law } from '../../../../../law.js';
+import { draws, largest, slowLaw } from '../../../../../law.js';
 import { everyExecution } from '../../../../../oracle/enumerate.js';
 import { isBroken, run } from '../../../../../oracle/run.js';
 import { aDraw, asModule, drawn } from '../../../analyses/drawn.js';
@@ -43,7 +43,7 @@ const aModel = fc.constantFrom(
   ...largest({ n: 3, f: 2, rounds: 2 }, { n: 3, f: 3, rounds: 1 }),
 );
 
-law([aDraw, aModel, fc.boolean(), fc.constantFrom(...STANDARD_PROPERTIES)], {
+slowLaw([aDraw, aModel, fc.boolean(), fc.constantFrom(...STANDARD_PROPERTIES)], {
   numRuns: draws(150),
 })(
   'an algorithm that breaks a property in any execution at all breaks it in a canonical one',

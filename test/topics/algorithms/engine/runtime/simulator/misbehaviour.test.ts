@@ -11,6 +11,7 @@ import type {
 } from '../../../../../../src/topics/algorithms/algorithm/fault.js';
 import { refute } from '../../../../../../src/topics/algorithms/analyses/refute.js';
 import { Simulator } from '../../../../../../src/topics/algorithms/engine/runtime/simulator/simulator.js';
+import { slowTest } from '../../../../../law.js';
 import { x } from '../../../../../notation.js';
 import { byProof } from '../../../analyses/request.js';
 
@@ -210,7 +211,7 @@ describe('an algorithm that is not deterministic is caught', () => {
     });
   });
 
-  test('when a witness decides differently on the same view', () => {
+  slowTest('when a witness decides differently on the same view', () => {
     let ones = 0;
     const peeks: Algorithm<number, number> = {
       name: 'peeks at the others through a variable',

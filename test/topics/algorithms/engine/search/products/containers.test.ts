@@ -7,7 +7,7 @@ import {
   type Product,
 } from '../../../../../../src/topics/algorithms/engine/search/products/layer.js';
 import { MemberSets } from '../../../../../../src/topics/algorithms/engine/search/products/members.js';
-import { draws, law } from '../../../../../law.js';
+import { draws, slowLaw } from '../../../../../law.js';
 
 /** So many members that they fill a Bloom filter, which leaves the decision to the sets. */
 const FILLER = Array.from({ length: 200 }, (_, i) => 3 + i);
@@ -16,7 +16,7 @@ const aSet = fc
   .tuple(fc.subarray([0, 1, 2, 1000], { minLength: 1 }), fc.constantFrom([], FILLER))
   .map((parts) => parts.flat());
 
-law([fc.array(fc.tuple(aSet, aSet), { maxLength: 30, size: 'max' })], { numRuns: draws(300) })(
+slowLaw([fc.array(fc.tuple(aSet, aSet), { maxLength: 30, size: 'max' })], { numRuns: draws(300) })(
   'a product is new exactly if no earlier one has all its members',
   (products) => {
     const sets = new MemberSets();

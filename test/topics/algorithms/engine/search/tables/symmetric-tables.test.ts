@@ -4,7 +4,7 @@ import type { Algorithm } from '../../../../../../src/topics/algorithms/algorith
 import { floodset } from '../../../../../../src/topics/algorithms/algorithm/bundled/crash/floodset.js';
 import { CONSENSUS } from '../../../../../../src/topics/algorithms/algorithm/property.js';
 import { canonicalExecutions } from '../../../../../../src/topics/algorithms/engine/adversary/executions/canonical.js';
-import { draws, law } from '../../../../../law.js';
+import { draws, slowLaw } from '../../../../../law.js';
 import { isBroken, run } from '../../../../../oracle/run.js';
 import { exhaust } from '../by-tables.js';
 
@@ -38,7 +38,7 @@ test('processes that store their ids but behave identically are treated as symme
   expect(searched(floodset)).toMatchObject({ kind: 'passed', extent: { isAnonymous: true } });
 });
 
-law(
+slowLaw(
   [
     fc.constantFrom('send', 'receive', 'decide'),
     fc.record({ p: fc.nat(2), seen: fc.integer({ min: 1, max: 3 }) }),

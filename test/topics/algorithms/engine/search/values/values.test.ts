@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Opaque } from '../../../../../../src/topics/algorithms/engine/search/values/kind.js';
 import { Values } from '../../../../../../src/topics/algorithms/engine/search/values/values.js';
-import { law, premise } from '../../../../../law.js';
+import { premise, slowLaw } from '../../../../../law.js';
 
 class Point {
   constructor(
@@ -93,7 +93,7 @@ function objectsIn(value: unknown, met = new Set<object>()): Set<object> {
   return met;
 }
 
-law([aValue, aValue], { numRuns: 2000 })(
+slowLaw([aValue, aValue], { numRuns: 2000 })(
   'two values are interned as one number if and only if user code cannot distinguish them',
   (a, b) => {
     const values = new Values();
@@ -101,7 +101,7 @@ law([aValue, aValue], { numRuns: 2000 })(
   },
 );
 
-law([aValue], { numRuns: 500 })('a copy equals its original and shares no object', (value) => {
+slowLaw([aValue], { numRuns: 500 })('a copy equals its original and shares no object', (value) => {
   const values = new Values();
   const number = values.numberOf(value);
   const [one, two] = [values.copyOf(number), values.copyOf(number)];
